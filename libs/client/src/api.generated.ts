@@ -338,9 +338,9 @@ export interface components {
             /** @description SHA-256 of the sorted pseudonyms in the draw, hex. Null until the list is closed. */
             digest: string | null;
             draw: components["schemas"]["LineDraw"] | null;
-            /** @description Numbers from `validFrom` to this one may reserve now. */
+            /** @description Numbers up to this one are called. It never goes back. */
             counter: number;
-            /** @description Lower numbers came too late. Their accounts can join again. */
+            /** @description Always 1: a number stays valid until it has got a reservation. */
             validFrom: number;
             /** @description The last number that was given. */
             last: number;
@@ -352,9 +352,9 @@ export interface components {
             /** @description Units of unpaid orders, which may return. */
             unitsUnpaid: number;
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
-            /** @description The speed that the platform expects, also while `perSecond` is null. It is for planning polls, and too rough to show to buyers. */
+            /** @description The speed at which the counter may move, also while `perSecond` is null. It is for planning polls, and too rough to show to buyers. */
             plannedPerSecond?: number;
-            /** @description How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd. Add up to half of it at random. */
+            /** @description How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd, up to 30 s. Add up to half of it at random. */
             lookAgainMs?: number;
         };
         LineDraw: {

@@ -53,12 +53,14 @@ export const waitingLineSchema = z.object({
   digest: z.string().optional(),
   /** Null before the draw. The seed follows from the sale's secret. */
   draw: drawSchema.nullable(),
-  /** Numbers from `validFrom` to `counter` may reserve. `last` is the last number that was given. */
+  /** Numbers up to `counter` may reserve. `validFrom` is 1, except from earlier releases. `last` is the last number that was given. */
   counter: z.int().min(0),
   validFrom: z.int().min(1),
   last: z.int().min(0),
   /** How many numbers the counter passes in a second. */
   perSecond: z.number().min(0),
+  /** The speed that the counter has while the stock does not hold it back. */
+  perSecondMax: z.number().min(0).optional(),
   /** For how long the counter has been moving, without pauses. */
   movedMs: z.number().min(0).optional(),
   /** Units sold for each number called, lately. */

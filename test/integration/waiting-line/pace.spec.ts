@@ -93,7 +93,7 @@ function play({ capacityAt, comes, begins = firstPace(0), seconds }: Crowd): Sec
       const load = { ...platform.backlog.read(), behindMs: 0, calls: true };
       pace = nextPace(pace, load, 0, ms);
       const queued = queuedOf(load, pace);
-      const sale = { opensAtMs: stepMs, last: 1e9, selling: true, available: 1e9, servedTo: 0 };
+      const sale = { opensAtMs: stepMs, last: 1e9, selling: true, calling: true, available: 1e9, unclaimed: 1e9 };
       counter = moveCounter(counter, {
         ...sale,
         nowMs: ms,

@@ -38,7 +38,7 @@ function reactionMs(random: () => number): number {
   return kind < 0.7 ? random() * 1_000 : kind < 0.9 ? -5_000 * Math.log(1 - random()) : random() * 60_000;
 }
 
-const waitingLineOf = ({ counter, validFrom, perSecond, unitsPerNumber }: Counter, last: number): SaleLine => ({
+const waitingLineOf = ({ counter, perSecond, unitsPerNumber }: Counter, last: number): SaleLine => ({
   saleId: 'S',
   at: '',
   state: 'calling',
@@ -50,7 +50,7 @@ const waitingLineOf = ({ counter, validFrom, perSecond, unitsPerNumber }: Counte
   digest: null,
   draw: null,
   counter: Math.floor(counter),
-  validFrom,
+  validFrom: 1,
   last,
   perSecond,
   unitsPerNumber,
@@ -83,13 +83,14 @@ function play({ drawn, late, comes, paceAt }: Crowd): Map<number, number> {
       opensAtMs,
       last,
       selling: true,
+      calling: true,
       available: 1e6,
+      unclaimed: 1e6,
       pace,
       queued: waiting / pace,
       crowded: false,
       came: came + waiting,
       units: came,
-      servedTo: 0,
     });
     while (calledAtMs.length <= counter.counter) {
       calledAtMs.push(ms);

@@ -13,6 +13,7 @@ export class DirectRequest implements IncomingCall {
   readonly query = {};
   /** Monotonic milliseconds. */
   readonly arrivedMs: number;
+  heldMs = 0;
   actor: Actor = anonymous;
   limited: Limited | null = null;
   body: JsonBody | undefined;

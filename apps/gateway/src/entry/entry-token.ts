@@ -20,9 +20,20 @@ export interface EntryTokenClaims {
   expiresMs: number;
   /** The account's number in the waiting line: 0 if it takes part in the draw, null or absent if it need not wait. */
   number?: number | null;
+  /** With a number: when the account asked for it, and the pseudonym of its place. Tokens of earlier releases have neither. */
+  joinedAtMs?: number | undefined;
+  pseudonym?: string | undefined;
 }
 
-type Payload = [saleId: string, accountId: string, notBeforeMs: number, expiresMs: number, number?: number];
+type Payload = [
+  saleId: string,
+  accountId: string,
+  notBeforeMs: number,
+  expiresMs: number,
+  number?: number,
+  joinedAtMs?: number,
+  pseudonym?: string,
+];
 
 /**
  * Entry tokens allow one account to make attempts in one sale for a limited time. They promise no stock. The form is
@@ -38,8 +49,9 @@ export class EntryTokens {
     this.keys = new Keyring(secrets, 'entry token');
   }
 
-  issue({ saleId, accountId, notBeforeMs, expiresMs, number = null }: EntryTokenClaims): string {
-    const parts = [saleId, accountId, notBeforeMs, expiresMs, ...(number === null ? [] : [number])];
+  issue({ saleId, accountId, notBeforeMs, expiresMs, number = null, joinedAtMs, pseudonym }: EntryTokenClaims): string {
+    const place = number === null ? [] : pseudonym === undefined ? [number] : [number, joinedAtMs, pseudonym];
+    const parts = [saleId, accountId, notBeforeMs, expiresMs, ...place];
     const text = `${prefix}.${this.keys.currentId}.${writePart(parts)}`;
     return `${text}.${this.keys.sign(text)}`;
   }
@@ -73,8 +85,10 @@ export class EntryTokens {
       return null;
     // The signature covers the encoded text, because base64 can encode the same bytes in several ways.
     if (!this.keys.hasSigned(keyId, `${head}.${keyId}.${payload}`, signature)) return null;
-    const [saleId, accountId, notBeforeMs, expiresMs, number = null] = readPart(payload) as Payload;
-    const entry: EntryTokenClaims = { saleId, accountId, notBeforeMs, expiresMs, number };
+    const [saleId, accountId, notBeforeMs, expiresMs, number = null, joinedAtMs, pseudonym] = readPart(
+      payload,
+    ) as Payload;
+    const entry: EntryTokenClaims = { saleId, accountId, notBeforeMs, expiresMs, number, joinedAtMs, pseudonym };
     this.verified.set(token, entry);
     return entry;
   }

@@ -101,6 +101,7 @@ import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-lin
     Newcomers,
     PublicWaitingLines,
     RefusalReport,
+    Turns,
   ],
 })
 export class EntryModule {}

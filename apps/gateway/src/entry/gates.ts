@@ -88,17 +88,6 @@ export class Gates {
     return exceeded ? overLimit(exceeded) : clear;
   }
 
-  /** Notes the outcome of an attempt for the waiting line, if the sale has one. @param units that the buyer got */
-  decided(document: SaleDocument, entryToken: string, units: number): void {
-    const number = this.turns.numberIn(document, entryToken) ?? 0;
-    if (number > 0) this.turns.served(document.saleId, number, units);
-  }
-
-  /** Whether the buyer had to wait for a turn. */
-  hasWaited(document: SaleDocument, entryToken: string): boolean {
-    return (this.turns.numberIn(document, entryToken) ?? 0) > 0;
-  }
-
   /** Remembers the number of an account that came before its turn, so that its next early attempts are refused at once. */
   cameEarly({ saleId }: SaleDocument, authorization: string | undefined, { extra }: Refusal): void {
     if (typeof extra?.['number'] === 'number') this.turns.remember(saleId, authorization, extra['number']);

@@ -50,7 +50,7 @@ export class IssueEntryToken {
         : await this.solutions.refusal(body?.solution, saleId, actor.accountId, nowMs));
     if (refusal) return refusal;
     if (joinsEarly || (isRace && this.waitingLine.mustWait(saleId, joins)))
-      return this.giveNumber(document, actor.accountId, request.headers.authorization);
+      return this.giveNumber(document, actor.accountId, request.headers.authorization, nowMs);
     const expiresMs = Math.min(nowMs + entryTokenLifeMs, document.closesAtMs);
     const token = this.turns.issue(document, actor.accountId, expiresMs, null);
     return { ok: true, value: { token, expiresAt: isoTime(expiresMs), line: null, now: this.now() } };
@@ -64,12 +64,13 @@ export class IssueEntryToken {
     document: SaleDocument,
     accountId: string,
     authorization: string | undefined,
+    nowMs: number,
   ): Promise<OperationResult> {
     const place = await this.waitingLine.join(document, accountId);
     if (isRefusal(place)) return place;
     const { number, pseudonym } = place;
     this.turns.remember(document.saleId, authorization, number);
-    const token = this.turns.issue(document, accountId, document.closesAtMs, number);
+    const token = this.turns.issue(document, accountId, document.closesAtMs, { ...place, joinedAtMs: nowMs });
     const waitingLine = { number: number || null, pseudonym, drawAt: isoTime(this.waitingLine.drawAtMs(document)) };
     return { ok: true, value: { token, expiresAt: isoTime(document.closesAtMs), line: waitingLine, now: this.now() } };
   }

@@ -9,6 +9,8 @@ export interface Incoming {
   readonly socket: { readonly remoteAddress?: string | undefined; readonly writable?: boolean };
   /** Time that a reservation waited in this gateway before it was read. */
   readonly waitedMs?: number;
+  /** Time that a reservation was held for buyers with lower numbers. It says nothing about the load. */
+  heldMs?: number;
   /** The caller. Admission sets it. */
   actor: Actor;
   /** The rate limit that a reservation has exceeded. The reservation is refused only after the check for a replay. */

@@ -28,7 +28,7 @@ it('pages of a small sale poll so often that they show a change within two secon
   expect(play(1_000, 30).pauseMs * 1.5).toBeLessThan(2_000);
 });
 
-it.each([10_000, 200_000])('%i pages poll at most 1,000 times a second, but not far less', (pages) => {
+it.each([10_000, 30_000])('%i pages poll at most 1,000 times a second, but not far less', (pages) => {
   const { perSecond } = play(pages, 600);
   expect(perSecond).toBeLessThan(1_000);
   expect(perSecond).toBeGreaterThan(300);
@@ -36,6 +36,10 @@ it.each([10_000, 200_000])('%i pages poll at most 1,000 times a second, but not 
 
 it('pages poll less often while the gateway is busy', () => {
   expect(play(10_000, 300, { load: 0.9 }).perSecond).toBeLessThan(300);
+});
+
+it('the pause is at most 30 s, however many polls come', () => {
+  expect(play(200_000, 60, { load: 0.9 }).pauseMs).toBe(30_000);
 });
 
 it('pages poll often again when most of the crowd has left', () => {

@@ -10,15 +10,18 @@ const wantedPerSecond = { calm: 1_000, busy: 300 };
 const busyFrom = 0.7;
 /** With the time of the response, a page that polls so often shows a change within two seconds. */
 const pauseMinMs = 1_200;
-/** Enough for 750,000 pages, which is more than one gateway can hold. */
-const pauseMaxMs = 600_000;
+/**
+ * Polls have no login, so a program that ignores the pause looks like a growing crowd. With this limit, it cannot silence the pages. It is
+ * enough for 37,000 pages; a larger crowd needs a cache.
+ */
+const pauseMaxMs = 30_000;
 /** Pages add up to half of the pause at random. */
 const averageSpread = 1.25;
 const stepMs = 250;
 
 /**
  * Decides how long pages wait between two polls of a sale (`lookAgainMs`), so that all polls together stay below a fixed
- * rate, however large the crowd is. Each poll counts as one open page until its pause is over. So the pause is long from
+ * rate. Each poll counts as one open page until its pause is over. So the pause is long from
  * the moment at which a crowd arrives, and not only when that crowd polls again.
  */
 @Injectable()

@@ -29,9 +29,9 @@ export class ReservationRoute implements RushRoute {
     const { backlog } = endpoints.responses;
     this.reserve = endpoints.of(
       reservations,
-      async (call, { arrivedMs }) => {
+      async (call, request) => {
         const response = await reserveItems.reserve(call);
-        if (response.ok) backlog.decided(performance.now() - arrivedMs);
+        if (response.ok) backlog.decided(performance.now() - request.arrivedMs - request.heldMs);
         return response;
       },
       ({ params }, response) => attempts.count(params['saleId']!, response.ok ? null : response),

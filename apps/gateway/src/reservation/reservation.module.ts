@@ -7,6 +7,7 @@ import { FiguresModule } from '../figures/figures.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
+import { AttemptSender } from './attempt-sender.js';
 import { ReservationController } from './reservation.controller.js';
 import { ReservationRoute } from './reservation-route.js';
 import { Receipts, ReserveItems } from './reserve-items.js';
@@ -18,6 +19,7 @@ import { WaitlistController } from './waitlist.controller.js';
   imports: [DirectModule, EntryModule, FiguresModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
   controllers: [ReservationController, WaitlistController],
   providers: [
+    AttemptSender,
     ReservationRoute,
     ReserveItems,
     SeckillClient,

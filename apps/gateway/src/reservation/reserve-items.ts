@@ -2,7 +2,6 @@ import type { KeyObject } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import {
   hash32,
-  laneOf,
   packItems,
   refuse,
   refuseField,
@@ -12,7 +11,6 @@ import {
   deriveRid,
   type AttemptResult,
   type BuyerAttempt,
-  type ItemQuantity,
   type RaffleEntryView,
   type Refusal,
   type SaleDocument,
@@ -27,7 +25,7 @@ import { Sales } from '../sale-cache/sales.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { refusalForCurrency } from './reservation-request.js';
-import { SeckillClient } from './seckill.client.js';
+import { AttemptSender } from './attempt-sender.js';
 
 /** A validated request, from Fastify or from the rush listener. */
 export type ReservationCall = DirectCall<'createReservation'>;
@@ -83,7 +81,7 @@ export class ReserveItems {
 
   constructor(
     private readonly sales: Sales,
-    private readonly seckill: SeckillClient,
+    private readonly sender: AttemptSender,
     private readonly gates: Gates,
     private readonly addresses: ClientAddresses,
     private readonly receipts: Receipts,
@@ -91,7 +89,7 @@ export class ReserveItems {
 
   /** Checked requests that wait until seckill can decide them. */
   get waitingCount(): number {
-    return this.seckill.waitingCount;
+    return this.sender.waitingCount;
   }
 
   async reserve(call: ReservationCall): Promise<OperationResult> {
@@ -123,13 +121,9 @@ export class ReserveItems {
     const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
     const attempt = this.attemptOf(document, call, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid });
-    const result = await this.seckill.reserve(saleId, laneOf(document, accountId), attempt, {
-      waitedMs: call.request.waitedMs,
-      fromWaitingLine: this.gates.hasWaited(document, entryToken),
-    });
+    const result = await this.sender.send(document, call, attempt);
+    if (isRefusal(result)) return result;
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
-    if (decided.has(result.word))
-      this.gates.decided(document, entryToken, result.word === 'reserved' ? unitsOf(call.body.items) : 0);
     return this.respond(document, attempt, { ...result, verdict });
   }
 
@@ -211,11 +205,6 @@ interface CheckedResult extends AttemptResult {
 
 /** After these results, a repeated request may have to get a replay. */
 const mayHoldAfter: ReadonlySet<AttemptResult['word']> = new Set(['reserved', 'replayed', 'outcome-unknown']);
-
-/** Results that use up the turn of a buyer from the waiting line. */
-const decided: ReadonlySet<AttemptResult['word']> = new Set(['reserved', 'replayed', 'limit-reached', 'sold-out']);
-
-const unitsOf = (items: readonly ItemQuantity[]): number => items.reduce((sum, { quantity }) => sum + quantity, 0);
 
 const statusUrl = (rid: string): string => `/v1/reservations/${rid}`;
 

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   drawKey,
+  drawnNumber,
   drawSeed,
   isRehearsal,
   rehearsalDrawMs,
@@ -87,6 +88,13 @@ export class WaitingLines {
       this.draws.set(draw, (view = { ...draw, seed, key: drawKey(seed, draw) }));
     }
     return view;
+  }
+
+  /** The number that a pseudonym has if it takes part in the draw. Null before the draw. */
+  drawnNumberOf(document: Pick<SaleDocument, 'saleId' | 'ridSecret'>, pseudonym: string): number | null {
+    const waitingLine = this.of(document.saleId);
+    const draw = waitingLine && this.drawOf(document, waitingLine);
+    return draw ? drawnNumber(draw.key, pseudonym, draw.joined) : null;
   }
 
   /** Drops lines that seckill no longer has. @param nowMs by the platform's clock */

@@ -1,12 +1,12 @@
 import { holderOf, stockAccount, type ResponseOf, type RequestOf, type Attempt } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleReserver } from './sale-reserver.js';
+import { PlaceReserver } from './place-reserver.js';
 
 /** Receives all requests that take units out of a sale: from buyers, and from operators. */
 @Controller()
 export class ReserveController {
-  constructor(private readonly sale: SaleReserver) {}
+  constructor(private readonly sale: PlaceReserver) {}
 
   /** Handles buyers' attempts. A gateway sends several of them in one request. Most load of a sale is here, so this code must be fast. */
   @Answers('reserve')

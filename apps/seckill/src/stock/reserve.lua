@@ -11,6 +11,7 @@
 --   maxTotal is only stored: Postgres knows the prices, and compares
 --   gate `operator`: takes units out of sale; the buyers' limits, a pause and the opening time do not apply
 --   gate `transfer`: takes units for another lane; as `operator`, and also after the end, when a late payment may need them
+--   gate `behind`: others in the waiting line come first; `gated` unless the attempt is a replay, or is refused for good
 -- Returns { word, nowMs, epoch, relayId ('' if nothing was reserved), attempt... }
 --   word: selling | forgotten | stale-epoch | not-selling | late (only `selling` is followed by attempts)
 --   attempt: reserved|number|reservedAtMs   replayed|number|reservedAtMs|unconfirmed (0, 1)|ipHash|maxTotal   key-reused   not-open   paused
@@ -172,7 +173,7 @@ end
 
 -- A buyer with a late payment has paid. A sales partner needs one reservation for each voucher of an order.
 local function hasTooManyUnpaid(person, gate)
-  return gate == 'clear' and not string.find(person, '^partner:') and readUnits(used, buyerKey, person .. '|#unpaid') >= unpaidMax
+  return gate ~= 'readmitted' and not string.find(person, '^partner:') and readUnits(used, buyerKey, person .. '|#unpaid') >= unpaidMax
 end
 
 -- In a raffle, perAccount is 0: Postgres makes the orders of its winners, and only an operator can take units here.
@@ -203,14 +204,14 @@ local function decide(rid, record, accountId, ipHash, gate, items, maxTotal)
   if refusal then return refusal end
   local rateLimited, transfer = string.sub(gate, 1, 5) == 'rate-', gate == 'transfer'
   local byOperator = gate == 'operator' or transfer
-  if gate ~= 'clear' and gate ~= 'readmitted' and not rateLimited and not byOperator then return 'gated' end
+  if gate ~= 'clear' and gate ~= 'behind' and gate ~= 'readmitted' and not rateLimited and not byOperator then return 'gated' end
   local list
   if byOperator then list = parse(items, OPERATOR) else list = itemsOf(items) end
   if not list then return 'malformed' end
   if list.missing then return 'item-not-found|' .. list.missing end
   if rateLimited then return 'gated' end
   local total, person = list.total, personKey(personRule, accountId)
-  refusal = (not byOperator and limitRefusal(list, total, person, ipHash, gate)) or stockRefusal(list)
+  refusal = (not byOperator and limitRefusal(list, total, person, ipHash, gate)) or (gate == 'behind' and 'gated') or stockRefusal(list)
   if refusal then return refusal end
   if overloaded and gate == 'clear' then return 'overloaded' end
   for _, item in ipairs(list) do

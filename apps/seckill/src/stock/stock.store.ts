@@ -10,9 +10,10 @@ import { syncSteps } from './sync-steps.js';
 
 /**
  * An attempt as the reserve script gets it. With the gate `operator`, an operator takes units out of sale, so limits and a pause do not
- * apply. With the gate `transfer`, the units are for another lane, even after the end of the sale.
+ * apply. With the gate `transfer`, the units are for another lane, even after the end of the sale. With the gate `behind`, the attempt
+ * is checked, but takes no units.
  */
-export type ReserveAttempt = Omit<Attempt, 'gate'> & { gate: Attempt['gate'] | 'operator' | 'transfer' };
+export type ReserveAttempt = Omit<Attempt, 'gate'> & { gate: Attempt['gate'] | 'operator' | 'transfer' | 'behind' };
 
 /** The results that an attempt can have in the reserve script. */
 export const attemptWords = [

@@ -1,13 +1,9 @@
-import type { Allotment, Decided, MessageBody, SyncRow } from '@floodgate/contracts';
-import { Consume, crashPoint, type DeliveryOf, type Verdict } from '@floodgate/platform';
+import type { MessageBody } from '@floodgate/contracts';
+import { Consume, type DeliveryOf, type Verdict } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
-import { Fence } from '../fence/fence.js';
-import { LaneRegistry } from '../fence/lane-registry.js';
-import { rowsSynced } from '../metrics.js';
-import { keysOf } from '../stock/lane-keys.js';
 import { RedisServers } from '../stock/redis-servers.js';
-import { StockStore } from '../stock/stock.store.js';
+import { ClaimStore } from '../waiting-line/claims/claim.store.js';
+import { LaneSync } from './lane-sync.js';
 
 type Change = MessageBody<'sync-stock'>;
 
@@ -15,10 +11,8 @@ type Change = MessageBody<'sync-stock'>;
 @Controller()
 export class SyncStockConsumer {
   constructor(
-    private readonly stock: StockStore,
-    private readonly lanes: LaneRegistry,
-    private readonly fence: Fence,
-    private readonly broadcaster: StockBroadcaster,
+    private readonly lanes: LaneSync,
+    private readonly claims: ClaimStore,
     private readonly servers: RedisServers,
   ) {}
 
@@ -39,45 +33,18 @@ export class SyncStockConsumer {
     const { saleId, lane } = changes[0]!;
     const rows = changes.flatMap((change) => change.rows);
     const allotments = changes.flatMap((change) => change.allotments ?? []);
+    const revoked = rows.filter(({ priceChanged }) => priceChanged).map(({ rid }) => rid);
     try {
+      // A buyer who has not got the order because of its price keeps the place in the line. It is free before the units are.
+      if (revoked.length > 0) await this.claims.settle(saleId, { revoked });
       // Updates lanes that got units from this lane first, so that the units are in at least one lane at any time.
-      for (const { given } of changes) if (given) await this.syncLane(saleId, given.lane, [], [given.allotment]);
-      await this.syncLane(saleId, lane, rows, allotments);
-      for (const { decided } of changes) if (decided) await this.noteDecided(saleId, lane, decided);
+      for (const { given } of changes) if (given) await this.lanes.apply(saleId, given.lane, [], [given.allotment]);
+      await this.lanes.apply(saleId, lane, rows, allotments);
+      for (const { decided } of changes) if (decided) await this.lanes.noteDecided(saleId, lane, decided);
       return 'done';
     } catch (error) {
       return { failed: await this.servers.confine(error) };
     }
-  }
-
-  private async noteDecided(saleId: string, lane: number, decided: Decided): Promise<void> {
-    if ((await this.stock.noteDecided(keysOf(saleId, lane), decided)) === 'noted')
-      rowsSynced.inc({ outcome: 'noted' }, decided.numbers.length);
-  }
-
-  private async syncLane(
-    saleId: string,
-    number: number,
-    rows: readonly SyncRow[],
-    allotments: readonly Allotment[],
-  ): Promise<void> {
-    crashPoint('sync.before-redis');
-    const { word, applied, adopted, behind, restocked } = await this.stock.sync(
-      keysOf(saleId, number),
-      rows,
-      allotments,
-    );
-    crashPoint('sync.after-redis');
-    rowsSynced.inc({ outcome: word === 'no-lane' ? 'no-lane' : 'stale' }, rows.length - applied);
-    rowsSynced.inc({ outcome: 'applied' }, applied - adopted);
-    rowsSynced.inc({ outcome: 'adopted' }, adopted);
-    const lane = this.lanes.get(saleId, number);
-    if (!lane) return;
-    if (applied + restocked > 0) this.broadcaster.touch(lane);
-    // Causes a new load of the lane, which reads these changes from Postgres.
-    if (word === 'allotment-unknown') this.fence.distrust(lane, lane.epoch, word);
-    // Some rows have higher numbers than Redis has given, so Redis has lost reservations.
-    if (behind > 0) this.fence.distrust(lane, lane.epoch, 'behind-postgres');
   }
 }
 

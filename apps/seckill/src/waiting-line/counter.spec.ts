@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { nextRecalls } from './calls.js';
 import { moveCounter, newCounter, type Counter, type WaitingLineFacts } from './counter.js';
 import { firstPace, nextPace, queuedOf, rehearsedPace, type Load, type Pace } from './pace.js';
 
@@ -8,13 +9,14 @@ const facts = (changes: Partial<WaitingLineFacts> = {}): WaitingLineFacts => ({
   opensAtMs,
   last: 100_000,
   selling: true,
+  calling: true,
   available: 50_000,
+  unclaimed: changes.available ?? 50_000,
   pace: 600,
   queued: 0,
   crowded: false,
   came: 0,
   units: 0,
-  servedTo: 0,
   ...changes,
 });
 
@@ -67,66 +69,77 @@ describe('the counter of a line', () => {
     expect(often.onTheWay).toBeCloseTo(once.onTheWay, 3);
   });
 
-  it('keeps its place and all validity during a pause', () => {
+  it('calls two numbers for each unit, and three times as many after each round that leaves units unsold', () => {
+    const few = { available: 46 };
+    const first = moveCounter(newCounter(0, 600), facts({ ...few, nowMs: opensAtMs - 250 }));
+    expect([0, 3, 7, 11].map((seconds) => play(first, seconds, 0.5, few).counter)).toEqual([100, 100, 400, 1_300]);
+  });
+
+  it('calls nobody while called buyers ask for all units, and does not count that as standing still', () => {
+    const running = play(begun(), 5, 0.6);
+    expect(play(running, 40, 0, { available: 9, unclaimed: 0 })).toMatchObject({
+      counter: running.counter,
+      stillSinceMs: null,
+    });
+  });
+
+  it('gives the first buyers three seconds from the opening, and later ones a second more for the call to reach them', () => {
+    const first = moveCounter(newCounter(0, 600), facts({ nowMs: opensAtMs - 250 }));
+    expect(play(first, 0.25, 1).calls).toEqual([
+      [240, opensAtMs + 3_150],
+      [390, opensAtMs + 4_150],
+    ]);
+    expect([3.25, 3.5].map((seconds) => play(first, seconds, 1).settledTo)).toEqual([0, 240]);
+    expect(play(first, 3.5, 1, { queued: 0.5 }).settledTo).toBe(0);
+  });
+
+  it.each<[string, (running: Counter) => Counter]>([
+    ['a pause', (running) => play(running, 600, 0, { selling: false })],
+    ['an outage', (running) => moveCounter(running, facts({ nowMs: running.movedAtMs + 5_000, last: 1 }))],
+  ])('stays where it is during %s, and gives all called numbers time to come again', (_, interrupt) => {
     const running = play(begun(), 60, 0.6);
-    const paused = play(running, 600, 0.6, { selling: false });
-    expect([paused.counter, paused.validFrom, paused.openMs]).toEqual([running.counter, 1, running.openMs]);
+    const later = interrupt(running);
+    expect([later.counter, later.recallUntilMs - later.movedAtMs]).toEqual([running.counter, 20_000]);
   });
 
-  it('keeps a called number valid for five minutes in which the sale sells', () => {
-    const first = begun();
-    expect(play(first, 290, 0.6, { last: 1e9 }).validFrom).toBe(1);
-    const later = play(first, 330, 0.6, { last: 1e9 });
-    expect(later.validFrom).toBeGreaterThan(first.counter);
-    expect(later.validFrom).toBeLessThan(later.counter);
+  it('lets called buyers reserve while an operator has stopped it', () => {
+    const running = play(begun(), 5, 0.6);
+    const stopped = play(running, 10, 0, { calling: false });
+    expect(stopped).toMatchObject({
+      counter: running.counter,
+      settledTo: Math.floor(running.counter),
+      recallUntilMs: 0,
+    });
   });
 
-  it('goes back to the last number that got a unit when the sale is sold out, and then calls one number for each returned unit', () => {
+  it('never goes back, and calls a few more numbers for a returned unit, who have 20 s to come', () => {
     const running = play(begun(), 30, 0.6);
-    const gone = play(running, 5, 0, { available: 0, servedTo: 9_000 });
-    expect([gone.soldOut, gone.counter]).toEqual([true, 9_000]);
-    expect(play(gone, 20, 0, { available: 0 }).counter).toBe(9_000);
-    expect(play(gone, 10, 0, { available: 3 }).counter).toBeCloseTo(9_003, 6);
+    const gone = play(running, 3_600, 0, { available: 0 });
+    const from = Math.floor(running.counter);
+    expect([gone.soldOut, gone.counter]).toEqual([true, running.counter]);
+    expect([19, 39].map((seconds) => play(gone, seconds, 0, { available: 1 }).counter - from)).toEqual([10, 40]);
   });
 
-  it.each([
-    { units: 50_000, called: 15_000 },
-    { units: 40, called: 40 },
-  ])('continues where it stood when $units units are released an hour after the sell-out', ({ units, called }) => {
-    const gone = play(play(begun(), 30, 0.6), 5, 0, { available: 0, servedTo: 9_000 });
-    const later = play(gone, 3_600, 0, { available: 0 });
-    expect([later.counter, later.validFrom]).toEqual([9_000, 9_001]);
-    expect(play(later, 30, 0.6, { available: units }).counter).toBeGreaterThanOrEqual(9_000 + called - 0.001);
-  });
-
-  it('calls more numbers if no called buyer takes a returned unit', () => {
-    const gone = play(play(begun(), 30, 0.6), 5, 0, { available: 0, servedTo: 9_000 });
-    expect(play(gone, 25, 0, { available: 1 }).counter).toBeCloseTo(9_001, 6);
-    expect(play(gone, 45, 0, { available: 1 }).counter).toBeCloseTo(9_003, 6);
-  });
-
-  it.each([
-    { share: 1, withinSeconds: 20 },
-    { share: 0.5, withinSeconds: 100 },
-    { share: 0.05, withinSeconds: 150 },
-  ])('sells 50 returned units within $withinSeconds s if a share of $share still waits', ({ share, withinSeconds }) => {
-    const gone = play(play(begun(), 30, 0.6), 5, 0, { available: 0, servedTo: 9_000 });
-    const before = gone.seconds.at(-1)![1];
-    const calls = [{ atMs: 0, counter: gone.counter }];
-    let now = gone;
-    let came = 0;
-    for (let ms = 250; came < 49.9; ms += 250) {
-      expect(ms).toBeLessThanOrEqual(withinSeconds * 1_000);
-      // Pages read the line every 15 s.
-      came = (calls.findLast(({ atMs }) => atMs <= ms - 15_000)?.counter ?? gone.counter) - gone.counter;
-      came = Math.min(50, came * share);
-      now = moveCounter(
-        now,
-        facts({ nowMs: gone.movedAtMs + ms, came: before + came, available: 50 - came, servedTo: 9_000 }),
-      );
-      calls.push({ atMs: ms, counter: now.counter });
-    }
-    expect(now.counter - gone.counter).toBeLessThan(3 * (50 / share));
+  it('notes an item that has run out, and starts its time when it has units again', () => {
+    const known = new Map([
+      ['gone', 0],
+      ['back', 0],
+      ['gone again', 7],
+      ['back before', 7],
+    ]);
+    const available = new Map([
+      ['gone', 0],
+      ['back', 1],
+      ['gone again', 0],
+      ['back before', 1],
+      ['new', 0],
+      ['left', 5],
+    ]);
+    expect(nextRecalls(known, available, 100)).toEqual([
+      ['back', 20_100],
+      ['gone again', 0],
+      ['new', 0],
+    ]);
   });
 
   it('records since when it has called no buyers, although some wait', () => {

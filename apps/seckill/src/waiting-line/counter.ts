@@ -1,19 +1,7 @@
 import type { WaitingLine } from '@floodgate/contracts';
+import { calledToOf, callMs, nextCalls, noCalls, recallMs, type Calls } from './calls.js';
 import { clamp } from './pace.js';
 
-/** How long a called number stays valid while the sale sells: five minutes, or three minutes after the units have run out. */
-const validMs = 300_000;
-const validSoldOutMs = 180_000;
-/**
- * Called buyers who have not taken a returned unit within this time have probably left, and others are called. Buyers' pages may read the
- * line only once a minute.
- */
-const unclaimedMs = 30_000;
-/** The smallest share of called buyers that is assumed to come for returned units. */
-const returnShareMin = 0.01;
-const markEveryMs = 10_000;
-/** After this time, the gateways have reported who got the last units. */
-const reportedMs = 2_500;
 /** How long called buyers need to come. Pages read the counter once a second, and reserve within the next second. */
 const comeSeconds = 1;
 /**
@@ -35,12 +23,13 @@ const shareMin = 0.1;
  */
 const silentSeconds = 3;
 const silentPart = 0.2;
-
-interface Mark {
-  openMs: number;
-  counter: number;
-  came: number;
-}
+/** Half of the called buyers may have left, so two numbers are called for each unit. A few more save a round if there are few units. */
+const numbersPerUnit = 2;
+const numbersMore = 8;
+/** If the counter has not been moved for this long, the platform was away, and called buyers could not reserve. */
+const outageMs = 3_000;
+/** Gateways refuse attempts that would wait longer. */
+const lagMaxMs = 2_000;
 
 /**
  * Totals at the end of one second: the called numbers whose buyers had enough time to come, how many of these buyers came, and the units
@@ -48,11 +37,10 @@ interface Mark {
  */
 type Second = [called: number, came: number, units: number];
 
-/** The state of one line's counter. All times are by Redis's clock. */
-export interface Counter {
+/** The state of one line's counter. It never goes back after the opening. All times are by Redis's clock. */
+export interface Counter extends Calls {
   /** Buyers with numbers up to this one are called. It can have a fractional part. */
   counter: number;
-  validFrom: number;
   movedAtMs: number;
   /** For how long the sale has been selling. Pauses do not count. */
   openMs: number;
@@ -62,18 +50,12 @@ export interface Counter {
   share: number;
   /** The measured speed of the counter, in numbers per second. */
   perSecond: number;
+  /** Whether the units have run out, and at most a few have come since. */
   soldOut: boolean;
-  /**
-   * After the units have run out: when the counter goes back to the last number that got some. It waits for the gateways' reports about the
-   * last units.
-   */
-  backAtMs: number | null;
-  /** The mark from which returned units are offered: when the counter went back. Null before. */
-  returnsFrom: Mark | null;
-  /** Since when the counter has called no buyers, although the sale sells and buyers wait. Null if it calls buyers. */
+  /** The counter when the sale last had no units. */
+  soldOutAt: number;
+  /** Since when the counter has called no buyers, although units wait for them. Null if it calls buyers. */
   stillSinceMs: number | null;
-  /** Earlier values of the counter, one for every ten seconds. */
-  marks: Mark[];
   /** The time and the value of the counter when the share was last measured. */
   since: { atMs: number; counter: number };
   /** The totals of the last seconds in which the sale sold. */
@@ -87,95 +69,116 @@ export interface WaitingLineFacts {
   opensAtMs: number;
   /** The last number that a buyer got. */
   last: number;
-  /** Whether the sale is open and not paused, and Redis sells. */
+  /** Whether the sale is not paused, and Redis sells. */
   selling: boolean;
+  /** False while an operator has stopped the lines. Called buyers can still reserve. */
+  calling: boolean;
   available: number;
+  /** The part of `available` that no called buyer asks for. */
+  unclaimed: number;
   /** This line's part of the platform's pace, in reservations per second. */
   pace: number;
   /** See `queuedOf`. */
   queued: number;
   /** Whether buyers wait so long at the gateways that some are not counted in `came` yet. */
   crowded: boolean;
-  /**
-   * Totals since the line began: called buyers who came (`came`), the units that they got, and the highest number that got units
-   * (`servedTo`).
-   */
+  /** Totals since the line began: called buyers who came, and the units that they got. */
   came: number;
   units: number;
-  servedTo: number;
 }
 
 export const newCounter = (nowMs: number, pace: number): Counter => ({
+  ...noCalls,
   counter: 0,
-  validFrom: 1,
   movedAtMs: nowMs,
   openMs: 0,
   onTheWay: 0,
   share: 1,
   perSecond: pace,
   soldOut: false,
-  backAtMs: null,
-  returnsFrom: null,
+  soldOutAt: 0,
   stillSinceMs: null,
-  marks: [],
   since: { atMs: nowMs, counter: 0 },
   seconds: [],
   unitsPerNumber: 1,
 });
 
-/** Restores a counter that Redis has lost, from the line's last state that processes or gateways remember. */
+/**
+ * Restores a counter that Redis has lost, from the line's last state that processes or gateways remember. The claims are lost too, so all
+ * called numbers get time to come again.
+ */
 export const restoredCounter = (waitingLine: WaitingLine, nowMs: number): Counter => ({
   ...newCounter(nowMs, Math.max(1, waitingLine.perSecond)),
   counter: waitingLine.counter,
-  validFrom: waitingLine.validFrom,
   openMs: waitingLine.movedMs ?? Math.max(0, nowMs - waitingLine.opensAtMs),
   soldOut: waitingLine.stopped === 'sold-out',
+  recallUntilMs: nowMs < waitingLine.opensAtMs ? 0 : nowMs + recallMs,
 });
 
-/**
- * Moves the counter to the time `facts.nowMs`. The result depends only on the given data and times, not on which process calls this
- * function or how often.
- */
+/** Moves the counter to the time `facts.nowMs`. The result depends only on the given data, not on which process calls this function. */
 export function moveCounter(now: Counter, facts: WaitingLineFacts): Counter {
-  const next: Counter = { ...now, movedAtMs: facts.nowMs, stillSinceMs: null };
-  if (facts.nowMs < facts.opensAtMs || !facts.selling) {
-    if (now.openMs === 0) next.perSecond = facts.pace;
-    // The first buyers are called before the opening, so that gateways know it in time.
-    if (facts.nowMs < facts.opensAtMs)
-      next.counter = facts.selling ? Math.min(facts.last, facts.pace * firstSeconds) : 0;
-    next.since = { atMs: facts.nowMs, counter: next.counter };
-    return next;
-  }
-  const elapsedMs = clamp(facts.nowMs - now.movedAtMs, 0, 1_000);
-  next.openMs += elapsedMs;
-  // The buyers who were called before the opening all come now.
-  if (now.openMs === 0) next.onTheWay = speedOf(now, facts) * firstSeconds;
-  applyStock(next, facts);
-  let step = openStep(next, facts, elapsedMs);
-  if (next.backAtMs !== null) step = 0;
-  if (next.soldOut) step = Math.min(step, returnStep(next, facts));
-  else if (isSilent(next, facts)) step = Math.min(step, (silentPart * facts.pace * elapsedMs) / 1_000);
-  const before = next.counter;
-  next.counter = Math.min(next.counter + step, Math.max(facts.last, now.counter));
-  next.onTheWay = stillComing(next.onTheWay, elapsedMs, Math.max(0, next.counter - before));
-  const isStill = next.counter === now.counter && facts.last > now.counter && !next.soldOut;
-  if (isStill) next.stillSinceMs = now.stillSinceMs ?? facts.nowMs;
-  if (next.openMs - (next.marks.at(-1)?.openMs ?? 0) >= markEveryMs) mark(next, facts);
-  expire(next);
-  if (facts.nowMs - next.since.atMs >= 1_000) learn(next, facts);
+  const { nowMs, selling, calling } = facts;
+  const next: Counter = { ...now, movedAtMs: nowMs, stillSinceMs: null };
+  if (nowMs < facts.opensAtMs) return beforeOpening(next, facts);
+  // During an update, a process of an earlier release may have set the counter back.
+  next.counter = Math.max(now.counter, calledToOf(now));
+  if (next.counter > 0 && (!selling || nowMs - now.movedAtMs > outageMs)) next.recallUntilMs = nowMs + recallMs;
+  if (selling) applyStock(next, facts);
+  if (selling && calling) call(next, facts, clamp(nowMs - now.movedAtMs, 0, 1_000), now.stillSinceMs);
+  else rest(next, facts);
+  const lagMs = Math.round(Math.min(lagMaxMs, facts.queued * 1_000));
+  return { ...next, ...nextCalls(next, Math.floor(next.counter), nowMs), lagMs };
+}
+
+/** How many numbers must be called per second so that buyers come at the pace. The counter is never faster. */
+export const speedOf = ({ share }: Counter, pace: number): number => pace / share;
+
+/** The first buyers are called before the opening, so that gateways know it in time. */
+function beforeOpening(next: Counter, facts: WaitingLineFacts): Counter {
+  const { selling, calling, last, pace, opensAtMs } = facts;
+  Object.assign(next, noCalls);
+  next.counter = selling && calling ? Math.min(last, pace * firstSeconds, neededTo(next, facts)) : 0;
+  if (next.counter >= 1) next.calls = [[Math.floor(next.counter), opensAtMs + callMs]];
+  rest(next, facts);
   return next;
 }
 
-/** How many numbers must be called per second so that buyers come at the pace. */
-const speedOf = ({ share }: Counter, { pace }: WaitingLineFacts): number => pace / share;
+function rest(next: Counter, { nowMs, pace }: WaitingLineFacts): void {
+  if (next.openMs === 0) next.perSecond = pace;
+  next.since = { atMs: nowMs, counter: next.counter };
+}
+
+/** Calls as many numbers as the platform can serve, and the stock needs. */
+function call(next: Counter, facts: WaitingLineFacts, elapsedMs: number, stillSinceMs: number | null): void {
+  // The buyers who were called before the opening all come now.
+  if (next.openMs === 0) next.onTheWay = speedOf(next, facts.pace) * firstSeconds;
+  next.openMs += elapsedMs;
+  const before = next.counter;
+  const wantedTo = Math.max(before, Math.min(facts.last, neededTo(next, facts)));
+  let step = pacedStep(next, facts, elapsedMs);
+  if (isSilent(next, facts)) step = Math.min(step, (silentPart * facts.pace * elapsedMs) / 1_000);
+  next.counter = Math.min(before + step, wantedTo);
+  next.onTheWay = stillComing(next.onTheWay, elapsedMs, next.counter - before);
+  if (step === 0 && wantedTo > before) next.stillSinceMs = stillSinceMs ?? facts.nowMs;
+  if (facts.nowMs - next.since.atMs >= 1_000) learn(next, facts);
+}
 
 /**
- * How many numbers to call in this step. It is less than the pace needs if too many called buyers are waiting or on their way. Otherwise,
- * with a wrong pace, their number would grow without limit.
+ * The last number that the stock needs for now. If units are left after the called buyers have had their time, the calls triple in each
+ * round. So even a size that few want sells within a few rounds.
  */
-function openStep(now: Counter, facts: WaitingLineFacts, elapsedMs: number): number {
-  const speed = speedOf(now, facts);
-  const most = (underWayMax - facts.queued) * speed;
+function neededTo({ settledTo, soldOutAt }: Counter, { unclaimed }: WaitingLineFacts): number {
+  if (unclaimed <= 0) return 0;
+  return settledTo + numbersMore + numbersPerUnit * (unclaimed + Math.max(0, settledTo - soldOutAt));
+}
+
+/**
+ * How many numbers the pace allows in this step. It is less if too many called buyers are waiting or on their way. Otherwise, with a wrong
+ * pace, their number would grow without limit.
+ */
+function pacedStep(now: Counter, { pace, queued }: WaitingLineFacts, elapsedMs: number): number {
+  const speed = speedOf(now, pace);
+  const most = (underWayMax - queued) * speed;
   return clamp(most - stillComing(now.onTheWay, elapsedMs), 0, (speed * elapsedMs) / 1_000);
 }
 
@@ -186,48 +189,9 @@ function stillComing(before: number, elapsedMs: number, called = 0): number {
   return before * left + (times > 0 ? (called * (1 - left)) / times : 0);
 }
 
-/** When the units run out, the counter goes back to the last number that got some. Later numbers are called again when units return. */
-function applyStock(next: Counter, facts: WaitingLineFacts): void {
-  if (!next.soldOut && facts.available <= 0) {
-    next.soldOut = true;
-    next.backAtMs = facts.nowMs + reportedMs;
-  } else if (next.backAtMs !== null && facts.nowMs >= next.backAtMs) {
-    next.backAtMs = null;
-    if (facts.servedTo > 0) next.counter = Math.min(next.counter, facts.servedTo);
-    // Some buyers who came have numbers that will be called again. So the earlier marks are corrected, as if these buyers had not come.
-    next.marks = next.marks.flatMap(({ openMs, counter }) =>
-      counter <= next.counter ? { openMs, counter, came: facts.came - (next.counter - counter) } : [],
-    );
-    mark(next, facts);
-    next.returnsFrom = next.marks.at(-1)!;
-  } else if (next.soldOut && facts.available > 5 * speedOf(next, facts)) {
-    next.soldOut = false;
-    next.backAtMs = null;
-  }
-}
-
-function mark(next: Counter, { came }: WaitingLineFacts): void {
-  next.marks = [...next.marks, { openMs: next.openMs, counter: next.counter, came }].slice(-40);
-}
-
-/**
- * How many numbers to call for the returned units. The more of the buyers called for such units have stayed away, the more numbers are
- * called for each unit.
- */
-function returnStep({ marks, openMs, counter, returnsFrom }: Counter, { available, came }: WaitingLineFacts): number {
-  const recent = marks.findLast((mark) => mark.openMs <= openMs - unclaimedMs) ?? marks[0];
-  if (!recent) return available;
-  const unclaimed = Math.max(0, counter - recent.counter - (came - recent.came));
-  const called = returnsFrom ? Math.max(0, recent.counter - returnsFrom.counter) : 0;
-  const arrived = returnsFrom ? Math.max(0, came - returnsFrom.came) : 0;
-  const share = clamp((arrived + 1) / (called + 1), returnShareMin, 1);
-  return Math.max(0, available / share - unclaimed);
-}
-
-function expire(next: Counter): void {
-  const untilMs = next.openMs - (next.soldOut ? validSoldOutMs : validMs);
-  const past = next.marks.findLast(({ openMs }) => openMs <= untilMs);
-  if (past) next.validFrom = Math.max(next.validFrom, Math.floor(Math.min(past.counter, next.counter)) + 1);
+function applyStock(next: Counter, { available, pace }: WaitingLineFacts): void {
+  if (available <= 0) Object.assign(next, { soldOut: true, hasSoldOut: true, soldOutAt: Math.floor(next.counter) });
+  else if (available > 5 * speedOf(next, pace)) next.soldOut = false;
 }
 
 const isSilent = ({ seconds }: Counter, { came }: WaitingLineFacts): boolean =>

@@ -24,9 +24,9 @@ export class WaitingLineController {
   @Answers('join-line')
   join(request: RequestOf<'join-line'>): Promise<ResponseOf<'join-line'>> {
     return this.respond(async () => {
-      const numbers = await this.store.join(request);
+      const places = await this.store.join(request);
       this.service.note(request.saleId);
-      return { numbers };
+      return places;
     });
   }
 

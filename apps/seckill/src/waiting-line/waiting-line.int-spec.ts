@@ -15,6 +15,7 @@ import type { Redis } from 'ioredis';
 import { RedisClock } from '../fence/redis-clock.js';
 import { SeckillHarness } from '../support/seckill-harness.js';
 import { PrivateRedis } from '../support/private-redis.js';
+import { ClaimStore } from './claims/claim.store.js';
 import { WaitingLineService } from './waiting-line.service.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
@@ -48,28 +49,44 @@ const waitingLine = (drawInMs: number, known = { joined: 0, last: 0 }) => ({
   ...known,
 });
 
+const numbersOf = async (request: Parameters<WaitingLineStore['join']>[0]) => (await store.join(request)).numbers;
+
 describe('joining', () => {
   it('puts accounts into the draw once, however often they ask', async () => {
-    expect(await store.join({ ...waitingLine(hour), accounts: names('a', 'b', 'a') })).toEqual([0, 0, 0]);
-    expect(await store.join({ ...waitingLine(hour), accounts: names('b') })).toEqual([0]);
+    expect(await numbersOf({ ...waitingLine(hour), accounts: names('a', 'b', 'a') })).toEqual([0, 0, 0]);
+    expect(await numbersOf({ ...waitingLine(hour), accounts: names('b') })).toEqual([0]);
     expect((await store.look(saleId))?.fields.get('joined')).toBe('2');
   });
 
   it('after the draw gives each account one number, in the order of joining', async () => {
     await redis.hset(`{${saleId}:line}:line`, { drawAtMs: Date.now() - 1, joined: 2 });
     await redis.hset(`{${saleId}:line}:numbers`, { [pseudonymOf(secret, 'a')]: 0, [pseudonymOf(secret, 'b')]: 0 });
-    expect(await store.join({ ...waitingLine(hour), accounts: names('c', 'd', 'c', 'a') })).toEqual([3, 4, 3, 0]);
+    expect(await numbersOf({ ...waitingLine(hour), accounts: names('c', 'd', 'c', 'a') })).toEqual([3, 4, 3, 0]);
   });
 
-  it('again gives a new number only to an account whose number is no longer valid', async () => {
-    await store.join({ ...waitingLine(-1), accounts: names('a', 'b', 'c') });
-    await store.advance(saleId, 0, { validFrom: 3 });
-    expect(await store.join({ ...waitingLine(-1), accounts: names('a', 'b', 'c') })).toEqual([4, 5, 3]);
-    expect(await store.join({ ...waitingLine(-1), accounts: names('a', 'b', 'c') })).toEqual([4, 5, 3]);
+  it('again gives a new number only to a person who has used the place, and keeps the list of the draw', async () => {
+    await store.join({ ...waitingLine(hour), accounts: names('a', 'b') });
+    await store.advance(saleId, 0, { drawAtMs: 1 });
+    const accounts = names('a', 'b').map((one) => ({ ...one, drawn: 2 }));
+    const { pseudonym } = accounts[0]!;
+    const outcome = { pseudonym, rid: 'r1', outcome: 'reserved', number: 2, rank: 2, itemIds: [] } as const;
+    await new ClaimStore(redis).settle(saleId, { outcomes: [outcome] });
+    expect(await numbersOf({ ...waitingLine(-1), accounts })).toEqual([3, 0]);
+    expect(await numbersOf({ ...waitingLine(-1), accounts })).toEqual([3, 0]);
+    const places: [string, number][] = [];
+    for await (const page of store.pages(saleId)) places.push(...page);
+    expect(places.filter(([one]) => one === pseudonym).map(([, number]) => number)).toEqual([0, 3]);
+  });
+
+  it('keeps the place that an earlier release has given to an account', async () => {
+    await store.join({ ...waitingLine(-1), accounts: names('Ann+x@shop.example') });
+    const [person, known, other] = names('ann@shop.example', 'Ann+x@shop.example', 'ann+y@shop.example');
+    const accounts = [other, known].map((ofAccount) => ({ ...person!, ofAccount }));
+    expect(await store.join({ ...waitingLine(-1), accounts })).toEqual({ numbers: [2, 1], ofAccounts: [1] });
   });
 
   it('gives the numbers after those that the gateways know, if Redis has lost the line', async () => {
-    expect(await store.join({ ...waitingLine(-1, { joined: 50, last: 70 }), accounts: names('a') })).toEqual([71]);
+    expect(await numbersOf({ ...waitingLine(-1, { joined: 50, last: 70 }), accounts: names('a') })).toEqual([71]);
   });
 });
 
@@ -170,7 +187,7 @@ describe('a line of a running seckill', () => {
     const lostAtMs = Date.now();
     const restored = await waitingLineWhen(({ atMs }) => atMs > lostAtMs);
     expect(restored).toMatchObject({ counter: 3, last: 3, draw: drawn.draw });
-    expect((await join(-1, -1, 'd')) as unknown).toEqual({ ok: true, value: { numbers: [4] } });
+    expect((await join(-1, -1, 'd')) as unknown).toEqual({ ok: true, value: { numbers: [4], ofAccounts: [] } });
   });
 
   it('ends with a sale that is ended early', async () => {

@@ -6,6 +6,8 @@ import { RedisModule } from '../redis/redis.module.js';
 import { quicknet } from './beacon/beacon-chain.js';
 import { BeaconClient } from './beacon/beacon.client.js';
 import { BeaconController } from './beacon/beacon.controller.js';
+import { ClaimStore } from './claims/claim.store.js';
+import { LineSales } from './line-sales.js';
 import { WaitingLineController } from './waiting-line.controller.js';
 import { WaitingLineDraw } from './waiting-line-draw.js';
 import { WaitingLineGauges } from './waiting-line-gauges.js';
@@ -18,6 +20,8 @@ import { WaitingLineStore } from './waiting-line.store.js';
   imports: [FenceModule, RedisModule],
   controllers: [BeaconController, WaitingLineController],
   providers: [
+    ClaimStore,
+    LineSales,
     WaitingLineDraw,
     WaitingLineGauges,
     WaitingLineService,
@@ -30,6 +34,6 @@ import { WaitingLineStore } from './waiting-line.store.js';
       inject: [configToken],
     },
   ],
-  exports: [BeaconClient, WaitingLineService],
+  exports: [BeaconClient, ClaimStore, WaitingLineService],
 })
 export class WaitingLineModule {}

@@ -2,6 +2,7 @@ import { expect, it } from '@jest/globals';
 import type { WaitingLine } from '@floodgate/contracts';
 import { quicknet } from './beacon/beacon-chain.js';
 import { BeaconClient } from './beacon/beacon.client.js';
+import { LineSales } from './line-sales.js';
 import { WaitingLineDraw } from './waiting-line-draw.js';
 import { WaitingLineService, partOf } from './waiting-line.service.js';
 
@@ -41,15 +42,18 @@ async function moveWaitingLineOf(state: string, movedMs = 0): Promise<Record<str
     store as never,
     { drawIfDue: nothing, nameRound: () => ({}) } as never,
     { next: nothing, beginIfDue: nothing } as never,
-    {
-      all: () => [],
-      ofSale: () => [
-        {
-          open: true,
-          view: { state, items: [], opensAtMs: times.opensAtMs + movedMs, closesAtMs: times.closesAtMs + movedMs },
-        },
-      ],
-    } as never,
+    new LineSales(
+      {
+        all: () => [],
+        ofSale: () => [
+          {
+            open: true,
+            view: { state, items: [], opensAtMs: times.opensAtMs + movedMs, closesAtMs: times.closesAtMs + movedMs },
+          },
+        ],
+      } as never,
+      { claim: nothing, recalls: () => new Map() } as never,
+    ),
     { publishStockUpdate: nothing } as never,
   );
   service.note('Sale000001');
@@ -59,7 +63,7 @@ async function moveWaitingLineOf(state: string, movedMs = 0): Promise<Record<str
 
 it('the line of a sale that is ended or withdrawn early ends at once', async () => {
   for (const state of ['ENDED', 'WITHDRAWN'])
-    expect(await moveWaitingLineOf(state)).toMatchObject({ validFrom: 1, closesAtMs: opensAtMs + 5 });
+    expect(await moveWaitingLineOf(state)).toMatchObject({ closesAtMs: opensAtMs + 5 });
   for (const state of ['ARMED', 'PAUSED'])
     expect(Object.keys(await moveWaitingLineOf(state))).not.toContain('closesAtMs');
 });
@@ -83,12 +87,12 @@ it("an operator's stop and pace stay in force while no gateway reports, also in 
       forgetGateways: (names: string[]) => names.forEach((name) => fields.delete(name)),
     };
     const recorder = { next: () => undefined };
-    const lanes = { all: () => [], behindMs: () => 0 };
+    const sales = { active: () => new Set(), behindMs: () => 0 };
     const service = new WaitingLineService(
       store as never,
       null as never,
       recorder as never,
-      lanes as never,
+      sales as never,
       null as never,
     );
     service.reported();

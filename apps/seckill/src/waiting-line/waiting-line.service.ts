@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import type { WaitingLine, Draw } from '@floodgate/contracts';
 import { createLogger, errorText, InfrastructureError, Job, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { LaneRegistry } from '../fence/lane-registry.js';
-import { isAtRest } from '../fence/lane-rounds.js';
-import { moveCounter, newCounter, restoredCounter, type Counter } from './counter.js';
+import { callFields } from './calls.js';
+import { moveCounter, newCounter, restoredCounter, speedOf, type Counter, type WaitingLineFacts } from './counter.js';
 import { reportsIn, settingsIn, type Report } from './gateway-reports.js';
+import { LineSales } from './line-sales.js';
 import { WaitingLineDraw, roundIn } from './waiting-line-draw.js';
 import { isRecorded, WaitingLineRecorder } from './waiting-line-recorder.js';
 import { WaitingLineStore, nextVersion, type Looked } from './waiting-line.store.js';
@@ -54,7 +54,7 @@ export class WaitingLineService {
     private readonly store: WaitingLineStore,
     private readonly draw: WaitingLineDraw,
     private readonly recorder: WaitingLineRecorder,
-    private readonly lanes: LaneRegistry,
+    private readonly sales: LineSales,
     private readonly publisher: Publisher,
   ) {}
 
@@ -89,7 +89,7 @@ export class WaitingLineService {
     await this.search();
     const waiting = [...this.known.values()].filter(
       ({ saleId, last, counter, stopped, opensAtMs, atMs }) =>
-        last > counter && !stopped && atMs >= opensAtMs && this.sells(saleId),
+        last > counter && !stopped && atMs >= opensAtMs && this.sales.sells(saleId),
     ).length;
     void this.recorder.next(waiting > 0); // Without `await`, because the counters must not wait for the recorder.
     const isReported = performance.now() - this.reportedAtMs < reportedWithinMs;
@@ -114,8 +114,7 @@ export class WaitingLineService {
   private async search(): Promise<void> {
     if (performance.now() - this.searchedAtMs < searchEveryMs) return;
     this.searchedAtMs = performance.now();
-    const active = this.lanes.all().filter((lane) => !isAtRest(lane));
-    const unknown = new Set(active.map(({ saleId }) => saleId)).difference(this.noted);
+    const unknown = this.sales.active().difference(this.noted);
     for (const saleId of await this.store.having([...unknown])) this.note(saleId);
   }
 
@@ -132,7 +131,7 @@ export class WaitingLineService {
       waitedMs: decided === 0 ? 0 : sum(reports, (report) => report.waitedMs * report.judged) / decided,
       waiting: sum(reports, (report) => report.waiting),
       soon: sum(reports, ({ soon = 0 }) => soon),
-      behindMs: this.lanes.behindMs(),
+      behindMs: this.sales.behindMs(),
     };
     // Uses defaults for missing fields, because an older release may have written the pace.
     let pace = { ...firstPace(0), ...(JSON.parse(seen.fields.get('pace') ?? '{}') as Partial<Pace>) };
@@ -167,16 +166,21 @@ export class WaitingLineService {
     const known = readCounter(seen);
     const pace = this.shared.pace.pace * part;
     this.stillSince.set(saleId, known?.stillSinceMs ?? null);
-    if (known && seen.nowMs - known.movedAtMs < restMs) {
+    // Not `movedAtMs`: during an update, the steps of an earlier release must not keep this process from noting the calls.
+    const steppedAtMs = seen.fields.get('steppedAtMs');
+    if (known && seen.nowMs - Number(steppedAtMs ?? 0) < restMs) {
       // Also remembers steps of other processes, in case Redis loses the line.
       this.known.set(saleId, toWaitingLine(saleId, seen, known, this.shared));
       return null;
     }
-    const counter = moveCounter(known ?? newCounter(seen.nowMs, pace), this.factsOf(saleId, seen, part));
+    const counter = moveCounter(known ?? newCounter(seen.nowMs, pace), await this.factsOf(saleId, seen, part));
     const fields = {
       counter: JSON.stringify(counter),
-      validFrom: counter.validFrom,
-      ...this.newTimes(saleId, seen),
+      steppedAtMs: seen.nowMs,
+      ...callFields(counter),
+      // The line was restored, or begun by an earlier release.
+      ...(known && steppedAtMs === undefined ? { usesUnknownTo: lastOf(seen.fields, seen.nowMs) } : {}),
+      ...this.sales.newTimes(saleId, seen),
       ...this.draw.nameRound(seen),
     };
     if ((await this.store.advance(saleId, seen.version, fields)) === 'outdated') return null;
@@ -202,38 +206,14 @@ export class WaitingLineService {
     return this.store.look(saleId);
   }
 
-  /**
-   * The times of the line, if they differ from those of the sale in Redis. Buyers who join bring the times that their gateway knows, which
-   * may be old. A sale that was ended early ends its line too. Otherwise gateways would go on waiting for buyers.
-   */
-  private newTimes(saleId: string, { fields, nowMs }: Looked): { opensAtMs?: number; closesAtMs?: number } {
-    const views = this.lanes.ofSale(saleId).flatMap(({ view }) => view ?? []);
-    const [view] = views;
-    if (!view) return {};
-    const hasEnded = views.every(({ state }) => state === 'ENDED' || state === 'WITHDRAWN');
-    const closesAtMs = Number(fields.get('closesAtMs'));
-    if (hasEnded) return nowMs < closesAtMs ? { closesAtMs: nowMs } : {};
-    const isSame = view.opensAtMs === Number(fields.get('opensAtMs')) && view.closesAtMs === closesAtMs;
-    return isSame ? {} : { opensAtMs: view.opensAtMs, closesAtMs: view.closesAtMs };
-  }
-
-  /** Whether the sale sells now. Only lines of such sales get a part of the pace. */
-  private sells(saleId: string): boolean {
-    const lanes = this.lanes.ofSale(saleId);
-    return lanes.length > 0 && lanes.every((lane) => lane.open && lane.view?.state === 'ARMED');
-  }
-
-  private factsOf(saleId: string, { nowMs, fields }: Looked, part: number) {
-    const lanes = this.lanes.ofSale(saleId);
+  private async factsOf(saleId: string, { nowMs, fields }: Looked, part: number): Promise<WaitingLineFacts> {
     const number = (name: string): number => Number(fields.get(name) ?? '0');
     return {
       nowMs,
       opensAtMs: number('opensAtMs'),
       last: lastOf(fields, nowMs),
-      selling: this.shared.calling && this.sells(saleId),
-      available: lanes
-        .flatMap((lane) => lane.view?.items ?? [])
-        .reduce((total, item) => total + Math.max(0, item.available) + item.moving, 0),
+      calling: this.shared.calling,
+      ...(await this.sales.stock(saleId, nowMs)),
       pace: this.shared.pace.pace * part,
       queued: this.shared.queued,
       crowded: this.shared.pace.crowding > 1,
@@ -241,7 +221,6 @@ export class WaitingLineService {
       // token.
       came: number('came') + this.shared.unserved * part,
       units: number('units'),
-      servedTo: number('servedTo'),
     };
   }
 }
@@ -299,9 +278,10 @@ function toWaitingLine(
     ...(digest === undefined ? {} : { digest }),
     draw: JSON.parse(fields.get('draw') ?? 'null') as Draw | null,
     counter: Math.floor(counter.counter),
-    validFrom: counter.validFrom,
+    validFrom: 1,
     last: lastOf(fields, nowMs),
     perSecond: round(counter.perSecond),
+    perSecondMax: round(speedOf(counter, pace.pace)),
     movedMs: counter.openMs,
     unitsPerNumber: round(counter.unitsPerNumber),
     stopped: calling ? (counter.soldOut ? 'sold-out' : null) : 'operator',

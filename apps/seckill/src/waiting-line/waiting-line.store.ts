@@ -2,6 +2,7 @@ import { isRehearsal, type RequestOf, type WaitingLine } from '@floodgate/contra
 import { InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
+import { lineKeysOf } from './line-keys.js';
 import { scripts } from './scripts.js';
 
 const keptMs = 7 * 86_400_000;
@@ -19,17 +20,17 @@ export interface Looked {
 export type Fields = Record<string, string | number>;
 
 /**
- * Stores the waiting lines in Redis. Each line has two hashes: one has the counter, the other the number of each account, by pseudonym. The
- * second needs about 100 MB for a million accounts, and is deleted after the sale, when Postgres has the numbers. Both are in one slot of a
- * cluster. They expire a week after the sale, or two minutes after a rehearsal.
+ * Stores the waiting lines in Redis: their counters, and the number of each person, by pseudonym. The numbers need about 100 MB for a
+ * million persons, and are deleted after the sale, when Postgres has them. All keys expire a week after the sale, or two minutes after a
+ * rehearsal.
  */
 @Injectable()
 export class WaitingLineStore {
   constructor(private readonly redis: Redis) {}
 
   /**
-   * Adds accounts to a line.
-   * @returns the number of each account, in the same order; 0 for accounts that wait for the draw.
+   * Adds persons to a line.
+   * @returns the number of each, in the same order; 0 for those who wait for the draw
    * @throws InfrastructureError; a repeated call returns the same numbers
    */
   async join({
@@ -40,20 +41,26 @@ export class WaitingLineStore {
     closesAtMs,
     joined,
     last,
-  }: RequestOf<'join-line'>): Promise<number[]> {
+  }: RequestOf<'join-line'>): Promise<{ numbers: number[]; ofAccounts: number[] }> {
     const expiresAtMs = closesAtMs + (isRehearsal(saleId) ? rehearsalKeptMs : keptMs);
-    const joining = accounts.flatMap(({ pseudonym, drawn }) => [pseudonym, drawn]);
-    const [, ...numbers] = await scripts.joinLine.run<['joined', ...number[]]>(
+    const joining = accounts.flatMap(({ pseudonym, drawn, ofAccount }) => [
+      pseudonym,
+      drawn,
+      ofAccount?.pseudonym ?? '',
+      ofAccount?.drawn ?? 0,
+    ]);
+    const keys = lineKeysOf(saleId);
+    const [, numbers, ofAccounts] = await scripts.joinLine.run<['joined', number[], number[]]>(
       this.redis,
-      [waitingLineKey(saleId), numbersKey(saleId)],
+      [keys.line, keys.numbers, keys.renewed, keys.used],
       [drawAtMs, opensAtMs, closesAtMs, joined, last, expiresAtMs, ...joining],
     );
-    return numbers;
+    return { numbers, ofAccounts };
   }
 
   /** Reads the line of a sale. Null if the sale has no line. @throws InfrastructureError */
   look(saleId: string): Promise<Looked | null> {
-    return this.read(waitingLineKey(saleId));
+    return this.read(lineKeysOf(saleId).line);
   }
 
   /** Reads the pace that all lines of the platform share, and the reports of the gateways. @throws InfrastructureError */
@@ -63,12 +70,12 @@ export class WaitingLineStore {
 
   /** Writes the next state of a line, unless `version` is outdated. @throws InfrastructureError */
   advance(saleId: string, version: number, fields: Fields): Promise<'advanced' | 'outdated'> {
-    return this.write(waitingLineKey(saleId), version, fields);
+    return this.write(lineKeysOf(saleId).line, version, fields);
   }
 
   /** Writes a line that Redis has lost. @throws InfrastructureError */
   async restore({ saleId, ...waitingLine }: WaitingLine, version: number, counter: string): Promise<void> {
-    const { drawAtMs, opensAtMs, closesAtMs, joined, last, validFrom } = waitingLine;
+    const { drawAtMs, opensAtMs, closesAtMs, joined, last } = waitingLine;
     const { beacon, digest, draw } = waitingLine;
     await this.advance(saleId, version, {
       drawAtMs,
@@ -76,7 +83,6 @@ export class WaitingLineStore {
       closesAtMs,
       joined,
       last,
-      validFrom,
       counter,
       ...(beacon ? { beacon: JSON.stringify(beacon) } : {}),
       ...(digest === undefined ? {} : { digest }),
@@ -97,8 +103,8 @@ export class WaitingLineStore {
     await Promise.all(
       waitingLines
         .filter(({ came }) => came > 0)
-        .map(({ saleId, came, units, servedTo }) =>
-          scripts.reportLine.run<'noted'>(this.redis, [waitingLineKey(saleId)], [came, units, servedTo]),
+        .map(({ saleId, came, units }) =>
+          scripts.reportLine.run<'noted'>(this.redis, [lineKeysOf(saleId).line], [came, units]),
         ),
     );
   }
@@ -110,26 +116,27 @@ export class WaitingLineStore {
 
   /** Which of these sales have a line. @throws InfrastructureError */
   async having(saleIds: readonly string[]): Promise<string[]> {
-    const found = await Promise.all(saleIds.map((saleId) => this.redis.exists(waitingLineKey(saleId)))).catch(asOutage);
+    const found = await Promise.all(saleIds.map((saleId) => this.redis.exists(lineKeysOf(saleId).line))).catch(
+      asOutage,
+    );
     return saleIds.filter((_, at) => found[at] === 1);
   }
 
   /** Which of these accounts are in a line. @returns null if the sale has no line. @throws InfrastructureError */
   async find(saleId: string, pseudonyms: readonly string[]): Promise<string[] | null> {
-    const numbers = await this.redis.hmget(numbersKey(saleId), ...pseudonyms).catch(asOutage);
+    const numbers = await this.redis.hmget(lineKeysOf(saleId).numbers, ...pseudonyms).catch(asOutage);
     const found = pseudonyms.filter((_, at) => numbers[at] !== null);
     return found.length > 0 || (await this.having([saleId])).length > 0 ? found : null;
   }
 
-  /** The numbers of all accounts in a line, page by page. The number is 0 for accounts in the draw. @throws InfrastructureError */
+  /**
+   * The numbers of all persons in a line, page by page. The number is 0 in the draw. A person who has joined again comes twice.
+   * @throws InfrastructureError
+   */
   async *pages(saleId: string): AsyncGenerator<[pseudonym: string, number: number][]> {
-    let cursor = '0';
-    do {
-      const [next, pairs] = await this.redis.hscan(numbersKey(saleId), cursor, 'COUNT', 2_000).catch(asOutage);
-      // The map removes duplicates: Redis may return an account twice, and Postgres cannot write the same row twice in one statement.
-      yield [...mapOf(pairs)].map(([pseudonym, number]) => [pseudonym, Number(number)]);
-      cursor = next;
-    } while (cursor !== '0');
+    const { numbers, renewed } = lineKeysOf(saleId);
+    yield* this.scan(numbers);
+    for await (const page of this.scan(renewed)) if (page.length > 0) yield page;
   }
 
   /**
@@ -137,7 +144,18 @@ export class WaitingLineStore {
    * was called off can be told. @throws InfrastructureError
    */
   async forgetNumbers(saleId: string): Promise<void> {
-    await this.redis.expire(numbersKey(saleId), 60).catch(asOutage);
+    const { numbers, renewed, used, uses } = lineKeysOf(saleId);
+    await Promise.all([numbers, renewed, used, uses].map((key) => this.redis.expire(key, 60))).catch(asOutage);
+  }
+
+  private async *scan(key: string): AsyncGenerator<[pseudonym: string, number: number][]> {
+    let cursor = '0';
+    do {
+      const [next, pairs] = await this.redis.hscan(key, cursor, 'COUNT', 2_000).catch(asOutage);
+      // The map removes duplicates: Redis may return an account twice, and Postgres cannot write the same row twice in one statement.
+      yield [...mapOf(pairs)].map(([pseudonym, number]) => [pseudonym, Number(number)]);
+      cursor = next;
+    } while (cursor !== '0');
   }
 
   private async read(key: string): Promise<Looked | null> {
@@ -160,8 +178,6 @@ export class WaitingLineStore {
 /** The next version of a line. It contains the time, so that versions still increase after Redis has lost the line. */
 export const nextVersion = (version: number): number => Math.max(version + 1, Date.now());
 
-const waitingLineKey = (saleId: string): string => `{${saleId}:line}:line`;
-const numbersKey = (saleId: string): string => `{${saleId}:line}:numbers`;
 const paceKey = 'line-pace:floodgate';
 
 /** The fields of a hash, which Redis returns as `[field, value, field, value, …]`. */

@@ -38,23 +38,23 @@ describe('the next poll of the line', () => {
     for (const [changes, number] of [
       [{}, 500_000],
       [{ state: 'paused' }, 500_000],
-      [{ state: 'sold-out', unitsLeft: 0 }, 500_000],
       [{}, 100],
       [{}, 49],
     ] as const)
       expect(lineRange({ ...crowded, ...changes }, number).least).toBeGreaterThanOrEqual(10 * minute);
   });
 
-  it('misses no call if the line gets twenty times as fast, also on a hidden page', () => {
-    for (const number of [500, 5_000, 50_000, 500_000]) {
-      const calledInMs = placeOf(lineAt(), number).waitMs! / 20;
-      expect(lineRange({ lookAgainMs: Infinity }, number).most).toBeLessThan(calledInMs + 3 * minute);
+  it('comes before the counter can reach the buyer at its full speed, also on a hidden page', () => {
+    for (const number of [5_000, 50_000, 500_000]) {
+      const line = { lookAgainMs: Infinity, perSecond: 5, plannedPerSecond: 1_000 };
+      expect(lineRange(line, number).most).toBeLessThan(number - lineAt().counter);
     }
   });
 
   it('comes soon for the buyers whom returned units can reach', () => {
     const soldOut = { ...crowded, state: 'sold-out', unitsLeft: 0, unitsUnpaid: 40 } as const;
     expect(lineRange(soldOut, 130).most).toBeLessThanOrEqual(15 * second);
+    expect(lineRange(soldOut, 500_000).least).toBeGreaterThan(minute);
   });
 
   it('is spread over the time between the draw and the opening', () => {

@@ -1,7 +1,7 @@
 import type { SaleLine } from '../types.js';
 import type { Place, PlaceState } from './place.js';
 
-/** A call is valid for at least three minutes, so a pause of this length misses none. */
+/** The longest pause of a buyer whose turn is far. */
 const safeMs = 150_000;
 /** A line that has stood still may start again at any time. So its speed counts as at least this many numbers a second. */
 const speedMin = 10;
@@ -39,7 +39,7 @@ export function nextLineLookMs(place: Place, line: SaleLine, nowMs: number): num
   const early = 1 - Math.random() / 5;
   const pacedMs = spread(line.lookAgainMs ?? 0) * (followsLine(place) ? 1 : secondaryFactor);
   const neededMs = Math.max(1_000, neededInMs(place, line, nowMs, early));
-  // The last limit keeps a distant buyer's turn if the line gets up to twenty times as fast.
+  // The last limit is for a distant buyer, because the line may get much faster.
   return Math.min(Math.max(calmMs[place.state] * early, pacedMs), neededMs, (safeMs + neededMs / 10) * early);
 }
 
@@ -50,10 +50,10 @@ export function nextLineLookMs(place: Place, line: SaleLine, nowMs: number): num
 function neededInMs({ state, number, nextUnitsAt }: Place, line: SaleLine, nowMs: number, early: number): number {
   const untilMs = (time: string): number => Math.max(0, Date.parse(time) - nowMs);
   const distance = Math.max(0, (number ?? 0) - line.counter);
-  const speed = line.perSecond ?? line.plannedPerSecond;
+  // The counter moves in rounds while units are scarce, so its measured speed says little about the next seconds.
+  const speed = Math.max(line.perSecond ?? -1, line.plannedPerSecond ?? -1);
   // Older gateways name no speed before they have measured it.
-  const turnMs =
-    early * (speed === undefined ? Math.min(distance, 4_000) : (distance * 1_000) / Math.max(speedMin, speed));
+  const turnMs = early * (speed < 0 ? Math.min(distance, 4_000) : (distance * 1_000) / Math.max(speedMin, speed));
   switch (state) {
     case 'draw': {
       // Each buyer may draw the first number, so all pages must know theirs by the opening, whatever the pace is.
@@ -68,8 +68,8 @@ function neededInMs({ state, number, nextUnitsAt }: Place, line: SaleLine, nowMs
     case 'paused':
       return Math.max(calmMs.paused * early, turnMs / 2);
     case 'sold-out': {
-      // Units that return reach only the next numbers.
-      const rounds = (distance * line.unitsPerNumber) / (line.unitsLeft + line.unitsUnpaid + 1);
+      // Units that return reach the next numbers first, and three times as many in each further round of 20 s.
+      const rounds = Math.log(distance / (2 * (line.unitsLeft + line.unitsUnpaid) + 8) + 1) / Math.log(3);
       // The line's speed is outdated after the wait for a wave, so it counts as a number each millisecond.
       const waveMs = nextUnitsAt ? untilMs(nextUnitsAt) + distance * early : Infinity;
       return Math.min(calmMs[state] * early * Math.max(1, rounds), waveMs);

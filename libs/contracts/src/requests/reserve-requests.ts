@@ -21,6 +21,22 @@ const gates = [
 ] as const;
 export type Gate = (typeof gates)[number];
 
+const pseudonym = z.string().regex(/^[0-9a-f]{32}$/);
+/** A pseudonym, and its number in the draw as the gateway has computed it; 0 before the draw. */
+const entrant = z.object({ pseudonym, drawn: z.int().min(0) });
+
+/** The buyer's place in the waiting line, from the entry token. */
+const placeSchema = z.object({
+  pseudonym,
+  /** 0: the buyer has none. */
+  number: z.int().min(0),
+  /** Decides between buyers who have drawn the same number. */
+  joinedAtMs: z.int().min(0),
+  /** Whether the account has had a reservation in this sale. It is used if Redis has lost which places are used. */
+  hasReserved: z.boolean(),
+});
+export type AttemptPlace = z.infer<typeof placeSchema>;
+
 /** One attempt to reserve. A request contains a batch of attempts. `items` has the format of {@link packItems}. */
 const attemptSchema = z.object({
   rid,
@@ -33,12 +49,17 @@ const attemptSchema = z.object({
   gate: z.enum([...gates, 'readmitted']),
   items: z.string().min(3).max(2048),
   maxTotal,
+  /** Only from gateways, in a sale with a waiting line. */
+  place: placeSchema.optional(),
 });
 export type Attempt = z.infer<typeof attemptSchema>;
 /** An attempt that a gateway sends. */
 export type BuyerAttempt = Attempt & { gate: Gate };
 
-/** How an attempt ends: the words of the reserve script, and two for errors. */
+/**
+ * How an attempt ends: the words of the reserve script, two for errors, and three for an attempt with a place. `waits`: lower numbers may
+ * still take its units. `behind`: the same, and its turn is far. `needs-number`: buyers wait, and this one has no place, or has used it.
+ */
 export const reserveWords = [
   'reserved',
   'replayed',
@@ -53,6 +74,9 @@ export const reserveWords = [
   'overloaded',
   'unavailable',
   'outcome-unknown',
+  'waits',
+  'behind',
+  'needs-number',
 ] as const;
 const attemptResultSchema = z.object({
   word: z.enum(reserveWords),
@@ -71,6 +95,8 @@ const attemptResultSchema = z.object({
   unpaid: z.boolean().optional(),
   /** limit-reached: `limit` counts all variants of the item's product together. */
   ofProduct: z.boolean().optional(),
+  /** waits: when to send the attempt again. */
+  waitMs: z.number().optional(),
 });
 export type AttemptResult = z.infer<typeof attemptResultSchema>;
 
@@ -88,8 +114,6 @@ export type SaleAttempts = z.infer<typeof saleAttemptsSchema>;
 /** Only a gateway that decides this many reservations a second shows what the platform can process. */
 export const busyFrom = 100;
 
-const pseudonym = z.string().regex(/^[0-9a-f]{32}$/);
-
 /** The requests of a buyer who reserves, from the solved challenge to the reservation. */
 export const reserveRequests = {
   /** Marks solved challenges as used until they expire. `fresh` says of each, in the same order, whether this was its first use. */
@@ -97,9 +121,11 @@ export const reserveRequests = {
     challenges: listOf(z.object({ saleId, id: z.string().regex(/^[0-9a-f]{16,64}$/), expiresMs: z.int().min(1) }), 256),
   }).outcome<{ fresh: boolean[] }>(),
   /**
-   * Adds accounts to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in
-   * the draw. `drawn` is the account's number in the draw as the gateway has computed it; 0 before the draw. `joined`
+   * Adds persons to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in the draw. `joined`
    * and `last` are the values that the gateway knows. They are used if Redis has lost the line.
+   *
+   * Earlier releases gave places to accounts, not to persons. `ofAccount` is for an account that is spelled otherwise than its person.
+   * `ofAccounts` has the indexes of those that have a place under it.
    */
   'join-line': toSeckill({
     saleId,
@@ -108,8 +134,8 @@ export const reserveRequests = {
     closesAtMs: nowMs,
     joined: z.int().min(0),
     last: z.int().min(0),
-    accounts: listOf(z.object({ pseudonym, drawn: z.int().min(0) }), 1_000),
-  }).outcome<{ numbers: number[] }>(),
+    accounts: listOf(entrant.extend({ ofAccount: entrant.optional() }), 1_000),
+  }).outcome<{ numbers: number[]; ofAccounts?: number[] }>(),
   /** Which of these pseudonyms are in the waiting line of the sale. Null if it has none. */
   'find-line-places': toSeckill({
     saleId,
@@ -134,8 +160,8 @@ export const reserveRequests = {
     calling: z.boolean(),
     pace: z.int().min(0),
     /**
-     * For each line: the called buyers who tried to reserve for the first time since the last report, their units, and the highest number
-     * served. `known` is the line as the gateway knows it. It is used if Redis has lost the line.
+     * For each line: the called buyers who tried to reserve for the first time since the last report, and their units. `known` is the
+     * line as the gateway knows it. It is used if Redis has lost the line. `servedTo` is 0: only earlier releases require it.
      */
     lines: z.array(
       z.object({

@@ -51,16 +51,15 @@ function play(
 }
 
 describe('buyers who come after the opening', () => {
-  it('ask for a number at the rate that the gateway wants, however many come', () => {
-    for (const perSecond of [1_500, 5_000, 20_000]) {
-      const played = play(waitingLineOf(600), { perSecond, until: 60, seconds: 120 });
-      const settled = played.slice(20, 60).map(({ asked }) => asked);
-      expect(Math.max(...settled)).toBeLessThan(750);
-      expect(Math.min(...settled)).toBeGreaterThan(150);
-      const later = played.slice(90, 110).map(({ asked }) => asked);
-      expect(Math.min(...later)).toBeGreaterThan(200);
-      expect(Math.max(...later)).toBeLessThan(400);
-    }
+  it('ask for a number at about the rate that the gateway wants', () => {
+    const asked = play(waitingLineOf(600), { perSecond: 800, until: 12, seconds: 24 }).map((one) => one.asked);
+    expect(Math.max(...asked.slice(8))).toBeLessThan(500);
+    expect(Math.min(...asked.slice(8))).toBeGreaterThan(150);
+  });
+
+  it('are never told to wait for more than 30 s, however many ask', () => {
+    const played = play(waitingLineOf(600), { perSecond: 20_000, until: 60, seconds: 120 });
+    expect(Math.max(...played.map(({ waitMs }) => waitMs))).toBe(30_000);
   });
 
   it('ask at once if there are few of them, if the line is short, and if there is none', () => {

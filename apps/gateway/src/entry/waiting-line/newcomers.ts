@@ -7,7 +7,8 @@ const wantedPerSecond = { withLongLine: 300, otherwise: 3_000 };
 const expected = 0.01;
 /** Pages decide every three seconds whether they ask, so a shorter wait is none. */
 const waitMinMs = 3_000;
-const waitMaxMs = 3_600_000;
+/** Programs that ignore the wait look like a growing crowd. With this limit, they cannot keep the pages out of the line. */
+const waitMaxMs = 30_000;
 const stepMs = 1_000;
 /** Pages may use a response that is this many steps old. */
 const stepsRead = 3;
@@ -32,7 +33,7 @@ export class Newcomers {
 
   constructor(private readonly waitingLines: WaitingLines) {}
 
-  /** Counts a request for an entry token. */
+  /** Counts an account that asks for an entry token for the first time. */
   came(): void {
     this.requested++;
   }

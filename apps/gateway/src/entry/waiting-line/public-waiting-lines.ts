@@ -41,6 +41,7 @@ export class PublicWaitingLines {
       drawAtMs: this.waitingLines.drawAtMs(document, this.switches.values['line.draw-seconds']),
       nowMs,
     });
-    return { ...view, plannedPerSecond: waitingLine?.perSecond, lookAgainMs: this.pace.pauseMs };
+    const plannedPerSecond = waitingLine?.perSecondMax ?? waitingLine?.perSecond;
+    return { ...view, plannedPerSecond, lookAgainMs: this.pace.pauseMs };
   }
 }

@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import {
-  drawnNumber,
   hash32,
+  personKeyInSale,
   pseudonymOf,
   refuse,
+  type AttemptPlace,
+  type AttemptResult,
   type WaitingLine,
   type Refusal,
   type SaleDocument,
@@ -31,7 +33,6 @@ interface Seen {
   readonly accounts: Set<number>;
   came: number;
   units: number;
-  servedTo: number;
 }
 
 /**
@@ -46,7 +47,7 @@ export class Turns {
    */
   private readonly presses = new QuickLRU<string, Press>({ maxSize: pressesMax });
 
-  /** Drawn numbers, by sale and account. A busy gateway needs them before and after it has read a request. */
+  /** The lowest number that an account can have drawn, by sale and account. */
   private readonly drawn = new QuickLRU<string, number>({ maxSize: pressesMax });
 
   private readonly seen = new Map<string, Seen>();
@@ -67,48 +68,69 @@ export class Turns {
     if (state !== 'valid') return state;
     const number = this.numberIn(document, token);
     if (number === null) return 'called';
-    const waitingLine = this.waitingLines.of(document.saleId);
-    if (number > 0 && waitingLine && number < waitingLine.validFrom) return 'expired';
-    const early = tooEarly(waitingLine, number);
+    const early = tooEarly(this.waitingLines.of(document.saleId), number);
     if (early) return early;
     this.came(document.saleId, accountId);
     return 'called';
   }
 
-  /** Makes the token for an account. @param number 0 if it takes part in the draw, null if it need not wait */
-  issue(document: SaleDocument, accountId: string, expiresMs: number, number: number | null): string {
+  /** Makes the token for an account. @param place null if it need not wait. Its number is 0 if it takes part in the draw */
+  issue(
+    document: SaleDocument,
+    accountId: string,
+    expiresMs: number,
+    place: Omit<AttemptPlace, 'hasReserved'> | null,
+  ): string {
     const { saleId, opensAtMs } = document;
-    return this.entryTokens.issue({ saleId, accountId, notBeforeMs: opensAtMs, expiresMs, number });
+    return this.entryTokens.issue({ saleId, accountId, notBeforeMs: opensAtMs, expiresMs, ...place });
+  }
+
+  /** The place in a valid token, with the number 0 if it has none. Null if the sale has no line. */
+  placeIn(document: SaleDocument, token: string): Omit<AttemptPlace, 'hasReserved'> | null {
+    const entry = this.waitingLines.of(document.saleId) && this.entryTokens.entryOf(token);
+    if (!entry) return null;
+    const number = this.numberIn(document, token) ?? 0;
+    return { pseudonym: pseudonymIn(document, entry), number, joinedAtMs: entry.joinedAtMs ?? 0 };
   }
 
   /**
    * Returns the number in a token: 0 before the draw, null if the token has none. A drawn number is stored in the
    * entry, because the draw never changes.
    */
-  numberIn(document: SaleDocument, token: string): number | null {
+  private numberIn(document: SaleDocument, token: string): number | null {
     const entry: EntryTokenClaims | null = this.entryTokens.entryOf(token);
     if (entry?.number !== inDraw) return entry?.number ?? null;
-    entry.number = this.drawnNumberOf(document, entry.accountId) ?? inDraw;
+    entry.number = this.waitingLines.drawnNumberOf(document, pseudonymIn(document, entry)) ?? inDraw;
     return entry.number;
   }
 
-  /** The number that an account has if it takes part in the draw. Null before the draw. */
-  private drawnNumberOf(document: SaleDocument, accountId: string): number | null {
-    const waitingLine = this.waitingLines.of(document.saleId);
-    const draw = waitingLine ? this.waitingLines.drawOf(document, waitingLine) : null;
-    if (!draw) return null;
+  /** The lowest number that an account has if it takes part in the draw, as a person or, from an earlier release, by itself. */
+  private drawnNumberMin(document: SaleDocument, accountId: string): number | null {
     const name = `${document.saleId} ${accountId}`;
     let number = this.drawn.get(name);
-    if (number === undefined)
-      this.drawn.set(name, (number = drawnNumber(draw.key, pseudonymOf(document.ridSecret, accountId), draw.joined)));
+    if (number === undefined) {
+      const numbers = [...new Set([accountId, personKeyInSale(document, accountId)])].map((key) =>
+        this.waitingLines.drawnNumberOf(document, pseudonymOf(document.ridSecret, key)),
+      );
+      if (!numbers.every((one) => one !== null)) return null;
+      this.drawn.set(name, (number = Math.min(...numbers)));
+    }
     return number;
   }
 
   /** Notes the units that a called buyer got. */
-  served(saleId: string, number: number, units: number): void {
-    const seen = this.seenOf(saleId);
-    seen.units += units;
-    if (units > 0) seen.servedTo = Math.max(seen.servedTo, number);
+  served(saleId: string, units: number): void {
+    this.seenOf(saleId).units += units;
+  }
+
+  /** The refusal for an attempt that seckill has not served, because lower numbers come first. */
+  refusalBehind(saleId: string, number: number, { word }: Pick<AttemptResult, 'word'>): Refusal {
+    return refuse('RATE_LIMITED', 'lower-numbers-first', {
+      scope: 'sale',
+      ...(number > 0 ? { number } : {}),
+      counter: this.waitingLines.of(saleId)?.counter ?? 0,
+      retryAfterMs: word === 'waits' ? retryMinMs : retryMinMs * 2,
+    });
   }
 
   /**
@@ -124,16 +146,16 @@ export class Turns {
 
   private seenOf(saleId: string): Seen {
     let seen = this.seen.get(saleId);
-    if (!seen) this.seen.set(saleId, (seen = { accounts: new Set(), came: 0, units: 0, servedTo: 0 }));
+    if (!seen) this.seen.set(saleId, (seen = { accounts: new Set(), came: 0, units: 0 }));
     return seen;
   }
 
-  /** What was counted since the last call: called buyers who came, their units, and the highest number that got some. */
-  takeServed(saleId: string): { came: number; units: number; servedTo: number } {
-    const { came = 0, units = 0, servedTo = 0 } = this.seen.get(saleId) ?? {};
+  /** What was counted since the last call: called buyers who came, and their units. */
+  takeServed(saleId: string): { came: number; units: number } {
+    const { came = 0, units = 0 } = this.seen.get(saleId) ?? {};
     const seen = this.seen.get(saleId);
     if (seen) Object.assign(seen, { came: 0, units: 0 });
-    return { came, units, servedTo };
+    return { came, units };
   }
 
   forgetExcept(saleIds: ReadonlySet<string>): void {
@@ -152,7 +174,7 @@ export class Turns {
    */
   isBeforeDrawn(document: SaleDocument, accountId: string, authorization: string): boolean {
     const waitingLine = this.waitingLines.of(document.saleId);
-    const number = waitingLine?.stopped ? null : this.drawnNumberOf(document, accountId);
+    const number = this.drawnNumberMin(document, accountId);
     if (number === null || !tooEarly(waitingLine, number)) return false;
     this.presses.set(`${document.saleId} ${authorization}`, { number, isGuess: true });
     return true;
@@ -163,15 +185,23 @@ export class Turns {
     const waitingLine = authorization === undefined ? undefined : this.waitingLines.of(saleId);
     if (!waitingLine) return null;
     const press = this.presses.get(`${saleId} ${authorization}`);
-    // When the units have run out, the counter goes back, but buyers who came without a number need none.
-    if (!press || (press.isGuess && waitingLine.stopped)) return null;
-    return tooEarly(waitingLine, press.number, press.isGuess);
+    return press ? tooEarly(waitingLine, press.number, press.isGuess) : null;
   }
+}
+
+/** Earlier releases gave each account a place of its own, and did not write its pseudonym into the token. */
+function pseudonymIn(document: SaleDocument, entry: EntryTokenClaims): string {
+  const isOfAccount = typeof entry.number === 'number';
+  const { accountId } = entry;
+  return (entry.pseudonym ??= pseudonymOf(
+    document.ridSecret,
+    isOfAccount ? accountId : personKeyInSale(document, accountId),
+  ));
 }
 
 /**
  * Returns the refusal for a number that is not called yet. Accepts a number that will be called within a second,
- * because this gateway's counter is a moment old.
+ * because this gateway's counter is a moment old. Seckill has the last word.
  */
 function tooEarly(waitingLine: WaitingLine | undefined, number: number, isGuess = false): Refusal | null {
   const counter = waitingLine?.counter ?? 0;

@@ -64,7 +64,12 @@ export class WaitingLineReporter implements OnApplicationBootstrap {
         gateway: this.gateway,
         ...load,
         ...attempts,
-        lines: waitingLines.map((known) => ({ saleId: known.saleId, ...this.turns.takeServed(known.saleId), known })),
+        lines: waitingLines.map((known) => ({
+          saleId: known.saleId,
+          ...this.turns.takeServed(known.saleId),
+          servedTo: 0,
+          known,
+        })),
       },
       timeoutMs,
     );

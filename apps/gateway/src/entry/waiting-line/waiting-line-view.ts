@@ -43,7 +43,7 @@ export function waitingLineView({ document, waitingLine, draw, lanes, drawAtMs, 
     draw,
     // The first numbers are called a little before the opening, but nobody can buy yet.
     counter: waitingLine && nowMs >= document.opensAtMs ? waitingLine.counter : 0,
-    validFrom: waitingLine?.validFrom ?? 1,
+    validFrom: 1,
     last: waitingLine?.last ?? 0,
     perSecond: waitingLine && measured ? waitingLine.perSecond : null,
     unitsPerNumber: waitingLine?.unitsPerNumber ?? 1,

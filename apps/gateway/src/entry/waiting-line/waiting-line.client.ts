@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { drawnNumber, pseudonymOf, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { personKeyInSale, pseudonymOf, type Refusal, type RequestOf, type SaleDocument } from '@floodgate/contracts';
 import { Batchers } from '@floodgate/platform';
 import { Backlog } from '../../limits/backlog.js';
 import { TokenBuckets } from '../../limits/token-buckets.js';
@@ -17,15 +17,20 @@ const paceMs = 150;
 
 interface Joining {
   document: SaleDocument;
+  account: RequestOf<'join-line'>['accounts'][number];
+}
+
+/** A person's place in the line. The number is 0 while it takes part in the draw. */
+interface Place {
+  number: number;
   pseudonym: string;
-  drawn: number;
 }
 
 /** Requests numbers in the waiting lines from seckill, for many buyers at once. */
 @Injectable()
 export class WaitingLineClient {
   private readonly letIn = new TokenBuckets(1_024);
-  private readonly batchers = new Batchers<[saleId: string], Joining, number>((_, all) => this.request(all), {
+  private readonly batchers = new Batchers<[saleId: string], Joining, Place>((_, all) => this.request(all), {
     sizeMax: 500,
     batchesInFlightMax: 2,
     paceMs: () => (this.waitingLines.areCalling ? paceMs : 0),
@@ -39,28 +44,29 @@ export class WaitingLineClient {
   ) {}
 
   /**
-   * Whether a buyer needs a number after the opening. While no buyer waits, this gateway admits buyers without a
-   * number, at up to half the speed of the line. A sale without a line gets one when buyers are refused because of
-   * overload.
+   * Whether a buyer gets a number after the opening. A sale without a line gets one when buyers are refused because of overload. In a
+   * sale with a line, a client that knows lines always gets the buyer's place, which decides about returned units too. Other programs are
+   * admitted without a number while no buyer waits, at up to half the speed of the line.
    * @param knows whether the buyer's client supports waiting lines
    */
   mustWait(saleId: string, knows: boolean): boolean {
     const waitingLine = this.waitingLines.of(saleId);
     if (!waitingLine) return knows && this.backlog.isOverloaded;
-    if (waitingLine.last > waitingLine.counter) return true;
+    if (knows || waitingLine.last > waitingLine.counter) return true;
     const perSecond = Math.max(2, waitingLine.perSecond / 2);
     return this.letIn.take(saleId, perSecond * 60, Math.ceil(perSecond), performance.now()) > 0;
   }
 
-  /** @returns the account's number, 0 if it takes part in the draw */
-  async join(document: SaleDocument, accountId: string): Promise<{ number: number; pseudonym: string } | Refusal> {
-    const pseudonym = pseudonymOf(document.ridSecret, accountId);
-    const waitingLine = this.waitingLines.of(document.saleId);
-    const draw = waitingLine ? this.waitingLines.drawOf(document, waitingLine) : null;
-    const drawn = draw ? drawnNumber(draw.key, pseudonym, draw.joined) : 0;
+  /** Returns the place of the account's person. One who has none, or has used it, gets the next number. */
+  async join(document: SaleDocument, accountId: string): Promise<Place | Refusal> {
+    const entrant = (key: string): Joining['account'] => {
+      const pseudonym = pseudonymOf(document.ridSecret, key);
+      return { pseudonym, drawn: this.waitingLines.drawnNumberOf(document, pseudonym) ?? 0 };
+    };
+    const person = personKeyInSale(document, accountId);
+    const account = person === accountId ? entrant(person) : { ...entrant(person), ofAccount: entrant(accountId) };
     try {
-      const number = await this.batchers.request([document.saleId], { document, pseudonym, drawn });
-      return { number: number || drawn, pseudonym };
+      return await this.batchers.request([document.saleId], { document, account });
     } catch (error) {
       if (!(error instanceof NoResponseError)) throw error;
       return error.refusal;
@@ -71,7 +77,7 @@ export class WaitingLineClient {
     return this.waitingLines.drawAtMs(document, this.switches.values['line.draw-seconds']);
   }
 
-  private async request(all: Joining[]): Promise<number[]> {
+  private async request(all: Joining[]): Promise<Place[]> {
     const { document } = all[0]!;
     const { saleId, opensAtMs, closesAtMs } = document;
     const { joined = 0, last = 0 } = this.waitingLines.of(saleId) ?? {};
@@ -84,11 +90,16 @@ export class WaitingLineClient {
         closesAtMs,
         joined,
         last,
-        accounts: all.map(({ pseudonym, drawn }) => ({ pseudonym, drawn })),
+        accounts: all.map(({ account }) => account),
       },
       timeoutMs,
     );
     if (isRefusal(response)) throw new NoResponseError(response);
-    return response.value.numbers;
+    const ofAccounts = new Set(response.value.ofAccounts);
+    return response.value.numbers.map((number, at) => {
+      const { account } = all[at]!;
+      const { pseudonym, drawn } = ofAccounts.has(at) ? account.ofAccount! : account;
+      return { number: number || drawn, pseudonym };
+    });
   }
 }

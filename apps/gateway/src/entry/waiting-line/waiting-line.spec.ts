@@ -1,5 +1,11 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { drawnNumber, type AttemptResult, type WaitingLine, type SaleDocument } from '@floodgate/contracts';
+import {
+  drawnNumber,
+  pseudonymOf,
+  type AttemptResult,
+  type WaitingLine,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { Shutdown, type RequestClient } from '@floodgate/platform';
 import { AttemptCounts } from '../../figures/attempt-counts.js';
 import type { AttemptTallies } from '../../figures/attempt-tallies.js';
@@ -14,6 +20,7 @@ import { EarlyRefusal } from '../admission.js';
 import { WaitingLineReporter, type WaitingLineLoad } from './waiting-line-reporter.js';
 import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { waitingLineStatus } from './waiting-line-view.js';
+import { Newcomers } from './newcomers.js';
 import { Turns } from './turns.js';
 
 let fixture: ReservationFixture;
@@ -152,14 +159,38 @@ describe('a number', () => {
     expect(codeOf(await reserve(token, 'buyer-2'))).toEqual([403, 'ENTRY_TOKEN_INVALID']);
   });
 
-  it('that came too late must be asked for again', async () => {
-    show({ counter: 100, validFrom: 60 });
-    expect(codeOf(await reserve(await tokenOf(59)))).toEqual([403, 'ENTRY_TOKEN_INVALID']);
+  it('is not needed while no buyer waits, but a client that knows the line always gets it', async () => {
+    show({ counter: 1_000 });
+    give(7);
+    expect([(await enter()).json.line, (await enter({ join: true })).json.line.number]).toEqual([null, 7]);
   });
 
-  it('is not needed while no buyer waits', async () => {
-    show({ counter: 1_000 });
-    expect((await enter()).json.line).toBeNull();
+  it('belongs to the person, unless an earlier release has given the account one', async () => {
+    sale = fixture.publish(aSale({ saleId: `Person${sales}`, personRule: 'mailbox' }));
+    show({ counter: 100 });
+    const pseudonymFor = async (accountId: string) => (await enter({ join: true }, accountId)).json.line.pseudonym;
+    expect(await pseudonymFor('Ann+x@shop.example')).toBe(await pseudonymFor('ann@shop.example'));
+    fixture.client.on('join-line', () => ({ ok: true, value: { numbers: [5], ofAccounts: [0] } }));
+    expect(await pseudonymFor('Ann+x@shop.example')).toBe(pseudonymOf(sale.ridSecret, 'Ann+x@shop.example'));
+  });
+
+  it('goes to seckill with the attempt, which is sent again while lower numbers may come', async () => {
+    show({ counter: 100 });
+    const results: AttemptResult[] = [{ word: 'waits', waitMs: 1 }, reserved];
+    fixture.client.on('reserve', () => ({ results: [results.shift()!] }));
+    expect((await reserve(await tokenOf(40))).status).toBe(202);
+    const sent = fixture.client.bodies('reserve').filter(({ saleId }) => saleId === sale.saleId);
+    const place = { pseudonym: pseudonymOf(sale.ridSecret, buyer), number: 40, hasReserved: false };
+    expect(sent.map(({ attempts }) => attempts[0]!.place)).toMatchObject([place, place]);
+  });
+
+  it.each([
+    ['behind', { code: 'RATE_LIMITED', number: 40, counter: 100 }],
+    ['needs-number', { code: 'ENTRY_TOKEN_INVALID' }],
+  ] as const)('that seckill refuses as %s gets a code that released clients act on', async (word, problem) => {
+    show({ counter: 100 });
+    fixture.decide({ word });
+    expect((await reserve(await tokenOf(40))).json).toMatchObject(problem);
   });
 
   it('is computed before the request is read if others wait, and only if it would be too early', async () => {
@@ -175,8 +206,6 @@ describe('a number', () => {
     const body = { entryToken: await tokenOf(600), items: [{ itemId: `${sale.saleId}-1`, quantity: 1 }] };
     await fixture.reserve(sale, { headers: { authorization, 'idempotency-key': 'key-1' }, body });
     expect([isBefore(false), numberShown()]).toEqual([true, 600]);
-    show({ counter: 0, stopped: 'sold-out' });
-    expect(early.isBeforeTurn(sale.saleId, bearer('buyer-2', 'buyer').authorization, true)).toBe(false);
   });
 
   it('is given to as many newcomers as the gateway can take; the others are told when to ask again', async () => {
@@ -204,6 +233,16 @@ describe('a number', () => {
     sale = fixture.publish(aSale({ saleId: `Long${sales}` }));
     show({ counter: 100, last: 1e6 });
     expect(await waitMs()).toBeGreaterThanOrEqual(3_000);
+  });
+
+  it('is not delayed for others by requests without a login, or by an account that asks again', async () => {
+    show({ counter: 100 });
+    const came = jest.spyOn(fixture.gateway.app.get(Newcomers, { strict: false }), 'came');
+    const path = { saleId: sale.saleId };
+    expect((await callOperation(fixture.gateway.app, 'createEntryToken', { path })).status).toBe(401);
+    for (const account of ['buyer-7', 'buyer-7', 'buyer-8']) await enter({ join: true }, account);
+    expect(came).toHaveBeenCalledTimes(2);
+    came.mockRestore();
   });
 
   it('cannot reserve while the gateway does not know the line', async () => {

@@ -74,6 +74,7 @@ paths:
         `Retry-After` of 5 to 60 s.
 
         With `join` it also joins the sale's waiting line, before and after the opening: the token is then valid for the whole wait.
+        A person has one place, and gets a new one at the end after it has got a reservation.
         See `docs/build/waiting-room.md`. A raffle has no line, and gives tokens also during a pause.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
@@ -172,9 +173,9 @@ components:
           type: [string, 'null']
           description: 'SHA-256 of the sorted pseudonyms in the draw, hex. Null until the list is closed.'
         draw: { oneOf: [{ $ref: '#/components/schemas/LineDraw' }, { type: 'null' }] }
-        counter: { type: integer, minimum: 0, description: Numbers from `validFrom` to this one may reserve now. }
+        counter: { type: integer, minimum: 0, description: Numbers up to this one are called. It never goes back. }
         validFrom:
-          { type: integer, minimum: 1, description: Lower numbers came too late. Their accounts can join again. }
+          { type: integer, minimum: 1, description: 'Always 1: a number stays valid until it has got a reservation.' }
         last: { type: integer, minimum: 0, description: The last number that was given. }
         perSecond:
           type: [number, 'null']
@@ -186,11 +187,11 @@ components:
         plannedPerSecond:
           type: number
           minimum: 0
-          description: The speed that the platform expects, also while `perSecond` is null. It is for planning polls, and too rough to show to buyers.
+          description: The speed at which the counter may move, also while `perSecond` is null. It is for planning polls, and too rough to show to buyers.
         lookAgainMs:
           type: integer
           minimum: 0
-          description: How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd. Add up to half of it at random.
+          description: How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd, up to 30 s. Add up to half of it at random.
     LineDraw:
       type: object
       required: [joined, key, seed, digest, beacon]

@@ -22,10 +22,11 @@ paths:
       summary: 'Reserve items: all of them or none'
       description: |-
         A refused request holds no units, except with `OUTCOME_UNKNOWN`. The order of the checks is in
-        `docs/build/api.md#refusals-of-a-reservation`.
+        `docs/build/api.md#refusals-of-a-reservation`. In a sale with a waiting line, the response can take 6 s, while buyers with
+        lower numbers may still come for the same units.
 
         - `INVALID_REQUEST`: a malformed body or key, repeated items, or too many.
-        - `ENTRY_TOKEN_INVALID`: forged, expired, or of another account or sale.
+        - `ENTRY_TOKEN_INVALID`: forged, expired, or of another account or sale; or others wait, and its place is used.
         - `BUYER_BLOCKED`: on the block list. `NOT_ELIGIBLE`: not in the audience.
         - `SALE_NOT_FOUND`: also for drafts, submitted and rejected sales.
         - `SALE_NOT_OPEN`: before `opensAt` by the platform's clock, to the millisecond.

@@ -11,6 +11,9 @@ export const buyerReasons = {
   'solution-needed': 'A correct solution of a fresh challenge for this account and sale is needed.',
   'solution-used': 'This solution was used before; ask for another challenge.',
   'number-not-called': 'The number of this account is not called yet.',
+  'lower-numbers-first': 'Buyers with lower numbers may still take these units. Ask again, and the place is kept.',
+  'number-needed':
+    'Others wait in the line, and this account has no place, or has used it. Ask for another entry token.',
   'order-queued': 'The order is still being made.',
   'entry-token-needed': 'This raffle has a challenge, so an entry needs an entry token.',
   'key-has-other-items': 'The key is bound to other items.',
