@@ -76,7 +76,7 @@ async function expectRemoved({ run }: Platform, id: string): Promise<void> {
   try {
     // Pages may still request the line, so its keys expire two minutes after the end.
     for (const key of await redis.keys(`*${id}*`)) {
-      expect(key).toMatch(/:line}:(line|numbers)$/);
+      expect(key).toMatch(/:line}:\w+$/);
       expect(await redis.pttl(key)).toBeLessThan(180_000);
     }
   } finally {

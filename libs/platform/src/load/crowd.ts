@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Agenda } from './agenda.js';
 import { ConnectionPool } from './connection-pool.js';
 import { LatencyRecorder, type Latency } from './latency-recorder.js';
+import { heldMsOf } from './load-connection.js';
 import { numberOf, Places } from './places.js';
 import { TextStore } from './text-store.js';
 
@@ -45,7 +46,7 @@ export interface CrowdResult {
   readonly answers: ReadonlyMap<number, number>;
   /** Reservation requests that failed, by problem code. */
   readonly errors: ReadonlyMap<string, number>;
-  /** How long reservation requests took, from sending to the response. Without those of machines, whose responses may wait. */
+  /** How long reservation requests took, without their wait for lower numbers. Without those of machines, whose responses may wait. */
   readonly answerMs: Latency;
   /** After the opening. */
   readonly joinsPerSecond: number;
@@ -83,7 +84,7 @@ const lingerMs = 10_000;
 const drawLateMaxMs = 5_000;
 /** HTTP statuses after which a buyer stops trying: reserved, or sold out. */
 const served: ReadonlySet<number> = new Set([202, 409]);
-/** HTTP statuses that do not count as errors: the buyer's number is not called yet, or the time to reserve is over. */
+/** HTTP statuses that do not count as errors: the buyer needs a number, or it is not the buyer's turn yet. */
 const expected: ReadonlySet<number> = new Set([403, 429]);
 /** Late buyers decide after each of these pauses whether they ask for a number, as the storefront's pages do. */
 const decideMs = 3_000;
@@ -293,14 +294,14 @@ export class Crowd {
         this.count(status, 1);
         const isEarly = status === 429 && text.includes('"counter"');
         if (isEarly) this.counts.early++;
-        else if (buyer >= this.plan.machines) this.responseMs.add(nowMs - sentAtMs);
+        else if (buyer >= this.plan.machines) this.responseMs.add(nowMs - sentAtMs - heldMsOf(text.toString('latin1')));
         if (served.has(status)) {
           this.counts.served++;
           return;
         }
         if (!expected.has(status)) this.noteError(codeOf(status, text), 1);
         if (buyer < this.plan.machines) this.presses.add(sentAtMs + second, buyer);
-        else if (status === 403) this.joins.add(nowMs, buyer); // The time to reserve is over: the buyer joins again.
+        else if (status === 403) this.joins.add(nowMs, buyer); // Others wait, so the buyer needs a number.
         else this.presses.add(nowMs + retryAfterMs(text), buyer);
       },
     );

@@ -71,7 +71,7 @@ async function search(subject: FloodgateSubject, { visitors, signal, note }: Rou
 /** The figures are those of the largest crowd that was held, or else of the smallest one. */
 function measurementOf(steps: readonly OpeningResult[], visitorsMax: number): Measurement {
   const { held, failed } = boundsOf(steps);
-  const { visitors, seconds, cpuUs, memoryBytes, latencyMs, requests, load, line } = (held ?? failed)!;
+  const { visitors, seconds, cpuUs, memoryBytes, latencyMs, requests, load, passed, held: waits } = (held ?? failed)!;
   return {
     operations: visitors,
     seconds,
@@ -82,9 +82,9 @@ function measurementOf(steps: readonly OpeningResult[], visitorsMax: number): Me
     extra: {
       visitors: held?.visitors ?? 0,
       'smallest crowd that failed': failed?.visitors ?? 0,
-      'overtaken visitors': line.overtaken,
-      'visitors passed because they asked late': line.late,
-      'wait for lower numbers, p99 ms': line.waitMs.p99,
+      'overtaken visitors': passed.overtaken,
+      'visitors passed because they asked late': passed.late,
+      'wait for lower numbers, p99 ms': waits.ms.p99,
       'requests per visitor': requests / visitors,
       'platform while they arrive, % of its core': load.arrival * 100,
       'platform at its peak, % of its core': load.platformPeak * 100,
@@ -104,14 +104,14 @@ function limitOf(held: OpeningResult | undefined, failed: OpeningResult | undefi
 }
 
 function lineOf(result: OpeningResult): string {
-  const { visitors, isHeld, paid, slowShare, failures, latencyMs, line, load, audit } = result;
+  const { visitors, isHeld, paid, slowShare, failures, latencyMs, held, passed, load, audit } = result;
   return [
     `${count(visitors)} visitors: ${isHeld ? 'held' : 'failed'}`,
     `${paid} units paid`,
     `${percent(slowShare, 2)} slow`,
     `p99 ${count(Math.round(latencyMs.p99))} ms`,
-    `${count(line.overtaken)} overtaken, ${count(line.late)} late`,
-    `${count(line.waited)} waited for lower numbers, p99 ${count(Math.round(line.waitMs.p99))} ms`,
+    `${count(passed.overtaken)} overtaken, ${count(passed.late)} late`,
+    `${count(held.count)} waited for lower numbers, p99 ${count(Math.round(held.ms.p99))} ms`,
     ...[...failures].map(([status, all]) => `${count(all)} × ${status === 0 ? 'no response' : status}`),
     `platform ${percent(load.platformPeak)}, generator ${percent(load.generatorPeak)}`,
     `audit ${audit}`,

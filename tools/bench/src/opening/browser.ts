@@ -1,7 +1,7 @@
 import { get, type IncomingMessage } from 'node:http';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 
-import { LoadConnection } from '@floodgate/platform/load';
+import { heldMsOf, LoadConnection } from '@floodgate/platform/load';
 import { addressOf } from '../subjects/subject.js';
 import { browserHeaders, type Destination } from './browser-headers.js';
 
@@ -13,11 +13,17 @@ export interface SentRequest {
   readonly headers: Readonly<Record<string, string>>;
 }
 
+export const isReservation = ({ method, path }: SentRequest): boolean =>
+  method === 'POST' && path.endsWith('/reservations');
+
 /** Hears of all requests of a crowd. */
 export interface Observer {
   sent(request: SentRequest): void;
-  /** @param status 0: the connection broke */
-  received(request: SentRequest, status: number, text: string, ms: number): void;
+  /**
+   * @param status 0: the connection broke
+   * @param heldMs the part of `ms` for which a reservation has waited for lower numbers
+   */
+  received(request: SentRequest, status: number, text: string, ms: number, heldMs?: number): void;
 }
 
 interface Received {
@@ -117,7 +123,8 @@ export class Browser {
         this.connection.send(lines, (status, bytes) => {
           if (this.isClosed) return;
           const response = receivedOf(status, bytes, destination === 'empty');
-          this.observer.received(request, status, response.text, performance.now() - sentAtMs);
+          const heldMs = isReservation(request) ? heldMsOf(response.head) : 0;
+          this.observer.received(request, status, response.text, performance.now() - sentAtMs, heldMs);
           if (/\r\nconnection: close/i.test(response.head)) this.connection = this.connect();
           this.queue.shift();
           this.queue[0]?.();

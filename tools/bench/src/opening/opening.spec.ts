@@ -1,8 +1,10 @@
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 
 import { ResponseTimes } from './response-times.js';
 import { nextCrowd, type Step } from './search.js';
 import { SeenLine } from './seen-line.js';
+
+const reservation = { method: 'POST', path: '/reservations', headers: {} };
 
 describe('the search for the largest crowd', () => {
   /** The crowds that are tried on a platform that holds so many visitors. */
@@ -40,41 +42,26 @@ describe('the response times of a crowd', () => {
     times.received(request, status, text, ms);
     expect([times.requests, times.slow]).toEqual([1, slow]);
   });
+
+  it.each([
+    [3_999, 3_000, 0],
+    [4_000, 3_000, 1],
+    [9_000, 9_000, 1],
+  ])('a reservation after %d ms, of which it was held for %d ms, makes %d slow', (ms, heldMs, slow) => {
+    const times = new ResponseTimes();
+    times.received(reservation, 202, '', ms, heldMs);
+    expect([times.held, times.slow]).toEqual([1, slow]);
+  });
 });
 
-describe('the attempts of a crowd, for one unit', () => {
-  afterEach(() => void jest.restoreAllMocks());
-
-  /** All are called at 0 ms. Each visitor, from number 1 on, has the times of its request and response, and the status. */
-  function seen(...visitors: (readonly [sentAtMs: number, answeredAtMs: number, status: number] | 'gone')[]) {
-    const now = jest.spyOn(performance, 'now').mockReturnValue(0);
-    const times = new ResponseTimes();
-    const line = new SeenLine(times, 1);
-    for (const [nth, attempt] of visitors.entries()) {
-      const observer = line.observer(() => nth + 1);
-      observer.received({ method: 'GET', path: '/line', headers: {} }, 200, '{"counter":9}', 1);
-      if (attempt === 'gone') continue;
-      const [sentAtMs, answeredAtMs, status] = attempt;
-      const request = { method: 'POST', path: '/reservations', headers: {} };
-      now.mockReturnValue(sentAtMs);
-      observer.sent(request);
-      observer.received(request, status, '"SOLD_OUT"', answeredAtMs - sentAtMs);
-    }
-    return { ...line.end(), slow: times.slow };
+it('the line that a crowd sees shows who was overtaken, and who was late', () => {
+  const line = new SeenLine();
+  for (const [at, status] of [409, null, 202, 409].entries()) {
+    const observer = line.observer(() => at + 1, new ResponseTimes());
+    observer.received({ method: 'GET', path: '/line', headers: {} }, 200, '{"counter":9}', 1);
+    if (status === null) continue;
+    observer.sent(reservation);
+    observer.received(reservation, status, '', 1);
   }
-
-  it('are not slow while they wait for a lower number', () => {
-    expect(seen([2_000, 2_010, 202], [0, 2_999, 409])).toMatchObject({ slow: 0, waited: 1, overtaken: 0 });
-    expect(seen('gone', [0, 3_999, 202])).toMatchObject({ slow: 0, waited: 1, overtaken: 0, late: 1 });
-  });
-
-  it('are slow a second after the lower number has asked or let its time pass, and if no number is lower', () => {
-    expect(seen([2_000, 2_010, 202], [0, 3_000, 409]).slow).toBe(1);
-    expect(seen('gone', [0, 4_000, 202]).slow).toBe(1);
-    expect(seen([0, 1_000, 202]).slow).toBe(1);
-  });
-
-  it('show a visitor who was overtaken', () => {
-    expect(seen([2_000, 2_010, 409], [0, 10, 202]).overtaken).toBe(1);
-  });
+  expect(line.passed).toEqual({ overtaken: 1, late: 1 });
 });

@@ -9,7 +9,7 @@ import { Browsers } from '../subjects/shop.js';
 import { Browser } from './browser.js';
 import { makeOpeningSale } from './opening-sale.js';
 import { ResponseTimes } from './response-times.js';
-import { SeenLine, type LineResult } from './seen-line.js';
+import { SeenLine } from './seen-line.js';
 import type { Storefront } from './storefront.js';
 import { Visitor, type Scene } from './visitor.js';
 
@@ -38,9 +38,11 @@ export interface OpeningResult extends Pick<Measurement, 'seconds' | 'cpuUs' | '
   readonly requests: number;
   readonly slowShare: number;
   readonly failures: ReadonlyMap<number, number>;
-  /** Without the time for which reservations wait for lower numbers. `line` has that. */
+  /** Without the time for which reservations wait for lower numbers. */
   readonly latencyMs: Latency;
-  readonly line: LineResult;
+  /** The reservations that have waited for lower numbers, and for how long. */
+  readonly held: { readonly count: number; readonly ms: Latency };
+  readonly passed: SeenLine['passed'];
   /** Shares of one core. The peaks are those of the busiest five seconds. */
   readonly load: { readonly arrival: number; readonly platformPeak: number; readonly generatorPeak: number };
 }
@@ -81,7 +83,7 @@ export async function playOpening(subject: FloodgateSubject, plan: OpeningPlan):
 class Opening {
   private readonly times = new ResponseTimes();
   private readonly visitors: Visitor[] = [];
-  private readonly line: SeenLine;
+  private readonly line = new SeenLine();
   private readonly provider: Browsers;
   private readonly scene: Scene;
   private paid = 0;
@@ -95,7 +97,6 @@ class Opening {
   ) {
     const { least, most } = plan.thinkMs;
     const think = (): Promise<void> => pause(least + Math.random() * (most - least));
-    this.line = new SeenLine(this.times, plan.units);
     this.provider = new Browsers(subject.origin.origin);
     this.scene = {
       storefront: plan.storefront,
@@ -135,17 +136,16 @@ class Opening {
     }
     const peakOf = (name: keyof Sample, all = samples): number => Math.max(0, ...all.map((one) => one[name]));
     const arrival = samples.filter(({ atMs }) => atMs <= opensAtMs - plan.drawSeconds * 1_000 + sampleMs / 2);
-    const usage = used();
-    const line = this.line.end();
     return {
-      ...usage,
-      line,
+      ...used(),
       visitors: plan.visitors,
       paid: this.paid,
       requests: times.requests,
       slowShare: times.slow / times.requests,
       failures: times.failures,
       latencyMs: times.latency,
+      held: { count: times.held, ms: times.heldMs },
+      passed: this.line.passed,
       load: {
         arrival: peakOf('platform', arrival),
         platformPeak: peakOf('platform'),
@@ -163,7 +163,7 @@ class Opening {
   private arrive(): void {
     const nth = this.visitors.length;
     const token = signToken(this.subject.run.jwtSecret, `${this.sale.id}-${nth}`, ['buyer']);
-    const observer = this.line.observer(() => visitor.number);
+    const observer = this.line.observer(() => visitor.number, this.times);
     const visitor: Visitor = new Visitor(this.scene, new Browser(this.scene.origin, nth, observer), token);
     this.visitors.push(visitor);
     visitor.visit().then(

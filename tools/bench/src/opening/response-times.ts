@@ -1,25 +1,38 @@
 import { LatencyRecorder, type Latency } from '@floodgate/platform/load';
-import type { Observer, SentRequest } from './browser.js';
+import { isReservation, type Observer, type SentRequest } from './browser.js';
 
 const slowMs = 1_000;
+/** The longest that a gateway may hold a reservation open. A longer wait counts as response time. */
+const heldMaxMs = 5_500;
 
-/** Counts the responses of a crowd. Failures, refusals for overload and missing responses count as slow. */
+/**
+ * Counts the responses of a crowd. Failures, refusals for overload and missing responses count as slow. A reservation's
+ * wait for lower numbers is counted apart.
+ */
 export class ResponseTimes implements Observer {
   requests = 0;
+  /** Reservations that have waited for lower numbers. */
+  held = 0;
   /** By status; 0: the connection broke. */
   readonly failures = new Map<number, number>();
   private slowResponses = 0;
   private readonly times = new LatencyRecorder();
-  /** The requests without a response, and when they were sent. */
+  private readonly waits = new LatencyRecorder();
+  /** The requests without a response, and from when they are slow. */
   private readonly open = new Map<SentRequest, number>();
 
-  sent(request: SentRequest, agoMs = 0): void {
+  sent(request: SentRequest): void {
     this.requests++;
-    this.open.set(request, performance.now() - agoMs);
+    this.open.set(request, performance.now() + slowMs + (isReservation(request) ? heldMaxMs : 0));
   }
 
-  received(request: SentRequest, status: number, text: string, ms: number): void {
+  received(request: SentRequest, status: number, text: string, allMs: number, heldMs = 0): void {
     this.open.delete(request);
+    if (heldMs > 0) {
+      this.held++;
+      this.waits.add(heldMs);
+    }
+    const ms = allMs - Math.min(heldMs, heldMaxMs);
     this.times.add(ms);
     const isFailure = !isExpected(status, text);
     if (isFailure) this.failures.set(status, (this.failures.get(status) ?? 0) + 1);
@@ -28,16 +41,20 @@ export class ResponseTimes implements Observer {
 
   /** With the requests that have waited too long already. */
   get slow(): number {
-    const sentBeforeMs = performance.now() - slowMs;
-    return this.slowResponses + [...this.open.values()].filter((sentAtMs) => sentAtMs <= sentBeforeMs).length;
+    const nowMs = performance.now();
+    return this.slowResponses + [...this.open.values()].filter((slowFromMs) => slowFromMs <= nowMs).length;
   }
 
   get latency(): Latency {
     return this.times.latency;
   }
+
+  get heldMs(): Latency {
+    return this.waits.latency;
+  }
 }
 
-/** A success, a sale that is not open yet or sold out, or a number that is not called yet. */
+/** A success, a sale that is not open yet or sold out, or a number whose turn has not come. */
 const isExpected = (status: number, text: string): boolean =>
   (status >= 200 && status < 300) ||
   status === 304 ||

@@ -178,7 +178,8 @@ describe('a number', () => {
     show({ counter: 100 });
     const results: AttemptResult[] = [{ word: 'waits', waitMs: 1 }, reserved];
     fixture.client.on('reserve', () => ({ results: [results.shift()!] }));
-    expect((await reserve(await tokenOf(40))).status).toBe(202);
+    const held = { 'server-timing': expect.stringMatching(/^held;dur=\d+$/) };
+    expect(await reserve(await tokenOf(40))).toMatchObject({ status: 202, headers: held });
     const sent = fixture.client.bodies('reserve').filter(({ saleId }) => saleId === sale.saleId);
     const place = { pseudonym: pseudonymOf(sale.ridSecret, buyer), number: 40, hasReserved: false };
     expect(sent.map(({ attempts }) => attempts[0]!.place)).toMatchObject([place, place]);
