@@ -29,14 +29,15 @@ function zoneText(language: string): string {
   return [offset, Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll('_', ' ')].filter(Boolean).join(', ');
 }
 
-/** The fields of one step of the editor. */
+/** The fields of one step of the editor. The `proposed` ones are never behind "More settings". */
 export function SaleFields({
   step,
   isNew = true,
+  proposed = [],
   values,
   errors,
   onChange,
-}: Props & { step: FormStep; isNew?: boolean }): JSX.Element {
+}: Props & { step: FormStep; isNew?: boolean; proposed?: readonly FieldName[] }): JSX.Element {
   const t = useTermTexts();
   // Buyers know the times of an approved sale, so none of them moves by itself.
   const { isApproved } = useFixed();
@@ -46,7 +47,9 @@ export function SaleFields({
   const isHere = (name: FieldName): boolean => (name === 'mode' && !isNew ? 'details' : stepOf(name)) === step;
   const names = fieldNames.filter((name) => hasField(values, name) && isHere(name));
   // Only an audience protects a raffle from people with many accounts.
-  const rare = names.filter((name) => formFields[name].isRare && !(name === 'audience' && isRaffle(values)));
+  const rare = names.filter(
+    (name) => formFields[name].isRare && !proposed.includes(name) && !(name === 'audience' && isRaffle(values)),
+  );
   const usual = names.filter((name) => !rare.includes(name));
   return (
     <div class="card sale-fields">
@@ -118,7 +121,9 @@ function SaleField({ name, values, errors, onChange }: Props & { name: FieldName
     return (
       <label class="check">
         <input type="checkbox" checked={value} onChange={() => set(!value)} />
-        {label}
+        <span>
+          {label} {hint && <small>{hint}</small>}
+        </span>
       </label>
     );
   if (input === 'choice') return <Choice name={name} value={value} onChoose={set} />;

@@ -59,7 +59,10 @@ export const useTermTexts = textsOf({
         placeholder: 'no limit',
       },
       retry: { label: 'After a declined payment, buyers can try again' },
-      wishes: { label: 'Offer a waitlist for sold-out products' },
+      wishes: {
+        label: 'Offer a waitlist for sold-out products',
+        hint: 'Returned and added units go to the buyers on it, in the order of the waiting line. New sales with sizes or other variants start with it.',
+      },
       lateOrders: { label: 'Accept late payments while stock lasts' },
       challenge: { label: 'Slow down bots with an automatic browser check' },
       allCodes: { label: 'Open only if there is a code for every unit' },
@@ -181,7 +184,10 @@ export const useTermTexts = textsOf({
       attemptsPerMinute: { label: '每位买家每分钟尝试次数', placeholder: '不限' },
       totalAttemptsPerMinute: { label: '所有买家每分钟尝试次数', hint: '每台服务器单独计数。', placeholder: '不限' },
       retry: { label: '付款被拒后，买家可以重试' },
-      wishes: { label: '退回的商品留给候补名单中的买家' },
+      wishes: {
+        label: '为售罄的商品提供候补名单',
+        hint: '退回和追加的商品按排队顺序留给候补的买家。含尺码等规格的新活动默认开启。',
+      },
       lateOrders: { label: '付款超时后，如有剩余仍可成交' },
       challenge: { label: '增加机器人的难度：浏览器需要解一道小题' },
       allCodes: { label: '每件都有兑换码时才开始' },
