@@ -1,6 +1,7 @@
 import { createHash, createHmac } from 'node:crypto';
 import { z } from 'zod';
 import { saleKey } from './ids.js';
+import { personKeyInSale, type CountingSale } from './person.js';
 
 /** A round of the public beacon drand. `randomness` is the SHA-256 of the signature; both are hex. */
 export interface BeaconRound {
@@ -59,6 +60,13 @@ export interface Draw {
  */
 export const pseudonymOf = (secretHex: string, accountId: string): string =>
   createHmac('sha256', saleKey(secretHex)).update(`account in export: ${accountId}`).digest('hex').slice(0, 32);
+
+/**
+ * The pseudonyms under which a line may have the place of an account; the first that it has counts. A place is stored under the
+ * person's key, but earlier releases stored it under the account.
+ */
+export const placePseudonymsOf = (sale: CountingSale & { ridSecret: string }, accountId: string): string[] =>
+  [...new Set([accountId, personKeyInSale(sale, accountId)])].map((name) => pseudonymOf(sale.ridSecret, name));
 
 /**
  * The seed of the sale's draw, hex. It follows from the sale's secret, which never changes, so the platform cannot change it after buyers

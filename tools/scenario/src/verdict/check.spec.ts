@@ -112,6 +112,12 @@ describe('the checker accepts in a waiting line', () => {
     expect(findViolations(sale)).toMatchObject([{ kind: 'unexplained', subject: 'draw' }]);
   });
 
+  it('a new number of a buyer who has reserved', () => {
+    const sale = cleanSale();
+    sale.line.places.get('ann')!.numbers.add(lineNumberOf(sale, 'ann')).add(9);
+    expect(findViolations(sale)).toEqual([]);
+  });
+
   it('a number that is reached within a second, and a new number of a buyer who came too late', () => {
     const sale = cleanSale();
     attempt(sale, 'k5', 'eve', [['S-2', 1]], [accepted('S.r5', 5)]);

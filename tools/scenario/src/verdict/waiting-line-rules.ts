@@ -26,21 +26,24 @@ export const drawIn = ({ looks }: SeenWaitingLine): Draw | null => looks.at(-1)?
 export const isDrawn = ({ inDraw, numbers }: SeenPlace, draw: Draw): boolean =>
   inDraw || [...numbers].some((number) => number <= draw.joined);
 
-/** The account's number: from the public key if it took part in the draw, otherwise the last one that a response contained. */
+/** The account's first number that has not expired: from the public key if it took part in the draw, otherwise from a response. */
 export function numberOf(line: SeenWaitingLine, place: SeenPlace): number | null {
   const draw = drawIn(line);
-  const last = Math.max(0, ...place.numbers);
-  if (!draw || !isDrawn(place, draw) || last > draw.joined) return last || null;
-  return drawnNumber(draw.key, place.pseudonym, draw.joined);
+  const drawn = draw && isDrawn(place, draw) ? [drawnNumber(draw.key, place.pseudonym, draw.joined)] : [];
+  const later = [...place.numbers].filter((number) => number > (draw?.joined ?? 0)).sort((a, b) => a - b);
+  const numbers = [...drawn, ...later];
+  return numbers.find((number) => number >= validFromOf(line)) ?? numbers.at(-1) ?? null;
 }
 
-/** An account gets another number only if the old one has expired. */
+/** An account gets another number only if a reservation has used the old one, or if an earlier release let it expire. */
 function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Violation> {
   const validFrom = validFromOf(evidence.line);
+  const reserved = reservationCounts(evidence);
   for (const [buyer, numbers] of reportedNumbers(evidence)) {
     const valid = [...numbers].filter((number) => number >= validFrom);
-    if (valid.length > 1)
-      yield violation('duplicated', buyer, `account ${buyer} has the numbers ${valid.join(' and ')}`, valid.length - 1);
+    const extra = valid.length - 1 - (reserved.get(buyer) ?? 0);
+    if (extra > 0)
+      yield violation('duplicated', buyer, `account ${buyer} has the numbers ${valid.join(' and ')}`, extra);
   }
 }
 
@@ -67,19 +70,17 @@ function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Violation
     );
 }
 
-/**
- * Each account has the number that the draw gave it. Ignores expired numbers, because an account that comes too late
- * gets another number.
- */
+/** Each account has the number that the draw gave it, until that is used or has expired. */
 function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Violation> {
   const { line } = evidence;
   const draw = line && drawIn(line);
   if (!draw) return;
+  const reserved = reservationCounts(evidence);
   for (const [buyer, numbers] of reportedNumbers(evidence)) {
     const place = line.places.get(buyer)!;
     if (!isDrawn(place, draw)) continue;
     const drawn = drawnNumber(draw.key, place.pseudonym, draw.joined);
-    const other = [...numbers].find((number) => number !== drawn);
+    const other = [...numbers].find((number) => number !== drawn && !(number > draw.joined && reserved.has(buyer)));
     if (other !== undefined && drawn >= validFromOf(line))
       yield violation('unexplained', buyer, `account ${buyer} has number ${other}, and the key gives ${drawn}`);
   }
@@ -107,6 +108,14 @@ function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Violation> {
         `number ${number} was served before number ${earlier.number}, which had come and was refused as too early`,
       );
   }
+}
+
+/** How many attempts of each account got a reservation. */
+function reservationCounts({ attempts }: Evidence): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const { buyer, exchanges } of attempts.values())
+    if (exchanges.some(({ word }) => word === 'ACCEPTED')) counts.set(buyer, (counts.get(buyer) ?? 0) + 1);
+  return counts;
 }
 
 /** Lower numbers have expired. */

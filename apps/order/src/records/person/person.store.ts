@@ -2,8 +2,9 @@ import {
   personKeyInSaleSql,
   personKey,
   parseMailbox,
-  pseudonymOf,
+  placePseudonymsOf,
   type PersonalRecords,
+  type PersonRule,
   type Remainders,
 } from '@floodgate/contracts';
 import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
@@ -131,14 +132,14 @@ export class PersonStore {
 
 /** The pseudonyms that these accounts have in the waiting lines. */
 async function linePlacesOf(from: Transaction | Database, accountIds: readonly string[]): Promise<Person> {
-  const sales = await from.query<{ saleId: string; secret: string }>(
-    `SELECT s.sale_id AS "saleId", s.rid_secret AS secret FROM sale s,
+  const sales = await from.query<{ saleId: string; ridSecret: string; personRule: PersonRule }>(
+    `SELECT s.sale_id AS "saleId", s.rid_secret AS "ridSecret", s.person_rule AS "personRule" FROM sale s,
        LATERAL (SELECT FROM line_place WHERE sale_id = s.sale_id LIMIT 1) AS line`,
   );
-  return {
-    lineSaleIds: sales.flatMap(({ saleId }) => accountIds.map(() => saleId)),
-    linePseudonyms: sales.flatMap(({ secret }) => accountIds.map((accountId) => pseudonymOf(secret, accountId))),
-  };
+  const places = sales.flatMap((sale) =>
+    accountIds.flatMap((accountId) => placePseudonymsOf(sale, accountId)).map((pseudonym) => ({ ...sale, pseudonym })),
+  );
+  return { lineSaleIds: places.map(({ saleId }) => saleId), linePseudonyms: places.map(({ pseudonym }) => pseudonym) };
 }
 
 const keySql = personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = o.sale_id)', 'o.account_id');
