@@ -230,11 +230,13 @@ export const messages = {
    * seckill → order: places in a sale's waiting line, to be kept for the proof: when the list of the draw is closed, and all again after
    * the end of the sale. The draw itself follows without places.
    * `places`: pseudonym and number; 0 took part in the draw, from which its number follows.
+   * `lastPlaces`: items, each with the highest number that reserved it. They follow without places whenever they change.
    */
   'record-line': z.object({
     saleId: idSchema,
     draw: drawSchema.nullable(),
     places: z.array(z.tuple([z.string().regex(/^[0-9a-f]{32}$/), z.int().min(0)])).max(5_000),
+    lastPlaces: z.array(z.tuple([idSchema, z.int().min(1)])).optional(),
   }),
   /**
    * order → seckill: rows and allotments of one lane as Postgres has them; apply only newer versions. An allotment that shrank comes

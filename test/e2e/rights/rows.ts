@@ -66,7 +66,7 @@ const written: Record<string, Row> = {
   ...each(
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
-    getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
+    explainPlace getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
     getSaleDefaults saveSaleDefaults getApprovers
     listEarlierProducts listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere`,

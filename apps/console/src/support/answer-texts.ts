@@ -61,6 +61,9 @@ const english = {
   kept: (f: Facts) => `your order of ${f.items} is paid.`,
   noOrder: (sale: string) => `you have no order in “${sale}”.`,
   line: (number: number) => `Your number in the waiting line was ${number}.`,
+  lastPlace: (item: string, number: number) => `The highest number in the line that reserved ${item} was ${number}.`,
+  higherNumber:
+    'A higher number can get a unit if a lower one asks too late, for another item, or for more units than are left or allowed. We have no record of refused attempts.',
   entered: ({ title, number, isOut }: RaffleEntry) =>
     isOut
       ? `Your entry in the raffle for ${title} is no longer valid.`
@@ -101,6 +104,9 @@ const chinese: typeof english = {
   kept: (f) => `您的订单（${f.items}）已付款。`,
   noOrder: (sale) => `您在“${sale}”中没有订单。`,
   line: (number) => `您的排队号码是 ${number}。`,
+  lastPlace: (item, number) => `排队的买家中，抢到 ${item} 的最大号码是 ${number}。`,
+  higherNumber:
+    '如果号码靠前的买家下单过晚、选择了其他商品，或购买数量超出剩余库存或限购数量，号码靠后的买家也可能抢到。被拒绝的尝试没有记录。',
   entered: ({ title, number, isOut }) =>
     isOut
       ? `您对 ${title} 的抽签报名已失效。`
@@ -189,10 +195,13 @@ export function answerWithoutOrder(events: Timeline['events'], sale: string, rea
   // In a raffle, the number explains the result, and not the time at which a product sold out.
   const entry = events.find(({ raffleEntry }) => raffleEntry)?.raffleEntry;
   if (entry) return letter([t.noOrder(sale), t.entered(entry)], null, reader);
-  const reported = events.flatMap(({ at, about }) => {
+  const reported = events.flatMap(({ at, about, lastPlace }) => {
+    if (lastPlace) return [t.lastPlace(lastPlace.title, lastPlace.number)];
     if (about?.kind === 'line') return [t.line(about.number ?? 0)];
     if (about?.kind === 'sold-out' && at) return [t.soldOut(about.title ?? '', time(at))];
     return about?.kind === 'never-sold-out' ? [t.neverSoldOut(about.title ?? '')] : [];
   });
-  return letter([t.noOrder(sale), ...reported], null, reader);
+  const own = events.find(({ about }) => about?.kind === 'line')?.about?.number ?? Infinity;
+  const wasPassed = events.some(({ lastPlace }) => lastPlace && lastPlace.number > own);
+  return letter([t.noOrder(sale), ...reported, ...(wasPassed ? [t.higherNumber] : [])], null, reader);
 }

@@ -56,6 +56,17 @@ describe('the answer to a buyer', () => {
     expect(answer).not.toMatch(/sold out/);
   });
 
+  it.each([
+    [812, /reserved Kettle was 812\.\n/],
+    [5211, /reserved Kettle was 5211\. A higher number can get a unit if/],
+  ])('tells number 5210 that the last place was %i, and explains a higher one', (number, expected) => {
+    const events = [
+      { about: { kind: 'line' as const, number: 5210 } },
+      { lastPlace: { itemId: 'S-1', title: 'Kettle', number } },
+    ].map((event) => ({ at: null, saleId: 'S', orderId: null, text: '', ...event }));
+    expect(answerWithoutOrder(events, 'Autumn', reader)).toMatch(expected);
+  });
+
   it('explains why somebody got nothing', () => {
     const events = [
       { at: null, about: { kind: 'line' as const, number: 5210 } },

@@ -162,7 +162,7 @@ function AnswerBox({
   );
 }
 
-/** For somebody who got nothing in a sale: the place in its line, and when the items were sold out. */
+/** For somebody who got nothing in a sale: the place in its line, how far the line came, and when the items were sold out. */
 function SaleChoice({
   place,
   timeline,
@@ -178,7 +178,7 @@ function SaleChoice({
   const { value: sales } = useQuery('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
   const entries = timeline.events.filter(
-    ({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry),
+    ({ orderId, about, raffleEntry, lastPlace }) => orderId === null && (about ?? raffleEntry ?? lastPlace),
   );
   const title = sales?.items.find(({ id }) => id === saleId)?.title ?? saleId;
   const titles = (sales?.items ?? []).map((sale) => [sale.id, sale.title] as const);
@@ -189,10 +189,11 @@ function SaleChoice({
       {saleId && entries.length > 0 && (
         <div class="told">
           <ul>
-            {entries.map(({ at, about, raffleEntry }, index) => (
+            {entries.map(({ at, about, raffleEntry, lastPlace }, index) => (
               <li key={index}>
                 {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
                 {raffleEntry && t.entered(raffleEntry)}
+                {lastPlace && t.lastPlace(lastPlace.title, lastPlace.number)}
               </li>
             ))}
           </ul>

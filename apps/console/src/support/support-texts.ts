@@ -30,6 +30,7 @@ export const useSupportTexts = textsOf({
       'sold-out': (item: string) => `${item} was sold out for the first time.`,
       'never-sold-out': (item: string) => `${item} was never sold out.`,
     },
+    lastPlace: (item: string, number: number) => `The highest number that reserved ${item} was ${number}.`,
     entered: ({ title, number, isOut }: RaffleEntry) =>
       `Entered the raffle for ${title}${number === null ? '' : `, and drew number ${number}`}.${isOut ? ' The entry can no longer win.' : ''}`,
     copyKey: 'Copy the newest answer',
@@ -72,6 +73,7 @@ export const useSupportTexts = textsOf({
       'sold-out': (item) => `${item} 首次售罄。`,
       'never-sold-out': (item) => `${item} 从未售罄。`,
     },
+    lastPlace: (item, number) => `抢到 ${item} 的最大排队号码为 ${number}。`,
     entered: ({ title, number, isOut }) =>
       `报名了 ${title} 的抽签${number === null ? '' : `，号码为 ${number}`}。${isOut ? '该报名已失效。' : ''}`,
     copyKey: '复制最新的答复',

@@ -56,6 +56,7 @@ import { batchLedgerSeals } from './batch-ledger-seals.migration.js';
 import { compressOutbox } from './compress-outbox.migration.js';
 import { countStockPerMerchant } from './count-stock-per-merchant.migration.js';
 import { createCodeTables } from './create-code-tables.migration.js';
+import { createLastPlaceTable } from './create-last-place-table.migration.js';
 import { createLineTables } from './create-line-tables.migration.js';
 import { createOrderTables } from './create-order-tables.migration.js';
 import { createPaymentTables } from './create-payment-tables.migration.js';
@@ -164,4 +165,5 @@ export const migrations: readonly Migration[] = [
   addPayers,
   createTestPaymentTable,
   addMaxTotals,
+  createLastPlaceTable,
 ];

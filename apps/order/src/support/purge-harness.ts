@@ -42,6 +42,7 @@ const moreRows = [
   `INSERT INTO attempt_tally VALUES ($1, gen_random_uuid(), 1, '{}', '{}')`,
   `INSERT INTO sale_total VALUES ($1, 0, now(), '1 second')`,
   `INSERT INTO sale_draw (sale_id, joined, digest) VALUES ($1, 1, '${joinedDigest([pseudonym])}')`,
+  `INSERT INTO last_place VALUES ($1, $1 || '-1', 1)`,
   `INSERT INTO line_place (sale_id, pseudonym, in_draw) VALUES ($1, '${pseudonym}', true)`,
   `INSERT INTO raffle (sale_id, telling, told_until) VALUES ($1, 'over', NULL)`,
   `INSERT INTO offer_title VALUES ($1, 9, now(), 'Sale')`,

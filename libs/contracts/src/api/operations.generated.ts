@@ -25,6 +25,7 @@ export const operationRoutes = {
   streamReservation: "GET /v1/reservations/{id}/events",
   setReservationReference: "PUT /v1/reservations/{id}/reference",
   explainReservation: "GET /v1/reservations/{id}/explain",
+  explainPlace: "GET /v1/sales/{saleId}/explain",
   getRaffle: "GET /v1/sales/{saleId}/raffle",
   getRaffleList: "GET /v1/sales/{saleId}/raffle/list/{page}",
   getRaffleProof: "GET /v1/sales/{saleId}/raffle/proof",
@@ -234,6 +235,7 @@ export const operationRoles = {
   streamReservation: ["buyer"],
   setReservationReference: ["buyer","merchant"],
   explainReservation: ["buyer","merchant","operator","support"],
+  explainPlace: ["buyer"],
   getRaffleEntryPath: ["buyer"],
   getRaffleEntry: ["buyer"],
   enterRaffle: ["buyer"],
@@ -470,6 +472,7 @@ export const operationRights = {
 export const forwardedOperations = {
   getUnpaidReservations: "order",
   deleteWish: "order",
+  explainPlace: "order",
   getReminder: "notification",
   deleteReminder: "notification",
   setMessageSettings: "notification",

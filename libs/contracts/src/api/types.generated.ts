@@ -486,16 +486,34 @@ export interface Schemas {
             remainingBefore?: number;
             remainingAfter?: number;
         }[];
-        /** @description The buyer's number in the waiting line, and the draw from which it follows (null: it came after the draw). Absent without a line. */
-        line?: {
-            number: number;
-            pseudonym: string;
-            draw: Schemas["LineDraw"] | null;
-        };
+        /** @description Absent without a line. */
+        line?: Schemas["RecordedPlace"];
         /** @description The buyer. Only in answers to staff. */
         accountId?: string;
         /** @description What happened, in words, oldest first. Only in answers to staff. */
         events?: Schemas["StoryEvent"][];
+    };
+    /** @description The buyer's place in the waiting line. */
+    RecordedPlace: {
+        /** @description The newest number. A buyer who joins again after a reservation gets another one. */
+        number: number;
+        pseudonym: string;
+        /** @description The draw from which `number` follows. Null: it was given after the draw. */
+        draw: Schemas["LineDraw"] | null;
+        /** @description The number from the draw, if the buyer got another one later. */
+        drawnNumber?: number;
+    };
+    /** @description The highest number of the waiting line that reserved an item. Orders from the waitlist do not count. */
+    LastPlace: {
+        itemId: Schemas["Id"];
+        title: string;
+        number: number;
+    };
+    PlaceExplanation: {
+        /** @description Null if the buyer had no place, or if it is not recorded yet. Numbers that were given after the draw are recorded when the sale has ended. */
+        line: Schemas["RecordedPlace"] | null;
+        /** @description A few seconds old. Items that no number has reserved are missing. */
+        lastPlaces: Schemas["LastPlace"][];
     };
     RaffleProblem: Schemas["Problem"] & {
         /** @constant */
@@ -3282,6 +3300,7 @@ export interface Schemas {
             /** @description The item. */
             title?: string;
         };
+        lastPlace?: Schemas["LastPlace"];
         /** @description The person's entry in a raffle, for pages in other languages. */
         raffleEntry?: {
             /** @description The item. */
@@ -3970,6 +3989,16 @@ export interface Operations {
         answer: Schemas["Explanation"];
         /** @constant */
         answerName: "Explanation";
+    };
+    explainPlace: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["PlaceExplanation"];
+        /** @constant */
+        answerName: "PlaceExplanation";
     };
     getRaffle: {
         input: {

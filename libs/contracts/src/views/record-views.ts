@@ -6,6 +6,8 @@ export interface ExplanationView extends Always<'Explanation', 'id' | 'state' | 
 }
 /** The number of an account in a waiting line. `draw` has everything from which it can be computed again; null: it came after the draw. */
 export type WaitingLineExplanationView = Always<'Explanation'>['line'];
+/** The highest number of a waiting line that reserved an item. */
+export type LastPlaceView = Schema<'LastPlace'>;
 
 /** Something that happened to a person. `at` is null if the time is not known. */
 export interface TimelineEvent extends Schema<'StoryEvent'> {

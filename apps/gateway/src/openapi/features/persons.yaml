@@ -27,7 +27,7 @@ paths:
     get:
       operationId: tellPerson
       summary: What happened to a person, in words
-      description: 'The newest 20 orders, of all spellings of a mail address. With `saleId` only those of one sale, the place in its waiting line, and for a person without an order the times at which its items were sold out, because refused attempts leave no record.'
+      description: 'The newest 20 orders, of all spellings of a mail address. With `saleId` only those of one sale, and the place in its waiting line. Refused attempts leave no record. So for a person without a unit, it has the last place that got each item, and without an order also the times at which the items were sold out.'
       x-roles: [operator, support]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AccountId' }
@@ -139,6 +139,7 @@ components:
             kind: { type: string, enum: [line, no-order, sold-out, never-sold-out] }
             number: { type: integer, description: The place in the waiting line. }
             title: { type: string, description: The item. }
+        lastPlace: { $ref: 'reservations.yaml#/components/schemas/LastPlace' }
         raffleEntry:
           type: object
           required: [title, number, isOut]

@@ -221,7 +221,7 @@ paths:
     get:
       operationId: explainReservation
       summary: Explain the result of a reservation
-      description: Staff also read in words what happened, from the waiting line to the refund. Merchants see reservations of their own sales.
+      description: Staff also read in words what happened, from the waiting line to the refund. Merchants see reservations of their own sales. Buyers without a reservation use `explainPlace`.
       x-roles: [buyer, merchant, operator, support]
       x-rights: [read-orders]
       parameters: [{ $ref: '#/components/parameters/ReservationId' }]
@@ -230,6 +230,22 @@ paths:
           description: The ledger entries.
           content: { application/json: { schema: { $ref: '#/components/schemas/Explanation' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/sales/{saleId}/explain:
+    get:
+      operationId: explainPlace
+      x-forward: { to: order }
+      summary: The caller's place in the waiting line, and the last place that got each item
+      description: |-
+        For a buyer who got no unit. It works while the sale is open, and after it. A last place can be higher than the caller's number:
+        the caller may have asked too late, for another item, or for more units than were left or allowed. Refused attempts leave no
+        record. For a sale without a line, and for an unknown sale, both parts are empty.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '200':
+          description: What is recorded so far.
+          content: { application/json: { schema: { $ref: '#/components/schemas/PlaceExplanation' } } }
 
 components:
   parameters:
@@ -406,20 +422,47 @@ components:
               quantity: { type: integer }
               remainingBefore: { type: integer }
               remainingAfter: { type: integer }
-        line:
-          type: object
-          required: [number, pseudonym, draw]
-          properties:
-            number: { type: integer }
-            pseudonym: { type: string }
-            draw: { oneOf: [{ $ref: 'entry.yaml#/components/schemas/LineDraw' }, { type: 'null' }] }
-          description: "The buyer's number in the waiting line, and the draw from which it follows (null: it came after the draw). Absent without a line."
+        line: { $ref: '#/components/schemas/RecordedPlace', description: Absent without a line. }
         accountId: { type: string, description: The buyer. Only in answers to staff. }
         events:
           type: array
           items: { $ref: 'persons.yaml#/components/schemas/StoryEvent' }
           description: 'What happened, in words, oldest first. Only in answers to staff.'
       x-open: true
+    RecordedPlace:
+      type: object
+      required: [number, pseudonym, draw]
+      description: The buyer's place in the waiting line.
+      properties:
+        number:
+          {
+            type: integer,
+            description: 'The newest number. A buyer who joins again after a reservation gets another one.',
+          }
+        pseudonym: { type: string }
+        draw:
+          oneOf: [{ $ref: 'entry.yaml#/components/schemas/LineDraw' }, { type: 'null' }]
+          description: 'The draw from which `number` follows. Null: it was given after the draw.'
+        drawnNumber: { type: integer, description: 'The number from the draw, if the buyer got another one later.' }
+    LastPlace:
+      type: object
+      required: [itemId, title, number]
+      description: The highest number of the waiting line that reserved an item. Orders from the waitlist do not count.
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        number: { type: integer }
+    PlaceExplanation:
+      type: object
+      required: [line, lastPlaces]
+      properties:
+        line:
+          oneOf: [{ $ref: '#/components/schemas/RecordedPlace' }, { type: 'null' }]
+          description: Null if the buyer had no place, or if it is not recorded yet. Numbers that were given after the draw are recorded when the sale has ended.
+        lastPlaces:
+          type: array
+          items: { $ref: '#/components/schemas/LastPlace' }
+          description: A few seconds old. Items that no number has reserved are missing.
 
   examples:
     ReservationRequest:

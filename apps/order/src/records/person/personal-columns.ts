@@ -95,6 +95,7 @@ const purchases: Declaration = {
     rules: [{ rows: ofOrders, set: { reason: 'NULL' } }],
   },
   old_move: { plain: 'sale_id rid' },
+  last_place: { plain: 'sale_id item_id' },
   line_place: {
     plain: 'sale_id',
     rules: [

@@ -93,6 +93,7 @@ const afterOrders: readonly string[] = [
     'raffle_block',
     'raffle_entry',
     'stock_change',
+    'last_place',
     'line_place',
     'sale_draw',
     'sale_export',

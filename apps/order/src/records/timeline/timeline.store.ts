@@ -60,10 +60,22 @@ export class TimelineStore {
     for (const spelling of new Set([accountId, ...otherAccounts, ...plain])) {
       const place = await this.lines.explain(this.database, saleId, spelling);
       if (!place) continue;
-      const text = `had number ${place.number} in the waiting line, ${place.draw ? 'by the draw' : 'by the time of joining'}`;
-      return [{ at: null, saleId, orderId: null, text, about: { kind: 'line', number: place.number } }];
+      const had = (number: number, reason: string): View.TimelineEvent => {
+        const text = `had number ${number} in the waiting line, by ${reason}`;
+        return { at: null, saleId, orderId: null, text, about: { kind: 'line', number } };
+      };
+      if (place.drawnNumber) return [had(place.drawnNumber, 'the draw'), had(place.number, 'joining again')];
+      return [had(place.number, place.draw ? 'the draw' : 'the time of joining')];
     }
     return this.inRaffle(saleId, accountId);
+  }
+
+  /** How far the waiting line came for each item. */
+  async lastPlaces(saleId: string): Promise<View.TimelineEvent[]> {
+    return (await this.lines.lastPlaces(this.database, saleId)).map((lastPlace) => {
+      const text = `the highest number in the waiting line that reserved ${lastPlace.title} was ${lastPlace.number}`;
+      return { at: null, saleId, orderId: null, text, lastPlace };
+    });
   }
 
   /** Refused attempts leave no record. So this says when the items of the sale were sold out, which explains most of them. */

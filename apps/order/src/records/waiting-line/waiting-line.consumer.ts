@@ -1,4 +1,4 @@
-import type { ResponseOf, RequestOf } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { WaitingLineStore } from './waiting-line.store.js';
@@ -14,6 +14,13 @@ export class WaitingLineConsumer {
   @Answers('explain-line')
   async explain({ saleId, accountId }: RequestOf<'explain-line'>): Promise<ResponseOf<'explain-line'>> {
     return { place: await this.waitingLines.explain(this.database, saleId, accountId) };
+  }
+
+  /** Buyers without a reservation have no other explanation. */
+  @Answers('explainPlace')
+  async explainPlace({ actor, path: { saleId } }: RequestOf<'explainPlace'>): Promise<ResponseOf<'explainPlace'>> {
+    const line = await this.waitingLines.explain(this.database, saleId, actor.accountId);
+    return accept({ line, lastPlaces: await this.waitingLines.lastPlaces(this.database, saleId) });
   }
 
   @Consume('order.record-line')

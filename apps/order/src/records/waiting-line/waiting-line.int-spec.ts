@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { joinedDigest, pseudonymOf, type BeaconRound, type SaleDocument } from '@floodgate/contracts';
-import { SaleExportHarness } from '../../support/sale-export-harness.js';
+import { joinedDigest, pseudonymOf, type BeaconRound, type MessageBody, type SaleDocument } from '@floodgate/contracts';
+import { callOf } from '@floodgate/platform/testing';
+import { accepted } from '../../support/accepted.js';
+import { saleOfTwoItems, SaleExportHarness } from '../../support/sale-export-harness.js';
+import { PersonStore } from '../person/person.store.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
 /** Rounds 1000 and 1001 of drand's chain quicknet. */
@@ -69,4 +72,65 @@ it('buyers can see from which round of the beacon their number was computed', as
   const { place } = await harness.at.service.client.request('explain-line', { saleId, accountId: 'ann' });
   expect(place).toMatchObject({ draw: { joined: 3, beacon: round(signatures[0]) } });
   expect([1, 2, 3]).toContain(place!.number);
+});
+
+const record = ({ saleId }: SaleDocument, more: Partial<MessageBody<'record-line'>>): Promise<void> =>
+  harness.at.database.transaction((tx) =>
+    harness.at.service.get(WaitingLineStore).record(tx, { saleId, draw: null, places: [], ...more }),
+  );
+const explained = async ({ saleId }: SaleDocument, accountId: string) =>
+  accepted(
+    await harness.at.service.client.request(
+      'explainPlace',
+      callOf({ actor: { accountId, roles: ['buyer'] }, path: { saleId } }),
+    ),
+  );
+
+it('a buyer who got another number still sees the one of the draw', async () => {
+  const sale = await drawn(null);
+  const { line } = await explained(sale, 'ann');
+  await record(sale, { places: [[line!.pseudonym, 9]] });
+  expect((await explained(sale, 'ann')).line).toMatchObject({ number: 9, draw: null, drawnNumber: line!.number });
+});
+
+it.each([
+  ['mailbox', 'ann.lee+2@gmail.com', 'annlee@gmail.com'],
+  ['letter-case', 'Ann.Lee+3@gmail.com', 'ann.lee+3@gmail.com'],
+] as const)(
+  "an account has its person's place (%s), unless an earlier release gave it one of its own",
+  async (personRule, accountId, key) => {
+    const sale = await harness.at.sale({ personRule });
+    await record(sale, { places: [[pseudonymOf(sale.ridSecret, key), 4]] });
+    expect((await explained(sale, accountId)).line).toMatchObject({ number: 4 });
+    await record(sale, { places: [[pseudonymOf(sale.ridSecret, accountId), 7]] });
+    expect((await explained(sale, accountId)).line).toMatchObject({ number: 7 });
+
+    const persons = harness.at.service.get(PersonStore);
+    const records = await persons.read(await persons.find(accountId, 'address'));
+    expect(new Set(records['orders.line_place']!.map((row) => row['number']))).toEqual(new Set([4, 7]));
+  },
+);
+
+it('a buyer without a unit, and support, learn the last place that got each item', async () => {
+  const sale = await saleOfTwoItems(harness.at, {}, 1);
+  const [first, second] = sale.items.map(({ itemId }) => itemId) as [string, string];
+  await record(sale, { lastPlaces: [[second, 30]] });
+  // After the loss of Redis, a lower number may follow.
+  await record(sale, {
+    lastPlaces: [
+      [second, 2],
+      [first, 5],
+    ],
+  });
+  const lastPlaces = [
+    { itemId: first, title: 'Item', number: 5 },
+    { itemId: second, title: 'Item', number: 30 },
+  ];
+  expect(await explained(sale, 'late')).toEqual({ line: null, lastPlaces });
+  const told = async (accountId: string) =>
+    accepted(await harness.at.service.client.request('tell-person', { accountId, saleId: sale.saleId })).events.flatMap(
+      ({ lastPlace }) => lastPlace ?? [],
+    );
+  expect(await told('late')).toEqual(lastPlaces);
+  expect(await told((await harness.at.order(sale)).accountId)).toEqual([]);
 });

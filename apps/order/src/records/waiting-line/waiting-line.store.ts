@@ -2,8 +2,10 @@ import {
   drawKey,
   drawnNumber,
   drawSeed,
-  pseudonymOf,
+  placePseudonymsOf,
   type Draw,
+  type View,
+  type PersonRule,
   type WaitingLineExplanationView,
   type MessageBody,
 } from '@floodgate/contracts';
@@ -13,13 +15,20 @@ import { Injectable } from '@nestjs/common';
 /** The waiting lines of past and present sales, as seckill has recorded them. */
 @Injectable()
 export class WaitingLineStore {
-  /** A repetition changes nothing: an account stays in the draw, and its last number is the highest. */
-  async record(tx: Transaction, { saleId, draw, places }: MessageBody<'record-line'>): Promise<void> {
+  /** A repetition changes nothing: an account stays in the draw, and the highest numbers stay. */
+  async record(tx: Transaction, { saleId, draw, places, lastPlaces = [] }: MessageBody<'record-line'>): Promise<void> {
+    if (lastPlaces.length > 0)
+      await tx.query(
+        `INSERT INTO last_place (sale_id, item_id, number) SELECT $1, * FROM unnest($2::text[], $3::int[]) ORDER BY 2
+         ON CONFLICT (sale_id, item_id) DO UPDATE SET number = excluded.number WHERE last_place.number < excluded.number`,
+        [saleId, texts(lastPlaces.map(([itemId]) => itemId)), numbers(lastPlaces.map(([, number]) => number))],
+      );
     if (draw)
       await tx.query(
         'INSERT INTO sale_draw (sale_id, joined, digest, beacon) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING',
         [saleId, draw.joined, draw.digest, draw.beacon && JSON.stringify(draw.beacon)],
       );
+    if (places.length === 0) return;
     await tx.query(
       `INSERT INTO line_place (sale_id, pseudonym, in_draw, number)
        SELECT $1, p.pseudonym, p.number = 0, nullif(p.number, 0) FROM unnest($2::text[], $3::int[]) AS p (pseudonym, number)
@@ -35,23 +44,36 @@ export class WaitingLineStore {
     return draw ?? null;
   }
 
-  /** The account's number and how it was computed. Null: it was not in the line, or its place is not recorded yet. */
+  /** The account's newest number and how it was computed. Null: it was not in the line, or its place is not recorded yet. */
   async explain(database: Database, saleId: string, accountId: string): Promise<WaitingLineExplanationView | null> {
-    const [sale] = await database.query<{ ridSecret: string }>(
-      'SELECT rid_secret AS "ridSecret" FROM sale WHERE sale_id = $1',
+    const [sale] = await database.query<{ ridSecret: string; personRule: PersonRule }>(
+      'SELECT rid_secret AS "ridSecret", person_rule AS "personRule" FROM sale WHERE sale_id = $1',
       [saleId],
     );
     if (!sale) return null;
-    const pseudonym = pseudonymOf(sale.ridSecret, accountId);
-    const [place] = await database.query<{ inDraw: boolean; number: number | null }>(
-      'SELECT in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 AND pseudonym = $2',
-      [saleId, pseudonym],
+    const [place] = await database.query<{ pseudonym: string; inDraw: boolean; number: number | null }>(
+      `SELECT pseudonym, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 AND pseudonym = ANY ($2::text[])
+       ORDER BY array_position($2::text[], pseudonym) LIMIT 1`,
+      [saleId, texts(placePseudonymsOf(sale, accountId))],
     );
-    if (place?.number) return { number: place.number, pseudonym, draw: null };
-    const draw = place ? await this.drawOf(database, saleId) : null;
-    if (!draw) return null;
+    if (!place) return null;
+    const { pseudonym, inDraw, number } = place;
+    const draw = inDraw ? await this.drawOf(database, saleId) : null;
+    if (!draw) return number === null ? null : { number, pseudonym, draw: null };
     const seed = drawSeed(sale.ridSecret);
     const key = drawKey(seed, draw);
-    return { number: drawnNumber(key, pseudonym, draw.joined), pseudonym, draw: { ...draw, seed, key } };
+    const drawn = drawnNumber(key, pseudonym, draw.joined);
+    return number === null
+      ? { number: drawn, pseudonym, draw: { ...draw, seed, key } }
+      : { number, pseudonym, draw: null, drawnNumber: drawn };
+  }
+
+  /** For each item that a buyer with a number has reserved, the highest such number. */
+  lastPlaces(database: Database, saleId: string): Promise<View.LastPlaceView[]> {
+    return database.query<View.LastPlaceView>(
+      `SELECT item_id AS "itemId", i.title, p.number FROM last_place p JOIN sale_item i USING (sale_id, item_id)
+       WHERE sale_id = $1 ORDER BY i.item_no`,
+      [saleId],
+    );
   }
 }
