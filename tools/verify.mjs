@@ -844,30 +844,49 @@ function tally(reasons) {
   return [...counts].map(([reason, count]) => `${count} ${reason}`).join(', ') || 'none';
 }
 
-/** Checks who got the units of a waitlist. Returns notes for the reader. */
+/**
+ * Checks who got the units of a waitlist. Both of its files are in the order of arrival. In `waitlist.ndjson`, the numbers of the
+ * waiting line decide, among the entries that had arrived. Returns notes for the reader.
+ */
 async function checkWaitlist(dir, ledger, report) {
-  if (!ledger.certificate.files['wishes.ndjson']) return [];
+  const file = ['waitlist.ndjson', 'wishes.ndjson'].find((name) => ledger.certificate.files[name]);
+  if (!file) return [];
+  const followsLine = file === 'waitlist.ndjson';
   const waitlist = [];
-  await readLines(dir, ledger.certificate, 'wishes.ndjson', report, ({ number, items, orderId }) => {
+  await readLines(dir, ledger.certificate, file, report, ({ number, lineNumber, items, orderId, arrived }) => {
     if (number !== waitlist.length + 1) report(`wish ${number} stands in place ${waitlist.length + 1} of the waitlist`);
-    waitlist.push({ number, items, orderId });
+    const isWhole = Number.isInteger(lineNumber) && (orderId === null || Number.isInteger(arrived));
+    if (followsLine && !isWhole)
+      report(`wish ${number} lacks its number in the line, or the count of the wishes that had arrived`);
+    waitlist.push({
+      number,
+      items,
+      orderId,
+      ...(followsLine && { lineNumber, arrival: waitlist.length + 1, arrived }),
+    });
   });
+  if (followsLine) waitlist.sort((one, other) => one.lineNumber - other.lineNumber);
   checkSequence('wish', waitlist, ledger, report);
   return [
     `waitlist of ${waitlist.length}, without deleted wishes; out, taken on trust: ${outByReason(waitlist, ledger)}`,
+    ...(followsLine
+      ? ['the waitlist follows the waiting line; the number of each wish in the line is taken on trust']
+      : []),
   ];
 }
 
 /**
  * Checks a raffle or a waitlist: nobody got units while a lower number waited that these units would have satisfied. The ledger's order
  * decides, not a clock. A claim waits until its order holds units; if its order was refused, it is left out.
- * @param claims `{ number, items, orderId }`, lowest number first
+ * @param claims `{ number, items, orderId }`, in the order in which they should be served. If they did not arrive in this order, each has
+ * its `arrival`, from 1, and a served one says how many had `arrived` by then
  */
 function checkSequence(noun, claims, { orders, operations }, report) {
-  /** Of all claims so far that want the same units, the one that waited longest: by first item, then by these units. */
-  const longest = new Map();
+  /** The claims so far: by first item, then by the units that they want. */
+  const waits = new Map();
+  const arrivals = claims[0]?.arrival ? claims.length : 1;
   const served = new Set();
-  for (const { number, items, orderId } of claims) {
+  for (const { number, items, orderId, arrival = 1, arrived = 1 } of claims) {
     if (orderId !== null) {
       const ordered = orders.get(orderId)?.items ?? [];
       if (served.has(orderId) || !covers(ordered, items) || !covers(items, ordered))
@@ -876,13 +895,37 @@ function checkSequence(noun, claims, { orders, operations }, report) {
       if (!operations.has(orderId)) continue;
     }
     const turn = operations.get(orderId)?.first ?? Infinity;
-    const lower = orderId === null ? [] : items.flatMap(({ itemId }) => [...(longest.get(itemId)?.values() ?? [])]);
-    const passed = lower.find((other) => other.turn > turn && covers(items, other.items));
+    const lower = orderId === null ? [] : items.flatMap(({ itemId }) => [...(waits.get(itemId)?.values() ?? [])]);
+    const passed = lower
+      .flatMap((same) => same.longestOfFirst(arrived))
+      .find((other) => other.turn > turn && covers(items, other.items));
     if (passed) report(`entry ${turn} of the ledger serves ${noun} ${number}, while ${noun} ${passed.number} waited`);
     const { itemId } = items[0];
     const units = JSON.stringify(items);
-    if (!longest.has(itemId)) longest.set(itemId, new Map());
-    if (turn > (longest.get(itemId).get(units)?.turn ?? 0)) longest.get(itemId).set(units, { number, items, turn });
+    if (!waits.has(itemId)) waits.set(itemId, new Map());
+    if (!waits.get(itemId).has(units)) waits.get(itemId).set(units, new Waits(arrivals));
+    waits.get(itemId).get(units).add(arrival, { number, items, turn });
+  }
+}
+
+/** Finds the claim that waited longest among the first that arrived. It is a Fenwick tree, so a long waitlist takes seconds, not hours. */
+class Waits {
+  #longest = new Map();
+
+  constructor(arrivals) {
+    this.arrivals = arrivals;
+  }
+
+  add(arrival, claim) {
+    for (let at = arrival; at <= this.arrivals; at += at & -at)
+      if (claim.turn > (this.#longest.get(at)?.turn ?? 0)) this.#longest.set(at, claim);
+  }
+
+  /** Returns a few claims, of which one waited longest. */
+  longestOfFirst(count) {
+    const found = [];
+    for (let at = Math.min(Math.trunc(count), this.arrivals); at > 0; at -= at & -at) found.push(this.#longest.get(at));
+    return found.filter(Boolean);
   }
 }
 

@@ -381,6 +381,8 @@ export interface components {
             code: string;
         };
         WishRequest: {
+            /** @description Send it if the buyer has one with a number in the waiting line. Then the buyer keeps that place even if Redis has lost the line. Any other token is ignored. */
+            entryToken?: string;
             /** @description Without repeated items. All of them must come back together. */
             items: components["schemas"]["ReservationItemInput"][];
             maxTotal?: components["schemas"]["MaxTotal"];
@@ -393,7 +395,7 @@ export interface components {
              * @enum {string}
              */
             state: "WAITING" | "SERVED";
-            /** @description The place on the list, from 1 to 1,000. Null behind that, and when served. */
+            /** @description The place on the list of all items, from 1 to 1,000. Null behind that, and when served. It rises if a buyer with a lower number in the waiting line joins. */
             place: number | null;
             /** @description The reservation and order that the wish got. */
             reservationId: string | null;

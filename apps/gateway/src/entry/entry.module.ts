@@ -102,6 +102,7 @@ import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-lin
     PublicWaitingLines,
     RefusalReport,
     Turns,
+    WaitingLineClient,
   ],
 })
 export class EntryModule {}

@@ -1,15 +1,15 @@
 import { Controller } from '@nestjs/common';
-import { isRaffle, packItems, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { isRaffle, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services, isRefusal } from '../services.js';
+import { LineNumbers } from './line-numbers.js';
 import { itemsOnce, refusalForCurrency } from './reservation-request.js';
-import { Receipts } from './reserve-items.js';
 
-/** A buyer's waitlist entry for units that come back, in sales that give these units to a list. */
+/** Puts buyers on the waitlist for units that come back, in sales that give these units to a list. */
 @Controller()
 export class WaitlistController {
   constructor(
@@ -17,7 +17,7 @@ export class WaitlistController {
     private readonly eligibility: Eligibility,
     private readonly addresses: ClientAddresses,
     private readonly services: Services,
-    private readonly receipts: Receipts,
+    private readonly lineNumbers: LineNumbers,
   ) {}
 
   /** The same people may join the waitlist as may buy. The order service checks the limits and the total. */
@@ -28,27 +28,18 @@ export class WaitlistController {
     const { items, maxTotal } = body;
     const refusal = refusalForCurrency(document, maxTotal) ?? (await this.refusal(document, actor.accountId, items));
     if (refusal) return refusal;
+    const line = await this.lineNumbers.find(document, actor.accountId, body.entryToken);
+    if (!line.ok) return line;
     const { saleId, limits, ridSecret } = document;
     const ipHash = limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret);
     return this.services.request('make-wish', {
       saleId,
       accountId: actor.accountId,
+      line: line.value,
       ipHash,
       items,
       maxTotal: maxTotal?.amount,
     });
-  }
-
-  /** A served waitlist entry comes with a receipt, like every other reservation. */
-  @Operation('getWish')
-  async getWish({ path, actor: { accountId } }: Call<'getWish'>): Promise<OperationResult> {
-    const found = await this.services.request('get-wish', { saleId: path.saleId, accountId });
-    if (!found.ok) return found;
-    const { wish, order } = found.value;
-    const rid = wish.reservationId;
-    const receipt =
-      rid && order ? this.receipts.write({ rid, accountId, items: packItems(wish.items), ...order }) : undefined;
-    return { ok: true, value: { ...wish, ...(receipt ? { receipt } : {}) } };
   }
 
   private async refusal(

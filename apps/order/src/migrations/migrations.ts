@@ -16,6 +16,7 @@ import { addPaymentDescriptions } from './add-payment-descriptions.migration.js'
 import { addPaymentPauses } from './add-payment-pauses.migration.js';
 import { addRefundedUnits } from './add-refunded-units.migration.js';
 import { addSaleResults } from './add-sale-results.migration.js';
+import { addWishPlaces } from './add-wish-places.migration.js';
 import { addWishSequence } from './add-wish-sequence.migration.js';
 import { addWishes } from './add-wishes.migration.js';
 import { allowErasure } from './allow-erasure.migration.js';
@@ -166,4 +167,5 @@ export const migrations: readonly Migration[] = [
   createTestPaymentTable,
   addMaxTotals,
   createLastPlaceTable,
+  addWishPlaces,
 ];

@@ -17,9 +17,10 @@ export interface Export {
   ledger: Row[];
   orders: Row[];
   payments: Row[];
-  /** These two are empty if the export has no such file. */
+  /** These three are empty if the export has no such file. */
   entries: Row[];
   wishes: Row[];
+  waitlist: Row[];
   certificate: Row;
 }
 /** One order in each state that an export can contain. */
@@ -91,11 +92,12 @@ export class SaleExportHarness {
       payments: linesOf(dir, 'payments.ndjson'),
       entries: linesOf(dir, 'entries.ndjson'),
       wishes: linesOf(dir, 'wishes.ndjson'),
+      waitlist: linesOf(dir, 'waitlist.ndjson'),
       certificate: JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')) as Row,
     };
     change(made);
     if (chained) chainAgain(made);
-    for (const name of ['ledger', 'orders', 'payments', 'entries', 'wishes'] as const) {
+    for (const name of ['ledger', 'orders', 'payments', 'entries', 'wishes', 'waitlist'] as const) {
       if (!existsSync(path.join(dir, `${name}.ndjson`))) continue;
       const text = made[name].map((row) => `${JSON.stringify(row)}\n`).join('');
       writeFileSync(path.join(dir, `${name}.ndjson`), text);

@@ -124,8 +124,11 @@ paths:
       operationId: createWish
       summary: Join the waitlist for units that come back
       description: |-
-        Only in sales with `returns: list`, while fewer units are left than wished for. An account has one wish in a sale. The same
-        request again changes nothing; a wish for other items replaces the first one, and begins at the end of the list.
+        Only in sales with `returns: list`, while fewer units are left than wished for. A person has one wish in a sale. The same
+        request again changes nothing; a wish for other items replaces the first one.
+
+        If the sale has a waiting line, the buyer's number in it decides the place on the list, and a buyer without a number gets the
+        next one. A buyer who has had a reservation in the sale goes to the end. Without a line, each new wish goes to the end.
 
         If a buyer reserves something else at the moment when the wish is served, and both together break a limit, the wish's order
         stays, and the reservation is released as `order-rejected`. `NO_WISHES`: the sale has no waitlist. `NOT_SOLD_OUT`: there are
@@ -266,6 +269,10 @@ components:
       type: object
       required: [items]
       properties:
+        entryToken:
+          type: string
+          minLength: 1
+          description: Send it if the buyer has one with a number in the waiting line. Then the buyer keeps that place even if Redis has lost the line. Any other token is ignored.
         items:
           type: array
           minItems: 1
@@ -286,7 +293,7 @@ components:
           description: '`SERVED`: the buyer got the units, as an order.'
         place:
           type: [integer, 'null']
-          description: 'The place on the list, from 1 to 1,000. Null behind that, and when served.'
+          description: 'The place on the list of all items, from 1 to 1,000. Null behind that, and when served. It rises if a buyer with a lower number in the waiting line joins.'
         reservationId: { type: [string, 'null'], description: The reservation and order that the wish got. }
         madeAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         receipt: { type: string, description: 'A compact signed string, as for every reservation. Only when served.' }

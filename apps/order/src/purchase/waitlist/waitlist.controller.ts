@@ -16,6 +16,7 @@ import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { demandsOf, type Limits } from '../steps/purchase-limits.js';
 import { UnpaidStore } from '../unpaid/unpaid.store.js';
+import { rankOf } from './waitlist-rank.js';
 import { WaitlistStore, type NewWaitlistEntry, type StoredWaitlistEntry } from './waitlist.store.js';
 
 /** Buyers make, see and remove their waitlist entries for units that come back. */
@@ -37,11 +38,13 @@ export class WaitlistController {
       if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
       return (await this.refusal(tx, sale, waitlistEntry)) ?? refusalForPrice(tx, sale, waitlistEntry);
     });
-    if (refusal) {
-      const repeated = refusal.code === 'PRICE_CHANGED' && (await this.repeated(saleId, waitlistEntry));
-      return repeated ? accept(await this.view(saleId, repeated)) : refusal;
-    }
-    await this.waitlist.add(this.database, saleId, waitlistEntry);
+    if (refusal && refusal.code !== 'PRICE_CHANGED') return refusal;
+    // A repetition adds nothing. If its entry were served at this moment, it would otherwise use the place again.
+    const repeated = await this.repeated(saleId, waitlistEntry);
+    if (repeated) return accept(await this.view(saleId, repeated));
+    if (refusal) return refusal;
+    const rank = await rankOf(this.database, saleId, waitlistEntry);
+    await this.waitlist.add(this.database, saleId, waitlistEntry, rank);
     const made = await this.waitlist.find(this.database, saleId, waitlistEntry.accountId);
     return made ? accept(await this.view(saleId, made)) : refuse('UNAVAILABLE', 'waitlist-entry-just-removed');
   }

@@ -81,8 +81,11 @@ export class WaitlistService {
     const overLimit: WaitlistEntry[] = [];
     const ofHoarders: WaitlistEntry[] = [];
     const ofAddress = new Map<string, number>();
-    for (let after = 0, more = true; more && left.size > 0;) {
+    let after: WaitlistEntry | undefined;
+    let newest = 0;
+    for (let more = true; more && left.size > 0;) {
       const waitlist = await this.waitlist.next(tx, sale.saleId, { left, after, limit: entriesAtOnce });
+      newest ||= waitlist[0]?.newest ?? 0;
       const mayHave = await this.limitsOf(work, lane, waitlist);
       for (const waitlistEntry of waitlist) {
         const got = ofAddress.get(waitlistEntry.ipHash) ?? 0;
@@ -98,7 +101,7 @@ export class WaitlistService {
         }
       }
       more = waitlist.length === entriesAtOnce;
-      after = waitlist.at(-1)?.number ?? after;
+      after = waitlist.at(-1);
     }
     const skipped = await this.waitlist.skipWhilePaying(tx, sale.saleId, overLimit);
     await this.waitlist.remove(tx, sale.saleId, [
@@ -108,7 +111,7 @@ export class WaitlistService {
     const reservations = served.map((waitlistEntry) =>
       reservationOf(work, waitlistEntry, freed.numberOf(waitlistEntry.items[0]!.itemId)),
     );
-    await this.waitlist.noteOrders(tx, sale.saleId, served, reservations, freed.wereKept);
+    await this.waitlist.noteOrders(tx, sale.saleId, served, reservations, { gotKeptUnits: freed.wereKept, newest });
     return reservations;
   }
 

@@ -11,10 +11,13 @@ import { Injectable } from '@nestjs/common';
 import type { ItemLimits } from '../steps/purchase-limits.js';
 import { isBurnedSql } from '../order/order-transitions.js';
 import { keptUnitsSql } from '../order/refunded-units.js';
+import { byArrival, type Rank } from './waitlist-rank.js';
 
 /** A waitlist entry that waits for units. */
 export interface WaitlistEntry {
-  /** Lower numbers get units first. */
+  /** Lower values get units first. See `rankOf`. */
+  lineNumber: number;
+  /** The order of arrival. It decides between entries with the same `lineNumber`. */
   number: number;
   accountId: string;
   /** Empty if the sale has no limit per address. */
@@ -35,7 +38,7 @@ export interface StoredWaitlistEntry extends WaitlistEntry {
 /** Places after this one are not counted. Buyers ask for their place often, and so far back it says little. */
 const placeMax = 1_000;
 
-const columns = `number::float8 AS number, account_id AS "accountId", ip_hash AS "ipHash", items,
+const columns = `line_number AS "lineNumber", number::float8 AS number, account_id AS "accountId", ip_hash AS "ipHash", items,
   max_total::float8 AS "maxTotal", made_at AS "madeAt"`;
 /** The key of an account by the rule of the sale `$1`. */
 const keySql = (account: string): string =>
@@ -49,24 +52,27 @@ const servedOfAccount = `sale_id = $1 AND ${letterCaseKeySql('account_id')} = ${
 @Injectable()
 export class WaitlistStore {
   /**
-   * Adds a waitlist entry, unless this person has the same one already. A waitlist entry for other items takes the
-   * place of the earlier one, and goes to the end. The waitlist entries of a sale commit in the order of their numbers,
-   * so that none is served while a lower one is not visible yet. Call it outside of a transaction: then the next
+   * Adds a waitlist entry, unless this person has the same one already. A waitlist entry for other items replaces
+   * the earlier one, and gets a new rank. The waitlist entries of a sale commit in the order of their numbers, so that
+   * an export can say which of them were visible when one was served. Call it outside of a transaction: then the next
    * waitlist entry waits only for one statement.
    */
   async add(
     to: Transaction | Database,
     saleId: string,
     { accountId, ipHash, items, maxTotal }: NewWaitlistEntry,
+    { lineNumber, isBehindAll }: Rank = byArrival,
   ): Promise<void> {
     // Each part reads the one before it, which fixes their order.
     await to.query(
       `WITH turn AS (SELECT pg_advisory_xact_lock(hashtextextended('wish ' || $1, 0))),
          earlier AS (DELETE FROM wish USING turn WHERE ${waitingOfPerson} AND items <> $3 RETURNING number)
-       INSERT INTO wish (sale_id, account_id, person, items, ip_hash, item_id, max_total, in_sequence)
-       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, $6, true FROM turn, (SELECT count(*) FROM earlier) AS deleted
+       INSERT INTO wish (sale_id, account_id, person, items, ip_hash, item_id, max_total, in_sequence, line_number)
+       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, $6, true,
+         greatest($7::int, (SELECT max(line_number) FROM wish WHERE $8 AND sale_id = $1 AND rid IS NULL))
+       FROM turn, (SELECT count(*) FROM earlier) AS deleted
        WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
-      [saleId, accountId, JSON.stringify(items), ipHash, items[0]!.itemId, maxTotal ?? null],
+      [saleId, accountId, JSON.stringify(items), ipHash, items[0]!.itemId, maxTotal ?? null, lineNumber, isBehindAll],
     );
   }
 
@@ -97,12 +103,17 @@ export class WaitlistStore {
   }
 
   /** The place of a waiting entry, from 1, or null if it is higher than {@link placeMax}. */
-  async placeOf(from: Transaction | Database, saleId: string, { number }: WaitlistEntry): Promise<number | null> {
+  async placeOf(
+    from: Transaction | Database,
+    saleId: string,
+    { lineNumber, number }: WaitlistEntry,
+  ): Promise<number | null> {
     const [row] = await from.query<{ place: number }>({
       name: 'wish-place',
       text: `SELECT count(*)::int AS place FROM (
-          SELECT FROM wish WHERE sale_id = $1 AND number <= $2 AND rid IS NULL ORDER BY number DESC LIMIT ${placeMax + 1}) AS ahead`,
-      values: [saleId, number],
+          SELECT FROM wish WHERE sale_id = $1 AND (line_number, number) <= ($2, $3) AND rid IS NULL
+          ORDER BY line_number DESC, number DESC LIMIT ${placeMax + 1}) AS ahead`,
+      values: [saleId, lineNumber, number],
     });
     return row!.place > placeMax ? null : row!.place;
   }
@@ -121,21 +132,30 @@ export class WaitlistStore {
 
   /**
    * The next waiting entries whose first item fits into `left`, in their sequence. They cannot change until the
-   * transaction ends.
+   * transaction ends. `newest` is the highest number that the sale's entries have at this moment.
    */
   async next(
     tx: Transaction,
     saleId: string,
-    { left, after, limit }: { left: ReadonlyMap<string, number>; after: number; limit: number },
-  ): Promise<WaitlistEntry[]> {
-    return tx.query<WaitlistEntry>({
+    { left, after, limit }: { left: ReadonlyMap<string, number>; after: WaitlistEntry | undefined; limit: number },
+  ): Promise<(WaitlistEntry & { newest: number })[]> {
+    return tx.query<WaitlistEntry & { newest: number }>({
       name: 'wishes-next',
-      text: `SELECT w.* FROM unnest($2::text[], $3::int[]) AS free (item_id, units) CROSS JOIN LATERAL (
+      text: `SELECT w.*, (SELECT max(number)::float8 FROM wish WHERE sale_id = $1) AS newest
+        FROM unnest($2::text[], $3::int[]) AS free (item_id, units) CROSS JOIN LATERAL (
           SELECT ${columns} FROM wish
-          WHERE sale_id = $1 AND item_id = free.item_id AND rid IS NULL AND number > $4 AND (items -> 0 ->> 'quantity')::int <= free.units
-          ORDER BY wish.number LIMIT $5 FOR UPDATE) AS w
-        ORDER BY w.number LIMIT $5`,
-      values: [saleId, texts([...left.keys()]), numbers([...left.values()]), after, limit],
+          WHERE sale_id = $1 AND item_id = free.item_id AND rid IS NULL AND (line_number, number) > ($4, $5)
+            AND (items -> 0 ->> 'quantity')::int <= free.units
+          ORDER BY line_number, wish.number LIMIT $6 FOR UPDATE) AS w
+        ORDER BY w."lineNumber", w.number LIMIT $6`,
+      values: [
+        saleId,
+        texts([...left.keys()]),
+        numbers([...left.values()]),
+        after?.lineNumber ?? 0,
+        after?.number ?? 0,
+        limit,
+      ],
     });
   }
 
@@ -169,24 +189,25 @@ export class WaitlistStore {
     return new Map(rows.map(({ ipHash, units }) => [ipHash, units]));
   }
 
-  /** Notes which order each of these waitlist entries got. */
+  /** Notes which order each of these waitlist entries got. @param newest of the first call of {@link next} */
   async noteOrders(
     tx: Transaction,
     saleId: string,
     waitlist: readonly WaitlistEntry[],
     orders: readonly { rid: string }[],
-    gotKeptUnits: boolean,
+    { gotKeptUnits, newest }: { gotKeptUnits: boolean; newest: number },
   ): Promise<void> {
     if (waitlist.length === 0) return;
     await tx.query({
       name: 'wishes-note-orders',
-      text: `UPDATE wish w SET rid = n.rid, got_kept_units = $4 FROM unnest($2::bigint[], $3::text[]) AS n (number, rid)
-        WHERE w.sale_id = $1 AND w.number = n.number`,
+      text: `UPDATE wish w SET rid = n.rid, got_kept_units = $4, newest_when_served = $5
+        FROM unnest($2::bigint[], $3::text[]) AS n (number, rid) WHERE w.sale_id = $1 AND w.number = n.number`,
       values: [
         saleId,
         numbers(waitlist.map(({ number }) => number)),
         texts(orders.map(({ rid }) => rid)),
         gotKeptUnits,
+        newest,
       ],
     });
   }

@@ -50,6 +50,10 @@ export interface RaffleRecord {
 /** Only a surplus explains that a payment has returned its whole price, and still has money. */
 const needsSurplusSql = `p.state = 'CAPTURED' AND m.taken > p.amount AND m.returned >= p.amount`;
 
+/** Whether the waitlist of the sale `$1` has another order than that of arrival. Earlier verifiers know only that one. */
+const followsLineSql = `EXISTS (SELECT FROM (SELECT line_number < lag(line_number) OVER (ORDER BY number) AS passes
+  FROM wish WHERE sale_id = $1 AND in_sequence) AS entry WHERE passes)`;
+
 /** The rows of each file, in the file's order. `$1` is the sale. */
 const sources = {
   ledger: `SELECT s.number, e.lane, e.operation_id AS "operationId", e.item_id AS "itemId", e.entry, e.quantity,
@@ -85,7 +89,12 @@ const sources = {
     FROM raffle_entry WHERE sale_id = $1 ORDER BY pseudonym`,
   // The numbers of waitlist entries count through all sales, so the export has their places.
   wishes: `SELECT row_number() OVER (ORDER BY w.number)::int AS number, items, made_at AS "madeAt", rid AS "orderId"
-    FROM wish w WHERE sale_id = $1 AND in_sequence ORDER BY w.number`,
+    FROM wish w WHERE sale_id = $1 AND in_sequence AND NOT ${followsLineSql} ORDER BY w.number`,
+  // `arrived` counts the entries that had arrived when this one got units. An earlier release saw at least those up to its own.
+  waitlist: `SELECT row_number() OVER (ORDER BY w.number)::int AS number, line_number AS "lineNumber", items, made_at AS "madeAt",
+      rid AS "orderId", CASE WHEN rid IS NOT NULL THEN width_bucket(coalesce(newest_when_served, w.number),
+        ARRAY(SELECT number FROM wish WHERE sale_id = $1 AND in_sequence ORDER BY number)) END AS arrived
+    FROM wish w WHERE sale_id = $1 AND in_sequence AND ${followsLineSql} ORDER BY w.number`,
 } as const;
 export type ExportSource = keyof typeof sources;
 /** The columns of one row. */

@@ -44,7 +44,6 @@ const formats = {
   seventh: 'floodgate-certificate/7',
   eighth: 'floodgate-certificate/8',
 } as const;
-export const waitlistFile = 'wishes.ndjson';
 const files = {
   ledger: 'ledger.ndjson',
   orders: 'orders.ndjson',
@@ -53,10 +52,13 @@ const files = {
   moves: 'moves.ndjson',
   passes: 'passes.ndjson',
   entries: 'entries.ndjson',
-  wishes: waitlistFile,
+  wishes: 'wishes.ndjson',
+  waitlist: 'waitlist.ndjson',
 } as const satisfies Record<ExportSource, string>;
+/** An export has at most one of them. */
+export const waitlistFiles: readonly string[] = [files.wishes, files.waitlist];
 /** An export has these files only if they have lines. Verifiers that do not know them skip them. */
-const optional: readonly ExportSource[] = ['line', 'moves', 'passes', 'entries', 'wishes'];
+const optional: readonly ExportSource[] = ['line', 'moves', 'passes', 'entries', 'wishes', 'waitlist'];
 /** Lines per page: about 100 kB, a size that the broker handles well. */
 const linesAtOnce = 500;
 

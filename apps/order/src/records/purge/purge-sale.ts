@@ -16,7 +16,7 @@ import { unsettledOfSale } from '../../delivery/partner/account/unsettled.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
-import { SaleExporter, waitlistFile, type Certificate } from '../proof/sale-exporter.js';
+import { SaleExporter, waitlistFiles, type Certificate } from '../proof/sale-exporter.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PurgeStore } from './purge.store.js';
 
@@ -88,7 +88,7 @@ const hasChain = ({ chain }: Pick<SaleProof, 'chain'>, { entries, head }: SalePr
  * that still wait are deleted when the sale leaves Redis, so an earlier export proves more.
  */
 function proves(proof: SaleProof, { chain, files }: Certificate): boolean {
-  const compared = (all: object): string[] => Object.keys(all).filter((name) => name !== waitlistFile);
+  const compared = (all: object): string[] => Object.keys(all).filter((name) => !waitlistFiles.includes(name));
   const names = compared(files);
   return (
     hasChain(proof, chain) &&
