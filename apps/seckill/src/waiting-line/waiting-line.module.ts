@@ -7,6 +7,7 @@ import { quicknet } from './beacon/beacon-chain.js';
 import { BeaconClient } from './beacon/beacon.client.js';
 import { BeaconController } from './beacon/beacon.controller.js';
 import { ClaimStore } from './claims/claim.store.js';
+import { LastPlaceRecorder } from './last-place-recorder.js';
 import { LineSales } from './line-sales.js';
 import { WaitingLineController } from './waiting-line.controller.js';
 import { WaitingLineDraw } from './waiting-line-draw.js';
@@ -21,6 +22,7 @@ import { WaitingLineStore } from './waiting-line.store.js';
   controllers: [BeaconController, WaitingLineController],
   providers: [
     ClaimStore,
+    LastPlaceRecorder,
     LineSales,
     WaitingLineDraw,
     WaitingLineGauges,
