@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { compileFunction } from 'node:vm';
+import type { createClient, lineWatch, reserve } from '@floodgate/client';
+import { repositoryRoot } from '../../tools/local-platform/src/config.js';
+import { releases } from './released-data.js';
+
+/** The first release has no client. */
+export const releasesWithClient = releases.slice(1);
+
+export interface ReleasedClient {
+  readonly createClient: typeof createClient;
+  readonly lineWatch: typeof lineWatch;
+  readonly reserve: typeof reserve;
+}
+
+const run = promisify(execFile);
+
+/** Bundles the client of a release from the repository's history. */
+export async function loadClient(release: string): Promise<ReleasedClient> {
+  const root = repositoryRoot();
+  const cwd = mkdtempSync(path.join(tmpdir(), 'floodgate-client-'));
+  try {
+    await run('git', ['archive', '--output', path.join(cwd, 'src.tar'), `${release}:libs/client/src`], { cwd: root });
+    await run('tar', ['-xf', 'src.tar'], { cwd });
+    symlinkSync(path.join(root, 'node_modules'), path.join(cwd, 'node_modules'));
+    const rolldown = path.join(root, 'node_modules/rolldown/bin/cli.mjs');
+    await run(
+      process.execPath,
+      [rolldown, 'index.ts', '--format', 'cjs', '--no-codeSplitting', '--file', 'bundle.cjs'],
+      { cwd },
+    );
+    const exports = {} as ReleasedClient;
+    compileFunction(readFileSync(path.join(cwd, 'bundle.cjs'), 'utf8'), ['exports'])(exports);
+    return exports;
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+}
