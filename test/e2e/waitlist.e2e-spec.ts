@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
+import { inTime } from '../support/in-time.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 describe('promise: units that come back reach the people who wished for them first', () => {
@@ -60,6 +61,38 @@ describe('promise: units that come back reach the people who wished for them fir
           items: [{ sold: 2, held: 0, available: 0, redisAvailable: 0 }],
         }),
       { timeoutMs: 60_000 },
+    );
+  });
+
+  it('with a waiting line, the lower number comes first although it joins last, and buyers learn how far the line came', async () => {
+    const buyers = Array.from({ length: 3 }, () => api.buyer());
+    const [first, second, third] = buyers as [Buyer, Buyer, Buyer];
+    // The time of the draw is over, so the numbers follow the order of joining.
+    const { sale, entryToken } = await inTime(async (byMs) => {
+      const armed = await api.armedSale([{ quota: 1 }], { returns: 'list', opensAt: new Date(byMs).toISOString() });
+      const tokens: string[] = [];
+      for (const { token } of buyers) {
+        const joined = await api.call('POST', `/v1/sales/${armed.id}/entry-token`, { token, body: { join: true } });
+        tokens.push(expectStatus(200, joined).token);
+      }
+      return { sale: armed, entryToken: tokens[0]! };
+    });
+    const itemId = sale.items[0]!.id;
+    const items = [{ itemId, quantity: 1 }];
+    const { reservationId } = await eventually(
+      async () => expectStatus(202, await first.reserve(sale.id, items, { entryToken })),
+      { timeoutMs: 60_000 },
+    );
+    await first.until(reservationId, ['ORDERED']);
+    const placeOf = (buyer: Buyer, more = {}) =>
+      eventually(async () => expectStatus(200, await waitlist(buyer, 'POST', sale.id, { items, ...more })).place);
+    expect([await placeOf(third), await placeOf(second), await placeOf(first, { entryToken })]).toEqual([1, 1, 3]);
+    expectStatus(202, await first.cancel(reservationId));
+    await eventually(async () => expect((await waitlist(second, 'GET', sale.id)).body.state).toBe('SERVED'));
+    await eventually(async () =>
+      expect((await api.call('GET', `/v1/sales/${sale.id}/explain`, { token: third.token })).body).toMatchObject({
+        lastPlaces: [{ itemId, number: 1 }],
+      }),
     );
   });
 

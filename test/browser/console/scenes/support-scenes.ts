@@ -65,6 +65,7 @@ export const scenes: Scenes = {
           event(null, { at: null, about: { kind: 'line', number: 5210 } }),
           event(null, { at: null, about: { kind: 'no-order' } }),
           event(null, { about: { kind: 'sold-out', title: 'Wireless headphones' } }),
+          event(null, { at: null, lastPlace: { itemId: 'drop-1', title: 'Wireless headphones', number: 812 } }),
         ],
       },
     },

@@ -39,7 +39,7 @@ async function soldOut() {
     join: async (accountId: string, line: RequestOf<'make-wish'>['line']) =>
       accepted(await client.request('make-wish', { saleId, accountId, ipHash: '', items, line })).place,
     /** Cancels the order that has the unit. @returns who has it now */
-    async passOn(): Promise<string> {
+    passOn: async (): Promise<string> => {
       const { rid } = await holder();
       await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, saleId, [rid], 'cancelled-by-buyer'));
       return (await holder()).accountId;
