@@ -19,6 +19,12 @@ createProjectGraphAsync().then(async (graph) => {
   process.stdout.write(JSON.stringify(projects), () => process.exit(0));
 });`;
 
+/** What the tests of a project import by a computed name. */
+const computedImports: Record<string, string[]> = {
+  deploy: globSync('apps/*/src/config.ts', { cwd: root }),
+  order: ['apps/sandbox-payment/src/main.ts'],
+};
+
 let projects: { name: string; folder: string; inputs: Record<string, string[]> }[];
 beforeAll(() => {
   const env = { PATH: process.env['PATH'], NX_DAEMON: 'false', NX_ISOLATE_PLUGINS: 'false' };
@@ -41,7 +47,9 @@ describe("Nx's cache", () => {
     const hidden = projects.flatMap(({ name, folder, inputs }) => {
       const hashed = new Set(inputs['test']);
       const tests = files(`${folder}/**/*.{spec,int-spec}.ts`).map((file) => file.path);
-      return [...importedBy(tests)].filter((file) => !hashed.has(file)).map((file) => `${name}: ${file}`);
+      return [...importedBy([...tests, ...(computedImports[name] ?? [])])]
+        .filter((file) => !hashed.has(file))
+        .map((file) => `${name}: ${file}`);
     });
     // Add such a file to the input `outside` of the project.
     expect(hidden).toEqual([]);
@@ -71,7 +79,7 @@ describe("Nx's cache", () => {
   });
 
   it('keeps the results of projects that a change cannot reach', () => {
-    for (const task of ['order:test', 'browser:test', 'tools:test'])
+    for (const task of ['order:test', 'browser:test', 'deploy:test', 'tools:test'])
       expect(inputsOf(task)).not.toContain('apps/fulfilment/src/main.ts');
   });
 });

@@ -1,6 +1,5 @@
 /**
  * @seconds 85
- * @concerns deploy/prometheus
  */
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { spawnSync } from 'node:child_process';

@@ -1,6 +1,5 @@
 /**
  * @seconds 12
- * @concerns k8s test/deploy/typed.ts
  */
 import { expect, it } from '@jest/globals';
 import { chartExamples, named, overlays, readManifests } from './manifests.js';

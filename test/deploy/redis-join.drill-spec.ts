@@ -1,6 +1,5 @@
 /**
  * @seconds 32
- * @concerns k8s/components/redis k8s/components/redis-cluster
  */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';

@@ -1,6 +1,5 @@
 /**
  * @seconds 350
- * @concerns deploy/prometheus/rules deploy/alertmanager k8s/components/monitoring apps/notification/src/alerts apps/notification/src/delivery apps/notification/src/channels/smtp test/drills/alerts
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { expectStatus } from '../support/api.js';

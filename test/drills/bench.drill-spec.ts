@@ -1,6 +1,5 @@
 /**
  * @seconds 130
- * @concerns tools/bench tools/commands/src/commands/bench-command.ts
  * @alone Its load takes all the CPU time that it can get.
  */
 import { describe, expect, it } from '@jest/globals';

@@ -1,6 +1,5 @@
 /**
  * @seconds 310
- * @concerns test/support/servers/broker-cluster.ts test/support/servers/broker-links.ts libs/platform/src/messaging/connection libs/platform/src/messaging/request k8s/components/rabbitmq
  */
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,6 +1,5 @@
 /**
  * @seconds 105
- * @concerns apps/gateway/src/entry/mail-login apps/gateway/src/remind apps/notification/src/login apps/notification/src/remind libs/pages/src/login test/drills/buyer-mails
  */
 import { afterAll, beforeAll, describe } from '@jest/globals';
 import { startPlatform, type Platform } from '../support/platform.js';

@@ -1,6 +1,5 @@
 /**
  * @seconds 105
- * @concerns tools/chaos apps/seckill/src apps/order/src/purchase libs/platform/src/messaging
  * @main
  */
 import { expect, it } from '@jest/globals';

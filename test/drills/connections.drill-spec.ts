@@ -1,6 +1,5 @@
 /**
  * @seconds 280
- * @concerns apps/fulfilment/src/events apps/fulfilment/src/sold-orders apps/order/src/delivery/partner apps/gateway/src/partner tools/scenario/src/partner test/drills/connections
  */
 import { afterAll, beforeAll, describe } from '@jest/globals';
 import { startPlatform, type Platform } from '../support/platform.js';

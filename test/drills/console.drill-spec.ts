@@ -1,6 +1,5 @@
 /**
  * @seconds 155
- * @concerns apps/console/src apps/gateway/src/pictures test/browser/console/walk test/drills/console
  */
 import { afterAll, beforeAll, describe } from '@jest/globals';
 import type { Browser } from 'playwright-core';

@@ -1,6 +1,5 @@
 /**
  * @seconds 1070
- * @concerns deploy/Dockerfile deploy/image deploy/images.mjs deploy/compose.yaml k8s test/drills/containers test/drills/production test/support/servers/containers.ts
  */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,6 +1,5 @@
 /**
  * @seconds 173
- * @concerns test/drills/faults/rolling-restart.ts apps/seckill/src/reserve apps/seckill/src/fence libs/platform/src/shutdown libs/platform/src/messaging/publish libs/platform/src/messaging/request
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TcpProxy } from '@floodgate/platform/testing';

@@ -1,6 +1,5 @@
 /**
  * @seconds 160
- * @concerns docs/start/first-sale.md docs/zh-CN/first-sale.md apps/console/src/sales apps/console/src/orders test/drills/tutorial
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

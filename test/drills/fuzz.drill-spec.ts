@@ -1,6 +1,5 @@
 /**
  * @seconds 84
- * @concerns test/drills/fuzz apps/gateway/src/openapi
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Ajv2020 } from 'ajv/dist/2020.js';

@@ -1,6 +1,5 @@
 /**
  * @seconds 20
- * @concerns apps/console/src/spreadsheet apps/console/src/sales/editor
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { fakeGateway } from '../browser/console/fake-gateway.js';

@@ -1,6 +1,5 @@
 /**
  * @seconds 170
- * @concerns apps/seckill/src/reserve apps/order/src/purchase libs/platform/src/messaging libs/platform/src/outbox
  * @main
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';

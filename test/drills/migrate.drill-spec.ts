@@ -1,6 +1,5 @@
 /**
  * @seconds 17
- * @concerns libs/platform/src/postgres apps/order/src/migrations apps/promotion/src/migrations apps/notification/src/migrations
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TcpProxy } from '@floodgate/platform/testing';

@@ -1,6 +1,5 @@
 /**
  * @seconds 215
- * @concerns apps/console/src/sales apps/console/src/start apps/promotion/src/picture apps/promotion/src/sale
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

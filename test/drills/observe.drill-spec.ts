@@ -1,6 +1,5 @@
 /**
  * @seconds 280
- * @concerns deploy/prometheus/rules docs/runbooks docs/reference/on-call.md tools/local-platform/src/observe libs/platform/src/telemetry test/support/monitoring test/drills/on-call
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { createRedis } from '@floodgate/platform';

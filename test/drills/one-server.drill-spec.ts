@@ -1,6 +1,5 @@
 /**
  * @seconds 590
- * @concerns deploy/server deploy/image docs/operate/one-server.md test/drills/one-server
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,5 @@
 /**
  * @seconds 296
- * @concerns test/drills/faults/acts.ts test/drills/faults/availability.ts test/drills/faults/without-broker.ts libs/platform/src/messaging/fallback libs/platform/src/outbox apps/gateway/src/sale-cache
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TcpProxy } from '@floodgate/platform/testing';

@@ -1,6 +1,5 @@
 /**
  * @seconds 975
- * @concerns package.json rolldown.config.mjs rolldown.packages.config.mjs tools/npm-package.mjs tools/floodgate.mjs tools/bootstrap.mjs tools/scenario scenarios
  */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';

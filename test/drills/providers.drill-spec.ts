@@ -1,6 +1,5 @@
 /**
  * @seconds 385
- * @concerns apps/order/src/payment libs/payment-providers apps/sandbox-payment apps/storefront/src/pay test/drills/providers
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';

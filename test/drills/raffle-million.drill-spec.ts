@@ -1,6 +1,5 @@
 /**
  * @seconds 223
- * @concerns apps/order/src/purchase/raffle/raffle-draw.ts apps/order/src/purchase/raffle/proof
  */
 import { drawKey, raffleEntriesMax, raffleTicket } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';

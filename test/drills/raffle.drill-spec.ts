@@ -1,6 +1,5 @@
 /**
  * @seconds 260
- * @concerns apps/order/src/purchase/raffle apps/notification/src/raffle tools/scenario/src/raffle libs/client/src/raffle
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,6 +1,5 @@
 /**
  * @seconds 240
- * @concerns apps/storefront/src libs/pages/src apps/notification/src libs/payment-providers/src/stripe
  */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';

@@ -1,6 +1,5 @@
 /**
  * @seconds 147
- * @concerns test/drills/running-sales apps/promotion/src/sale/change libs/contracts/src/terms apps/gateway/src/sale-cache libs/platform/src/messaging/consume
  */
 import { afterAll, beforeAll, describe, it, jest } from '@jest/globals';
 import path from 'node:path';

@@ -1,6 +1,5 @@
 /**
  * @seconds 150
- * @concerns apps/promotion/src/activity apps/order/src/records/sessions apps/order/src/purchase/codes tools/commands/src/codes scenarios/internal-sale.json test/drills/sale-kinds
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';

@@ -1,6 +1,5 @@
 /**
  * @seconds 220
- * @concerns apps/cli/src/rehearse apps/promotion/src/rehearsal apps/order/src/records/archive apps/order/src/records/purge deploy/nginx docs/runbooks/procedures/restore-postgres.md test/drills/sale-life
  */
 import { afterAll, beforeAll, describe, it } from '@jest/globals';
 import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';

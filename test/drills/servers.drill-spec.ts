@@ -1,6 +1,5 @@
 /**
  * @seconds 280
- * @concerns libs/platform/src/postgres apps/order/src/records/standby apps/seckill/src/fence k8s/overlays/cells test/drills/servers
  */
 import { afterAll, beforeAll, describe, it } from '@jest/globals';
 import { createDatabase, type TestDatabase } from '@floodgate/platform/testing';

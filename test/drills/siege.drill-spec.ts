@@ -1,6 +1,5 @@
 /**
  * @seconds 40
- * @concerns tools/scenario/src/bots tools/scenario/src/siege.ts tools/scenario/src/report/siege-report.ts scenarios/bots.json
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';

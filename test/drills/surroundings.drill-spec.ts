@@ -1,6 +1,5 @@
 /**
  * @seconds 115
- * @concerns libs/platform/src/telemetry libs/platform/src/messaging/request libs/payment-providers/src/stripe libs/payment-providers/src/sandbox apps/gateway/src/identity test/drills/surroundings
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { measureTraceCost } from './surroundings/trace-cost.js';

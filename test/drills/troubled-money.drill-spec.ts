@@ -1,6 +1,5 @@
 /**
  * @seconds 205
- * @concerns apps/order/src/payment libs/payment-providers apps/sandbox-payment test/support/payments
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TroubledMoney } from '../support/payments/troubled-money.js';

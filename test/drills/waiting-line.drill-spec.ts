@@ -1,6 +1,5 @@
 /**
  * @seconds 173
- * @concerns test/drills/waiting-line test/support/traffic/waiting-line-crowd.ts apps/seckill/src/waiting-line apps/gateway/src/entry tools/scenario/src/waiting-line
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { AppProcess, freePort, TcpProxy } from '@floodgate/platform/testing';

@@ -1,6 +1,5 @@
 /**
  * @seconds 15
- * @concerns libs/platform/src/config apps/gateway/src/config.ts apps/promotion/src/config.ts apps/seckill/src/config.ts apps/order/src/config.ts apps/fulfilment/src/config.ts apps/notification/src/config.ts apps/sandbox-payment/src/config.ts
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';

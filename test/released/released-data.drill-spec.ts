@@ -1,6 +1,5 @@
 /**
  * @seconds 260
- * @concerns apps/order/src/migrations apps/promotion/src/migrations apps/fulfilment/src/migrations apps/notification/src/migrations apps/seckill/src/stock test/released
  * @main
  */
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,5 @@
 /**
  * @seconds 150
- * @concerns libs/contracts/src/messages.ts libs/contracts/src/topology.ts libs/contracts/src/requests apps/gateway/src/openapi libs/platform/src/messaging
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';

@@ -1,6 +1,5 @@
 /**
  * @seconds 15
- * @concerns test/architecture/model test/support/generators/model-page.ts docs/reference/model.md
  */
 import { expect, it } from '@jest/globals';
 import { modelPage } from '../../support/generators/model-page.js';

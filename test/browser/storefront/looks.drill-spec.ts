@@ -1,6 +1,5 @@
 /**
  * @seconds 60
- * @concerns apps/storefront libs/pages libs/client test/browser/storefront test/browser/scene-tabs.ts
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { withPicturesOnFailure } from '../../support/browser/picture.js';

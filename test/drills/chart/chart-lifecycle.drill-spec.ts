@@ -1,6 +1,5 @@
 /**
  * @seconds 50
- * @concerns k8s/chart docs/operate/helm.md test/drills/chart
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,5 @@
 /**
  * @seconds 56
- * @concerns apps/storefront/src libs/client/src tools/bench/src/opening test/drills/opening
  */
 import { describe, expect, it } from '@jest/globals';
 

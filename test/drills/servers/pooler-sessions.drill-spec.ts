@@ -1,6 +1,5 @@
 /**
  * @seconds 15
- * @concerns libs/platform/src/postgres test/drills/servers/pgbouncer.ts
  */
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';

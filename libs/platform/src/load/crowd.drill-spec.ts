@@ -1,6 +1,5 @@
 /**
  * @seconds 28
- * @concerns libs/platform/src/load
  */
 import { createSecretKey } from 'node:crypto';
 import { once } from 'node:events';

@@ -1,8 +1,7 @@
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { useNewestServers } from '@floodgate/local-platform/infra/newest-servers.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
-import { drillsAtOnce } from '../drills/concerned-drills.js';
-import { readDrills, type Drill } from '../drills/drill-list.js';
+import { drillsAtOnce, readDrills, type Drill } from '../drills/drill-list.js';
 import type { CommandContext } from './command.js';
 import { runJest, type TestKind } from './jest-run.js';
 import { startSharedPlatforms } from './shared-platforms.js';

@@ -18,6 +18,9 @@ export interface Drill {
 
 export const drillSuffix = '.drill-spec.ts';
 
+/** A drill starts many processes, and needs both cores now and then. With three at a time, drills time out. */
+export const drillsAtOnce = 2;
+
 /** All drills of a clone, sorted by path. */
 export function readDrills(root: string): Drill[] {
   return globSync(`{apps,libs,tools,test}/**/*${drillSuffix}`, { cwd: root, exclude: ['**/node_modules', '**/dist'] })
@@ -38,4 +41,15 @@ export function drillOf(file: string, source: string): Drill {
     isAlone: tag('alone') !== undefined,
     isMain: tag('main') !== undefined,
   };
+}
+
+/** How long these take together: those that run alone one after the other, and the others side by side, the longest first. */
+export function secondsOf(all: readonly Pick<Drill, 'seconds' | 'isAlone'>[]): number {
+  const lanes = Array.from({ length: drillsAtOnce }, () => 0);
+  let alone = 0;
+  for (const { seconds, isAlone } of all.toSorted((a, b) => b.seconds - a.seconds)) {
+    if (isAlone) alone += seconds;
+    else lanes[lanes.indexOf(Math.min(...lanes))]! += seconds;
+  }
+  return alone + Math.max(...lanes);
 }

@@ -1,4 +1,4 @@
-import { drillsAtOnce, secondsOf } from '../drills/concerned-drills.js';
+import { drillsAtOnce, secondsOf } from '../drills/drill-list.js';
 import type { CheckRecord, Outcome } from './check-record.js';
 import type { Step } from './steps.js';
 

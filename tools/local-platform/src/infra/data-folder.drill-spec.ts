@@ -1,6 +1,5 @@
 /**
  * @seconds 120
- * @concerns tools/local-platform/src/infra tools/local-platform/src/process/kept-ports.ts
  */
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,5 @@
 /**
  * @seconds 90
- * @concerns tools/bootstrap.mjs tools/bootstrap-rules.mjs tools/local-platform/src/process tools/local-platform/src/supervisor tools/local-platform/src/support/fake-clone.ts
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

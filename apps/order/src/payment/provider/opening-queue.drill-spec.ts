@@ -1,6 +1,5 @@
 /**
  * @seconds 45
- * @concerns libs/payment-providers/src/stripe apps/order/src/payment/provider
  */
 import { metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';

@@ -1,6 +1,5 @@
 /**
  * @seconds 32
- * @concerns libs/platform/src/messaging/connection
  */
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
