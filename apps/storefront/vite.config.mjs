@@ -56,7 +56,7 @@ const later = [
   /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|waitlist|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
   /storefront.src.sale.(choice-bar|waiting-line-card|chime|call-buyer|codes|code-form|waitlist-card|waitlist|raffle|product.zoom)/,
-  /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
+  /storefront.src.sale.(reservation-|price-change|pay-bar|order-|use-order-facts|incl-tax)/,
   /storefront.src.(texts.(english|chinese)|login.shop-login|look.(while-visible|calendar|login-dialog|sessions|sale.(waiting-line|choice|reservation|dock)))/,
 ];
 const isLater = (id) => later.some((pattern) => pattern.test(id));
@@ -72,7 +72,7 @@ const laterGroups = {
     /storefront.src.(terms.terms-links|recipient.before-paying|receipt.receipt-(button|texts))|libs.contracts.*shipping/,
   ],
   recipient: [/storefront.src.recipient.(?!get-ready)/],
-  purchase: [/storefront.src.sale.(choice-bar|waiting-line-card|reservation-|pay-bar)/],
+  purchase: [/storefront.src.sale.(choice-bar|waiting-line-card|reservation-|price-change|pay-bar)/],
   providers: [/storefront.src.checkout.provider-/],
 };
 

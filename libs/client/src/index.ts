@@ -47,6 +47,7 @@ export { getReminder, getReminderOffer, removeReminder, setReminder } from './re
 export { answerOf, noAnswer } from './http/response.js';
 export type { ProblemCode, Refusal, RefusalCode, Result } from './http/refusal.js';
 export { reserve, type ReserveOptions } from './reserve/reserve.js';
+export { totalOf, type TotalOptions } from './reserve/total.js';
 export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all.js';
 export { enterCode, getSale, listSales } from './sales.js';
 export { openSale, type SaleSession } from './session/sale-session.js';

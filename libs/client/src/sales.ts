@@ -28,6 +28,12 @@ export const enterCode = (client: Client, saleId: string, code: string): Promise
 
 const descriptionsOf = perClient(() => new Map<string, { ok: true; value: Schemas['SaleDescription'] }>());
 
+const shownOf = perClient(() => new Map<string, Schemas['SaleDescription']>());
+
+/** The description that {@link getSale} has returned last. */
+export const lastDescription = (client: Client, id: string): Schemas['SaleDescription'] | undefined =>
+  shownOf(client).get(id);
+
 /**
  * A sale with the remaining units of each item. The first call takes two requests. Later ones read only the stock, until that names
  * another revision of the description.
@@ -47,6 +53,7 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
   const description = revision === cached.value.revision ? cached : await describe(`?revision=${revision}`);
   if (!description.ok) return description;
   if (revision) descriptionsOf(client).set(id, description);
+  shownOf(client).set(id, description.value);
   noteWait(client, id, stock.value);
   const units = new Map(stock.value.items.map((item) => [item.id, item]));
   const items = description.value.items.map((item) => {

@@ -1,6 +1,7 @@
 import type { Client } from './client.js';
 import type { Result } from './http/refusal.js';
 import { retry } from './http/retry.js';
+import { acceptTotal, type TotalOptions } from './reserve/total.js';
 import type { ReservationItem, Wish } from './types.js';
 
 const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/wishes`;
@@ -9,8 +10,17 @@ const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleI
  * Puts the buyer on the waitlist for units that come back, in sales with `returns: 'list'`. A waitlist entry for other items replaces the
  * buyer's first one.
  */
-export const makeWish = (client: Client, saleId: string, items: readonly ReservationItem[]): Promise<Result<Wish>> =>
-  retry(client, () => client.request(pathOf(saleId), { method: 'POST', body: { items } }));
+export function makeWish(
+  client: Client,
+  saleId: string,
+  items: readonly ReservationItem[],
+  options: TotalOptions = {},
+): Promise<Result<Wish>> {
+  const withTotal = acceptTotal(client, saleId, items, options);
+  return retry(client, () =>
+    withTotal((maxTotal) => client.request<Wish>(pathOf(saleId), { method: 'POST', body: { items, maxTotal } })),
+  );
+}
 
 /**
  * The buyer's waitlist entry in this sale, or null. If it is `SERVED`, `reservationId` is the order to pay: call

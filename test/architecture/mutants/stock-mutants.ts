@@ -421,8 +421,8 @@ export const stockMutants: readonly Mutant[] = [
     name: 'eval-fallback',
     guard: 'a Redis without the script does not sell, because it may have lost data too',
     file: 'apps/seckill/src/stock/stock.store.ts',
-    find: 'this.redis.evalsha(scripts.reserve.sha, 7,',
-    replace: 'this.redis.eval(scripts.reserve.text, 7,',
+    find: 'this.redis.evalsha(scripts.reserve.sha, 8,',
+    replace: 'this.redis.eval(scripts.reserve.text, 8,',
     test: {
       path: 'apps/seckill/src/stock/load.int-spec.ts',
       name: 'is gone after a restart or a script flush, and only a load brings it back',

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Schemas } from '@floodgate/client';
+import { totalOf, type Schemas } from '@floodgate/client';
 import type { Route } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
@@ -80,12 +80,22 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (part === 'reminder') return reminderResponse(route, scene);
   if (part === 'entry-token')
     return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
-  if (route.request().method() === 'POST') return scene.reserve(route.request().postDataJSON().items);
+  if (route.request().method() === 'POST')
+    return refusalForPrice(route, scene) ?? scene.reserve(route.request().postDataJSON().items);
   return { items: scene.reservations, nextCursor: null };
+}
+
+/** Refuses a request for units that cost more than its buyer accepts. */
+export function refusalForPrice(route: Route, { sale }: Scene): object | null {
+  const { itemId, items = [{ itemId, quantity: 1 }], maxTotal } = route.request().postDataJSON();
+  const total = totalOf(sale, items);
+  return total && total.amount > maxTotal?.amount ? { code: 'PRICE_CHANGED', total, maxTotal } : null;
 }
 
 function waitlistResponse(route: Route, scene: Scene): object {
   const method = route.request().method();
+  const refusal = method === 'POST' && refusalForPrice(route, scene);
+  if (refusal) return refusal;
   if (method === 'POST') scene.wish = waitlistEntryFor(route.request().postDataJSON().items[0].itemId);
   if (method === 'DELETE') scene.wish = undefined;
   return scene.wish ?? (method === 'DELETE' ? {} : { code: 'NOT_FOUND' });

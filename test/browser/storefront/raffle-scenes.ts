@@ -2,7 +2,7 @@ import type { Raffle, RaffleEntry } from '@floodgate/client';
 import type { Route } from 'playwright-core';
 import { drawnRaffle, type DrawnRaffle } from '../../../libs/client/src/testing/raffle-sample.js';
 import type { FakeGateway } from '../scene-tabs.js';
-import { fake } from './fake.js';
+import { fake, refusalForPrice } from './fake.js';
 import { shoeSale } from './product-scenes.js';
 import { scene, type Scene } from './scenes.js';
 
@@ -62,7 +62,8 @@ const publicResponse = (part: string, { raffle, list }: RaffleScene): object =>
 function entryResponse(route: Route, made: RaffleScene): object {
   const method = route.request().method();
   if (method === 'GET') return made.entry ?? { code: 'NOT_FOUND' };
-  if (made.refusal) return made.refusal;
+  const refusal = made.refusal ?? (method === 'PUT' && refusalForPrice(route, made));
+  if (refusal) return refusal;
   if (method === 'PUT') made.entry = { ...usual.entry, ...undrawn, itemId: route.request().postDataJSON().itemId };
   else made.entry = made.entry && made.raffle.digest ? { ...made.entry, state: 'OUT', outReason: 'withdrawn' } : null;
   return made.entry ?? {};

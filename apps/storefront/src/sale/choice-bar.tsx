@@ -9,6 +9,7 @@ import { isBinding } from '../terms/binding.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { InclTax } from './incl-tax.js';
+import { changeOfChoice } from './price-change/price-change.js';
 import { isOneProduct } from './product/products.js';
 import { refusalIn } from './refusal-in.js';
 import { selection, type Purchase } from './use-purchase.js';
@@ -53,9 +54,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
       ))}
       <p class={`promise ${isWaiting ? 'is-on' : ''}`} role="status">
         {isWaiting
-          ? short.length > 0
-            ? own.reserveIfBack
-            : own.willReserve
+          ? !changeOfChoice(view, purchase) && (short.length > 0 ? own.reserveIfBack : own.willReserve)
           : isAsked && !isLoggedIn && t.logInForTurn}
       </p>
       <ChosenLines lines={lines} purchase={purchase} />

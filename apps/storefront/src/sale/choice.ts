@@ -1,10 +1,12 @@
-import type { Reservation, ReservationItem, Sale, SaleItem, SaleView } from '@floodgate/client';
+import type { Money, Reservation, ReservationItem, Sale, SaleItem, SaleView } from '@floodgate/client';
 
 /** The items that a buyer has selected in a sale. They are reserved together. */
 export interface Choice {
   items: readonly ReservationItem[];
   /** Whether the buyer has asked the page to reserve the items at the turn. */
   isAsked?: boolean;
+  /** The total that the page showed when the buyer asked. The order costs no more. */
+  maxTotal?: Money | null | undefined;
   /** When a page first sent the request, by the platform's clock. */
   sentAtMs?: number;
 }

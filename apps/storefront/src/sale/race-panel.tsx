@@ -97,7 +97,7 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
   const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-banner.js'));
   const line = useLater(view.place !== null, () => import('./waiting-line-card.js'));
   const waitlistCard = useLater(
-    !!waitlistState?.waiting || !!waitlistState?.wasRemoved,
+    !!waitlistState?.waiting || !!waitlistState?.wasRemoved || !!waitlistState?.refusal,
     () => import('./waitlist-card.js'),
   );
   const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));

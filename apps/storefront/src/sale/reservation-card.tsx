@@ -26,7 +26,6 @@ import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { reservationTax } from './incl-tax.js';
 import { OrderState } from './order-state.js';
-import { ReservationPriceWarning } from './reservation-price-warning.js';
 import { lacksRecipient, useOrderFacts, type SeenItems } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
 import { useReservationCardTexts } from './reservation-card-texts.js';
@@ -41,7 +40,6 @@ interface Props {
   client: Client;
   view: SaleView;
   purchase: Purchase;
-  lowestPrices: ReadonlyMap<string, number>;
 }
 
 /** What the buyer has reserved, its state in words, and what to do next. */
@@ -91,7 +89,6 @@ export function ReservationCard(props: Props): JSX.Element {
         {/* The form must not stand between the goods and the button that orders them. */}
         {asked && held}
         <Total {...props} />
-        {isNew && state === 'ORDERED' && !isConfirming && <ReservationPriceWarning {...props} />}
         {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && (
           <p>{t.ahead(reservation.ahead)}</p>
         )}

@@ -1,13 +1,13 @@
 import { listMyReservations, type Client, type ReservationItem, type SaleView } from '@floodgate/client';
 import { useEffect } from 'preact/hooks';
-import { laterIn, textOf } from './choice.js';
+import { laterIn, textOf, type Choice } from './choice.js';
 import type { KeptChoice } from './use-choice.js';
 
 interface Options {
   client: Client;
   saleId: string;
   account: string | null | undefined;
-  reserve: (items: readonly ReservationItem[]) => Promise<void>;
+  reserve: (items: readonly ReservationItem[], maxTotal: Choice['maxTotal']) => Promise<void>;
   /** Called if a page has reserved the items, and was closed before it got the response. */
   onFound: (reservationId: string, items: readonly ReservationItem[]) => void;
 }
@@ -24,7 +24,7 @@ export function useTurn(kept: KeptChoice, view: SaleView, options: Options): voi
     const mine = sentAtMs === undefined ? null : await listMyReservations(client, saleId);
     const isSameAccount = (await client.account()) === account;
     // Another tab may have reserved the items meanwhile, or the buyer has taken them back.
-    const { items, isAsked } = kept.read();
+    const { items, isAsked, maxTotal } = kept.read();
     if (!isAsked || !isSameAccount) return;
     const isMade = (one: { items: readonly ReservationItem[]; updatedAt: string }): boolean =>
       textOf(one.items) === textOf(items) && Date.parse(one.updatedAt) >= (sentAtMs ?? 0);
@@ -32,8 +32,8 @@ export function useTurn(kept: KeptChoice, view: SaleView, options: Options): voi
     if (made) return onFound(made.id, items);
     // Nothing can be bought any more, and the card of the line says so.
     if (view.place?.state === 'over') return kept.write({ items });
-    kept.write({ items, isAsked, sentAtMs: sentAtMs ?? client.clock.now() });
-    await reserve(items);
+    kept.write({ items, isAsked, maxTotal, sentAtMs: sentAtMs ?? client.clock.now() });
+    await reserve(items, maxTotal);
   };
   // An attempt that has failed without a network is repeated when the network returns.
   const isOutdated = view.outdated !== null;

@@ -3,12 +3,13 @@ import type { JSX } from 'preact';
 import css from '../look/sale/waiting-line.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
+import { PriceChangeCard } from './price-change/price-change-card.js';
 import type { WaitlistState } from './waitlist-follower.js';
 import { useWaitlistCardTexts } from './waitlist-card-texts.js';
 
 addStyles(css);
 
-/** Where the buyer stands on the waitlist, or that the entry is gone. */
+/** Where the buyer stands on the waitlist, that the entry is gone, or that its price has changed. */
 export function WaitlistStatus({
   waitlistState,
   sale,
@@ -16,6 +17,12 @@ export function WaitlistStatus({
   waitlistState: WaitlistState;
   sale: Sale;
 }): JSX.Element | null {
+  const { refusal, wish } = waitlistState;
+  if (refusal?.why.code === 'PRICE_CHANGED') {
+    const { itemId, why } = refusal;
+    const change = { ...why, items: [{ itemId, quantity: 1 }] };
+    return <PriceChangeCard sale={sale} change={change} onAccept={() => wish(itemId, why.total)} />;
+  }
   if (waitlistState.waiting)
     return <WaitlistCard wish={waitlistState.waiting} sale={sale} onRemove={waitlistState.remove} />;
   return waitlistState.wasRemoved ? <RemovedFromWaitlist /> : null;

@@ -1,4 +1,4 @@
-import { getWish, makeWish, removeWish, type Client, type Refusal, type Wish } from '@floodgate/client';
+import { getWish, makeWish, removeWish, type Client, type Money, type Refusal, type Wish } from '@floodgate/client';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 /** Units come back when somebody's time to pay is over, which takes minutes. */
@@ -13,7 +13,8 @@ export interface WaitlistState {
   /** The item that the buyer is wishing for at the moment. */
   busyWith: string | null;
   refusal: { itemId: string; why: Refusal } | null;
-  wish: (itemId: string) => void;
+  /** @param maxTotal by default what the page shows now */
+  wish: (itemId: string, maxTotal?: Money) => void;
   remove: () => void;
 }
 
@@ -67,11 +68,11 @@ function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistS
     };
   }, [waiting !== null]);
 
-  const joinWaitlist = async (itemId: string): Promise<void> => {
+  const joinWaitlist = async (itemId: string, maxTotal?: Money): Promise<void> => {
     setBusyWith(itemId);
     setRefusal(null);
     setWasRemoved(false);
-    const response = await makeWish(client, saleId, [{ itemId, quantity: 1 }]);
+    const response = await makeWish(client, saleId, [{ itemId, quantity: 1 }], { maxTotal });
     setBusyWith(null);
     if (response.ok) setFound(response.value);
     else setRefusal({ itemId, why: response });
@@ -85,7 +86,7 @@ function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistS
     wasRemoved,
     busyWith,
     refusal,
-    wish: (itemId) => void (busyWith === null && joinWaitlist(itemId)),
+    wish: (itemId, maxTotal) => void (busyWith === null && joinWaitlist(itemId, maxTotal)),
     remove: () => void remove(),
   };
 }

@@ -373,10 +373,19 @@ export const reservationList = {
   earlier: (count: number) => `Frühere Reservierungen (${count})`,
 };
 
+export const priceChange = {
+  title: 'Der Preis hat sich geändert',
+  before: 'Bisheriger Gesamtbetrag',
+  now: 'Neuer Gesamtbetrag',
+  withShipping: 'Beide Beträge enthalten den Versand.',
+  nothingOrdered: 'Zum neuen Preis wird nur bestellt, wenn Sie zustimmen.',
+  keepsPlace: 'Ihr Platz in der Warteschlange bleibt erhalten.',
+  accept: (total: string) => `Für ${total} fortfahren`,
+};
+
 export const reservationCard = {
   cancelSure: 'Ja, stornieren',
   cancelHint: 'Die Artikel werden dann für andere frei.',
-  priceRaised: 'Der Preis ist höher als auf dieser Seite angezeigt. Sie können kostenlos stornieren.',
   ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
 };
 

@@ -2,6 +2,7 @@ import type { Client } from '../client.js';
 import { entryToken, untilOpening } from '../entry/entry-token.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
+import { acceptTotal, type TotalOptions } from '../reserve/total.js';
 import type { Raffle, RaffleEntry, Schemas } from '../types.js';
 import { noteCommitments, noteEntry } from './commitments.js';
 
@@ -31,14 +32,23 @@ export const getRaffleProof = (client: Client, saleId: string): Promise<Result<S
   client.request(`${rafflePath(saleId)}/proof`, { anonymous: true });
 
 /** Enters the buyer for one unit of an item, or changes the entry to this item. It solves the sale's puzzle, if there is one. */
-export async function enterRaffle(client: Client, saleId: string, itemId: string): Promise<Result<RaffleEntry>> {
+export async function enterRaffle(
+  client: Client,
+  saleId: string,
+  itemId: string,
+  options: TotalOptions = {},
+): Promise<Result<RaffleEntry>> {
+  const withTotal = acceptTotal(client, saleId, [{ itemId, quantity: 1 }], options);
   const account = await client.account();
   let token: string | undefined;
   for (let tokens = 0; ; tokens++) {
     const body = { itemId, entryToken: token };
     const response = await retry(
       client,
-      () => client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body }),
+      () =>
+        withTotal((maxTotal) =>
+          client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body: { ...body, maxTotal } }),
+        ),
       { waitFor: (refusal) => untilOpening(client, refusal) },
     );
     if (response.ok) noteEntry(client, { saleId, account }, response.value, 'made');

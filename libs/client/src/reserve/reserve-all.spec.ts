@@ -45,6 +45,19 @@ describe('a basket from several sales', () => {
     expect(said(sent).slice(3)).toEqual(['orders/RS1/cancel', 'orders/RS2/cancel']);
   });
 
+  it('keeps its reservations if a price has changed, and goes on when the buyer accepts it', async () => {
+    const maxTotal = { amount: 2_500, currency: 'EUR' };
+    const ann = buyer({ S3: () => problem(412, 'PRICE_CHANGED', { total: maxTotal }) });
+    const { client, sent } = ann.page();
+    expect(await reserveAll(client, basket)).toMatchObject({ code: 'PRICE_CHANGED', saleId: 'S3' });
+    delete ann.answers['S3'];
+    expect(await reserveAll(client, [{ saleId: 'S3', items, maxTotal }, ...basket.slice(1)])).toMatchObject({
+      ok: true,
+    });
+    expect(said(sent).slice(2)).toEqual(['sales/S3/reservations', 'sales/S3/reservations']);
+    expect(sent.at(-1)!.body.maxTotal).toEqual(maxTotal);
+  });
+
   it('keeps what the buyer had reserved before', async () => {
     const ann = buyer({ S2: soldOut });
     const { client, sent } = ann.page();

@@ -5,12 +5,15 @@ import { cancel } from '../orders.js';
 import type { Accepted, ReservationItem } from '../types.js';
 import { attemptName, readAttempt } from './attempt.js';
 import { reserve, type ReserveOptions } from './reserve.js';
+import { shownTotal, type TotalOptions } from './total.js';
 
 /** What a basket wants from one sale. */
-export interface Wanted {
+export interface Wanted extends TotalOptions {
   saleId: string;
   items: readonly ReservationItem[];
 }
+
+type BasketOptions = Omit<ReserveOptions, 'maxTotal'>;
 
 /** The reservations, or the refusal with the sale that refused. */
 export type AllReserved = { ok: true; value: (Accepted & { saleId: string })[] } | (Refusal & { saleId: string });
@@ -25,24 +28,33 @@ interface Progress {
 
 /**
  * Reserves in several sales, one after the other. If one refuses, the reservations that this call has made are cancelled. Without an
- * answer they stay: call it again with the same items. The sales stay independent, so for a moment a buyer may have one item and not the
- * other. The first item is held only until its own `payBy`.
+ * answer they stay: call it again with the same items. They also stay after `PRICE_CHANGED`, so that the buyer can accept the new total
+ * and loses nothing. The sales stay independent, so for a moment a buyer may have one item and not the other. The first item is held only
+ * until its own `payBy`.
  */
 export async function reserveAll(
   client: Client,
   wanted: readonly Wanted[],
-  options: ReserveOptions = {},
+  options: BasketOptions = {},
 ): Promise<AllReserved> {
+  // A later sale is asked only after the wait for an earlier one, and its price may change meanwhile.
+  const accepted = wanted.map(({ saleId, items, maxTotal = shownTotal(client, saleId, items) }) => ({
+    saleId,
+    items,
+    maxTotal,
+  }));
   const account = (await client.account()) ?? '';
   const name = `floodgate all ${account}`;
-  return client.tabs.alone(name, () => reserveEach(client, { account, name }, wanted, options)) as Promise<AllReserved>;
+  return client.tabs.alone(name, () =>
+    reserveEach(client, { account, name }, accepted, options),
+  ) as Promise<AllReserved>;
 }
 
 async function reserveEach(
   client: Client,
   { account, name }: { account: string; name: string },
   wanted: readonly Wanted[],
-  options: ReserveOptions,
+  options: BasketOptions,
 ): Promise<AllReserved> {
   const progress = readProgress(client, name);
   const save = (): void => client.storage.setItem(name, JSON.stringify(progress));
@@ -50,16 +62,16 @@ async function reserveEach(
   await giveBack(client, progress, save);
   const made: (Accepted & { saleId: string; attempt: string })[] = [];
   // Always in the same order, so that two buyers with the same basket do not take the last units from each other.
-  for (const { saleId, items } of wanted.toSorted((a, b) => (a.saleId < b.saleId ? -1 : 1))) {
+  for (const { saleId, items, maxTotal } of wanted.toSorted((a, b) => (a.saleId < b.saleId ? -1 : 1))) {
     const attempt = attemptName(account, saleId, items);
     if (!readAttempt(client, attempt)?.accepted && !progress.own.includes(attempt)) progress.own.push(attempt);
     save();
-    const result: Result<Accepted> = await reserve(client, saleId, items, options);
+    const result: Result<Accepted> = await reserve(client, saleId, items, { ...options, maxTotal });
     if (result.ok) {
       made.push({ ...result.value, saleId, attempt });
       continue;
     }
-    if (isUncertain(result)) return { ...result, saleId };
+    if (isUncertain(result) || result.code === 'PRICE_CHANGED') return { ...result, saleId };
     progress.returning = made.filter((one) => progress.own.includes(one.attempt)).map((one) => one.reservationId);
     progress.own = [];
     await giveBack(client, progress, save);

@@ -7,6 +7,7 @@ import { isUncertain, pause, retry } from '../http/retry.js';
 import { isSoldOutInLine, lineWatch, mustWait, untilCalled } from '../waiting-line/waiting-line-watch.js';
 import type { Accepted, ReservationItem } from '../types.js';
 import { attemptFor, attemptName, isSame, readAttempt, writeAttempt, type Attempt } from './attempt.js';
+import { acceptTotal, type TotalOptions, type WithTotal } from './total.js';
 
 /**
  * Before the gateway refuses with one of these codes, it looks for an earlier reservation with the same key. So these refusals prove that
@@ -40,7 +41,7 @@ const notWanted: Result<Accepted> = {
 
 const noLogin: Refusal = { ok: false, code: 'UNAUTHENTICATED', detail: 'The buyer is not logged in.', status: 0 };
 
-export interface ReserveOptions {
+export interface ReserveOptions extends TotalOptions {
   /** Ends the waiting for the buyer's turn. The result is then `RATE_LIMITED`. */
   signal?: AbortSignal;
   /** Called when the buyer's turn has not come yet. `reserve` continues by itself when it has. */
@@ -66,6 +67,7 @@ export async function reserve(
   items: readonly ReservationItem[],
   options: ReserveOptions = {},
 ): Promise<Result<Accepted>> {
+  const withTotal = acceptTotal(client, saleId, items, options);
   const account = await client.account();
   if (account === null) return noLogin;
   const name = attemptName(account, saleId, items);
@@ -74,17 +76,18 @@ export async function reserve(
   if (earlier && !earlier.signal?.aborted) return earlier.result;
   // A click in another tab waits here for the result of this one, and then finds the result in the storage.
   const result = client.tabs.alone(name, () =>
-    reserveOnce(client, { saleId, account }, items, options),
+    reserveOnce(client, { saleId, account, withTotal }, items, options),
   ) as Press['result'];
   const press = { result, signal: options.signal };
   presses.set(name, press);
   return result.finally(() => presses.get(name) === press && presses.delete(name));
 }
 
-/** The sale, and the account that has pressed the button. */
+/** The sale, the account that has pressed the button, and the total that it has accepted. */
 interface Target {
   saleId: string;
   account: string;
+  withTotal: WithTotal;
 }
 
 async function reserveOnce(
@@ -157,7 +160,7 @@ const isEarly = (refusal: Refusal): boolean => refusal.code === 'RATE_LIMITED' &
  */
 async function send(
   client: Client,
-  { saleId, account }: Target,
+  { saleId, account, withTotal }: Target,
   { key, requested }: Attempt,
   mayHold: boolean,
 ): Promise<{ result: Result<Accepted>; mayHold: boolean }> {
@@ -172,7 +175,13 @@ async function send(
     if ((await client.account()) !== account) return noLogin;
     used = token.value;
     const body = { entryToken: used, items: requested[next] };
-    const response = await client.request<Accepted>(`/v1/sales/${saleId}/reservations`, { method: 'POST', key, body });
+    const response = await withTotal((maxTotal) =>
+      client.request<Accepted>(`/v1/sales/${saleId}/reservations`, {
+        method: 'POST',
+        key,
+        body: { ...body, maxTotal },
+      }),
+    );
     if (!response.ok && isUncertain(response)) mayHold = true;
     if (!response.ok && proofs.has(response.code)) mayHold = false;
     return response;

@@ -86,7 +86,7 @@ describe("a sale's session", () => {
       opensAt: new Date(opensAtMs).toISOString(),
       closesAt: new Date(opensAtMs + 10 * minute).toISOString(),
     };
-    const items = [{ id: 'I1', remaining, soldOut: remaining === 0 }];
+    const items = [{ id: 'I1', price: { amount: 250, currency: 'GBP' }, remaining, soldOut: remaining === 0 }];
     const state = Date.now() - aheadMs < opensAtMs ? 'ARMED' : 'OPEN';
     const sale = { id: 'S1', state, mode, challenge: 'none', items, ...times };
     if (path.endsWith('/description')) return { ...sale, ...(cached ??= description) };

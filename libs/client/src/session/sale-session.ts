@@ -7,6 +7,7 @@ import { lineWatch } from '../waiting-line/waiting-line-watch.js';
 import { spread } from '../waiting-line/pace.js';
 import type { Place } from '../waiting-line/place.js';
 import { reserve } from '../reserve/reserve.js';
+import { totalOf, type TotalOptions } from '../reserve/total.js';
 import { enterCode, getSale } from '../sales.js';
 import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
 import { isShown, onWake } from '../browser/wake.js';
@@ -20,8 +21,11 @@ export interface SaleSession {
   readonly view: SaleView;
   /** Calls back after each change of `view`. @returns stop */
   readonly subscribe: (callback: () => void) => () => void;
-  /** Reserves up to 20 items in one order: all or none. In a waiting line, they are reserved at the buyer's turn. */
-  readonly reserve: (items: readonly ReservationItem[]) => Promise<Result<Accepted>>;
+  /**
+   * Reserves up to 20 items in one order: all or none. In a waiting line, they are reserved at the buyer's turn. The order costs at most
+   * `maxTotal`, by default what the view shows now.
+   */
+  readonly reserve: (items: readonly ReservationItem[], options?: TotalOptions) => Promise<Result<Accepted>>;
   /** Cancels what would be reserved when the buyer's number is called. The place in the line is kept. */
   readonly stopWanting: () => void;
   /** Gets the account's place at once. For buyers without a number who have joined on another device. */
@@ -87,20 +91,24 @@ class Session implements SaleSession {
     };
   };
 
-  readonly reserve = async (items: readonly ReservationItem[]): Promise<Result<Accepted>> => {
+  readonly reserve = async (
+    items: readonly ReservationItem[],
+    { maxTotal }: TotalOptions = {},
+  ): Promise<Result<Accepted>> => {
     this.stopWanting();
     const { signal } = (this.waiting = new AbortController());
     this.set({ busy: 'reserving', refusal: null, repeated: null });
     const held = new Set(this.view.reservations.map(({ id }) => id));
     const result = await reserve(this.client, this.saleId, items, {
       signal,
+      maxTotal: maxTotal === undefined ? this.view.sale && totalOf(this.view.sale, items) : maxTotal,
       onWait: () => signal.aborted || this.set({ busy: null, wanted: items }),
     });
     if (signal.aborted) return result;
     this.set({ busy: null, wanted: null, refusal: result.ok ? null : result });
     if (!result.ok && result.code === 'NOT_ELIGIBLE') this.set({ needsCode: true });
     // In a crowd, the next poll may be minutes away.
-    if (!result.ok && result.code === 'SOLD_OUT') void this.look();
+    if (!result.ok && (result.code === 'SOLD_OUT' || result.code === 'PRICE_CHANGED')) void this.look();
     if (result.ok && held.has(result.value.reservationId)) this.set({ repeated: result.value.reservationId });
     else if (result.ok) this.reservations?.add(queued(this.saleId, items, result.value));
     else if (result.code === 'OUTCOME_UNKNOWN') this.reservations?.add(result.reservationId);

@@ -54,7 +54,7 @@ const purchases: Declaration = {
   },
   // Entries of a list that is not closed are deleted before these rules apply.
   raffle_entry: {
-    plain: 'sale_id item_id rid out_reason',
+    plain: 'sale_id item_id rid out_reason max_total_item_id',
     rules: [
       {
         rows: ofEntries,

@@ -89,7 +89,7 @@ export function BuyRow(props: Props): JSX.Element {
       )}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
       {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
-      {refusal && (
+      {refusal && refusal.code !== 'PRICE_CHANGED' && (
         <p class="fault" role="alert">
           {refusalIn(sale, refusal, words)}
         </p>

@@ -1,4 +1,5 @@
-import { formatMoney, type Raffle, type Sale, type SaleItem } from '@floodgate/client';
+import { formatMoney, totalOf, type Raffle, type Sale, type SaleItem } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { isBinding } from '../../terms/binding.js';
 import { TermsNote } from '../../terms/terms-note.js';
@@ -43,12 +44,16 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
   const { t: usual, time, language } = useWords();
   const { entry, press, enter } = entering;
   const own = item && press?.itemId === item.id ? press : null;
+  const items = item ? [{ itemId: item.id, quantity: 1 }] : [];
   function button(): { text: string; onClick?: () => void } {
     if (!item) return { text: usual.unavailable };
     if (stage === 'upcoming') return { text: usual.notYet };
     if (own?.isBusy) return { text: t.entering };
     if (entry?.itemId === item.id) return { text: t.isEntered };
-    return { text: entry ? t.change : t.enter, onClick: askForOption ?? (() => enter(item.id)) };
+    return {
+      text: entry ? t.change : t.enter,
+      onClick: askForOption ?? (() => enter(item.id, { maxTotal: totalOf(sale, items) })),
+    };
   }
   const { text, onClick } = button();
   // A winner who pays at the counter presses no other button.
@@ -59,6 +64,17 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
     item &&
     sale.collectBy &&
     t.collect(formatMoney(item.price, language), time(sale.collectBy), pickupPlaceOf(item, sale));
+  const refusal = own?.refusal;
+  const price = useLater(refusal?.code === 'PRICE_CHANGED', () => import('../price-change/price-change-card.js'));
+  if (item && price && refusal?.code === 'PRICE_CHANGED')
+    return (
+      <price.PriceChangeCard
+        sale={sale}
+        change={{ ...refusal, items }}
+        bindingLabel={entry ? t.changeToOrder : t.enterToOrder}
+        onAccept={() => enter(item.id, { maxTotal: refusal.total })}
+      />
+    );
   return (
     <div class="row buy">
       {/* One element in all states, and never `disabled`: it would lose the keyboard's focus. */}
@@ -78,7 +94,7 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
         )}
       </button>
       {binds && <TermsNote shop={sale.shop} />}
-      {own?.refusal && <RaffleRefusal sale={sale} refusal={own.refusal} />}
+      {refusal && <RaffleRefusal sale={sale} refusal={refusal} />}
     </div>
   );
 }

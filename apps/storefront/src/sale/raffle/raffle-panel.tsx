@@ -178,7 +178,7 @@ function Invitation(props: Props & { stage: Stage; entering: Entering }): JSX.El
       isRefused={isRefused}
       client={logins.client}
       saleId={sale.id}
-      onAdmitted={() => void (press?.itemId && enter(press.itemId))}
+      onAdmitted={() => void (press?.itemId && enter(press.itemId, press.accepted))}
     />
   );
 }

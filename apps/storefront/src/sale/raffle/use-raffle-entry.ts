@@ -1,4 +1,11 @@
-import { enterRaffle, getRaffleEntry, withdrawRaffleEntry, type RaffleEntry, type Refusal } from '@floodgate/client';
+import {
+  enterRaffle,
+  getRaffleEntry,
+  withdrawRaffleEntry,
+  type RaffleEntry,
+  type Refusal,
+  type TotalOptions,
+} from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
@@ -15,8 +22,15 @@ const againMs = 10_000;
 /** A press on the button of an item, or without an item on "Withdraw". */
 interface Press {
   itemId: string | null;
+  accepted: TotalOptions;
   isBusy: boolean;
   refusal: Refusal | null;
+}
+
+/** A press that waits for the login. */
+interface EarlyPress extends TotalOptions {
+  itemId: string;
+  atMs: number;
 }
 
 export interface Entering {
@@ -28,7 +42,7 @@ export interface Entering {
   outdated: Refusal | null;
   /** Whether a guest has pressed a button. */
   needsLogin: boolean;
-  enter: (itemId: string) => void;
+  enter: (itemId: string, accepted: TotalOptions) => void;
   withdraw: () => void;
   forgetLogin: () => void;
 }
@@ -45,32 +59,32 @@ export function useRaffleEntry({ saleId, logins, account, emit }: Options, watch
   const { client } = logins;
   const { entry, outdated, read, show } = useOwnEntry(logins, saleId, account, watched);
   const [press, setPress] = useState<(Press & { account: string }) | null>(null);
-  const [early, setEarly] = useStoredState<{ itemId: string; atMs: number } | null>(`floodgate enter ${saleId}`, null);
+  const [early, setEarly] = useStoredState<EarlyPress | null>(`floodgate enter ${saleId}`, null);
   const own = press?.account === account ? press : null;
 
-  const act = async (itemId: string | null): Promise<void> => {
+  const act = async (itemId: string | null, accepted: TotalOptions = {}): Promise<void> => {
     if (!account || own?.isBusy) return;
-    setPress({ account, itemId, isBusy: true, refusal: null });
-    const entered = itemId === null ? null : await enterRaffle(client, saleId, itemId);
+    setPress({ account, itemId, accepted, isBusy: true, refusal: null });
+    const entered = itemId === null ? null : await enterRaffle(client, saleId, itemId, accepted);
     const response = entered ?? (await withdrawRaffleEntry(client, saleId));
     if (entered?.ok) show(entered.value);
     // A refusal may mean that the page is behind, or that a response was lost.
     else await read();
     if (!response.ok) emit('refused', response);
-    setPress({ account, itemId, isBusy: false, refusal: response.ok ? null : response });
+    setPress({ account, itemId, accepted, isBusy: false, refusal: response.ok ? null : response });
     watched.look();
     // The result comes by mail. After a shop's own login, the platform may not know the buyer's time zone.
     if (entered?.ok) await sendLanguage(client);
   };
-  const enter = (itemId: string): void => {
-    if (account !== null) return void act(itemId);
-    setEarly({ itemId, atMs: Date.now() });
+  const enter: Entering['enter'] = (itemId, { maxTotal }) => {
+    if (account !== null) return void act(itemId, { maxTotal });
+    setEarly({ itemId, maxTotal, atMs: Date.now() });
     if (isShopLogin(logins)) logins.ask();
   };
   useEffect(() => {
     if (!early || entry === undefined) return;
     setEarly(null);
-    if (entry === null && Date.now() - early.atMs < forgottenMs && isOwnLogin(logins)) enter(early.itemId);
+    if (entry === null && Date.now() - early.atMs < forgottenMs && isOwnLogin(logins)) enter(early.itemId, early);
   }, [entry === undefined]);
   return {
     entry,

@@ -1,0 +1,76 @@
+import { formatMoney, type Sale } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { addStyles } from '../../look/styles.js';
+import { isBinding } from '../../terms/binding.js';
+import { TermsNote } from '../../terms/terms-note.js';
+import { useWords } from '../../texts/words.js';
+import { usePriceChangeTexts } from './price-change-texts.js';
+import css from './price-change.css?inline';
+import type { PriceChange } from './price-change.js';
+
+addStyles(css);
+
+/** Buyers in a rush tap several times, and the new button may appear under their finger. */
+const readingMs = 700;
+
+interface Props {
+  sale: Sale;
+  change: PriceChange;
+  /** Whether the buyer has a place in the waiting line. */
+  hasPlace?: boolean;
+  /** The text of the button if the press is binding. Default: that of an order. */
+  bindingLabel?: string;
+  /** Null: the buyer cannot order now. */
+  onAccept: (() => void) | null;
+}
+
+/** Shows both totals, and lets the buyer accept the new one. */
+export function PriceChangeCard({ sale, change, hasPlace, bindingLabel, onAccept }: Props): JSX.Element {
+  const { t, language } = useWords();
+  const own = usePriceChangeTexts();
+  const total = formatMoney(change.total, language);
+  const binds = isBinding(sale, change.total.amount);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [seenTotal, setSeenTotal] = useState('');
+  const lines = change.items.map((line) => ({ ...line, item: sale.items.find(({ id }) => id === line.itemId) }));
+  const isShipped = !!sale.shipping && lines.some(({ item }) => item?.kind === 'goods');
+  // The heading gets the focus and not the button, so that a second press of Enter accepts nothing.
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.parentElement?.scrollIntoView({ block: 'center' });
+    const timer = setTimeout(setSeenTotal, readingMs, total);
+    return () => clearTimeout(timer);
+  }, [total]);
+  return (
+    <div class="price-change card" role="alert">
+      <h2 ref={heading} tabIndex={-1}>
+        {own.title}
+      </h2>
+      <ul>
+        {lines.map(({ itemId, quantity, item }) => (
+          <li key={itemId}>
+            {quantity} × <bdi>{item?.title}</bdi>
+          </li>
+        ))}
+      </ul>
+      <dl>
+        <dt>{own.before}</dt>
+        <dd>{formatMoney(change.maxTotal, language)}</dd>
+        <dt>{own.now}</dt>
+        <dd>
+          <strong>{total}</strong>
+        </dd>
+      </dl>
+      <p>
+        {isShipped && own.withShipping} {own.nothingOrdered} {hasPlace && own.keepsPlace}
+      </p>
+      {onAccept && (
+        <button class="primary" aria-disabled={seenTotal !== total} onClick={() => seenTotal === total && onAccept()}>
+          {binds ? (bindingLabel ?? t.orderToPay) : own.accept(total)}
+        </button>
+      )}
+      {onAccept && binds && <TermsNote shop={sale.shop} />}
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+import { buyerTextsOf } from '@floodgate/pages';
+
+export const usePriceChangeTexts = buyerTextsOf('priceChange', {
+  en: {
+    title: 'The price has changed',
+    before: 'Total before',
+    now: 'Total now',
+    withShipping: 'Both totals include shipping.',
+    nothingOrdered: 'Nothing is ordered at the new price unless you agree.',
+    keepsPlace: 'You keep your place in line.',
+    accept: (total: string) => `Continue at ${total}`,
+  },
+  'zh-CN': {
+    title: '价格有变',
+    before: '原合计',
+    now: '现合计',
+    withShipping: '合计均含运费。',
+    nothingOrdered: '未经您确认，不会按新价格下单。',
+    keepsPlace: '您的排队位置不变。',
+    accept: (total) => `按 ${total} 继续`,
+  },
+});
