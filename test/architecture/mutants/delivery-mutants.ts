@@ -9,7 +9,7 @@ export const deliveryMutants: readonly Mutant[] = [
     find: 'holdsWithdrawn && isWithdrawn',
     replace: 'holdsWithdrawn && nowMs < 0',
     test: {
-      path: 'test/integration/fulfilment/buyer-withdrawal.int-spec.ts',
+      path: 'test/stored-data/fulfilment/buyer-withdrawal.int-spec.ts',
       name: 'holds its order back from a courier',
     },
   },
@@ -19,7 +19,7 @@ export const deliveryMutants: readonly Mutant[] = [
     file: 'apps/fulfilment/src/parcel/parcel.controller.ts',
     find: 'this.doubts.announce(wanted.leaving)',
     replace: 'this.doubts.announce(new Map(firstShipped(orders, wanted).map((rid) => [rid, 1])))',
-    test: { path: 'test/integration/fulfilment/goods-to-ship.int-spec.ts', name: 'two requests ship an order at once' },
+    test: { path: 'test/stored-data/fulfilment/goods-to-ship.int-spec.ts', name: 'two requests ship an order at once' },
   },
   {
     name: 'codes-hide-goods',
@@ -28,7 +28,7 @@ export const deliveryMutants: readonly Mutant[] = [
     find: 'return toShipSql;',
     replace: 'return toShipSql.slice(0, 1);',
     test: {
-      path: 'test/integration/fulfilment/goods-to-ship.int-spec.ts',
+      path: 'test/stored-data/fulfilment/goods-to-ship.int-spec.ts',
       name: 'goods are to ship while they are owed',
     },
   },

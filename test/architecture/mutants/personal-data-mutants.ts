@@ -8,7 +8,7 @@ export const personalDataMutants: readonly Mutant[] = [
     file: 'apps/fulfilment/src/recipient/recipient-finder.ts',
     find: 'hasPhone(this.cipher.open(row.rid, row), text)',
     replace: 'row',
-    test: { path: 'test/integration/fulfilment/search.int-spec.ts', name: 'no stranger with another area code' },
+    test: { path: 'test/stored-data/fulfilment/search.int-spec.ts', name: 'no stranger with another area code' },
   },
   {
     name: 'recipients-of-other-merchants',

@@ -260,7 +260,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: 'if (quantity > remaining)',
     replace: 'if (quantity > remaining + 1)',
     test: {
-      path: 'test/integration/fulfilment/buyer-withdrawal.int-spec.ts',
+      path: 'test/stored-data/fulfilment/buyer-withdrawal.int-spec.ts',
       name: 'is refused for other orders and units',
     },
   },

@@ -17,7 +17,7 @@ export const rightsMutants: readonly Mutant[] = [
     find: '=> (seesAllSales(actor) ? null : merchantOf(actor))',
     replace: '=> (seesAllSales(actor) ? merchantOf(actor) : null)',
     test: {
-      path: 'test/integration/fulfilment/sold-orders.int-spec.ts',
+      path: 'test/stored-data/fulfilment/sold-orders.int-spec.ts',
       name: 'is filtered by each filter, and by all together',
     },
   },
@@ -27,7 +27,7 @@ export const rightsMutants: readonly Mutant[] = [
     file: 'apps/fulfilment/src/sold-orders/sold-orders.controller.ts',
     find: 'this.orders.named(names, scopeOf(actor))',
     replace: 'this.orders.named(names, null)',
-    test: { path: 'test/integration/fulfilment/search.int-spec.ts', name: 'by its reference or number' },
+    test: { path: 'test/stored-data/fulfilment/search.int-spec.ts', name: 'by its reference or number' },
   },
   {
     name: 'live-page-of-others',
@@ -214,7 +214,7 @@ export const rightsMutants: readonly Mutant[] = [
     find: 'OR s.merchant_id = $1',
     replace: 'OR true',
     test: {
-      path: 'test/integration/fulfilment/goods-to-ship.int-spec.ts',
+      path: 'test/stored-data/fulfilment/goods-to-ship.int-spec.ts',
       name: 'orders that wait for their pickup are listed',
     },
   },
