@@ -22,7 +22,7 @@ export interface Exchange {
   remaining?: number;
   /** For LIMIT_REACHED: the account has too many unpaid reservations. */
   unpaid?: boolean;
-  /** For RATE_LIMITED in a waiting line: the account's number, which is not called yet, and the last number that is called. */
+  /** For RATE_LIMITED in a waiting line: the account's number, and the last number that is called. A called number waits for lower ones. */
   early?: { number: number; counter: number };
 }
 

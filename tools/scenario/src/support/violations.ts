@@ -231,6 +231,18 @@ export const violations: {
     },
     found: { unexplained: 1 },
   },
+  {
+    name: 'a buyer who asked in time, and whose unit went to a higher number',
+    apply: (w) => {
+      w.line.places.set('dan', { pseudonym: 'p dan', joinedAtMs: 0, inDraw: false, numbers: new Set([4]) });
+      w.line.looks.at(-1)!.line.counter = 5;
+      attempt(w, 'k5', 'eve', [['S-1', 1]], [accepted('S.r5', 5)]);
+      bought(w, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
+      const soldOut = responseOf('SOLD_OUT', { itemId: 'S-1', remaining: 0 });
+      attempt(w, 'k6', 'dan', [['S-1', 1]], [{ ...soldOut, sentAtMs: 2_000 }]);
+    },
+    found: { unexplained: 1 },
+  },
   { name: 'a raffle with another seed', apply: raffleWith({ seed: 'cd' }), found: { unexplained: 1 } },
   {
     name: 'a raffle with another list',

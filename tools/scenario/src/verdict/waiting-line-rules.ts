@@ -1,5 +1,6 @@
 import type { SaleLine } from '@floodgate/client';
 import { drawKey, drawnNumber, joinedDigest, seedHash } from '@floodgate/contracts';
+import type { Exchange } from '../buyers/history.js';
 import {
   violation,
   type Evidence,
@@ -8,6 +9,7 @@ import {
   type SeenWaitingLine,
   type SeenPlace,
 } from './evidence.js';
+import { passedBuyers } from './overtaking.js';
 
 type Draw = NonNullable<SaleLine['draw']>;
 
@@ -17,6 +19,7 @@ export const waitingLineRules: readonly Rule[] = [
   drawIsThePromisedOne,
   drawnNumbersFollowFromTheKey,
   laterNumbersWait,
+  nobodyIsOvertaken,
 ];
 
 /** The draw as it was published; null before that. */
@@ -109,6 +112,39 @@ function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Violation> {
       );
   }
 }
+
+/**
+ * Until an item first sells out, its units go to the lowest numbers that ask in time. Returned units are not judged, because the records do
+ * not show who has stayed for them. Nor are buyers who have met a fault, or who want more than one unit.
+ */
+function* nobodyIsOvertaken({ line, attempts, items }: Evidence): Iterable<Violation> {
+  if (!line) return;
+  // The counter may have risen just after the look before.
+  const looks = line.looks.map((look, at) => ({ atMs: (line.looks[at - 1] ?? look).atMs, counter: look.line.counter }));
+  for (const { itemId, quota } of items) {
+    const wanted = [...attempts.values()].filter(
+      ({ items: [first, second] }) => first?.itemId === itemId && first.quantity === 1 && !second,
+    );
+    const buyers = [...Map.groupBy(wanted, ({ buyer }) => buyer)].map(([buyer, own]) => {
+      const exchanges = own.flatMap((one) => one.exchanges).filter((one) => !isBeforeCall(one));
+      const place = line.places.get(buyer);
+      const wonAtMs = exchanges.find(({ word }) => word === 'ACCEPTED')?.answeredAtMs ?? Infinity;
+      const number = (place && numberOf(line, place)) ?? Infinity;
+      const askedAtMs = exchanges[0]?.sentAtMs ?? Infinity;
+      return { buyer, itemId, number, askedAtMs, wonAtMs, hasUnit: wonAtMs < Infinity, exchanges };
+    });
+    const winners = buyers.filter(({ hasUnit }) => hasUnit).toSorted((a, b) => a.wonAtMs - b.wonAtMs);
+    const refused = buyers.filter(({ hasUnit, exchanges }) => !hasUnit && isSoldOutOnly(exchanges));
+    for (const { buyer, number } of passedBuyers([...winners.slice(0, quota), ...refused], looks).overtaken)
+      yield violation('unexplained', buyer, `number ${number} asked in time, and a higher number got its unit`);
+  }
+}
+
+const isBeforeCall = ({ early }: Exchange): boolean => early !== undefined && early.number > early.counter;
+
+const isSoldOutOnly = (exchanges: readonly Exchange[]): boolean =>
+  exchanges.some(({ word }) => word === 'SOLD_OUT') &&
+  exchanges.every(({ word, early }) => word === 'SOLD_OUT' || early !== undefined);
 
 /** How many attempts of each account got a reservation. */
 function reservationCounts({ attempts }: Evidence): Map<string, number> {
