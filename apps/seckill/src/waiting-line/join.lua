@@ -6,8 +6,8 @@
 -- ARGV[1] drawAtMs   ARGV[2] opensAtMs   ARGV[3] closesAtMs
 -- ARGV[4] joined, ARGV[5] last: the values that a gateway knows, in case Redis has lost the line
 -- ARGV[6] untilMs: when Redis deletes the line
--- ARGV[7..] per person: pseudonym, its number in the draw (0 unknown), and the same for the account, if it has another pseudonym ('' none)
--- Returns { word, { number..., 0 for a person in the draw }, { index from 0 of each one whose place is under the account's pseudonym } }
+-- ARGV[7..] per account: pseudonym, its number in the draw (0 unknown), and the same for its person, if that has another pseudonym ('' none)
+-- Returns { word, { number..., 0 for a person in the draw }, { index from 0 of each one whose place is under that other pseudonym } }
 --   word: joined
 local lineKey, numbersKey, renewedKey, usedKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local drawAtMs, opensAtMs, closesAtMs, joinedKnown, lastKnown = ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[4]), tonumber(ARGV[5])
@@ -42,14 +42,14 @@ local function numberOf(pseudonym, inDraw)
   return number
 end
 
-local numbers, ofAccounts = {}, {}
+local numbers, ofPersons = {}, {}
 for at = FIRST, #ARGV, WIDTH do
   -- Earlier releases gave each account a place. An account that has one keeps it.
-  local isOfAccount = ARGV[at + 2] ~= '' and redis.call('HEXISTS', numbersKey, ARGV[at + 2]) == 1
-  if isOfAccount then ofAccounts[#ofAccounts + 1] = #numbers end
-  local from = isOfAccount and at + 2 or at
+  local isOfPerson = ARGV[at + 2] ~= '' and redis.call('HEXISTS', numbersKey, ARGV[at]) == 0
+  if isOfPerson then ofPersons[#ofPersons + 1] = #numbers end
+  local from = isOfPerson and at + 2 or at
   numbers[#numbers + 1] = numberOf(ARGV[from], tonumber(ARGV[from + 1]))
 end
 redis.call('HSET', lineKey, 'joined', string.format('%.0f', joined), 'last', string.format('%.0f', last))
 for _, key in ipairs({ lineKey, numbersKey, renewedKey }) do redis.call('PEXPIREAT', key, untilMs) end
-return { 'joined', numbers, ofAccounts }
+return { 'joined', numbers, ofPersons }

@@ -81,8 +81,8 @@ describe('joining', () => {
   it('keeps the place that an earlier release has given to an account', async () => {
     await store.join({ ...waitingLine(-1), accounts: names('Ann+x@shop.example') });
     const [person, known, other] = names('ann@shop.example', 'Ann+x@shop.example', 'ann+y@shop.example');
-    const accounts = [other, known].map((ofAccount) => ({ ...person!, ofAccount }));
-    expect(await store.join({ ...waitingLine(-1), accounts })).toEqual({ numbers: [2, 1], ofAccounts: [1] });
+    const accounts = [other, known].map((account) => ({ ...account!, ofPerson: person }));
+    expect(await store.join({ ...waitingLine(-1), accounts })).toEqual({ numbers: [2, 1], ofPersons: [0] });
   });
 
   it('gives the numbers after those that the gateways know, if Redis has lost the line', async () => {
@@ -187,7 +187,7 @@ describe('a line of a running seckill', () => {
     const lostAtMs = Date.now();
     const restored = await waitingLineWhen(({ atMs }) => atMs > lostAtMs);
     expect(restored).toMatchObject({ counter: 3, last: 3, draw: drawn.draw });
-    expect((await join(-1, -1, 'd')) as unknown).toEqual({ ok: true, value: { numbers: [4], ofAccounts: [] } });
+    expect((await join(-1, -1, 'd')) as unknown).toEqual({ ok: true, value: { numbers: [4], ofPersons: [] } });
   });
 
   it('ends with a sale that is ended early', async () => {

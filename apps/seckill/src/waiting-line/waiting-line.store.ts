@@ -41,21 +41,21 @@ export class WaitingLineStore {
     closesAtMs,
     joined,
     last,
-  }: RequestOf<'join-line'>): Promise<{ numbers: number[]; ofAccounts: number[] }> {
+  }: RequestOf<'join-line'>): Promise<{ numbers: number[]; ofPersons: number[] }> {
     const expiresAtMs = closesAtMs + (isRehearsal(saleId) ? rehearsalKeptMs : keptMs);
-    const joining = accounts.flatMap(({ pseudonym, drawn, ofAccount }) => [
+    const joining = accounts.flatMap(({ pseudonym, drawn, ofPerson }) => [
       pseudonym,
       drawn,
-      ofAccount?.pseudonym ?? '',
-      ofAccount?.drawn ?? 0,
+      ofPerson?.pseudonym ?? '',
+      ofPerson?.drawn ?? 0,
     ]);
     const keys = lineKeysOf(saleId);
-    const [, numbers, ofAccounts] = await scripts.joinLine.run<['joined', number[], number[]]>(
+    const [, numbers, ofPersons] = await scripts.joinLine.run<['joined', number[], number[]]>(
       this.redis,
       [keys.line, keys.numbers, keys.renewed, keys.used],
       [drawAtMs, opensAtMs, closesAtMs, joined, last, expiresAtMs, ...joining],
     );
-    return { numbers, ofAccounts };
+    return { numbers, ofPersons };
   }
 
   /** Reads the line of a sale. Null if the sale has no line. @throws InfrastructureError */

@@ -124,8 +124,8 @@ export const reserveRequests = {
    * Adds persons to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in the draw. `joined`
    * and `last` are the values that the gateway knows. They are used if Redis has lost the line.
    *
-   * Earlier releases gave places to accounts, not to persons. `ofAccount` is for an account that is spelled otherwise than its person.
-   * `ofAccounts` has the indexes of those that have a place under it.
+   * `ofPerson` is for an account that is spelled otherwise than its person, and `ofPersons` has the indexes of those whose place is under
+   * it. Earlier releases know neither, so during an update they find the places that they have given to accounts.
    */
   'join-line': toSeckill({
     saleId,
@@ -134,8 +134,8 @@ export const reserveRequests = {
     closesAtMs: nowMs,
     joined: z.int().min(0),
     last: z.int().min(0),
-    accounts: listOf(entrant.extend({ ofAccount: entrant.optional() }), 1_000),
-  }).outcome<{ numbers: number[]; ofAccounts?: number[] }>(),
+    accounts: listOf(entrant.extend({ ofPerson: entrant.optional() }), 1_000),
+  }).outcome<{ numbers: number[]; ofPersons?: number[] }>(),
   /** Which of these pseudonyms are in the waiting line of the sale. Null if it has none. */
   'find-line-places': toSeckill({
     saleId,

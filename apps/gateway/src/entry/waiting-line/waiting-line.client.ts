@@ -64,7 +64,7 @@ export class WaitingLineClient {
       return { pseudonym, drawn: this.waitingLines.drawnNumberOf(document, pseudonym) ?? 0 };
     };
     const person = personKeyInSale(document, accountId);
-    const account = person === accountId ? entrant(person) : { ...entrant(person), ofAccount: entrant(accountId) };
+    const account = person === accountId ? entrant(person) : { ...entrant(accountId), ofPerson: entrant(person) };
     try {
       return await this.batchers.request([document.saleId], { document, account });
     } catch (error) {
@@ -95,10 +95,10 @@ export class WaitingLineClient {
       timeoutMs,
     );
     if (isRefusal(response)) throw new NoResponseError(response);
-    const ofAccounts = new Set(response.value.ofAccounts);
+    const ofPersons = new Set(response.value.ofPersons);
     return response.value.numbers.map((number, at) => {
       const { account } = all[at]!;
-      const { pseudonym, drawn } = ofAccounts.has(at) ? account.ofAccount! : account;
+      const { pseudonym, drawn } = ofPersons.has(at) ? account.ofPerson! : account;
       return { number: number || drawn, pseudonym };
     });
   }

@@ -169,8 +169,9 @@ describe('a number', () => {
     sale = fixture.publish(aSale({ saleId: `Person${sales}`, personRule: 'mailbox' }));
     show({ counter: 100 });
     const pseudonymFor = async (accountId: string) => (await enter({ join: true }, accountId)).json.line.pseudonym;
-    expect(await pseudonymFor('Ann+x@shop.example')).toBe(await pseudonymFor('ann@shop.example'));
-    fixture.client.on('join-line', () => ({ ok: true, value: { numbers: [5], ofAccounts: [0] } }));
+    fixture.client.on('join-line', () => ({ ok: true, value: { numbers: [5], ofPersons: [0] } }));
+    expect(await pseudonymFor('Ann+x@shop.example')).toBe(pseudonymOf(sale.ridSecret, 'ann@shop.example'));
+    fixture.client.on('join-line', () => ({ ok: true, value: { numbers: [5] } }));
     expect(await pseudonymFor('Ann+x@shop.example')).toBe(pseudonymOf(sale.ridSecret, 'Ann+x@shop.example'));
   });
 
