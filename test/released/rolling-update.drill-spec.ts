@@ -15,6 +15,7 @@ import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { machineCertificates } from '../support/servers/machine-certificates.js';
 import { releases } from './released-data.js';
+import { RunningLine } from './running-line.js';
 
 const release = releases.at(-1)!;
 type Version = 'released' | 'new';
@@ -55,6 +56,7 @@ describe(`promise: a platform of release ${release} sells while it is updated se
   let platform: Platform;
   let api: Api;
   let sale: Awaited<ReturnType<Api['armedSale']>>;
+  let line: RunningLine;
   let sold = 0;
   /** The reads that the release has, by the name of their operation. */
   let releasedReads: string[];
@@ -107,9 +109,11 @@ describe(`promise: a platform of release ${release} sells while it is updated se
     api = new Api(platform.run);
     sale = await api.armedSale([{ quota: 100 }]);
     releasedReads = await sellAndRead();
+    line = await RunningLine.start(api);
   }, 600_000);
 
   afterAll(async () => {
+    await line?.close();
     await platform?.stop();
     rmSync(mixedDist, { recursive: true });
   });
@@ -120,11 +124,16 @@ describe(`promise: a platform of release ${release} sells while it is updated se
     expect(releasedReads.length).toBeGreaterThan(20);
     const succeeded = await sellAndRead();
     expect(releasedReads.filter((name) => !succeeded.includes(name))).toEqual([]);
+    await line.expectKept();
 
     const shop = { name: `The shop after ${sold} orders` };
     expect(expectStatus(200, await api.admin('merchant', 'PUT', '/shop', shop))).toMatchObject(shop);
     const later = await api.armedSale([{ quota: 1 }]);
     expectStatus(202, await api.buyer().reserve(later.id, [{ itemId: later.items[0]!.id, quantity: 1 }]));
+  });
+
+  it('sells to those who joined a line before or during the update', async () => {
+    expect(await line.sellToAll()).toBeGreaterThan(steps.length);
   });
 
   it('has a clean audit afterwards', () =>
