@@ -1,6 +1,5 @@
 /**
  * @seconds 130
- * @concerns test/drills/waiting-line apps/seckill/src/waiting-line apps/gateway/src/entry
  */
 import { afterAll, afterEach, beforeAll, describe, it } from '@jest/globals';
 import { AppProcess, freePort } from '@floodgate/platform/testing';
