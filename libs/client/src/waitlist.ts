@@ -1,8 +1,9 @@
 import type { Client } from './client.js';
+import { storedEntryToken } from './entry/entry-token.js';
 import type { Result } from './http/refusal.js';
 import { retry } from './http/retry.js';
 import { acceptTotal, type TotalOptions } from './reserve/total.js';
-import type { ReservationItem, Wish } from './types.js';
+import type { Money, ReservationItem, Wish } from './types.js';
 
 const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/wishes`;
 
@@ -10,15 +11,18 @@ const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleI
  * Puts the buyer on the waitlist for units that come back, in sales with `returns: 'list'`. A waitlist entry for other items replaces the
  * buyer's first one.
  */
-export function makeWish(
+export async function makeWish(
   client: Client,
   saleId: string,
   items: readonly ReservationItem[],
   options: TotalOptions = {},
 ): Promise<Result<Wish>> {
   const withTotal = acceptTotal(client, saleId, items, options);
+  const entryToken = await storedEntryToken(client, saleId);
+  // A gateway that does not know the total does not know the token either.
+  const bodyWith = (maxTotal: Money | undefined): object => (maxTotal ? { items, maxTotal, entryToken } : { items });
   return retry(client, () =>
-    withTotal((maxTotal) => client.request<Wish>(pathOf(saleId), { method: 'POST', body: { items, maxTotal } })),
+    withTotal((maxTotal) => client.request<Wish>(pathOf(saleId), { method: 'POST', body: bodyWith(maxTotal) })),
   );
 }
 

@@ -235,7 +235,49 @@ describe('a choice in an open sale', () => {
   });
 });
 
+/** A buyer who has asked for size 40. It is gone at the turn, while other sizes are left. */
+async function sizeGoneAtTurn(returns: 'line' | 'list') {
+  const made = shoeSale(scenes['waiting']!());
+  made.sale.returns = returns;
+  made.line!.counter = 1_283;
+  await start(made);
+  const page = await open();
+  await page.getByRole('radio', { name: '40', exact: true }).check();
+  await page.getByRole('button', { name: 'Reserve at my turn: ' }).click();
+  await shows(page, promise);
+  const title = await page.locator('.chosen bdi').textContent();
+  const itemId = made.sale.items.find((item) => item.title === title)!.id;
+  const size = made.stock.items.find(({ id }) => id === itemId)!;
+  const { reserve } = made;
+  made.reserve = (items) =>
+    size.remaining > 0 ? reserve(items) : { code: 'SOLD_OUT', itemId, remaining: 0, mayReturn: true };
+  size.remaining = 0;
+  made.line!.counter = 1_290;
+  return { made, page, size };
+}
+
 describe('a size of a shoe', () => {
+  it('that is gone at the turn is reserved when it comes back', async () => {
+    const { made, page, size } = await sizeGoneAtTurn('line');
+    await eventually(() => expect(presses()).toBe(1), { timeoutMs: 15_000 });
+    await settled();
+    await shows(page, 'We reserve this for you if units come back');
+    expect([presses(), await page.getByText('you can buy now').count()]).toEqual([1, 0]);
+    await takePicture(page, 'choice-size-may-return');
+    size.remaining = 1;
+    await shows(page, reserved);
+    expect(itemsIn(made)).toEqual([[{ itemId: size.id, quantity: 1 }]]);
+  });
+
+  it('that is gone puts its buyer on the waitlist, if the sale has one', async () => {
+    const { made, page, size } = await sizeGoneAtTurn('list');
+    await appears(page.locator('.line.card.wish'));
+    await page.locator('.choice').waitFor({ state: 'detached' });
+    expect(await page.getByText('you can buy now').count()).toBe(0);
+    await takePicture(page, 'choice-size-on-waitlist');
+    expect([made.wish?.items, itemsIn(made)]).toEqual([[{ itemId: size.id, quantity: 1 }], []]);
+  });
+
   it('that sells out during the wait is named, and another size is reserved at the turn', async () => {
     const made = shoeSale(scenes['waiting']!());
     made.line!.counter = 1_283;

@@ -44,7 +44,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const short = later === 'opening' ? [] : lines.filter(({ item, quantity }) => item.remaining < quantity);
   const refusal = purchase.refusalOf(selection);
   const refused = refusal?.code === 'SOLD_OUT' ? sale.items.find(({ id }) => id === refusal.itemId) : undefined;
-  const isWaiting = isAsked && isLoggedIn && (later !== null || view.phase === 'paused');
+  const isWaiting = isAsked && isLoggedIn && (later !== null || view.wanted !== null || view.phase === 'paused');
   const binds = isBinding(sale, amount);
   const isPage = isOneProduct(sale.items);
   return (

@@ -31,7 +31,7 @@ export function RacePanel(props: Props): JSX.Element {
   const { client } = logins;
   const { clock } = client;
   const { phase } = view;
-  const place = shownPlace(view);
+  const place = shownPlace(view, view.wanted !== null || !!waitlistState?.waiting);
   const isPage = isOneProduct(sale.items);
   const hasChoice = phase !== 'ended' && purchase.chosen.length > 0;
   const bar = useLater(hasChoice, () => import('./choice-bar.js'));
@@ -139,10 +139,10 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
 
 /**
  * The place in the waiting line, if it still matters to the buyer. It does not after the buyer has reserved at the turn, or has missed the
- * turn and nothing is left.
+ * turn and nothing is left. A called buyer who waits for a size cannot buy now.
  */
-const shownPlace = ({ place, phase, reservations }: SaleView): Place | null => {
-  if (!place || phase === 'ended' || (phase === 'paused' && place.state === 'called')) return null;
+const shownPlace = ({ place, phase, reservations }: SaleView, waitsForSize: boolean): Place | null => {
+  if (!place || phase === 'ended' || (place.state === 'called' && (phase === 'paused' || waitsForSize))) return null;
   const hasReserved = reservations.some(({ state }) => state !== 'RELEASED');
   if (place.state === 'late') return phase === 'open' && !hasReserved ? place : null;
   return hasReserved && (place.state === 'called' || place.state === 'over') ? null : place;

@@ -59,6 +59,8 @@ export function SalePanel({ saleId, logins, emit, isPaidInShop = false }: Props)
           client={client}
           saleId={saleId}
           isLoggedIn={logins.isLoggedIn}
+          view={view}
+          purchase={purchase}
           onServed={onServed}
           onChange={setWaitlistState}
         />

@@ -184,7 +184,7 @@ function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, op
   ): Promise<void> => {
     setPress({ of, action: 'buy', items, maxTotal });
     isPressed.current = isByPress;
-    const result = await session.reserve(items, { maxTotal });
+    const result = await session.reserve(items, { maxTotal, waitsForReturns: true });
     if (result.ok) return reserved(result.value.reservationId, items);
     if (wasReplaced(result)) return;
     if (!isByPress && !passing.includes(result.code)) kept.write({ items: kept.read().items, maxTotal });

@@ -1,5 +1,17 @@
-import { getWish, makeWish, removeWish, type Client, type Money, type Refusal, type Wish } from '@floodgate/client';
+import {
+  getWish,
+  makeWish,
+  removeWish,
+  type Client,
+  type Money,
+  type Refusal,
+  type ReservationItem,
+  type SaleView,
+  type Wish,
+} from '@floodgate/client';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { textOf } from './choice.js';
+import type { Purchase } from './use-purchase.js';
 
 /** Units come back when somebody's time to pay is over, which takes minutes. */
 const lookMs = 20_000;
@@ -22,6 +34,8 @@ interface Props {
   client: Client;
   saleId: string;
   isLoggedIn: boolean;
+  view: SaleView;
+  purchase: Purchase;
   /** Called with the reservation that the waitlist entry got. */
   onServed: (reservationId: string) => void;
   onChange: (waitlistState: WaitlistState | null) => void;
@@ -37,7 +51,7 @@ export function WaitlistFollower(props: Props): null {
 }
 
 /** Follows the buyer's waitlist entry while the page is shown. */
-function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistState {
+function useWaitlist({ client, saleId, isLoggedIn, view, purchase, onServed }: Props): WaitlistState {
   const [found, setFound] = useState<Wish | null>(null);
   const [wasRemoved, setWasRemoved] = useState(false);
   const [busyWith, setBusyWith] = useState<string | null>(null);
@@ -68,15 +82,18 @@ function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistS
     };
   }, [waiting !== null]);
 
-  const joinWaitlist = async (itemId: string, maxTotal?: Money): Promise<void> => {
+  const joinWaitlist = async (items: readonly ReservationItem[], maxTotal?: Money | null): Promise<Refusal | null> => {
+    const { itemId } = items[0]!;
     setBusyWith(itemId);
     setRefusal(null);
     setWasRemoved(false);
-    const response = await makeWish(client, saleId, [{ itemId, quantity: 1 }], { maxTotal });
+    const response = await makeWish(client, saleId, items, { maxTotal });
     setBusyWith(null);
     if (response.ok) setFound(response.value);
     else setRefusal({ itemId, why: response });
+    return response.ok ? null : response;
   };
+  useAskedItems(view, purchase, joinWaitlist);
   const remove = async (): Promise<void> => {
     const response = await removeWish(client, saleId);
     if (response.ok) setFound(null);
@@ -86,7 +103,27 @@ function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistS
     wasRemoved,
     busyWith,
     refusal,
-    wish: (itemId, maxTotal) => void (busyWith === null && joinWaitlist(itemId, maxTotal)),
+    wish: (itemId, maxTotal) => void (busyWith === null && joinWaitlist([{ itemId, quantity: 1 }], maxTotal)),
     remove: () => void remove(),
   };
+}
+
+/** Units that come back go to the waitlist. So a buyer who has asked the page for an item that has run out is put on it. */
+function useAskedItems(
+  { sale, phase }: SaleView,
+  purchase: Purchase,
+  join: (items: readonly ReservationItem[], maxTotal?: Money | null) => Promise<Refusal | null>,
+): void {
+  const { chosen, isAsked, isLoggedIn, maxTotal } = purchase;
+  const isGone = chosen.some(({ itemId }) => sale?.items.some(({ id, soldOut }) => id === itemId && soldOut));
+  const asked = isAsked && isLoggedIn && isGone && (phase === 'open' || phase === 'sold-out') ? textOf(chosen) : '';
+  useEffect(() => {
+    if (!asked) return undefined;
+    let isCurrent = true;
+    void join(chosen, maxTotal).then((refusal) => {
+      // If the item is back, the request for it stays. After other refusals, the page shows why.
+      if (isCurrent && refusal?.code !== 'NOT_SOLD_OUT') purchase.clear();
+    });
+    return () => void (isCurrent = false);
+  }, [asked]);
 }

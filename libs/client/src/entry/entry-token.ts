@@ -88,6 +88,11 @@ export async function entry(client: Client, saleId: string, refused?: string): P
   });
 }
 
+/** The token with the account's place in the line, if this browser has one. It sends no request. */
+export async function storedEntryToken(client: Client, saleId: string): Promise<string | undefined> {
+  return readEntry(client, tokenName((await client.account()) ?? '', saleId))?.token;
+}
+
 /** Reads the stored entry. Only tokens with a place in the line are stored, because they are valid for the whole wait. */
 function readEntry({ storage, clock }: Client, name: string): HeldEntryToken | null {
   try {

@@ -94,7 +94,7 @@ export const client = {
     joining: ({ ahead, unitsLeft }) =>
       `Gerade stellen sich sehr viele an. Lassen Sie diese Seite geöffnet, um Ihren Platz zu erhalten. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
     draw: ({ joined }) =>
-      `Sie nehmen an der Verlosung der Plätze in der Warteschlange teil${joined > 1 ? `, mit bisher ${people(joined)}` : ''}. Wann Sie dazugekommen sind, spielt keine Rolle.`,
+      `Sie nehmen an der Verlosung der Plätze in der Warteschlange teil${joined > 1 ? `, mit bisher ${people(joined)}` : ''}. Wer früher kommt, zieht keine bessere Nummer.`,
     drawn: ({ ahead, unitsLeft }) =>
       `Sie haben einen Platz in der Warteschlange. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
@@ -354,7 +354,8 @@ export const choiceBar = {
   clear: 'Leeren',
   reserveOne: 'Reservieren',
   willReserve: 'Wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
-  reserveIfBack: 'Wir können nur reservieren, wenn bis zu Ihrem Aufruf wieder etwas frei wird.',
+  reserveIfBack:
+    'Wir reservieren für Sie, wenn wieder etwas frei wird und Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
   goneOf: (item: string) => `${item} ist ausverkauft.`,
   fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
   take: (count: number) => `Auf ${count} ändern`,

@@ -30,7 +30,7 @@ const tokensMax = 3;
 const callAgainMs = 1_000;
 
 /** The result if the waiting is ended before the buyer has a number. */
-const notWanted: Result<Accepted> = {
+export const notWanted: Result<Accepted> = {
   ok: false,
   code: 'RATE_LIMITED',
   detail: "The account's number is not called yet.",

@@ -6,7 +6,7 @@ import type { Refusal, Result } from '../http/refusal.js';
 import { lineWatch } from '../waiting-line/waiting-line-watch.js';
 import { spread } from '../waiting-line/pace.js';
 import type { Place } from '../waiting-line/place.js';
-import { reserve } from '../reserve/reserve.js';
+import { notWanted, reserve, type ReserveOptions } from '../reserve/reserve.js';
 import { totalOf, type TotalOptions } from '../reserve/total.js';
 import { enterCode, getSale } from '../sales.js';
 import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
@@ -15,6 +15,12 @@ import { failedLoad } from './first-load.js';
 import { myReservations, queued, type MyReservations } from './my-reservations.js';
 import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
 import { nextStockLookMs } from './stock-pace.js';
+import { isWaitOver, mayComeBack, returnLookMaxMs } from './unit-returns.js';
+
+export interface SessionReserveOptions extends TotalOptions {
+  /** For a buyer with a place in the line: if an item is sold out but may come back, the request stays in `wanted` until it does. */
+  waitsForReturns?: boolean;
+}
 
 /** The logic of a sale's page, without its appearance. It sends requests only while it has subscribers. */
 export interface SaleSession {
@@ -25,7 +31,7 @@ export interface SaleSession {
    * Reserves up to 20 items in one order: all or none. In a waiting line, they are reserved at the buyer's turn. The order costs at most
    * `maxTotal`, by default what the view shows now.
    */
-  readonly reserve: (items: readonly ReservationItem[], options?: TotalOptions) => Promise<Result<Accepted>>;
+  readonly reserve: (items: readonly ReservationItem[], options?: SessionReserveOptions) => Promise<Result<Accepted>>;
   /** Cancels what would be reserved when the buyer's number is called. The place in the line is kept. */
   readonly stopWanting: () => void;
   /** Gets the account's place at once. For buyers without a number who have joined on another device. */
@@ -72,6 +78,8 @@ class Session implements SaleSession {
   private stopLine: (() => void) | null = null;
   /** Aborts the last attempt if it still waits for the buyer's turn. */
   private waiting = new AbortController();
+  /** Called after each poll of the stock, while a request waits for units to come back. */
+  private onStock: (() => void) | null = null;
   /** The times and the account for which the opening is prepared. */
   private prepared = '';
   private account: string | null = null;
@@ -93,13 +101,13 @@ class Session implements SaleSession {
 
   readonly reserve = async (
     items: readonly ReservationItem[],
-    { maxTotal }: TotalOptions = {},
+    { maxTotal, waitsForReturns = false }: SessionReserveOptions = {},
   ): Promise<Result<Accepted>> => {
     this.stopWanting();
     const { signal } = (this.waiting = new AbortController());
     this.set({ busy: 'reserving', refusal: null, repeated: null });
     const held = new Set(this.view.reservations.map(({ id }) => id));
-    const result = await reserve(this.client, this.saleId, items, {
+    const result = await this.reserveOrWait(items, waitsForReturns, {
       signal,
       maxTotal: maxTotal === undefined ? this.view.sale && totalOf(this.view.sale, items) : maxTotal,
       onWait: () => signal.aborted || this.set({ busy: null, wanted: items }),
@@ -153,6 +161,37 @@ class Session implements SaleSession {
     this.subscribers.clear();
     this.stop();
   };
+
+  private async reserveOrWait(
+    items: readonly ReservationItem[],
+    waitsForReturns: boolean,
+    options: ReserveOptions & { signal: AbortSignal },
+  ): Promise<Result<Accepted>> {
+    const { client, saleId } = this;
+    for (;;) {
+      const result = await reserve(client, saleId, items, options);
+      if (!waitsForReturns || !mayComeBack(result) || !lineWatch(client, saleId).place?.number) return result;
+      options.onWait?.();
+      await this.untilBack(items, options.signal);
+      if (options.signal.aborted) return notWanted;
+    }
+  }
+
+  /** Waits for a poll that shows the items again. The first one does not count, because a cache may still have them. */
+  private untilBack(items: readonly ReservationItem[], signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return Promise.resolve();
+    return new Promise((resolve) => {
+      let polls = 0;
+      const end = (): void => {
+        signal.removeEventListener('abort', end);
+        this.onStock = null;
+        resolve();
+      };
+      signal.addEventListener('abort', end);
+      this.onStock = () => (++polls > 1 || this.view.phase === 'ended') && isWaitOver(this.view, items) && end();
+      void this.look();
+    });
+  }
 
   /** @returns whether it has loaded the reservations. Before the opening there are none */
   private async load(): Promise<boolean> {
@@ -229,11 +268,12 @@ class Session implements SaleSession {
       this.set({ sale: response.value, ...mineIn(response.value, this.view.reservations) });
       await this.prepare(response.value);
       this.setPhase();
+      this.onStock?.();
     }
     const { sale, place } = this.view;
     const lookAgainMs = lookAgainMsOf(this.client, this.saleId);
     const pauseMs = nextStockLookMs({ phase: this.stockPhase, place, isRaffle: isRaffle(sale), lookAgainMs });
-    if (pauseMs !== null) this.lookIn(pauseMs);
+    if (pauseMs !== null) this.lookIn(this.onStock ? Math.min(pauseMs, returnLookMaxMs) : pauseMs);
   }
 
   private async notLoaded(response: Refusal): Promise<void> {
@@ -246,8 +286,8 @@ class Session implements SaleSession {
 
   private lookIn(ms: number): void {
     clearTimeout(this.timer);
-    // A hidden page waits until it is shown again, which refreshes it.
-    this.timer = setTimeout(() => void (isShown() && this.look()), ms);
+    // A hidden page waits until it is shown again, which refreshes it. Only a request for returned units cannot wait.
+    this.timer = setTimeout(() => void ((isShown() || this.onStock) && this.look()), ms);
   }
 
   private readonly setPhase = (): void => {

@@ -28,7 +28,7 @@ export interface SaleView {
   readonly repeated: string | null;
   /** The buyer's place in the waiting line. Null in a sale without one. */
   readonly place: Place | null;
-  /** The items that are reserved as soon as the buyer's number is called. Another choice replaces them. */
+  /** The items that are reserved as soon as the buyer's number is called, or they are back. Another choice replaces them. */
   readonly wanted: readonly ReservationItem[] | null;
   /** The action under way. */
   readonly busy: 'reserving' | 'paying' | 'cancelling' | null;

@@ -67,7 +67,7 @@ export const chinese: TextTable = {
     joining: ({ ahead, unitsLeft }) =>
       `目前加入排队的人很多，请不要关闭页面，系统会自动为您分配排队号。${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。`,
     draw: ({ joined }) =>
-      `您已参加排队抽签${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。加入的先后不影响结果。`,
+      `您已参加排队抽签${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。加入的先后不影响抽到的号码。`,
     drawn: ({ ahead, unitsLeft }) => `您已有排队号。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。${

@@ -73,7 +73,7 @@ export const english: TextTable = {
     joining: ({ ahead, unitsLeft }) =>
       `Many people are joining the line at the moment. Keep this page open to get your place. ${peopleAhead(ahead)}. ${units(unitsLeft)} left.`,
     draw: ({ joined }) =>
-      `You take part in the draw for places in the line${joined > 1 ? `, with ${formatCount(joined)} people so far` : ''}. When you joined makes no difference.`,
+      `You take part in the draw for places in the line${joined > 1 ? `, with ${formatCount(joined)} people so far` : ''}. Joining early gives no better number.`,
     drawn: ({ ahead, unitsLeft }) => `You have a place in the line. ${peopleAhead(ahead)}. ${units(unitsLeft)} left.`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}. ${units(unitsLeft)} left.${waitMs === null ? '' : ` Your turn comes in about ${roughly(waitMs, (count) => `${count} seconds`, minutes)}.`}`,

@@ -10,6 +10,7 @@ import type { SaleLine } from '../types.js';
 
 const second = 1_000;
 const minute = 60_000;
+const price = { amount: 1_000, currency: 'EUR' };
 
 describe('a buyer in the line', () => {
   let line: SaleLine;
@@ -84,8 +85,8 @@ describe('a buyer in the line', () => {
       lookAgainMs,
       revision: 'a',
       items: [
-        { id: 'I1', remaining: soldOut ? 0 : 5 },
-        { id: 'I2', remaining: soldOut ? 0 : 5 },
+        { id: 'I1', price, remaining: soldOut ? 0 : 5 },
+        { id: 'I2', price, remaining: soldOut ? 0 : 5 },
       ],
       ...times,
     };
