@@ -135,7 +135,9 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     for (const [name, value] of Object.entries({ 'line.reservations-per-second': pace, 'line.draw-seconds': 3 }))
       expectStatus(200, await api.admin('operator', 'PUT', `/switches/${name}`, { value }));
     const opensAtMs = Date.now() + opensInMs;
-    const sale = await api.armedSale([{ quota: buyers }], { opensAt: new Date(opensAtMs).toISOString() });
+    // With a unit for each buyer, no request waits for lower numbers. The drill of places has scarce units.
+    const terms = { opensAt: new Date(opensAtMs).toISOString(), limits: { perAccount: 1 } };
+    const sale = await api.armedSale([{ quota: buyers }], terms);
     const gateways = [api];
     crowd = new WaitingLineCrowd(gateways, { id: sale.id, itemId: sale.items[0]!.id }, { buyers, impatient });
     await crowd.join();

@@ -1,7 +1,57 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
+const simulation = { path: 'test/integration/waiting-line/places-decide.int-spec.ts', name: 'in the simulated sale' };
+
 /** The waiting line and the waitlist serve buyers in their order, and an export proves it. */
 export const fairLineMutants: readonly Mutant[] = [
+  {
+    name: 'line-speed-wins',
+    guard: 'a number leaves enough units for the lower ones',
+    file: 'apps/seckill/src/waiting-line/claims/claims.ts',
+    find: '+ quantity <= item.available) continue',
+    replace: '+ quantity <= Infinity) continue',
+    test: simulation,
+  },
+  {
+    name: 'line-late-buyer-first',
+    guard: 'a late buyer does not take the units that were kept for buyers in time',
+    file: 'apps/seckill/src/waiting-line/claims/claim.lua',
+    find: 'math.max(number, servedTo, decidingTo), now',
+    replace: 'number, joinedAt',
+    test: simulation,
+  },
+  {
+    name: 'line-refusal-uses-place',
+    guard: 'a place is lost only by a reservation',
+    file: 'apps/seckill/src/waiting-line/claims/settle.lua',
+    find: "one.outcome == 'reserved' then",
+    replace: "one.outcome ~= 'waits' then",
+    test: simulation,
+  },
+  {
+    name: 'line-returns-to-passers-by',
+    guard: 'units that return wait for the numbers that have stayed',
+    file: 'apps/seckill/src/waiting-line/claims/claim.lua',
+    find: 'isRecalled = untilMs == 0 or untilMs > nowMs',
+    replace: 'isRecalled = false',
+    test: simulation,
+  },
+  {
+    name: 'line-place-for-each-spelling',
+    guard: 'one person has one place',
+    file: 'apps/gateway/src/entry/waiting-line/waiting-line.client.ts',
+    find: 'const person = personKeyInSale(document, accountId)',
+    replace: 'const person = accountId',
+    test: simulation,
+  },
+  {
+    name: 'line-place-used-twice',
+    guard: 'a buyer who cancels and reserves again comes last',
+    file: 'apps/seckill/src/waiting-line/claims/claim.lua',
+    find: 'if number > 0 and isUsed(pseudonym, number, hasReserved) then number = 0 end',
+    replace: '',
+    test: simulation,
+  },
   {
     name: 'early-turns',
     guard: 'a number that is not called yet gets nothing',

@@ -33,10 +33,13 @@ export class AttemptSender {
     return this.seckill.waitingCount;
   }
 
-  /** @returns seckill's result, or the refusal if others in the line come first */
-  send(document: SaleDocument, call: Call, attempt: BuyerAttempt): Promise<AttemptResult | Refusal> {
+  /**
+   * @param hasTurn whether the attempt has passed the gates. It may still be refused for its price
+   * @returns seckill's result, or the refusal if others in the line come first
+   */
+  send(document: SaleDocument, call: Call, attempt: BuyerAttempt, hasTurn: boolean): Promise<AttemptResult | Refusal> {
     const { saleId } = document;
-    const place = attempt.gate === 'clear' ? this.turns.placeIn(document, call.body.entryToken) : null;
+    const place = hasTurn ? this.turns.placeIn(document, call.body.entryToken) : null;
     if (!place)
       return this.seckill.reserve(saleId, laneOf(document, attempt.accountId), attempt, {
         waitedMs: call.request.waitedMs,

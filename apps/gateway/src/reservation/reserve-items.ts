@@ -121,7 +121,7 @@ export class ReserveItems {
     const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
     const attempt = this.attemptOf(document, call, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid });
-    const result = await this.sender.send(document, call, attempt);
+    const result = await this.sender.send(document, call, attempt, checked.gate === 'clear');
     if (isRefusal(result)) return result;
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
     return this.respond(document, attempt, { ...result, verdict });

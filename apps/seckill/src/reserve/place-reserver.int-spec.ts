@@ -117,6 +117,17 @@ describe('in a sale with a line, on two lanes and two processes', () => {
     await eventually(async () => expect(await wordOf(1, [[2, 1]], 'confirmed', true)).toBe('reserved'));
   });
 
+  it('a buyer whose total the gateway refuses keeps a claim while in time, to confirm the new price', async () => {
+    const refused = { ...attemptOf(1, [[2, 3]]), gate: 'rate-limited-sale' } as const;
+    const claimed = async (): Promise<number[]> => {
+      expect((await resultOf(refused)).word).toBe('gated');
+      return (await claims.claim(saleId, [], Date.now()))!.all.map(({ number }) => number);
+    };
+    expect(await claimed()).toEqual([1]);
+    await claims.settle(saleId, { recalls: [[lanes[0]!.item(2), 1]] });
+    await eventually(async () => expect(await claimed()).toEqual([]));
+  });
+
   it('a place stays used after Redis has lost the line', async () => {
     expect(await wordOf(1, [[2, 1]])).toBe('reserved');
     await redis.del(...Object.values(lineKeysOf(saleId)));

@@ -4,7 +4,14 @@ import { Injectable } from '@nestjs/common';
 import { RedisClock } from '../fence/redis-clock.js';
 import type { ReserveAttempt } from '../stock/stock.store.js';
 import { ClaimStore, type ClaimOutcome, type PlacedAttempt, type Recall } from '../waiting-line/claims/claim.store.js';
-import { decideTurns, type Claim, type ItemStock, type Turn } from '../waiting-line/claims/claims.js';
+import {
+  decideTurns,
+  isInTime,
+  type Claim,
+  type Claims,
+  type ItemStock,
+  type Turn,
+} from '../waiting-line/claims/claims.js';
 import type { ReserveBatch } from './lane-reserver.js';
 import { SaleReserver } from './sale-reserver.js';
 import { SaleStock } from './sale-stock.js';
@@ -14,7 +21,7 @@ interface Decision {
   turn: Turn | { word: 'unavailable' };
   /** Absent if the attempt has no claim of its own. */
   claim?: Claim | undefined;
-  calledTo?: number;
+  claims?: Claims;
   stock?: ReadonlyMap<string, ItemStock> | null;
 }
 
@@ -53,7 +60,8 @@ export class PlaceReserver {
     const decisions = await Promise.all(
       attempts.map(async (attempt) => (hasPlace(attempt) ? this.decisions.request([saleId], attempt) : null)),
     );
-    const mustWait = (at: number): boolean => (decisions[at]?.turn.word ?? 'reserve') !== 'reserve';
+    const mustWait = (at: number): boolean =>
+      attempts[at]!.gate === 'clear' && (decisions[at]?.turn.word ?? 'reserve') !== 'reserve';
     const ofLane = await this.sale.reserve({
       ...batch,
       attempts: attempts.map((attempt, at) => (mustWait(at) ? { ...attempt, gate: 'behind' } : attempt)),
@@ -76,11 +84,10 @@ export class PlaceReserver {
       const itemIds = claims.arrivals.flatMap((arrival) => arrival?.claim.items.map(({ itemId }) => itemId) ?? []);
       const stock = await this.stock.read(saleId, [...new Set(itemIds)]);
       const turns = stock && decideTurns(claims, stock);
-      const { calledTo } = claims.line;
       return claims.arrivals.map((one, at) => ({
         turn: turns?.[at] ?? unknown.turn,
         claim: one?.claim,
-        calledTo,
+        claims,
         stock,
       }));
     } catch (error) {
@@ -90,19 +97,20 @@ export class PlaceReserver {
   }
 }
 
-const hasPlace = (attempt: ReserveAttempt): attempt is ReserveAttempt & PlacedAttempt =>
-  attempt.place !== undefined && attempt.gate === 'clear';
+const hasPlace = (attempt: ReserveAttempt): attempt is ReserveAttempt & PlacedAttempt => attempt.place !== undefined;
 
 function outcomeOf({ rid }: ReserveAttempt, decision: Decision | null, { word }: AttemptResult): ClaimOutcome | null {
-  if (!decision?.claim) return null;
+  if (!decision?.claim || !decision.claims) return null;
   const { pseudonym, number, rank, items } = decision.claim;
   const isReserved = word === 'reserved' || word === 'replayed';
+  // The gateway has refused the price. The units wait for the buyer to confirm the new one, but a program cannot renew that for ever.
+  const mayConfirm = word === 'gated' && isInTime(decision.claim, decision.claims);
   return {
     pseudonym,
     rid,
-    outcome: isReserved ? 'reserved' : goesOn.has(word) ? 'waits' : 'refused',
+    outcome: isReserved ? 'reserved' : goesOn.has(word) || mayConfirm ? 'waits' : 'refused',
     number,
-    rank: Math.min(rank, decision.calledTo!),
+    rank: Math.min(rank, decision.claims.line.calledTo),
     itemIds: items.map(({ itemId }) => itemId),
   };
 }

@@ -49,7 +49,7 @@ const attemptSchema = z.object({
   gate: z.enum([...gates, 'readmitted']),
   items: z.string().min(3).max(2048),
   maxTotal,
-  /** Only from gateways, in a sale with a waiting line. */
+  /** Only from gateways, in a sale with a waiting line, if the attempt is clear or is refused only for its price. */
   place: placeSchema.optional(),
 });
 export type Attempt = z.infer<typeof attemptSchema>;

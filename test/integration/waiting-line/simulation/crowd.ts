@@ -22,6 +22,8 @@ export interface Buyer {
   askedAtMs: number;
   /** When a buyer who leaves was told that the item is sold out. */
   leftAtMs: number;
+  /** Each time at which the buyer was told that too few units are left. */
+  refusedAtMs: number[];
   /** The reservations that Postgres refused for their price, and when. */
   repriced: Map<string, number>;
   hasLostPlace: boolean;
@@ -71,6 +73,7 @@ export class Crowd {
       otherNumbers: [],
       askedAtMs: Infinity,
       leftAtMs: Infinity,
+      refusedAtMs: [],
       repriced: new Map(),
       hasLostPlace: false,
     };
@@ -115,9 +118,10 @@ export class Crowd {
     const { plan, platform, time, random } = this;
     for (let rid = this.newKey(); ;) {
       const response = await this.request(buyer, rid);
+      if (response === 'sold-out') buyer.refusedAtMs.push(time.now());
       if (response === 'reserved' && random() < plan.repriced) {
         buyer.repriced.set(rid, time.now());
-        await platform.reprice(rid);
+        await platform.reprice(rid, buyer);
         rid = this.newKey();
         await time.sleep(5_000);
       } else if (response === 'reserved') {

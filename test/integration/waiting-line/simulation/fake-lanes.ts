@@ -16,10 +16,15 @@ export interface Win {
 export interface Round {
   itemId: string;
   isFirst: boolean;
+  /** The units with which it began. */
+  units: number;
   fromMs: number;
   untilMs: number;
   wins: (Win & { atMs: number })[];
 }
+
+/** If a unit is back within this time, no page has seen that the item was gone, and its round goes on. */
+const unseenMs = 250;
 
 /** The stock of a sale. It decides as the reserve script does, and knows nothing of the line. */
 export class FakeLanes {
@@ -42,8 +47,10 @@ export class FakeLanes {
 
   add(itemId: string, units: number): void {
     const before = this.available.get(itemId);
-    if (!before)
-      this.rounds.push({ itemId, isFirst: before === undefined, fromMs: this.now(), untilMs: Infinity, wins: [] });
+    const last = this.rounds.findLast((round) => round.itemId === itemId);
+    if (last && !before && this.now() - last.untilMs < unseenMs) last.untilMs = Infinity;
+    else if (!before)
+      this.rounds.push({ itemId, isFirst: !last, units, fromMs: this.now(), untilMs: Infinity, wins: [] });
     this.available.set(itemId, (before ?? 0) + units);
   }
 

@@ -34,11 +34,20 @@ function* overtaken(buyers: readonly Buyer[], platform: SimulatedPlatform): Iter
     ({ itemId }) => itemId,
   );
   for (const round of rounds.filter(({ untilMs }) => untilMs < Infinity)) {
+    // After an interruption, all called numbers begin again, also lower ones that had been late.
+    const sinceMs = Math.max(0, ...platform.interruptedAtMs.filter((atMs) => atMs < round.untilMs));
     const highest = round.wins.reduce((most, { rid }) => Math.max(most, places.get(rid)!), 0);
     for (const buyer of byItem.get(round.itemId) ?? []) {
       if (buyer.number >= highest || (servedAtMs.get(buyer.accountId) ?? Infinity) <= round.untilMs) continue;
       if (round.wins.some(({ person }) => person === buyer.accountId) || !wasThere(buyer, round, platform)) continue;
-      const higher = round.wins.filter(({ rid, atMs }) => places.get(rid)! > buyer.number && atMs > buyer.joinedAtMs);
+      if (buyer.quantity > round.units) continue;
+      // A buyer who has wanted more units than were left has no claim on the rest of this round.
+      const shortAtMs = buyer.quantity > 1 ? buyer.refusedAtMs.find((atMs) => atMs > round.fromMs) : undefined;
+      const untilMs = Math.min(buyer.leftAtMs, shortAtMs ?? Infinity);
+      const higher = round.wins.filter(
+        ({ rid, atMs }) =>
+          places.get(rid)! > buyer.number && atMs <= untilMs && atMs > Math.max(sinceMs, buyer.joinedAtMs),
+      );
       if (higher.reduce((sum, { quantity }) => sum + quantity, 0) < buyer.quantity) continue;
       const { rid, atMs } = higher[0]!;
       yield `number ${buyer.number} got no ${round.itemId}, but place ${places.get(rid)} got one after ${atMs - platform.opensAtMs} ms`;

@@ -46,7 +46,6 @@ function planEvents({ wave, pause, redisLostAtMs }: Plan, platform: SimulatedPla
   const { lanes, opensAtMs } = platform;
   const at = (afterMs: number, happen: () => unknown): void => void time.until(opensAtMs + afterMs).then(happen);
   if (wave) for (const itemId of lanes.available.keys()) at(wave.atMs, () => lanes.add(itemId, wave.units));
-  if (pause) at(pause.atMs, () => (lanes.state = 'PAUSED'));
-  if (pause) at(pause.atMs + pause.ms, () => (lanes.state = 'ARMED'));
+  if (pause) at(pause.atMs, () => platform.pause(pause.ms));
   if (redisLostAtMs !== null) at(redisLostAtMs, () => platform.loseRedis());
 }

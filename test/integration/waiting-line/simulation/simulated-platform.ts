@@ -6,6 +6,7 @@ import {
   type AttemptResult,
   type BuyerAttempt,
   type Draw,
+  type ItemQuantity,
   type RequestOf,
   type SaleDocument,
   type StockUpdate,
@@ -50,6 +51,8 @@ export class SimulatedPlatform {
   readonly lanes: FakeLanes;
   /** When pages could first see each value of the counter. */
   readonly calls: { counter: number; atMs: number }[] = [];
+  /** When the sale was paused, or Redis lost its data. */
+  readonly interruptedAtMs: number[] = [];
   /** What pages see. */
   line!: SaleLine;
   stock: ReadonlyMap<string, number>;
@@ -124,19 +127,27 @@ export class SimulatedPlatform {
     if (this.turns.check(this.document, accountId, token, this.time.now()) !== 'called') return 'RATE_LIMITED';
     const call = { request: { socket: {}, heldMs: 0 }, body: { entryToken: token, items: [{ itemId, quantity }] } };
     const attempt: BuyerAttempt = { rid, accountId, ipHash: '', gate: 'clear', items: `${itemId}:${quantity}` };
-    const result = await this.senders[gateway]!.send(this.document, call as never, attempt);
+    const result = await this.senders[gateway]!.send(this.document, call as never, attempt, true);
     this.heldMaxMs = Math.max(this.heldMaxMs, call.request.heldMs);
     return 'word' in result ? result.word : (result.code as Response);
   }
 
   /** Postgres refuses a reservation for its price. */
-  async reprice(rid: string): Promise<void> {
-    await this.claims.settle(this.document.saleId, { revoked: [rid] });
+  async reprice(rid: string, item: ItemQuantity): Promise<void> {
+    await this.claims.revoke(this.document.saleId, [{ rid, items: [item] }], this.time.now());
     this.lanes.release(rid);
+  }
+
+  async pause(ms: number): Promise<void> {
+    this.lanes.state = 'PAUSED';
+    this.interruptedAtMs.push(this.time.now());
+    await this.time.sleep(ms);
+    this.lanes.state = 'ARMED';
   }
 
   async loseRedis(): Promise<void> {
     this.lanes.isOpen = false;
+    this.interruptedAtMs.push(this.time.now());
     await this.time.waitFor(this.forget());
     await this.time.sleep(2_000);
     this.lanes.isOpen = true;
@@ -225,8 +236,10 @@ export class SimulatedPlatform {
   /** A gateway's way to seckill: batches, at the pace for buyers from a line. */
   private sender(): AttemptSender {
     let waiting: [BuyerAttempt, (result: AttemptResult) => void][] = [];
+    let nextAtMs = 0;
     const send = async (): Promise<void> => {
-      await this.time.sleep(this.random() * batching.paceFromWaitingLineMs);
+      await this.time.until(nextAtMs);
+      nextAtMs = this.time.now() + batching.paceFromWaitingLineMs;
       const batch = waiting;
       waiting = [];
       await this.time.sleep(10);

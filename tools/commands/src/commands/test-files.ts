@@ -13,6 +13,8 @@ export const coreTests: readonly string[] = [
   'apps/order/src/stock/inventory/',
   'apps/order/src/stock/ledger/ledger.int-spec.ts',
   'test/e2e/oversell.e2e-spec.ts',
+  // A place in the line decides.
+  'test/integration/waiting-line/places-decide.int-spec.ts',
   // The saga, and the messages that carry it.
   'apps/order/src/purchase/place-order/',
   'apps/order/src/purchase/order/order-transitions.int-spec.ts',

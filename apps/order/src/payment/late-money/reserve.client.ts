@@ -34,6 +34,10 @@ const meanings = {
   overloaded: 'unknown',
   unavailable: 'unknown',
   'outcome-unknown': 'unknown',
+  // Only attempts with a place in a waiting line get these.
+  waits: 'unknown',
+  behind: 'unknown',
+  'needs-number': 'unknown',
 } as const satisfies Record<AttemptResult['word'], ReserveOutcome['answer']>;
 
 /** Reserves units through the same request as any buyer, for a buyer whose money came late. */

@@ -1,6 +1,6 @@
 #!lua flags=allow-oom
--- Notes the claims of buyers who try to reserve in a sale with a line, and returns all claims. A person has one claim. Its rank is fixed
--- when it arrives, so all processes see the claims in the same order.
+-- Notes the claims of buyers who try to reserve in a sale with a line, and returns all claims. A person has one claim. Its rank is stored
+-- with it, so all processes see the claims in the same order.
 --
 -- KEYS[1] line   KEYS[2] claims   KEYS[3] used   KEYS[4] items
 -- ARGV[1] nowMs   ARGV[2] decidingUntilMs, ARGV[3] keptUntilMs: for the claims of these attempts
@@ -71,8 +71,8 @@ local function rankOf(number, joinedAt, wanted, earlier)
   local wasNumber, wasRank, wasSince, _, _, _, wasWanted = string.match(earlier or '', CLAIM)
   local isSame = wasWanted == wanted and tonumber(wasNumber) == number
   if number == 0 or number > calledTo then return 0, isSame and wasSince or now end
-  if isSame and wasRank ~= '0' then return tonumber(wasRank), wasSince end
   if number > settledTo or isRecalled then return number, joinedAt end
+  if isSame and wasRank ~= '0' then return tonumber(wasRank), wasSince end
   return math.max(number, servedTo, decidingTo), now
 end
 

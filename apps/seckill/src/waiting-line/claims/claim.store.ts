@@ -1,4 +1,4 @@
-import { unpackItems, type AttemptPlace } from '@floodgate/contracts';
+import { packItems, unpackItems, type AttemptPlace, type SyncRow } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import { outage } from '../../stock/redis-script.js';
@@ -36,7 +36,7 @@ interface Changes {
   outcomes?: readonly ClaimOutcome[];
   recalls?: readonly Recall[];
   /** Reservations that do not use their buyers' places. */
-  revoked?: readonly string[];
+  revoked?: readonly { rid: string; items: string; keptUntilMs: number }[];
 }
 
 type Reply = [
@@ -84,6 +84,18 @@ export class ClaimStore {
       [line, claims, used, items, uses],
       [JSON.stringify({ outcomes, recalls, revoked })],
     );
+  }
+
+  /**
+   * Gives the buyers of these reservations their places back. Each gets a claim, so that the units wait a moment for the next attempt.
+   * @param nowMs by Redis's clock
+   * @throws InfrastructureError
+   */
+  async revoke(saleId: string, rows: readonly Pick<SyncRow, 'rid' | 'items'>[], nowMs: number): Promise<void> {
+    const keptUntilMs = nowMs + claimKeptMs;
+    await this.settle(saleId, {
+      revoked: rows.map(({ rid, items }) => ({ rid, items: packItems(items), keptUntilMs })),
+    });
   }
 
   /** The items that have ever run out. @throws InfrastructureError */

@@ -98,6 +98,10 @@ export function decideTurns(claims: Claims, stock: ReadonlyMap<string, ItemStock
   );
 }
 
+/** Whether the claim's number is called, and its time to come is not over. */
+export const isInTime = ({ number, rank, items }: Claim, claims: Claims): boolean =>
+  rank === number && items.some(({ itemId }) => number > settledFor(itemId, claims));
+
 /** The free units that no called buyer asks for. Only these need further buyers. */
 export function unclaimedUnits(claims: readonly Claim[], available: ReadonlyMap<string, number>): number {
   const left = new Map(available);

@@ -3,7 +3,7 @@
 --
 -- KEYS[1] line   KEYS[2] claims   KEYS[3] used   KEYS[4] items   KEYS[5] uses
 -- ARGV[1] JSON { outcomes: [{ pseudonym, rid, outcome (waits, refused, reserved), number (0 none), rank, itemIds }],
---                recalls: [[itemId, untilMs (0: the item has no units)]], revoked: [rid that does not use its buyer's place] }
+--                recalls: [[itemId, untilMs (0: the item has no units)]], revoked: [{ rid, items, keptUntilMs }] }
 -- Returns word: noted | no-line
 local lineKey, claimsKey, usedKey, itemsKey, usesKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5]
 local changes = cjson.decode(ARGV[1])
@@ -26,6 +26,18 @@ local function use(one)
   end
 end
 
+-- The reservation does not use the place, whether `use` has noted it already or comes later.
+local function revoke(one)
+  local pseudonym = redis.call('HGET', usesKey, one.rid)
+  redis.call('HSET', usesKey, one.rid, '')
+  local number = pseudonym and redis.call('ZSCORE', usedKey, pseudonym)
+  if not number then return end
+  -- The entry stays, so that `hasReserved` does not count the place as used.
+  redis.call('ZADD', usedKey, 0, pseudonym)
+  local claim = { number, number, 0, 0, string.format('%.0f', one.keptUntilMs), one.rid, one.items }
+  redis.call('HSETNX', claimsKey, pseudonym, table.concat(claim, '|'))
+end
+
 for _, one in ipairs(changes.outcomes) do
   if one.outcome == 'reserved' then use(one) end
   local before, after, rid = string.match(redis.call('HGET', claimsKey, one.pseudonym) or '', '^(%d+|%d+|%d+|)%d+(|%d+|([^|]*)|.*)$')
@@ -36,12 +48,7 @@ for _, one in ipairs(changes.outcomes) do
   end
 end
 for _, recall in ipairs(changes.recalls) do redis.call('HSET', itemsKey, recall[1] .. '|recall', string.format('%.0f', recall[2])) end
-for _, rid in ipairs(changes.revoked) do
-  local pseudonym = redis.call('HGET', usesKey, rid)
-  -- The entry stays, so that `hasReserved` does not count the place as used.
-  if pseudonym and pseudonym ~= '' then redis.call('ZADD', usedKey, 0, pseudonym) end
-  redis.call('HSET', usesKey, rid, '')
-end
+for _, one in ipairs(changes.revoked) do revoke(one) end
 
 local untilMs = redis.call('PEXPIRETIME', lineKey)
 if untilMs < 0 then untilMs = tonumber(closesAtMs) + WEEK_MS end

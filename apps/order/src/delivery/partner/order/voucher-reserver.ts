@@ -25,6 +25,10 @@ const meanings = {
   overloaded: 'unknown',
   unavailable: 'unknown',
   'outcome-unknown': 'unknown',
+  // Only attempts with a place in a waiting line get these.
+  waits: 'unknown',
+  behind: 'unknown',
+  'needs-number': 'unknown',
 } as const satisfies Record<AttemptResult['word'], Reserved>;
 
 /** Reserves vouchers through the same request as any buyer, many in one message. */
