@@ -108,10 +108,10 @@ describe('a buyer whose request waits', () => {
       page.waitForResponse((one) => one.request().method() === 'POST' && one.url().endsWith('/reservations')),
       page.reload(),
     ]);
+    expect(made.reservations).toEqual([]);
     await eventually(async () => expect(await page.locator('.promise.is-on').count()).toBe(0));
     await page.reload();
     expect(await card(page).innerText()).toMatch(/£19\.99[^]*£25\.00[^]*Order with obligation to pay/);
-    expect(made.reservations).toEqual([]);
     expect(await layoutErrors(page, 'price-change-pickup')).toEqual([]);
     await accept(page);
     await eventually(() => expect(amountsIn(made)).toEqual([2_500]));
