@@ -14,9 +14,6 @@ export interface Stage {
   readonly mailServer: MailServer;
   /** How long the platform may take to answer, or to finish its work in the background. */
   readonly patienceMs: number;
-  /** Whether services and the broker are killed during the walks. */
-  readonly hasKills: boolean;
-
   /** Ends the walk at its next request. */
   readonly stop?: AbortSignal;
 }
@@ -54,7 +51,7 @@ export class Caller {
     private readonly changes: readonly string[] | null = null,
   ) {}
 
-  /** Returns a success, or a refusal with 404, 409 or 425. Any other final status is a violation. */
+  /** Returns a success, or a refusal with 404, 409, 412 or 425. Any other final status is a violation. */
   async send(actor: Actor, operation: string, request: Request = {}): Promise<CallResponse> {
     const isReading = operationOf(operation).method === 'GET';
     if (!isReading && this.changes?.includes(operation) === false)
@@ -103,7 +100,9 @@ export class Caller {
       awaited(body.code !== 'SALE_PAUSED', rule, detail);
       const isAccepted = status < 300;
       demand(
-        isAccepted || [404, 409, 425].includes(status) || ([400, 403].includes(status) && request.isInvalid === true),
+        isAccepted ||
+          [404, 409, 412, 425].includes(status) ||
+          ([400, 403].includes(status) && request.isInvalid === true),
         rule,
         detail,
       );

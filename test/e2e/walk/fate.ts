@@ -9,7 +9,7 @@ import { shippingTerms, type Features } from './features.js';
 export type Range = readonly [min: number, max: number];
 
 /** The shipping fee of an order with these items. */
-export function feeOf({ shipping }: Features, items: readonly Item[]): number {
+export function feeOf({ shipping }: Features, items: readonly Pick<Item, 'product' | 'price' | 'quantity'>[]): number {
   const terms = shippingTerms[shipping];
   if (terms === null || items.every(isVoucher)) return 0;
   return terms.freeFrom !== null && priceOf({ items, fee: 0 }) >= terms.freeFrom ? 0 : terms.fee;

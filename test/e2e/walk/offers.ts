@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { orderNumber } from '@floodgate/contracts';
 import { readMail } from '../../../tools/local-platform/src/mailbox/read-mail.js';
 import { hasAccount, priceOf } from './records.js';
-import type { Offer, OfferChange, Order, Session } from './records.js';
+import type { Item, Offer, Order, Session } from './records.js';
 import { feeOf } from './fate.js';
 import type { Scene } from './purchase.js';
 import { connected } from './time-travel.js';
@@ -10,9 +10,6 @@ import { awaited, same } from './waiting.js';
 import type { World } from './world.js';
 
 export const offerRule = 'order, mail, receipt and file name what the page showed at the click';
-
-/** A higher price applies this long after its approval. */
-const priceLeadTimeMs = 10_000;
 
 /** What the page of a session shows now. */
 export async function readOffer({ caller }: Scene, { id }: Session): Promise<Offer> {
@@ -34,70 +31,69 @@ export async function awaitNewOffer(scene: Scene, session: Session, before: Offe
     return shown;
   });
   session.changes.push({ before, after });
-  // A kill can hold the change back in a queue. Orders do not wait for it, and so have the earlier offer (ADR 0056).
-  if (scene.hasKills) await scene.caller.until(() => compareStoredOffer(scene, session, after));
   return after;
 }
 
-/** Compares with the newest offer in the database of the order service. No request shows it before there is an order. */
-function compareStoredOffer(world: World, session: Session, { items, seller, termsUrl }: Offer): Promise<void> {
-  return connected(world, async (sql) => {
+/** Compares the newest offer with the database of the order service. No request shows it before there is an order. */
+async function compareStoredOffer(world: World, { id, name, changes }: Session): Promise<void> {
+  const newest = changes.at(-1)?.after;
+  if (!newest) return;
+  await connected(world, async (sql) => {
     const { rows } = await sql.query(
       `SELECT i.item_id AS id, i.price::int,
          coalesce((SELECT title FROM orders.offer_item WHERE sale_id = $1 AND item_id = i.item_id ORDER BY version DESC LIMIT 1),
-           i.title) AS title,
-         (SELECT seller->>'legalName' FROM orders.offer_seller WHERE merchant_id = $2 ORDER BY from_at DESC LIMIT 1) AS seller,
-         (SELECT terms->>'url' FROM orders.shop_terms WHERE merchant_id = $2) AS "termsUrl"
+           i.title) AS title
        FROM orders.sale_item i WHERE i.sale_id = $1`,
-      [session.id, world.name],
+      [id],
     );
-    for (const { id, ...stored } of rows) {
-      const shown = { ...items.get(id), seller: seller ?? null, termsUrl: termsUrl ?? null };
-      same('a change of an offer reaches the order service', `an item of ${session.name}`, stored, shown);
-    }
+    for (const { id: itemId, ...stored } of rows)
+      same('a change of an offer reaches the order service', `an item of ${name}`, stored, newest.items.get(itemId));
   });
 }
 
+export type OrderedUnits = readonly Pick<Item, 'product' | 'itemId' | 'quantity'>[];
+
+export function totalOf({ features }: World, units: OrderedUnits, offer: Offer): number {
+  const items = units.map((one) => ({ ...one, price: offer.items.get(one.itemId)!.price }));
+  return priceOf({ items, fee: feeOf(features, items) });
+}
+
+/** What the page showed before the click, newest first. Orders do not wait for a change, so it can reach the order service after them. */
+const offersBefore = ({ changes }: Session, click: Offer): Offer[] =>
+  changes
+    .filter(({ after }) => after.seenAtMs <= click.seenAtMs)
+    .map(({ before }) => before)
+    .toReversed();
+
 /**
- * The offer of the click, with the prices that the order has, if it may have them. It may cost less in two cases: a higher price
- * was on the page for only some seconds, or the buyer has waited for the units while prices fell.
+ * The offer of the click, with the prices that the order has, if it may have them: earlier ones, or later ones that make the order of a
+ * buyer who has waited cheaper. The total that the buyer has accepted limits all of them.
  */
 export function agreedOffer(
-  { features }: World,
+  world: World,
   { session, items }: Pick<Order, 'session' | 'items'>,
   click: Offer,
   hasWaited: boolean,
 ): Offer {
-  const totalOf = (offer: Offer): number => {
-    const priced = items.map((item) => ({ ...item, price: offer.items.get(item.itemId)!.price }));
-    return priceOf({ items: priced, fee: feeOf(features, priced) });
-  };
-  const isCharged = (offer: Offer): boolean =>
-    items.every(({ itemId, price }) => offer.items.get(itemId)!.price === price);
-  const isRaise = ({ before, after }: OfferChange): boolean =>
-    items.some(({ itemId }) => after.items.get(itemId)!.price > before.items.get(itemId)!.price);
-  const sinceClickMs = ({ after }: OfferChange): number => after.seenAtMs - click.seenAtMs;
-  const recent = session.changes.filter(
-    (change) => sinceClickMs(change) <= 0 && sinceClickMs(change) > -priceLeadTimeMs,
+  const cheaperLater = session.changes
+    .map(({ after }) => after)
+    .filter((offer) => hasWaited && offer.seenAtMs > click.seenAtMs)
+    .filter((offer) => totalOf(world, items, offer) < totalOf(world, items, click));
+  const charged = [click, ...offersBefore(session, click), ...cheaperLater].find((offer) =>
+    items.every(({ itemId, price }) => offer.items.get(itemId)!.price === price),
   );
-  const later = session.changes.filter((change) => hasWaited && sinceClickMs(change) > 0);
-  const lower =
-    recent
-      .filter(isRaise)
-      .map(({ before }) => before)
-      .find(isCharged) ??
-    later.map(({ after }) => after).find((offer) => isCharged(offer) && totalOf(offer) < totalOf(click));
-  if (!lower) return click;
-  const cheaper = [...click.items].map(
-    ([id, { title }]) => [id, { title, price: lower.items.get(id)!.price }] as const,
+  if (!charged) return click;
+  const priced = [...click.items].map(
+    ([id, { title }]) => [id, { title, price: charged.items.get(id)!.price }] as const,
   );
-  return { ...click, items: new Map(cheaper) };
+  return { ...click, items: new Map(priced) };
 }
 
 /** The title and the price of each item, as the buyer saw them. */
 export const offeredItems = ({ items }: Order, offer: Offer) => items.map(({ itemId }) => offer.items.get(itemId)!);
 
 export async function compareOffers(scene: Scene): Promise<void> {
+  for (const session of scene.records.sessions) await compareStoredOffer(scene, session);
   for (const order of scene.records.orders) {
     const { offer, name } = order;
     if (!offer) continue;
@@ -118,7 +114,7 @@ export async function compareOffers(scene: Scene): Promise<void> {
   }
 }
 
-/** A mail need not name everything. But what it names must be from the offer. */
+/** A mail need not name everything. But what it names must be from the offer, or from one before it: a sent mail cannot be corrected. */
 function compareMails({ mailServer }: Scene, order: Order, offer: Offer): void {
   const text = mailServer.mails
     .filter(({ to }) => to[0]!.toLowerCase() === order.buyer.toLowerCase())
@@ -126,10 +122,18 @@ function compareMails({ mailServer }: Scene, order: Order, offer: Offer): void {
     .filter((one) => one.includes(orderNumber(order.id)))
     .join('\n');
   const named = (pattern: RegExp): string[] => [...new Set(text.match(pattern))].toSorted();
-  const titles = offeredItems(order, offer).map(({ title }) => title);
-  same(offerRule, `the items in the mails of ${order.name}`, named(/(?<=\d × )[^,.:\n]+/g), titles.toSorted());
+  const allowed = [offer, ...offersBefore(order.session, offer)];
+  const itemIdOf = (title: string): string =>
+    order.items.find(({ itemId }) => allowed.some(({ items }) => items.get(itemId)!.title === title))?.itemId ?? title;
+  const itemIds = new Set(named(/(?<=\d × )[^,.:\n]+/g).map(itemIdOf));
+  same(
+    offerRule,
+    `the items in the mails of ${order.name}`,
+    [...itemIds].toSorted(),
+    order.items.map(({ itemId }) => itemId).toSorted(),
+  );
   const others = named(/https:\/\/walk\.example\/terms\/\d+|Walk \d+ Ltd/g).filter(
-    (one) => one !== offer.termsUrl && one !== offer.seller,
+    (one) => !allowed.some(({ termsUrl, seller }) => one === termsUrl || one === seller),
   );
   same(offerRule, `other terms or sellers in the mails of ${order.name}`, others, []);
 }

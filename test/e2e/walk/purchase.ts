@@ -4,8 +4,9 @@ import { addPayment, isVoucher, priceOf, withoutPin } from './records.js';
 import type { Item, Offer, Order, Product, Session } from './records.js';
 import type { Actor, CallResponse, Caller } from './caller.js';
 import { feeOf, hasEnded } from './fate.js';
-import { agreedOffer, readOffer } from './offers.js';
+import { agreedOffer } from './offers.js';
 import { awaitEnd, hasTaken, openPage, press, type Button } from './pages.js';
+import { askWithTotal, totalRule } from './totals.js';
 import { awaited, demand } from './waiting.js';
 import type { World } from './world.js';
 
@@ -38,17 +39,23 @@ export async function reserve(
   const { caller } = scene;
   const at = [session.id];
   const buyer = asBuyer(account);
-  const offer = await readOffer(scene, session);
   const entry = await caller.send(buyer, 'createEntryToken', { at, body: {} });
   if (!entry.isAccepted) return outcomeOf(entry);
   const items = [...wanted].map(([product, quantity]) => ({ itemId: session.itemIds.get(product), quantity }));
-  const won = await caller.send(buyer, 'createReservation', { at, body: { entryToken: entry.body.token, items } });
-  if (!won.isAccepted) return outcomeOf(won);
-  const { id, state, reason, payBy } = await caller.until(async () => {
-    const reservation = await caller.read(buyer, 'getReservation', { at: [won.body.reservationId] });
-    awaited(reservation.state !== 'QUEUED', 'a reservation becomes an order', reservation.id);
-    return reservation;
+  const { response, offer } = await askWithTotal(scene, session, wanted, async (maxTotal) => {
+    const won = await caller.send(buyer, 'createReservation', {
+      at,
+      body: { entryToken: entry.body.token, items, maxTotal },
+    });
+    if (!won.isAccepted) return won;
+    return caller.until(async () => {
+      const reservation = await caller.read(buyer, 'getReservation', { at: [won.body.reservationId] });
+      awaited(reservation.state !== 'QUEUED', 'a reservation becomes an order', reservation.id);
+      return { ...won, body: reservation, priceChanged: reservation.priceChanged };
+    });
   });
+  if (!response.isAccepted) return outcomeOf(response);
+  const { id, state, reason, payBy } = response.body;
   return state === 'RELEASED' && payBy === null
     ? `released (${reason})`
     : receiveOrder(scene, id, account, offer, false);
@@ -115,6 +122,7 @@ export async function receiveOrder(
     'an order costs its items and one fee',
     charged,
   );
+  demand(priceOf(order) <= (offer?.maxTotal ?? Infinity), totalRule, `${charged}, but ${offer?.maxTotal} was accepted`);
   if (reported.state !== 'ORDERED' && !buyer.startsWith('partner:')) await learnOutcome(scene, order);
   return order;
 }

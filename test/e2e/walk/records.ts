@@ -36,6 +36,8 @@ export interface Offer {
   readonly items: ReadonlyMap<string, { readonly title: string; readonly price: number }>;
   readonly seller: string | undefined;
   readonly termsUrl: string | undefined;
+  /** The highest total that a buyer has accepted with it. Absent: any. */
+  readonly maxTotal?: number | undefined;
 }
 
 /** A change of what the page of a session shows. */
@@ -101,7 +103,7 @@ export interface Order {
   readonly buyer: string;
   readonly session: Session;
   readonly items: readonly Item[];
-  /** What the buyer saw at the click, with the lower prices that the buyer may get. Null: the buyer saw a partner's page. */
+  /** What the buyer saw at the click, with the other prices that the buyer may get. Null: the buyer saw a partner's page. */
   readonly offer: Offer | null;
   /** The shipping fee by the sale's terms, and whether staff have refunded it. */
   readonly fee: number;
@@ -175,12 +177,14 @@ export interface Records {
   readonly entries: ExpectedRaffleEntry[];
   /** How often the shop has saved its company and its terms. */
   shopVersion: number;
+  /** How often buyers have asked for units. */
+  clicks: number;
 }
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
-export const priceOf = ({ items, fee }: Pick<Order, 'items' | 'fee'>): number =>
+export const priceOf = ({ items, fee }: { items: readonly Pick<Item, 'price' | 'quantity'>[]; fee: number }): number =>
   sum(items.map(({ price, quantity }) => price * quantity)) + fee;
-export const isVoucher = ({ product }: Item): boolean => product.kind === 'voucher';
+export const isVoucher = ({ product }: Pick<Item, 'product'>): boolean => product.kind === 'voucher';
 export const isOver = ({ isClosed, isWithdrawn }: Session): boolean => isClosed || isWithdrawn;
 /** A partner's buyers have no account here, and an erased buyer has none any more. */
 export const hasAccount = ({ buyer, isErased }: Order): boolean => !buyer.startsWith('partner:') && !isErased;

@@ -36,7 +36,7 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
       privateServers: kills ? ['rabbitmq'] : [],
     });
     stripe.sendEventsTo(platform.run.gatewayUrl);
-    stage = { platform, stripe, mailServer, patienceMs: kills ? 240_000 : 60_000, hasKills: kills };
+    stage = { platform, stripe, mailServer, patienceMs: kills ? 240_000 : 60_000 };
   });
   afterAll(async () => {
     await platform?.stop();

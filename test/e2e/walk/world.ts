@@ -29,7 +29,6 @@ export interface World {
   readonly stripe: StripeAccount;
   readonly mailServer: MailServer;
   readonly postgresUrl: string;
-  readonly hasKills: boolean;
   readonly reached: Reached[];
 }
 
@@ -74,11 +73,12 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     raffle,
     entries: [],
     shopVersion: 0,
+    clicks: 0,
   };
-  const { platform, stripe, mailServer, hasKills } = stage;
+  const { platform, stripe, mailServer } = stage;
   const dashboards = new Dashboards(platform, stripe);
   const postgresUrl = platform.run.postgres.url;
-  const world = { name, features, cast, records, dashboards, stripe, mailServer, postgresUrl, hasKills, reached };
+  const world = { name, features, cast, records, dashboards, stripe, mailServer, postgresUrl, reached };
   const caller = new Caller({ ...stage, patienceMs: openingPatienceMs });
 
   if (features.terms) await saveShop(caller, world);

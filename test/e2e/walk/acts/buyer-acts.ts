@@ -1,7 +1,6 @@
 import { hasAccount, isOver, priceOf } from '../records.js';
 import type { Order, Product, Session, ExpectedWaitlistEntry } from '../records.js';
 import { freeOf } from '../fate.js';
-import { readOffer } from '../offers.js';
 import {
   asBuyer,
   learnOutcome,
@@ -14,6 +13,7 @@ import {
 } from '../purchase.js';
 import type { Scene } from '../purchase.js';
 import { endTimeToPay } from '../time-travel.js';
+import { askWithTotal } from '../totals.js';
 import type { World } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 
@@ -118,9 +118,10 @@ export const buyerActs = [
     async play(scene, session, die) {
       const buyer = newBuyer(scene);
       const product = pick(soldOut(scene), die);
-      const body = { items: [{ itemId: session.itemIds.get(product), quantity: 1 }] };
-      const offer = await readOffer(scene, session);
-      const response = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });
+      const items = [{ itemId: session.itemIds.get(product), quantity: 1 }];
+      const { response, offer } = await askWithTotal(scene, session, new Map([[product, 1]]), (maxTotal) =>
+        scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body: { items, maxTotal } }),
+      );
       const name = `wish ${scene.records.waitlist.length + 1}`;
       if (response.isAccepted || response.isRepeated)
         scene.records.waitlist.push({ name, buyer, session, product, offer, isWaiting: true });

@@ -1,5 +1,4 @@
 import type { ExpectedRaffleEntry, Offer, Product, Session } from '../records.js';
-import { readOffer } from '../offers.js';
 import { asBuyer, newBuyer, outcomeOf, spellingOf, type Scene } from '../purchase.js';
 import {
   canWin,
@@ -13,6 +12,7 @@ import {
 } from '../raffle.js';
 import { endTimeToEnter } from '../time-travel.js';
 import { awaited, demand } from '../waiting.js';
+import { askWithTotal } from '../totals.js';
 import type { World } from '../world.js';
 import { withoutSecondPerson } from '../world.js';
 import { act, openSessions, pick } from './act.js';
@@ -29,12 +29,11 @@ export const raffleActs = {
     weight: 0,
     sends: ['enterRaffle'],
     on: inStage('open'),
-    async play(scene, session) {
-      const offer = await readOffer(scene, session);
+    async play(scene) {
       const wanted = scene.records.products.flatMap((product) =>
         Array.from({ length: product.units + 4 }, () => product),
       );
-      await Promise.all(wanted.map((product) => enter(scene, product, offer)));
+      await Promise.all(wanted.map((product) => enter(scene, product)));
       return `${wanted.length} entries`;
     },
     isAlone: true,
@@ -47,9 +46,10 @@ export const raffleActs = {
     async play(scene, entry, die) {
       const buyer = spellingOf(entry.mailbox, die);
       const product = pick(scene.records.products, Math.floor(die / 3));
-      const offer = await readOffer(scene, scene.records.sessions[0]!);
-      const { pseudonym } = await scene.caller.must(asBuyer(buyer), 'enterRaffle', requestFor(scene, product));
-      Object.assign(entry, { buyer, product, pseudonym, offer });
+      const { pseudonym, offer } = await sendEntry(scene, buyer, product);
+      // A request that repeats the entry changes nothing, so the first total stays.
+      const isRepeated = buyer === entry.buyer && product === entry.product;
+      Object.assign(entry, { buyer, product, pseudonym, offer: isRepeated ? entry.offer : offer });
       return product.name;
     },
     isAlone: true,
@@ -147,9 +147,21 @@ const requestFor = (world: World, product: Product) => ({
   body: { itemId: world.records.sessions[0]!.itemIds.get(product) },
 });
 
-async function enter(scene: Scene, product: Product, offer: Offer): Promise<void> {
+async function sendEntry(scene: Scene, buyer: string, product: Product): Promise<{ pseudonym: string; offer: Offer }> {
+  const { at, body } = requestFor(scene, product);
+  const { response, offer } = await askWithTotal(
+    scene,
+    scene.records.sessions[0]!,
+    new Map([[product, 1]]),
+    (maxTotal) => scene.caller.send(asBuyer(buyer), 'enterRaffle', { at, body: { ...body, maxTotal } }),
+  );
+  demand(response.isAccepted, 'enterRaffle is accepted', JSON.stringify(response.body));
+  return { pseudonym: response.body.pseudonym, offer };
+}
+
+async function enter(scene: Scene, product: Product): Promise<void> {
   const mailbox = `${newBuyer(scene).slice(0, 30)}@walk.example`;
-  const { pseudonym } = await scene.caller.must(asBuyer(mailbox), 'enterRaffle', requestFor(scene, product));
+  const { pseudonym, offer } = await sendEntry(scene, mailbox, product);
   const name = `entry ${scene.records.entries.length + 1}`;
   scene.records.entries.push({
     name,
