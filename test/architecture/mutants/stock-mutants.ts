@@ -5,8 +5,8 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'merged-units-multiplied',
     guard: 'units in a merged cell are not offered once for each row',
-    file: 'apps/console/src/spreadsheet/products/file-rows.ts',
-    find: "isShared('quota')",
+    file: 'apps/console/src/spreadsheet/products/item-rows.ts',
+    find: "isShared(having(columns, 'quota')[0]?.at)",
     replace: 'false',
     test: { path: 'apps/console/src/sales/editor/hard-files.spec.ts', name: 'does not multiply units' },
   },

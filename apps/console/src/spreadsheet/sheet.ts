@@ -13,10 +13,6 @@ export interface SheetRow {
   spans?: Readonly<Record<number, number>>;
   /** What number formats write beside the numbers, by column. Only sheets with several such units have this. */
   units?: Readonly<Record<number, string>>;
-  /** A shop's sale price that does not apply today. */
-  offer?: 'ended' | 'upcoming';
-  /** Shop systems name the options of variants for each product, not in the header. */
-  optionNames?: readonly string[];
 }
 
 /** A sheet of a workbook, without its blank rows. */
@@ -33,18 +29,8 @@ export interface Sheet {
   notes?: readonly string[];
   /** The headings of the columns that had the units of one size each. Each of their cells is a row now. */
   sizes?: readonly string[];
-  known?: KnownExport;
-}
-
-/** The export of a shop system. */
-export interface KnownExport {
-  shop: string;
-  /** The columns that the system documents, by field. */
-  columns: Readonly<Record<string, number>>;
-  /** Documented columns that change nothing in a sale. */
-  harmless?: readonly number[];
-  /** A setting of the shop decides whether its prices include VAT, and the export does not have it. */
-  mayBeNet?: boolean;
+  /** The headings of the columns that only added up those sizes. */
+  sums?: readonly string[];
 }
 
 /** Encodings in which old programs save text. */

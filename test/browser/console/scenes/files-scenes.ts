@@ -14,6 +14,8 @@ const type = (page: Page, text: string): Promise<void> =>
     .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
 const respond = (page: Page, about: string, value: string): Promise<void> =>
   page.locator(`[data-about=${about}] [value="${value}"][type=radio]`).check();
+const confirm = (page: Page): Promise<void> => page.locator('[data-about=unused] input').check();
+const column = (page: Page, at: number) => page.locator(`[data-column="${at}"] > select`);
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
 const newSale = { ...sales['new-kind']!, at: '#/sales/new/file' };
 
@@ -31,13 +33,12 @@ export const scenes: Scenes = {
     ...newSale,
     act: async (page) => {
       await choose(page, 'chinese-qty.csv');
-      await respond(page, 'price', '3');
       await respond(page, 'currency', 'CNY');
       // The link to a later step does not lead past the open question.
       await page.locator('.steps a').last().click();
       await page.locator('.next .primary:disabled').waitFor();
     },
-    shows: '[data-about=quota].is-open >> text=5000 · 3000',
+    shows: '.column-row:has([data-about=quota].is-open) >> text=5000 · 3000',
   },
   cells: {
     ...newSale,
@@ -55,6 +56,7 @@ export const scenes: Scenes = {
     act: async (page) => {
       await choose(page, 'shopify-export.csv');
       await respond(page, 'currency', 'EUR');
+      await confirm(page);
       await next(page);
     },
     shows: '.sum >> text=/^2 .*69 .*9\\.50 .*21\\.00/',
@@ -66,10 +68,9 @@ export const scenes: Scenes = {
     act: async (page) => {
       await choose(page, 'pricelist-merged.xlsx');
       await page.locator('[data-about=sheets] [value=all]').check();
-      await respond(page, 'price', '5');
       await page.locator('.next .primary:disabled').waitFor();
     },
-    shows: '[data-about=unused].is-open >> text=Info',
+    shows: '[data-about=unused].is-open + .unused >> text=Info',
   },
   terms: {
     ...newSale,
@@ -79,6 +80,47 @@ export const scenes: Scenes = {
       await page.locator('[data-about=rows] [value=draft]').check();
     },
     shows: '[data-about=net].is-open',
+  },
+  marketplace: {
+    ...newSale,
+    act: async (page) => {
+      await type(
+        page,
+        `TITLE,PRICE,CURRENCY,QUANTITY,TAGS,VARIATION 1 TYPE,VARIATION 1 NAME,VARIATION 1 VALUES,SKU
+Linen shirt,59.00,EUR,12,"linen,summer",Size,Size,"S,M,L",SHIRT\nStraw hat,24.00,EUR,8,straw,,,,HAT`,
+      );
+      await respond(page, 'variants', 'share');
+      await confirm(page);
+      await page.locator('.next .primary:enabled').waitFor();
+    },
+    shows: '.import-result .sum >> text=/^2 .*3 .*20 /',
+  },
+  till: {
+    ...newSale,
+    act: async (page) => {
+      await type(
+        page,
+        `Item Name,Variation Name,SKU,Reporting Category,Delivery Enabled,Price,Online Sale Price,Default Unit Cost,Current Quantity Pier
+Linen shirt,Small,SHIRT-S,Clothes,Y,59.00,49.00,21.00,4\nLinen shirt,Large,SHIRT-L,Clothes,Y,59.00,49.00,21.00,8
+Straw hat,Regular,HAT,Clothes,N,24.00,,9.00,\nCoffee,Regular,CUP,Café,N,3.00,,,90`,
+      );
+      await column(page, 3).selectOption('rows');
+      await page.locator('[data-about=rows] [value=clothes]').check();
+      await page.locator('[name=quota]').fill('5');
+    },
+    shows: '.import-result .sum >> text=/^2 .*17 .*24\\.00 .*49\\.00/',
+  },
+  net: {
+    ...newSale,
+    act: async (page) => {
+      await type(page, 'SKU,Name,Price,Qty\nSHIRT,Linen shirt,€50.00,12\nHAT,Straw hat,€20.00,8\n');
+      await page.locator('.next .primary:enabled').waitFor();
+      await column(page, 2).selectOption('alias');
+      await page.locator('.next .primary:disabled').waitFor();
+      await page.locator('[data-about=net].is-open [name=taxRate]').pressSequentially('19');
+      await page.locator('.next .primary:enabled').waitFor();
+    },
+    shows: '[data-about=net] >> text=/50\\.00.*59\\.50/',
   },
   sizes: {
     ...newSale,
@@ -119,7 +161,7 @@ export const scenes: Scenes = {
       await page.locator('[name=hasAudience]').check();
       await page.locator('.audience button').click();
       await type(page, 'Customer ID,Email\n17,ann@shop.example\n18,bob@shop.example\n');
-      await respond(page, 'account', '1');
+      await page.locator('[data-column="1"] [value=account][type=radio]').click();
       await page.locator('dialog .end .primary').click();
       expect(await page.locator('[name=audience]').inputValue()).toBe('ann@shop.example\nbob@shop.example');
     },

@@ -205,7 +205,7 @@ export const scenes: Scenes = {
     at: '#/sales/new/file',
     answers: sales,
     act: (page) => choose(page, 'herbst.csv', assortment),
-    shows: '.preview .used >> nth=4',
+    shows: '.column-row >> nth=4',
   },
   'new-check': {
     roles: ['merchant'],

@@ -15,7 +15,7 @@ export function CodeFile({ onClose, ...voucher }: Voucher & { onClose: () => voi
   const t = useSalesTexts();
   const { send, isBusy, error, result } = useCodeImport(voucher);
   const list = useList(codeLayout, rowsMax);
-  const hasPins = list.file?.header.columns.pin !== undefined;
+  const hasPins = list.rows?.[0]?.values.pin !== undefined;
   const sendRows = async (): Promise<void> => {
     if (list.rows && (await send(listTable(list.rows, hasPins ? ['code', 'pin'] : ['code']), hasPins)))
       list.setFile(null);

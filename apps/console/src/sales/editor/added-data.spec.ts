@@ -8,8 +8,8 @@ const cleanFiles = [
   'SKU,Name,Price,Qty\nA-1,Mug,14,40\nA-2,Tee,29,10\nA-3,Cap,19,5',
   'Artikelnummer;Bezeichnung;Marke;Preis (EUR);Menge;EAN;Gewicht (kg)\nA-1;Tasse;Kestrel;14,90;4;4006381333931;0,3\nA-2;Hut;Mia;9;2;4006381333948;0,1',
   '序号,商品名称,分类,尺码,价格(元),库存\n1,跑鞋,鞋,41,399,5\n2,跑鞋,鞋,42,399,8',
-  'shopify-export.csv',
-  'woo-de.csv',
+  'woocommerce-export.csv',
+  'Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Price,Variant Inventory Qty,Vendor,Status\ntee,Tee,Size,S,T-S,19,4,Mia,active\ntee,,,M,T-M,19,5,,',
 ].map(sampleWorkbook);
 
 const sold = (workbook: Workbook) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { withColumn, withSheets } from '../../spreadsheet/columns/opened-file.js';
-import { productLayout } from '../../spreadsheet/products/product-columns.js';
+import { readingOf, withMeaning, withSheets } from '../../spreadsheet/columns/opened-file.js';
+import { productLayout } from '../../spreadsheet/products/product-layout.js';
 import { readTable } from '../../spreadsheet/text-file.js';
 import { itemsFrom, opened, rowsOf, withEdit, withFile, withNewRow, type SaleItem } from './assortment.js';
 
@@ -17,9 +17,12 @@ describe('the products of a new sale', () => {
 
   it('keep what was typed if a column gets another meaning', () => {
     const assortment = withEdit(opened('list.csv', workbook), 2, 'title', 'Glass kettle');
-    const file = withColumn(productLayout, assortment.file!, 'listPrice', 2);
-    expect(file.header.columns).toEqual({ skuId: 0, title: 1, listPrice: 2 });
-    expect(withColumn(productLayout, file, 'title', 0).header.columns).toEqual({ listPrice: 2, title: 0 });
+    const file = withMeaning(productLayout, assortment.file!, 2, 'listPrice');
+    expect(readingOf(productLayout, file).fields).toEqual({ skuId: 0, title: 1, listPrice: 2 });
+    expect(readingOf(productLayout, withMeaning(productLayout, file, 0, 'title')).fields).toEqual({
+      listPrice: 2,
+      title: 0,
+    });
     const changed = withFile(assortment, file);
     expect(rowsOf(changed)[0]!.values).toEqual({ skuId: 'a', title: 'Glass kettle', listPrice: '49,90' });
   });

@@ -1,20 +1,19 @@
 import type { Money, Schemas } from '@floodgate/client';
 import { productCountOf } from '@floodgate/contracts/products';
 import { amountText } from '@floodgate/contracts/tables';
-import { isSettled, openWorkbook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
+import { isSettled, openWorkbook, readingOf, sheetOf } from '../../spreadsheet/columns/opened-file.js';
 import { productLimitOf, type Product } from '../../spreadsheet/products/check.js';
 import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
-import { optionFields, productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
+import { optionFields, type Field } from '../../spreadsheet/products/product-columns.js';
+import { productLayout, type ProductFile } from '../../spreadsheet/products/product-layout.js';
 import { hasReplies, productRows, termsOf } from '../../spreadsheet/products/file-rows.js';
 import { textOf, withTyped, type ProductRow } from '../../spreadsheet/products/product-rows.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
-import { fromShop } from '../../spreadsheet/products/shops/shop-exports.js';
 import { fromSizeColumns } from '../../spreadsheet/products/size-columns.js';
 import type { Cell, Workbook } from '../../spreadsheet/sheet.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
 
 export type SaleItem = Schemas['SaleItem'];
-export type ProductFile = OpenedFile<Field>;
 
 /** The products of a sale while somebody works on them. What was typed stays apart from the file, so it survives other columns. */
 export interface Assortment {
@@ -35,24 +34,23 @@ export const noAssortment: Assortment = { file: null, rows: [], rules: noRules, 
 
 /** Opens a file with the sheet, header and columns that fit best. */
 export const opened = (name: string, workbook: Workbook): Assortment =>
-  withFile(
-    noAssortment,
-    openWorkbook(productLayout, name, workbook, (sheet) => fromSizeColumns(fromShop(sheet))),
-  );
+  withFile(noAssortment, openWorkbook(productLayout, name, workbook, fromSizeColumns));
 
 /** Whether the merchant has answered everything about the file, so that its rows can be checked. */
 export const isMapped = ({ file, rules }: Assortment): boolean =>
-  file !== null && isSettled(productLayout, file) && hasReplies(file) && rules.currency !== null;
+  file !== null && isSettled(productLayout, file) && hasReplies(file, rules) && rules.currency !== null;
 
 /** After an answer about the file. What was said about other cells does not count for those that are read now. */
 export function withFile(assortment: Assortment, file: ProductFile): Assortment {
   const { file: before, rules } = assortment;
   const isSameSheet = before !== null && sheetOf(before) === sheetOf(file);
-  const isSame = (field: Field): boolean => isSameSheet && before.header.columns[field] === file.header.columns[field];
+  const isSame = (field: 'price' | 'quota'): boolean =>
+    isSameSheet && readingOf(productLayout, before).fields[field] === readingOf(productLayout, file).fields[field];
   const base = isSameSheet ? withSameRows(assortment, before, file) : { ...noAssortment, file };
-  if (isSame('price') && isSame('quota')) return base;
+  const hasSameCurrency = isSame('price') && currenciesOf(before!).join() === currenciesOf(file).join();
+  if (hasSameCurrency && isSame('quota')) return base;
   const [first = null, ...others] = currenciesOf(file);
-  const currency = isSame('price') ? rules.currency : others.length === 0 ? first : null;
+  const currency = hasSameCurrency ? rules.currency : others.length === 0 ? first : null;
   return {
     ...base,
     rules: {
@@ -79,16 +77,15 @@ function withSameRows(assortment: Assortment, before: ProductFile, file: Product
 /** The cells of the column with the prices. */
 export const pricesOf = (file: ProductFile): Cell[] =>
   termsOf(file)
-    .rows.map(({ values }) => values.price ?? '')
+    .rows.map(({ values }) => values.price || (values.salePrice ?? ''))
     .filter((cell) => /\d/.test(String(cell)));
 
 /** The currencies that the prices can be in: by their cells, heading and column of currencies, or else by formats and notes. */
 export function currenciesOf(file: ProductFile): string[] {
-  if (file.header.columns.price === undefined) return [];
+  if (readingOf(productLayout, file).fields.price === undefined) return [];
   const { rows, prices } = termsOf(file);
-  const column = prices.currencyColumn?.at;
-  const inRows = column === undefined ? [] : rows.map(({ cells }) => textOf(cells[column]).toUpperCase());
-  const named = possibleCurrencies([prices.heads.price, ...pricesOf(file), ...new Set(inRows)]);
+  const inRows = new Set(rows.map(({ values }) => textOf(values.currency).toUpperCase()));
+  const named = possibleCurrencies([prices.heads.price, ...pricesOf(file), ...inRows]);
   return named.length > 0 ? named : possibleCurrencies([...sheetOf(file).units, ...prices.notes]);
 }
 

@@ -5,12 +5,11 @@ import { useQuery } from '../../parts/use-query.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { useLanguage } from '../../parts/values.js';
 import { useShop } from '../../shop/use-shop.js';
-import type { Checked, Product } from '../../spreadsheet/products/check.js';
+import type { Checked } from '../../spreadsheet/products/check.js';
 import { previewOfProducts } from '../publish/preview-of.js';
 import { Storefront } from '../publish/preview-page.js';
 import { useEditorTexts } from './editor-texts.js';
-
-const productsShown = 3;
+import { firstProducts } from './first-products.js';
 
 /** The first products in the real storefront, before anything is created. */
 export function BuyersView({ me, checked }: { me: Me; checked: Checked }): JSX.Element | null {
@@ -18,7 +17,7 @@ export function BuyersView({ me, checked }: { me: Me; checked: Checked }): JSX.E
   const language = useLanguage();
   const shop = useShop(me);
   const login = useQuery('getLogin', {});
-  const items = useMemo(() => firstProducts([...checked.products.values()]), [checked.products]);
+  const items = useMemo(() => firstProducts(checked).flat(), [checked.products]);
   if (items.length === 0) return null;
   return (
     <section class="buyers-view">
@@ -34,10 +33,4 @@ export function BuyersView({ me, checked }: { me: Me; checked: Checked }): JSX.E
       )}
     </section>
   );
-}
-
-/** With all their variants. */
-function firstProducts(items: readonly Product[]): Product[] {
-  const names = new Set([...new Set(items.map(({ product, title }) => product ?? title))].slice(0, productsShown));
-  return items.filter(({ product, title }) => names.has(product ?? title));
 }

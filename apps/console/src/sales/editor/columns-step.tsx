@@ -1,17 +1,24 @@
 import { currencyDecimals } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Input, Options } from '../../parts/field.js';
+import { Options } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { ColumnsStep } from '../../spreadsheet/columns/columns-step.js';
-import { hasColumns } from '../../spreadsheet/columns/opened-file.js';
+import { hasTable, readingOf } from '../../spreadsheet/columns/opened-file.js';
 import { Question } from '../../spreadsheet/columns/question.js';
-import { productLayout } from '../../spreadsheet/products/product-columns.js';
+import { check } from '../../spreadsheet/products/check.js';
+import { termsOf } from '../../spreadsheet/products/file-rows.js';
+import { replyTo } from '../../spreadsheet/products/price-terms.js';
+import { productLayout, type ProductFile } from '../../spreadsheet/products/product-layout.js';
 import { shownText, type Encoding } from '../../spreadsheet/sheet.js';
-import { currenciesOf, pricesOf, withFile, type Assortment, type ProductFile } from './assortment.js';
+import { currenciesOf, isMapped, pricesOf, withFile, type Assortment } from './assortment.js';
+import { CellQuestions } from './cell-questions.js';
+import { LeftOut, Result, usePlaces } from './check-step.js';
 import { useEditorTexts } from './editor-texts.js';
-import { FileQuestions } from './file-questions.js';
+import { ListQuestions, PriceQuestions, UnitsQuestion, withReply } from './file-questions.js';
+import { FirstProducts } from './first-products.js';
 import { useQuestionTexts } from './question-texts.js';
+import type { CheckedRows } from './use-checked.js';
 import { lastCurrency } from './use-creation.js';
 
 /** The currencies of most shops come first. */
@@ -21,53 +28,67 @@ const choicesMax = 3;
 interface Props {
   assortment: Assortment;
   file: ProductFile;
+  list: CheckedRows;
   onChange: (assortment: Assortment) => void;
   /** Reads the file again; null if it is not here any more, for example after a reload. */
   onEncoding: ((encoding: Encoding) => void) | null;
 }
 
-/** The columns of a list of products, and what they do not say. */
+/** The columns of a list of products and what they do not say, beside the products that they give. */
 export function ProductColumns(props: Props): JSX.Element {
-  const { assortment, file, onChange, onEncoding } = props;
+  const { assortment, file, list, onChange, onEncoding } = props;
   const t = useEditorTexts();
+  const words = useQuestionTexts();
   const { rules } = assortment;
-  const { columns, questions } = file.header;
-  const isAsked = (field: string): boolean => questions.some((one) => one.field === field && one.isOpen);
+  const hasCurrency = rules.currency !== null;
+  const checked = useMemo(() => (hasCurrency ? list.checked : check(list.rows, { ...rules, currency: 'EUR' })), [list]);
+  const placeOf = usePlaces(list.rows);
+  const { fields } = readingOf(productLayout, file);
+  const offSale = termsOf(file).rows.filter(({ isOffSale }) => isOffSale).length;
+  const units = <UnitsQuestion {...props} />;
   return (
-    <>
+    <div class="product-columns">
       <ColumnsStep
         layout={productLayout}
         file={file}
         onEncoding={onEncoding}
         onChange={(next) => onChange(withFile(assortment, next))}
+        alias={{
+          of: 'price',
+          text: words.netPrice,
+          isOn: replyTo(file, termsOf(file).prices.net) === 'yes',
+          set: (next, isOn) => withReply(next, termsOf(next).prices.net.key, isOn ? 'yes' : 'no'),
+        }}
+        details={{
+          price: [
+            <CurrencyQuestion key="currency" {...props} />,
+            <PriceQuestions key="prices" {...props} checked={checked} />,
+          ],
+          option: <ListQuestions {...props} />,
+          salePeriod: offSale > 0 && <small>{words.offSale(offSale)}</small>,
+          quota: units,
+        }}
       >
-        {columns.price !== undefined && <CurrencyQuestion {...props} />}
-        {hasColumns(productLayout, file) && (
-          <FileQuestions file={file} onChange={(next) => onChange(withFile(assortment, next))} />
+        {fields.quota === undefined && units}
+        {hasCurrency && (
+          <CellQuestions
+            doubts={checked.doubts}
+            rules={rules}
+            placeOf={placeOf}
+            onChange={(next) => onChange({ ...assortment, rules: next })}
+          />
         )}
-        {columns.quota === undefined && !isAsked('quota') && (
-          <div class="file-settings">
-            <Input
-              label={t.unitsForAll}
-              hint={t.unitsForAllHint}
-              type="number"
-              min="1"
-              name="quota"
-              value={rules.quota ?? ''}
-              onText={(text) =>
-                onChange({
-                  ...assortment,
-                  rules: { ...rules, quota: Number(text) >= 1 ? Math.floor(Number(text)) : null },
-                })
-              }
-            />
-          </div>
-        )}
+        {fields.title !== undefined && fields.skuId === undefined && <small>{t.skuFromTitle}</small>}
       </ColumnsStep>
-      {columns.title !== undefined && columns.skuId === undefined && !isAsked('skuId') && (
-        <p class="notice">{t.skuFromTitle}</p>
+      {hasTable(productLayout, file) && (
+        <section class="import-result">
+          <h2>{t.buyersView}</h2>
+          <Result checked={checked} hasCurrency={hasCurrency} isOpen={!isMapped(assortment)} />
+          <FirstProducts checked={checked} hasCurrency={hasCurrency} />
+          <LeftOut assortment={assortment} checked={checked} placeOf={placeOf} />
+        </section>
       )}
-    </>
+    </div>
   );
 }
 

@@ -21,8 +21,6 @@ export const useEditorTexts = textsOf({
 
     currency: 'Currency',
     chooseCurrency: 'Choose',
-    unitsForAll: 'Units per product',
-    unitsForAllHint: 'Your file has no column for units.',
     skuFromTitle: 'No column has SKUs, so the titles are used instead.',
     next: 'Continue',
 
@@ -31,6 +29,9 @@ export const useEditorTexts = textsOf({
     nextError: 'Next error',
     onlyErrors: 'Only rows with errors',
     leftOut: (rows: string) => `Skipped, because they are not products: row ${rows}`,
+    excluded: (rows: number) => `${counted(rows, 'row is', 'rows are')} left out, as chosen in the columns.`,
+    parents: (rows: number) =>
+      `${counted(rows, 'row only describes a product', 'rows only describe products')}, whose variants are sold.`,
     row: 'Row',
     editRow: (row: number | string) => `Edit row ${row}`,
     removeRow: (row: number | string) => `Remove row ${row}`,
@@ -64,7 +65,7 @@ export const useEditorTexts = textsOf({
     takeTheirs: 'Discard my changes',
     discard: 'Start over',
     discarded: 'Entries cleared',
-    answerFirst: 'Answer the questions above first.',
+    answerFirst: 'Answer the highlighted questions first.',
     noCurrency: 'Choose the currency first.',
     correctFirst: 'Correct the marked cells first, or remove their rows.',
   },
@@ -86,8 +87,6 @@ export const useEditorTexts = textsOf({
 
     currency: '货币',
     chooseCurrency: '请选择',
-    unitsForAll: '每件商品的数量',
-    unitsForAllHint: '表格中没有数量列。',
     skuFromTitle: '没有 SKU 列，将使用标题代替。',
     next: '继续',
 
@@ -96,6 +95,8 @@ export const useEditorTexts = textsOf({
     nextError: '下一处',
     onlyErrors: '只看有问题的行',
     leftOut: (rows) => `以下行不是商品，未使用：第 ${rows} 行`,
+    excluded: (rows) => `按列设置，有 ${formatCount(rows)} 行不导入。`,
+    parents: (rows) => `有 ${formatCount(rows)} 行只是商品说明，出售的是其各个规格。`,
     row: '行',
     editRow: (row) => `修改第 ${row} 行`,
     removeRow: (row) => `删除第 ${row} 行`,
@@ -128,7 +129,7 @@ export const useEditorTexts = textsOf({
     takeTheirs: '放弃我的修改',
     discard: '重新开始',
     discarded: '已全部清除',
-    answerFirst: '请先回答上面的问题。',
+    answerFirst: '请先回答标出的问题。',
     noCurrency: '请先选择货币。',
     correctFirst: '请先修改标出的单元格，或删除这些行。',
   },

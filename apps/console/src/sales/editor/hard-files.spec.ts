@@ -17,6 +17,8 @@ function imported(source: string | Workbook, answers: ImportAnswers = {}, rules:
   return result;
 }
 
+const confirm = { columns: 'yes' };
+
 function workbookOf(...sheets: WorkSheet[]): Workbook {
   const workbook = utils.book_new();
   for (const [at, sheet] of sheets.entries()) utils.book_append_sheet(workbook, sheet, 'ABC'[at]);
@@ -29,15 +31,14 @@ const sheetOf = (text: string, ...merges: string[]): WorkSheet => ({
 
 describe('headings', () => {
   it('of two rows are read together', () => {
-    const answers = { price: 'Price Sale', quota: 'Stock Sale' };
-    const { sold, items } = imported('pricelist-two-header-rows.xlsx', answers);
+    const { sold, items } = imported('pricelist-two-header-rows.xlsx', confirm);
     expect([sold, items[0]?.listPrice?.amount]).toEqual([['Runner 12900 × 5', 'Court 9900 × 6'], 15_900]);
     for (const top of ['SKU,Name,Price,,Stock,\n,,', ',,Price,,Stock,\nSKU,Name,'])
-      expect(imported(`${top}Regular,Sale,Warehouse,Sale\nRN,Runner,159,129,400,5`, answers).sold).toEqual([sold[0]]);
+      expect(imported(`${top}Regular,Sale,Warehouse,Sale\nRN,Runner,159,129,400,5`, confirm).sold).toEqual([sold[0]]);
   });
 
   it('can have a row of hints or units below them', () => {
-    const douyin = imported('douyin.xlsx', { price: '活动价 (元)', quota: '活动库存' });
+    const douyin = imported('douyin.xlsx', confirm);
     expect(douyin).toMatchObject({ currency: 'CNY', errors: [] });
     expect(douyin.sold).toEqual(['复古跑鞋 (黑色/41) 39900 × 5', '复古跑鞋 (黑色/42) 39900 × 8']);
     expect(imported('名称,价格,库存\n必填,单位：分,必填\n杯,990,2').sold).toEqual(['杯 990 × 2']);
@@ -47,7 +48,7 @@ describe('headings', () => {
   it('with an unknown remark are asked about', () => {
     expect(importWorkbook(sampleWorkbook('Name,Price (per 100),Stock / Berlin\nMug,9,2')).open).toEqual([
       'price',
-      'quota',
+      'columns',
     ]);
   });
 });
@@ -74,8 +75,7 @@ describe('a merged cell', () => {
   it('counts for each of its rows', () => {
     const { sold, result, errors } = imported('pricelist-merged.xlsx', {
       sheets: 'Shoes',
-      price: 'Drop price',
-      unused: 'yes',
+      columns: 'yes',
     });
     expect([result, errors]).toMatchObject([{ products: 2, variants: 5, units: 24 }, []]);
     expect(sold.slice(1, 3)).toEqual(['Runner (42, Black) 12900 × 8', 'Runner (41, Sand) 12900 × 3']);
@@ -92,7 +92,7 @@ describe('a merged cell', () => {
 
 describe('variants', () => {
   it('can be named in one cell', () => {
-    const { items, sold } = imported('taobao.xlsx', { price: 'SKU价格(元)', quota: 'SKU库存(件)' });
+    const { items, sold } = imported('taobao.xlsx', { price: 'SKU价格(元)', ...confirm });
     expect(sold).toEqual(['复古跑鞋 (黑色, 41) 49900 × 5', '复古跑鞋 (黑色, 42) 49900 × 8', '棒球帽 (白色) 7900 × 20']);
     expect(items[0]?.options?.map(({ name }) => name)).toEqual(['颜色分类', '鞋码']);
   });
@@ -106,12 +106,13 @@ describe('variants', () => {
   });
 
   it('are not made of prices for quantities, and a wrong total is asked about', () => {
-    expect(importWorkbook(sampleWorkbook('Name,Price,Qty,10,50,100\nTee,9,5,8,7,6')).open).toEqual(['unused']);
-    expect(importWorkbook(sampleWorkbook('Name,Price,S,M,Total\nTee,9,1,2,30')).open).toEqual(['unused']);
+    expect(importWorkbook(sampleWorkbook('Name,Price,Qty,10,50,100\nTee,9,5,8,7,6')).open).toEqual(['columns']);
+    expect(importWorkbook(sampleWorkbook('Name,Price,S,M,Total\nTee,9,1,2,30')).open).toEqual(['columns']);
   });
 
   it.each([
     ['S, M, L', '4', { list: 'each' }, ['S 4', 'M 4', 'L 4']],
+    ['S, M, L', '8', { list: 'share' }, ['S 3', 'M 3', 'L 2']],
     ['41,42', '4', { list: 'each' }, ['41 4', '42 4']],
     ['S/M/L', '1/2/3', { list: 'typed' }, ['S 1', 'M 2', 'L 3']],
     ['S, M', '4', { list: 'typed' }, []],
@@ -158,7 +159,7 @@ describe('prices', () => {
   });
 
   it('keep their tax rates', () => {
-    const { items, sold } = imported('de-preisliste.csv', { price: 'VK brutto' });
+    const { items, sold } = imported('de-preisliste.csv', confirm);
     expect(sold).toEqual(['Läufer (41) 112900 × 5', 'Läufer (42,5) 12900 × 1200', 'Fotobuch 2490 × 10']);
     expect(items.map(({ taxRate }) => taxRate)).toEqual([19, 19, 7]);
     expect(imported('Name,Price,Qty,VAT\nMug,5,1,0.19').items[0]?.taxRate).toBe(19);
@@ -171,6 +172,9 @@ describe('prices', () => {
     const list = 'Name;Preis (netto);MwSt;Menge\nMug;8,3949;19;1\nCap;10;;1';
     expect(imported(list, { net: 'yes' })).toMatchObject({ sold: ['Mug 999 × 1'], errors: ['3 price net'] });
     expect(imported(list, { net: 'yes' }, { taxRate: '7' }).sold[1]).toBe('Cap 1070 × 1');
+    expect(
+      importWorkbook(sampleWorkbook('Name,Price tax excluded,Qty\nMug,10,1'), { net: 'yes', ...confirm }).mayContinue,
+    ).toBe(false);
     expect(imported('Name;Preis;Menge\nMug;10;1\nAlle Preise zzgl. MwSt.', { net: 'no' }).sold).toEqual([
       'Mug 1000 × 1',
     ]);
@@ -178,12 +182,12 @@ describe('prices', () => {
 
   it('can be net by a note on another sheet', () => {
     const workbook = workbookOf(sheetOf('All prices excl. VAT'), sheetOf('Name,Price,Qty\nMug,10,1'));
-    expect(importWorkbook(workbook).open).toEqual(['unused', 'net']);
+    expect(importWorkbook(workbook).open).toEqual(['net', 'columns']);
   });
 
   it('get a discount after a question', () => {
     const list = 'Name,Price,Qty,Discount\nMug,10,1,20%\nCap,10,1,\nHat,10,1,7.5折';
-    expect(imported(list, { discount: 'yes' }).sold).toEqual(['Mug 800 × 1', 'Cap 1000 × 1', 'Hat 750 × 1']);
+    expect(imported(list, { discount: 'Discount' }).sold).toEqual(['Mug 800 × 1', 'Cap 1000 × 1', 'Hat 750 × 1']);
   });
 });
 
@@ -191,7 +195,7 @@ describe('rows', () => {
   it.each([
     ['Status', 'active', 'discontinued', {}],
     ['是否上架', '是', '否', {}],
-    ['Channel', 'web', 'outlet', { 'rows Channel': 'web' }],
+    ['Channel', 'web', 'discontinued', { 'rows Channel': 'web' }],
     ['Gültig ab', '2024-01-01', '2099-01-01', { 'rows Gültig ab': 'PAST' }],
     ['Valid until', '31.12.2099', '31.12.2024', { 'rows Valid until': 'FUTURE' }],
   ])('are left out by the column %s', (head, good, bad, answers) => {
@@ -209,11 +213,11 @@ describe('rows', () => {
   });
 
   it.each([
-    ['Price list valid until 31.12.2024', ['unused']],
-    ['Prices per pack of 6', ['unused']],
-    ['20% off during the drop', ['unused']],
-    ['NOT FOR SALE: samples', ['unused']],
-    ['全场8折', ['unused']],
+    ['Price list valid until 31.12.2024', ['columns']],
+    ['Prices per pack of 6', ['columns']],
+    ['20% off during the drop', ['columns']],
+    ['NOT FOR SALE: samples', ['columns']],
+    ['全场8折', ['columns']],
     ['Preisliste Herbst 2031', []],
   ])('can have a note above, between or below them: %s', (note, open) => {
     for (const at of [0, 2, 3]) {
@@ -232,17 +236,17 @@ describe('rows', () => {
 
 describe('an export', () => {
   it('of Shopify sells no drafts and no archived products', () => {
-    expect(imported('shopify-draft-archived.csv').result).toMatchObject({ products: 1, units: 17 });
+    expect(imported('shopify-draft-archived.csv', confirm).result).toMatchObject({ products: 1, units: 17 });
   });
 
   it('of Shopify offers 0 units of an oversold size', () => {
-    const { sold, errors } = imported('shopify-soldout-size.csv');
+    const { sold, errors } = imported('shopify-soldout-size.csv', confirm);
     expect([sold.at(-1), errors]).toEqual(['Runner (45) 12900 × 0', ['6 quota below-zero']]);
   });
 
   it('of WooCommerce can be in German', () => {
     const expected = { products: 2, units: 33, lowest: { amount: 2_500 }, highest: { amount: 9_990 } };
-    expect(imported('woo-de.csv').result).toMatchObject(expected);
+    expect(imported('woo-de.csv', confirm).result).toMatchObject(expected);
   });
 
   it.each([
@@ -257,8 +261,9 @@ describe('an export', () => {
 4,variation,D-S,Sample - S,1,,,9,,1,D,Size,S
 5,variable,T,Tee,1,,,,,,,Size,"S, M"
 6,variation,T-A,Tee,1,,,4,,15,T,Size,`;
-    const { sold } = imported(list, { upcoming: 'no', list: 'each' });
-    expect(sold).toEqual(['Lamp 8900 × 30', 'Vase 2000 × 2', 'Tee (S) 1500 × 4', 'Tee (M) 1500 × 4']);
+    const { sold, open } = importWorkbook(sampleWorkbook(list), { list: 'each', ...confirm });
+    expect(open).toEqual([]);
+    expect(sold).toEqual(['Lamp 8900 × 30', 'Vase 3500 × 2', 'Tee (S) 1500 × 4', 'Tee (M) 1500 × 4']);
   });
 
   it('of WooCommerce may have net prices, and units for all variations together', () => {

@@ -1,47 +1,38 @@
-import {
-  isIgnoring,
-  isSheetChosen,
-  reviewOf,
-  sheetOf,
-  withColumn,
-  withSheets,
-} from '../../spreadsheet/columns/opened-file.js';
+import { hasTable, isConfirmed, readingOf, withMeaning, withSheets } from '../../spreadsheet/columns/opened-file.js';
 import { check } from '../../spreadsheet/products/check.js';
 import { termsOf } from '../../spreadsheet/products/file-rows.js';
 import { replyTo } from '../../spreadsheet/products/price-terms.js';
-import { productLayout } from '../../spreadsheet/products/product-columns.js';
+import { productLayout, type ProductFile } from '../../spreadsheet/products/product-layout.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import type { Workbook } from '../../spreadsheet/sheet.js';
-import { isMapped, opened, resultOf, rowsOf, withFile, type ProductFile } from './assortment.js';
+import { isMapped, opened, resultOf, rowsOf, withFile } from './assortment.js';
 
 /** By question: the heading of a column, the names of sheets or values with `+` between them, or the reply. */
 export type ImportAnswers = Readonly<Record<string, string>>;
 type OpenQuestion = [name: string, answer: (text: string) => ProductFile];
 
-/** The open questions of the step "Columns", in the order of the page. */
-function openQuestions(file: ProductFile): OpenQuestion[] {
-  const review = reviewOf(productLayout, file);
+/** The open questions of the step "Columns". `columns` is the press that confirms guesses and unused columns. */
+function openQuestions(file: ProductFile, { quota }: Partial<Rules>): OpenQuestion[] {
+  const { columns, doubts } = readingOf(productLayout, file);
   const positionsOf = (names: string): number[] =>
     names.split('+').map((name) => file.workbook.sheets.findIndex((sheet) => sheet.name === name));
-  if (!isSheetChosen(productLayout, file))
+  if (!hasTable(productLayout, file))
     return [['sheets', (names) => withSheets(productLayout, file, positionsOf(names))]];
-  const heads = sheetOf(file).rows[file.header.at]?.cells ?? [];
-  const columns = file.header.questions.filter(({ isOpen }) => isOpen);
-  if (columns.length > 0)
-    return columns.map(({ field }) => [field, (head) => withColumn(productLayout, file, field, heads.indexOf(head))]);
-  const open: OpenQuestion[] = [];
-  for (const { column, picked } of review.filters)
-    if (picked.length === 0)
-      open.push([
-        `rows ${column.head}`,
-        (keys) => ({ ...file, picks: { ...file.picks, [column.at]: keys.split('+') } }),
-      ]);
-  if (!isIgnoring(file, review)) open.push(['unused', () => ({ ...file, ignored: review.ignorable })]);
+  const open = new Map<string, OpenQuestion[1]>();
+  for (const { at, head, meaning } of columns.filter(({ state }) => state === 'open'))
+    if (meaning === 'rows')
+      open.set(`rows ${head}`, (keys) => ({ ...file, picks: { ...file.picks, [at]: keys.split('+') } }));
+    else
+      open.set(meaning, (name) =>
+        withMeaning(productLayout, file, columns.find((one) => one.head === name)!.at, meaning),
+      );
   const reply = (key: string) => (text: string) => ({ ...file, replies: { ...file.replies, [key]: text } });
-  const { prices, lists } = termsOf(file);
-  for (const doubt of prices.doubts) if (!replyTo(file, doubt)) open.push([doubt.about, reply(doubt.key)]);
-  for (const { kind } of lists) if (!file.replies?.[kind]) open.push([kind, reply(kind)]);
-  return open;
+  const { prices, lists, uncounted } = termsOf(file);
+  for (const doubt of prices.doubts) if (!replyTo(file, doubt)) open.set(doubt.about, reply(doubt.key));
+  for (const { kind } of lists) if (!file.replies?.[kind]) open.set(kind, reply(kind));
+  if (uncounted.length > 0 && !quota && !file.replies?.['units']) open.set('units', reply('units'));
+  if (!isConfirmed(productLayout, file)) open.set('columns', () => ({ ...file, confirmed: doubts }));
+  return [...open];
 }
 
 /** Imports a workbook as a merchant who gives these answers. The currency is euro, unless the file or `rules` names one. */
@@ -49,7 +40,7 @@ export function importWorkbook(workbook: Workbook, answers: ImportAnswers = {}, 
   let assortment = opened('list', workbook);
   const asked: string[] = [];
   for (;;) {
-    const next = openQuestions(assortment.file!).find(([name]) => name in answers && !asked.includes(name));
+    const next = openQuestions(assortment.file!, rules).find(([name]) => name in answers && !asked.includes(name));
     if (!next) break;
     const [name, answer] = next;
     asked.push(name);
@@ -66,7 +57,12 @@ export function importWorkbook(workbook: Workbook, answers: ImportAnswers = {}, 
     items,
     currency,
     asked,
-    open: openQuestions(assortment.file!).map(([name]) => name),
+    open: openQuestions(assortment.file!, rules).map(([name]) => name),
+    meanings: Object.fromEntries(
+      readingOf(productLayout, assortment.file!).columns.map(({ head, meaning }) => [head, meaning]),
+    ),
+    leftOut: checked.leftOut,
+    doubts: checked.doubts,
     mayContinue: isMapped(assortment),
     result: resultOf(items),
     sold: items.map(({ title, price, quota }) => `${title} ${price.amount} × ${quota}`),

@@ -1,63 +1,49 @@
 import { describe, expect, it } from '@jest/globals';
-import { isSettled, sheetOf, withColumn } from '../../spreadsheet/columns/opened-file.js';
-import { check } from '../../spreadsheet/products/check.js';
-import { productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
-import { currenciesOf, opened, resultOf, rowsOf, withFile } from './assortment.js';
+import { currenciesOf, resultOf } from './assortment.js';
+import { importWorkbook, type ImportAnswers } from './import-harness.js';
 
-/** Imports a file as a merchant who gives these answers. `open` has the questions that are left. */
-function imported(source: string, headings: Partial<Record<Field, string>> = {}, rules: Partial<Rules> = {}) {
-  let assortment = opened('list', sampleWorkbook(source));
-  const heads = sheetOf(assortment.file!).rows[assortment.file!.header.at]!.cells;
-  for (const field of productLayout.fields) {
-    const heading = headings[field];
-    if (heading)
-      assortment = withFile(assortment, withColumn(productLayout, assortment.file!, field, heads.indexOf(heading)));
-  }
-  const file = assortment.file!;
-  const all = { ...assortment.rules, ...rules };
-  const checked = check(rowsOf(assortment), all);
-  const waits = checked.doubts.filter(({ row, field }) =>
-    checked.errors.some((error) => error.kind === 'asked' && error.row === row && error.field === field),
+/** Imports a file as a merchant who confirms the columns, and gives these answers. `open` has the questions that are left. */
+function imported(source: string, answers: ImportAnswers = {}, rules: Partial<Rules> = {}) {
+  const { assortment, items, leftOut, errors, doubts, ...rest } = importWorkbook(
+    sampleWorkbook(source),
+    { columns: 'yes', ...answers },
+    rules,
   );
-  const open = !isSettled(productLayout, file)
-    ? file.header.questions
-        .filter(({ isOpen }) => isOpen)
-        .map(({ field, columns }) => `${field}: ${columns.map((at) => heads[at]).join()}`)
-    : all.currency === null
-      ? [`currency: ${currenciesOf(file).slice(0, 2).join()}`]
-      : [...new Set(waits.map(({ about, word }) => `${about} ${word}`.trim()))];
-  const items = [...checked.products.values()];
+  const waits = doubts.filter(({ row, field }) => errors.includes(`${row} ${field} asked`));
+  const open =
+    rest.open.length > 0
+      ? rest.open
+      : (rules.currency ?? rest.currency) === null
+        ? [`currency: ${currenciesOf(assortment.file!).slice(0, 2).join()}`]
+        : [...new Set(waits.map(({ about, word }) => `${about} ${word}`.trim()))];
   return {
     open,
     items,
-    leftOut: checked.leftOut,
+    leftOut,
     sold: items.map(({ price, quota }) => `${price.amount} ${price.currency} × ${quota}`),
-    errors: checked.errors
-      .filter(({ kind }) => kind !== 'asked')
-      .map(({ row, field, kind }) => `${row} ${field} ${kind}`),
+    errors: errors.filter((error) => !error.endsWith('asked')),
   };
 }
 const euro = { currency: 'EUR' };
 
 describe('the page asks', () => {
-  it('which of two columns has the price, and which the units', () => {
-    expect(imported('chinese-qty.csv').open).toEqual(['price: 售价,秒杀价格', 'quota: 库存,秒杀数量']);
-    const answers = { price: '秒杀价格', quota: '秒杀数量' };
+  it('which of two columns has the units', () => {
+    expect(imported('chinese-qty.csv').open).toEqual(['quota']);
+    const answers = { quota: '秒杀数量' };
     expect(imported('chinese-qty.csv', answers).open).toEqual(['currency: ']);
     const { sold, items } = imported('chinese-qty.csv', answers, { currency: 'CNY' });
     expect([sold, items[0]?.listPrice?.amount]).toEqual([['5990 CNY × 100', '9900 CNY × 50'], 12_900]);
   });
 
   it('before it sells at a cost price', () => {
-    expect(imported('cost-price.csv').open).toEqual(['price: Cost price,Retail price']);
-    expect(imported('cost-price.csv', { price: 'Retail price' })).toMatchObject({
+    expect(imported('cost-price.csv')).toMatchObject({
       open: [],
       sold: ['1400 EUR × 40', '2900 EUR × 10'],
     });
     for (const heading of ['Purchase price', 'Price (cost)', '进货价', 'Hinta'])
-      expect(imported(`Name,${heading},Qty\nMug,4,1\n`).open[0]).toMatch(`price: ${heading}`);
+      expect(imported(`Name,${heading},Qty\nMug,4,1\n`).open).toEqual(['price']);
   });
 
   it('about a word behind a number, unless it is a numeral or means pieces', () => {

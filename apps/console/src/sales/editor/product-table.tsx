@@ -13,7 +13,7 @@ import {
   type Product,
 } from '../../spreadsheet/products/check.js';
 import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
-import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
+import { groupBy, type ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { shownText } from '../../spreadsheet/sheet.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
 import { useFixed } from '../terms/fixed-fields.js';
@@ -94,7 +94,7 @@ export function ProductTable(props: Props): JSX.Element {
 
 function Heads({ columns }: { columns: readonly Field[] }): JSX.Element {
   const t = useEditorTexts();
-  const names = useColumnTexts().fields;
+  const names = useFieldNames();
   return (
     <thead>
       <tr>
@@ -113,7 +113,7 @@ function Heads({ columns }: { columns: readonly Field[] }): JSX.Element {
 /** The rows of the present page of the table. */
 function useShownRows({ assortment, rows, checked }: Props) {
   const { errors, leftOut } = checked;
-  const invalid = useMemo(() => groupByRow(errors), [errors]);
+  const invalid = useMemo(() => groupBy(errors, ({ row }) => row), [errors]);
   const [onlyErrors, setOnlyErrors] = useState(errors.some(blocks));
   const [openRows, setOpenRows] = useState<ReadonlySet<number>>(new Set());
   const [page, setPage] = useState(0);
@@ -154,10 +154,9 @@ function useShownRows({ assortment, rows, checked }: Props) {
 
 const none: readonly CellError[] = [];
 
-function groupByRow(errors: readonly CellError[]): ReadonlyMap<number, CellError[]> {
-  const rows = new Map<number, CellError[]>();
-  for (const error of errors) rows.set(error.row, [...(rows.get(error.row) ?? []), error]);
-  return rows;
+function useFieldNames(): Record<Field, string> {
+  const { meanings, option } = useColumnTexts();
+  return { ...meanings, option1: option(1), option2: option(2), option3: option(3) };
 }
 
 interface PagerProps {
@@ -244,7 +243,7 @@ function ProductLine({
   ...cell
 }: LineProps): JSX.Element {
   const t = useEditorTexts();
-  const names = useColumnTexts().fields;
+  const names = useFieldNames();
   const language = useLanguage();
   const fixed = useFixed();
   const place = row.place ?? row.number;
@@ -295,7 +294,7 @@ type CellProps = Pick<LineProps, 'row' | 'onEdit' | 'onEnter'> & { field: Field;
 /** What was typed counts when somebody leaves the field, because each change checks the whole list. */
 function CellField({ row, field, error, onEdit, onEnter }: CellProps): JSX.Element {
   const t = useEditorTexts();
-  const names = useColumnTexts().fields;
+  const names = useFieldNames();
   const words = useErrorTexts();
   const name = cellName(row.number, field);
   const value = shownText(row.values[field] ?? '');

@@ -96,6 +96,7 @@ function ImportedProducts({ me, place, page, sale, list }: Props): JSX.Element {
         <ProductColumns
           assortment={assortment}
           file={file}
+          list={list}
           onChange={change}
           onEncoding={source?.name === file.name ? (encoding) => void readAgain(encoding) : null}
         />

@@ -1,165 +1,165 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
-import { Options, Select } from '../../parts/field.js';
-import { ReviewQuestions, SheetQuestion } from '../review/review-questions.js';
-import { useReviewTexts } from '../review/review-texts.js';
-import { encodings, shownText, type Encoding } from '../sheet.js';
+import { Select } from '../../parts/field.js';
+import { encodings, placeOf, shownText, type Encoding } from '../sheet.js';
+import { ColumnRow, type RowProps } from './column-row.js';
 import { useColumnTexts, type ColumnName } from './columns-texts.js';
-import { filledColumns, rowsAboveMax, type FilledColumn } from './header.js';
-import type { Layout } from './layout.js';
-import {
-  hasColumns,
-  isSheetChosen,
-  missingFields,
-  reviewOf,
-  sheetOf,
-  withColumn,
-  withHeaderAt,
-  withSheets,
-  type OpenedFile,
-} from './opened-file.js';
-import { Question, rowList } from './question.js';
+import { rowsAboveMax } from './header.js';
+import { hasTable, isConfirmed, readingOf, sheetOf, withHeaderAt, withSheets } from './opened-file.js';
+import { PickQuestion, Question, rowList } from './question.js';
 
-const rowsShown = 5;
 const examplesShown = 3;
 
-interface Props<Field extends ColumnName> {
-  layout: Layout<Field>;
-  file: OpenedFile<Field>;
-  onChange: (file: OpenedFile<Field>) => void;
+interface Props<Field extends ColumnName> extends Omit<RowProps<Field>, 'column' | 'children'> {
   /** Reads the file again; null if it is not here any more, for example after a reload. */
   onEncoding: ((encoding: Encoding) => void) | null;
+  /** What stands below the first column with a field. */
+  details?: Partial<Record<Field, ComponentChildren>>;
   /** Further questions about this kind of list. */
   children?: ComponentChildren;
 }
 
-type PartProps<Field extends ColumnName> = Props<Field> & { columns: readonly FilledColumn[] };
-
-/** Asks what the columns of a file mean, and shows its first rows. Products, codes, audiences and couriers' files use it. */
+/** Shows each column of a file with what it is taken for. Products, codes, audiences and couriers' files use it. */
 export function ColumnsStep<Field extends ColumnName>(props: Props<Field>): JSX.Element {
-  const { layout, file, children } = props;
-  const more = useReviewTexts();
+  const { layout, file, details, children } = props;
   const t = useColumnTexts();
-  const { header } = file;
-  const sheet = sheetOf(file);
-  const columns = useMemo(() => filledColumns(sheet, header.at), [sheet, header.at]);
-  const isAsking = header.firstRow === 'open' || header.questions.some(({ isOpen }) => isOpen);
-  const unused = reviewOf(layout, file).harmless;
-  // The other questions depend on the sheets.
-  const hasSheets = isSheetChosen(layout, file);
-  const missing = isAsking ? [] : missingFields(layout, header);
-  const above = sheet.rows.slice(0, Math.max(0, header.at)).map(({ number }) => number);
+  const { columns, fields, missing } = readingOf(layout, file);
+  const { rows, hints = [], sizes = [], sums = [] } = sheetOf(file);
+  const above = rows.slice(0, Math.max(0, file.header.at)).map(({ number }) => number);
+  const used = columns.filter(({ meaning }) => meaning !== 'unused');
+  const detailsOf = (at: number): ComponentChildren => details?.[layout.fields.find((one) => fields[one] === at)!];
   return (
     <div class="columns-step">
-      {sheet.known && <p class="notice">{t.recognised(sheet.known.shop)}</p>}
-      <SheetQuestion {...props} />
-      {hasSheets && sheet.sizes?.[0] && <p class="notice">{more.sizes(sheet.sizes)}</p>}
-      {hasSheets && <Questions {...props} columns={columns} />}
-      {hasSheets && hasColumns(layout, file) && <ReviewQuestions {...props} />}
-      {hasSheets && children}
-      <Preview {...props} columns={columns} />
-      {missing.map((field) => (
-        <p key={field} class="notice warn">
-          {t.missing(t.contents[field])}
-        </p>
-      ))}
-      {!isAsking && unused.length > 0 && (
-        <small class="unused">{t.unused(unused.map(({ head, at }) => head || t.column(at + 1)))}</small>
+      <TableQuestions {...props} />
+      {hasTable(layout, file) && (
+        <>
+          {(columns.length === 0 ? [t.noRows] : missing.map((field) => t.missing(t.meanings[field]))).map((text) => (
+            <p key={text} class="notice warn">
+              {text}
+            </p>
+          ))}
+          {sizes.length > 0 && <p class="notice">{t.sizes(sizes, sums)}</p>}
+          {used.length > 0 && (
+            <section class="column-list">
+              <h2>{t.used}</h2>
+              <ul>
+                {used.map((column) => (
+                  <ColumnRow {...props} key={column.at} column={column}>
+                    {detailsOf(column.at)}
+                  </ColumnRow>
+                ))}
+              </ul>
+            </section>
+          )}
+          {children}
+          <Confirmation {...props} />
+          <Unused {...props} />
+        </>
       )}
       {above.length > 0 && <small>{t.above(rowList(above), above.length)}</small>}
-      {sheet.hints?.[0] && <small>{more.hints(rowList(sheet.hints), sheet.hints.length)}</small>}
+      {hints.length > 0 && <small>{t.hints(rowList(hints), hints.length)}</small>}
       <FileSettings {...props} />
     </div>
   );
 }
 
-function Questions<Field extends ColumnName>({ layout, file, columns, onChange }: PartProps<Field>): JSX.Element {
+/** Asks which sheets and rows are the table, if the file does not show it. */
+function TableQuestions<Field extends ColumnName>({ layout, file, onChange }: Props<Field>): JSX.Element {
   const t = useColumnTexts();
-  const { header } = file;
-  const first = sheetOf(file).rows[0]?.cells.filter(Boolean).join(', ') ?? '';
-  const choiceOf = ({ at, head, samples }: FilledColumn) => ({
-    value: at,
-    text: head || t.column(at + 1),
-    detail: [...new Set(samples)].slice(0, examplesShown).join(' · '),
-  });
+  const { lists } = readingOf(layout, file);
+  const { header, workbook } = file;
+  const { rows, hidden } = sheetOf(file);
+  const isHidden = new Set(hidden);
   return (
     <>
+      {lists.length > 0 && (
+        <PickQuestion
+          about="sheets"
+          title={t.sheets}
+          all={t.allSheets}
+          choices={lists.map((at) => ({ value: at, text: workbook.sheets[at]!.name }))}
+          picked={file.chosen ?? []}
+          onPick={(chosen) => onChange(withSheets(layout, file, chosen))}
+        />
+      )}
       {header.firstRow && (
         <Question
           about="first-row"
-          title={t.firstRow(first.slice(0, 60))}
+          title={t.firstRow(rows[0]?.cells.filter(Boolean).join(', ').slice(0, 60) ?? '')}
           choices={[
             { value: true, text: t.isHeading },
             { value: false, text: t.isValue },
           ]}
           answer={header.firstRow === 'open' ? undefined : header.at >= 0}
-          onAnswer={(isHeading) => onChange(withHeaderAt(layout, file, isHeading ? 0 : -1))}
+          onAnswer={(isHeading) => onChange(withHeaderAt(file, isHeading ? 0 : -1))}
         />
       )}
-      {header.firstRow !== 'open' &&
-        header.questions.map(({ field, cause, columns: offered, isOpen }) => (
-          <Question<number | null>
-            key={field}
-            about={field}
-            title={t.which(t.contents[field])}
-            hint={t.causes[cause]}
-            choices={[
-              ...columns.filter(({ at }) => offered.includes(at) || at === header.columns[field]).map(choiceOf),
-              ...(layout.rules[field].need === 'required' ? [] : [{ value: null, text: t.none }]),
-            ]}
-            answer={isOpen ? undefined : (header.columns[field] ?? null)}
-            onAnswer={(column) => onChange(withColumn(layout, file, field, column))}
-          />
-        ))}
+      {hidden.length > 0 && hasTable(layout, file) && (
+        <Question
+          about="hidden"
+          title={t.hidden(hidden.length)}
+          hint={t.hiddenHint(rowList(rows.filter(({ number }) => isHidden.has(number)).map(placeOf)))}
+          choices={[
+            { value: true, text: t.leaveOut },
+            { value: false, text: t.importToo },
+          ]}
+          answer={file.withoutHidden}
+          onAnswer={(withoutHidden) => onChange({ ...file, withoutHidden })}
+        />
+      )}
     </>
   );
 }
 
-function Preview<Field extends ColumnName>({ layout, file, columns, onChange }: PartProps<Field>): JSX.Element {
+/** One press confirms all guesses, and all that is left out. */
+function Confirmation<Field extends ColumnName>({ layout, file, onChange }: Props<Field>): JSX.Element | null {
   const t = useColumnTexts();
-  const { header } = file;
-  const shown = sheetOf(file).rows.slice(header.at + 1, header.at + 1 + rowsShown);
-  const fieldOf = (column: number) => layout.fields.find((field) => header.columns[field] === column);
-  const choose = (column: number, name: string): void => {
-    const before = fieldOf(column);
-    const field = layout.fields.find((one) => one === name);
-    if (field) onChange(withColumn(layout, file, field, column));
-    else if (before) onChange(withColumn(layout, file, before, null));
-  };
-  if (columns.length === 0) return <p class="notice warn">{t.noRows}</p>;
+  const { columns, doubts } = readingOf(layout, file);
+  if (doubts.length === 0) return null;
+  const guesses = columns.filter(({ meaning, state }) => state === 'guessed' && meaning !== 'unused').length;
+  const text = t.confirm(guesses, doubts.length > guesses);
   return (
-    <div class="scroll" tabIndex={0} role="region" aria-label={t.preview}>
-      <table class="preview">
-        <thead>
-          <tr>
-            {columns.map(({ at, head }) => (
-              <th key={at} class={fieldOf(at) ? 'used' : ''}>
-                <select
-                  aria-label={t.meaning(head || t.column(at + 1))}
-                  value={fieldOf(at) ?? ''}
-                  onChange={(event) => choose(at, event.currentTarget.value)}
-                >
-                  <option value="">{t.notUsed}</option>
-                  <Options of={layout.fields.map((field) => [field, t.fields[field]])} />
-                </select>
-                <span>{head || t.column(at + 1)}</span>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map(({ number, cells }) => (
-            <tr key={number}>
-              {columns.map(({ at }) => (
-                <td key={at} class={fieldOf(at) ? 'used' : ''}>
-                  {shownText(cells[at] ?? '')}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <PickQuestion
+      about="unused"
+      title={t.confirmTitle}
+      hint={doubts.length > guesses ? t.confirmHint : undefined}
+      all={text}
+      choices={[{ value: 'yes', text }]}
+      picked={isConfirmed(layout, file) ? ['yes'] : []}
+      onPick={([yes]) => onChange({ ...file, confirmed: yes ? doubts : [] })}
+    />
+  );
+}
+
+/** The columns, notes and sheets that are not imported. Those that may matter come first. */
+function Unused<Field extends ColumnName>(props: Props<Field>): JSX.Element | null {
+  const t = useColumnTexts();
+  const { columns, notes, otherSheets } = readingOf(props.layout, props.file);
+  const unused = columns.filter(({ meaning }) => meaning === 'unused').toSorted((a, b) => +!a.mayBe - +!b.mayBe);
+  const texts = [
+    ...notes.map((note, at) => [t.note(at + 1), note]),
+    ...otherSheets.map(({ name, rows }) => [
+      t.otherSheet(name),
+      rows
+        .slice(0, examplesShown)
+        .map(({ cells }) => cells.map(shownText).join(' ').trim())
+        .join(' · '),
+    ]),
+  ];
+  if (unused.length + texts.length === 0) return null;
+  return (
+    <section class="column-list unused">
+      <h2>{t.unused}</h2>
+      <ul>
+        {texts.map(([name, text]) => (
+          <li key={name} class="column-note">
+            <b>{name}</b> <samp>{text}</samp>
+          </li>
+        ))}
+        {unused.map((column) => (
+          <ColumnRow {...props} key={column.at} column={column} children={null} />
+        ))}
+      </ul>
+    </section>
   );
 }
 
@@ -167,10 +167,10 @@ function Preview<Field extends ColumnName>({ layout, file, columns, onChange }: 
 function FileSettings<Field extends ColumnName>({ layout, file, onChange, onEncoding }: Props<Field>): JSX.Element {
   const t = useColumnTexts();
   const { workbook, header } = file;
-  const { rows, known } = sheetOf(file);
+  const { rows } = sheetOf(file);
   return (
     <div class="file-settings">
-      {workbook.sheets.length > Math.max(1, reviewOf(layout, file).lists.length) && !file.joined && (
+      {workbook.sheets.length > Math.max(1, readingOf(layout, file).lists.length) && !file.joined && (
         <Select
           label={t.sheet}
           options={workbook.sheets.map(({ name }, at) => [at, name])}
@@ -178,7 +178,7 @@ function FileSettings<Field extends ColumnName>({ layout, file, onChange, onEnco
           onChoose={(at) => onChange(withSheets(layout, file, [at]))}
         />
       )}
-      {!known && !file.joined && (
+      {!file.joined && (
         <Select
           label={t.headings}
           options={[
@@ -186,7 +186,7 @@ function FileSettings<Field extends ColumnName>({ layout, file, onChange, onEnco
             ...rows.slice(0, rowsAboveMax).map(({ number }, at) => [at, t.row(number)] as const),
           ]}
           value={header.at}
-          onChoose={(at) => onChange(withHeaderAt(layout, file, at))}
+          onChoose={(at) => onChange(withHeaderAt(file, at))}
         />
       )}
       {workbook.encoding && workbook.encoding !== 'utf-8' && onEncoding && (

@@ -1,8 +1,10 @@
-import { reviewColumns, type Review } from '../review/other-columns.js';
 import type { Cell, Sheet, SheetRow, Workbook } from '../sheet.js';
-import { findHeader, headerAt, rowsAboveMax, scoreOf, type Header } from './header.js';
+import type { Column, Meaning } from './column.js';
+import { findHeader, rowsAboveMax, scoreOf, type Header } from './header.js';
 import { joinHeadings } from './heading-rows.js';
 import type { Layout } from './layout.js';
+import { fieldColumns, matchColumns } from './match-columns.js';
+import { reviewOthers } from './other-columns.js';
 import { joinSheets, listSheets, notesOf } from './sheets.js';
 
 /** A file, and what the merchant has said about it. It is stored as JSON, so that it survives a reload. */
@@ -15,13 +17,15 @@ export interface OpenedFile<Field extends string> {
   chosen?: readonly number[];
   /** The rows of all chosen sheets, if there are several. */
   joined?: Sheet;
-  header: Header<Field>;
+  header: Header;
+  /** By column: what the merchant has chosen. */
+  meanings?: Readonly<Record<number, Meaning<Field>>>;
   /** Absent: the merchant has not said it yet. */
   withoutHidden?: boolean;
   /** By column: the values whose rows are imported. */
   picks?: Readonly<Record<number, readonly string[]>>;
-  /** The columns and sheets that the merchant has agreed to leave out. False: they matter, so the file must be corrected. */
-  ignored?: readonly string[] | false;
+  /** The merchant has confirmed these. See `Reading.doubts`. */
+  confirmed?: readonly string[];
   /** The answers to the questions that only this kind of list has. */
   replies?: Readonly<Record<string, string>>;
 }
@@ -67,92 +71,98 @@ function likelySheet<Field extends string>(layout: Layout<Field>, sheets: readon
   return fits.indexOf(Math.max(...fits));
 }
 
-/** A column has one meaning, and a meaning has one column. @param column null: no column has the field */
-export function withColumn<Field extends string>(
-  layout: Layout<Field>,
-  file: OpenedFile<Field>,
-  field: Field,
-  column: number | null,
-): OpenedFile<Field> {
-  const { at, answers, firstRow } = file.header;
-  const next = { ...answers, [field]: column };
-  // The field that had this column is asked for again.
-  for (const other of layout.fields)
-    if (other !== field && column !== null && next[other] === column) delete next[other];
-  return { ...file, header: { ...headerAt(layout, sheetOf(file), at, next), firstRow } };
-}
-
 /** @param at the position of the header; -1: there is none */
-export const withHeaderAt = <Field extends string>(
+export const withHeaderAt = <Field extends string>(file: OpenedFile<Field>, at: number): OpenedFile<Field> => ({
+  ...file,
+  meanings: {},
+  picks: {},
+  confirmed: [],
+  header: { at, firstRow: file.header.firstRow && 'answered' },
+});
+
+/** The column that had the field before, or competed for it, is not used any more. */
+export function withMeaning<Field extends string>(
   layout: Layout<Field>,
   file: OpenedFile<Field>,
   at: number,
-): OpenedFile<Field> => ({
-  ...file,
-  picks: {},
-  ignored: [],
-  header: { ...headerAt(layout, sheetOf(file), at), firstRow: file.header.firstRow && 'answered' },
-});
+  meaning: Meaning<Field>,
+): OpenedFile<Field> {
+  const isSingle = layout.fields.some((field) => field === meaning && !layout.rules[field].isRepeated);
+  const meanings = { ...file.meanings };
+  for (const other of readingOf(layout, file).columns)
+    if (isSingle && other.meaning === meaning) meanings[other.at] = 'unused';
+  return { ...file, meanings: { ...meanings, [at]: meaning } };
+}
 
-export const missingFields = <Field extends string>({ fields, rules }: Layout<Field>, { columns }: Header<Field>) =>
-  fields.filter((field) => rules[field].need === 'required' && columns[field] === undefined);
-
-/** What a file has beside the columns of the fields. */
-export interface FileReview extends Review {
+/** How a file is read. */
+export interface Reading<Field extends string> {
+  /** All columns that have values. */
+  columns: readonly Column<Field>[];
+  /** The first column of each field. */
+  fields: Partial<Record<Field, number>>;
+  /** Required fields that no column has, or may have. */
+  missing: readonly Field[];
   /** The positions of the sheets with such a list, if there are several. */
   lists: readonly number[];
   /** Sheets without such a list. */
   otherSheets: readonly Sheet[];
   /** Titles and notes beside the rows that may change what the rows mean. */
   notes: readonly string[];
-  /** Names the unused columns, the notes and the other sheets in `ignored`. */
-  ignorable: readonly string[];
+  /** Names what the merchant confirms with one press: guesses, and what is left out although it may matter. */
+  doubts: readonly string[];
 }
 
-/** A page needs the review many times, and it reads all rows. */
-const reviews = new WeakMap<object, FileReview>();
+/** A page needs the reading many times, and it depends on all rows. */
+const readings = new WeakMap<object, Reading<string>>();
 
-export function reviewOf<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): FileReview {
-  const known = reviews.get(file);
+export function readingOf<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): Reading<Field> {
+  const known = readings.get(file) as Reading<Field> | undefined;
   if (known) return known;
   const { sheets } = file.workbook;
+  const sheet = sheetOf(file);
+  const { at } = file.header;
+  // Cells beyond the header belong to rows that have moved, and are reported with them.
+  const columns = matchColumns(layout, sheet, at, file.meanings, widthOf(file));
+  reviewOthers(layout, columns, sheet.rows.slice(at + 1), file.picks ?? {});
   const lists = listSheets(layout, sheets, file.sheet);
-  const otherSheets = sheets.filter((_, at) => !lists.includes(at));
-  const columns = reviewColumns(layout.others, sheetOf(file), file.header, file.picks ?? {}, widthOf(file));
+  const otherSheets = sheets.filter((_, position) => !lists.includes(position));
   const { isTerm } = layout.others;
-  const notes = isTerm ? [...new Set(notesOf(sheetOf(file), file.header.at))].filter(isTerm) : [];
-  const ignorable = [
-    ...notes.map((note) => `note ${note}`),
-    ...columns.unused.map(({ at }) => `column ${at}`),
-    ...otherSheets.map(({ name }) => `sheet ${name}`),
-  ];
-  const review = { ...columns, lists: lists.length > 1 ? lists : [], otherSheets, notes, ignorable };
-  reviews.set(file, review);
-  return review;
+  const notes = isTerm ? [...new Set(notesOf(sheet, at))].filter(isTerm) : [];
+  const reading = {
+    columns,
+    otherSheets,
+    notes,
+    fields: fieldColumns(layout, columns),
+    missing: layout.fields.filter(
+      (field) => layout.rules[field].need === 'required' && !columns.some(({ meaning }) => meaning === field),
+    ),
+    lists: lists.length > 1 ? lists : [],
+    doubts: [
+      ...columns.filter(({ state }) => state === 'guessed').map((column) => `${column.meaning} ${column.at}`),
+      ...notes.map((note) => `note ${note}`),
+      ...otherSheets.map(({ name }) => `sheet ${name}`),
+    ],
+  };
+  readings.set(file, reading);
+  return reading;
 }
 
-/** Undefined: the merchant has not answered for all of them yet. */
-export const isIgnoring = ({ ignored = [] }: Pick<OpenedFile<string>, 'ignored'>, { ignorable }: FileReview) =>
-  ignored !== false && (ignorable.every((name) => ignored.includes(name)) || undefined);
+export const isConfirmed = <Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): boolean =>
+  readingOf(layout, file).doubts.every((name) => file.confirmed?.includes(name));
 
-export const isSheetChosen = <Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): boolean =>
-  reviewOf(layout, file).lists.length === 0 || Boolean(file.chosen?.length);
-
-/** Whether each field has its column. Only then is it clear which columns are left. */
-export const hasColumns = <Field extends string>(layout: Layout<Field>, { header }: OpenedFile<Field>): boolean =>
-  header.firstRow !== 'open' &&
-  !header.questions.some(({ isOpen }) => isOpen) &&
-  missingFields(layout, header).length === 0;
+/** Whether it is clear where the table is. All other questions depend on that. */
+export const hasTable = <Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): boolean =>
+  file.header.firstRow !== 'open' && (readingOf(layout, file).lists.length === 0 || Boolean(file.chosen?.length));
 
 /** Whether the merchant has answered everything about sheets, columns and rows. */
 export function isSettled<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): boolean {
-  if (!hasColumns(layout, file)) return false;
-  const review = reviewOf(layout, file);
+  const { columns, missing } = readingOf(layout, file);
   return (
-    isSheetChosen(layout, file) &&
+    hasTable(layout, file) &&
+    missing.length === 0 &&
+    columns.every(({ state }) => state !== 'open') &&
     (sheetOf(file).hidden.length === 0 || file.withoutHidden !== undefined) &&
-    review.filters.every(({ picked }) => picked.length > 0) &&
-    isIgnoring(file, review) === true
+    isConfirmed(layout, file)
   );
 }
 
@@ -167,14 +177,17 @@ export interface FieldRow<Field extends string> extends SheetRow {
   isShifted: boolean;
 }
 
-/** The rows below the header, with the cells of the chosen columns. Those that the merchant leaves out are not among them. */
-export function fieldRows<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): FieldRow<Field>[] {
-  const { fields } = layout;
-  const { at, columns } = file.header;
-  const { rows, hidden } = sheetOf(file);
+/** All rows below the header. @param prepare changes the cells of each row, from the first to the last */
+export function allRows<Field extends string>(
+  layout: Layout<Field>,
+  file: OpenedFile<Field>,
+  prepare = (cells: readonly Cell[]) => cells,
+): FieldRow<Field>[] {
+  const { at } = file.header;
+  const { rows } = sheetOf(file);
+  const fields = Object.entries(readingOf(layout, file).fields) as [Field, number][];
   const heads = rows[at]?.cells ?? [];
   const width = widthOf(file);
-  const unwanted = new Set([...(file.withoutHidden ? hidden : []), ...reviewOf(layout, file).leftOut]);
   const found: FieldRow<Field>[] = [];
   let places: number[] | null = null;
   for (const row of rows.slice(at + 1)) {
@@ -183,15 +196,32 @@ export function fieldRows<Field extends string>(layout: Layout<Field>, file: Ope
       places = heads.map((head, column) => (row.cells[column] === head ? column : row.cells.indexOf(head)));
       continue;
     }
-    if (unwanted.has(row.number)) continue;
-    const cells = places?.map((column) => row.cells[column] ?? '') ?? row.cells;
+    const cells = prepare(places?.map((column) => row.cells[column] ?? '') ?? row.cells);
     const values: FieldRow<Field>['values'] = {};
-    for (const field of fields) {
-      const column = columns[field];
-      if (column !== undefined) values[field] = cells[column] ?? '';
-    }
+    for (const [field, column] of fields) values[field] = cells[column] ?? '';
     const isShifted = row.cells.length > width && row.cells.slice(width).some((cell) => String(cell).trim() !== '');
     found.push({ ...row, cells, values, isShifted });
   }
   return found;
+}
+
+/** Rows that the merchant leaves out, by their numbers. */
+export interface Exclusion {
+  rows: ReadonlySet<number>;
+  /** The column that says so. Absent: the rows are hidden. */
+  at?: number;
+}
+
+export function exclusionsOf<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): Exclusion[] {
+  const filters = readingOf(layout, file).columns.flatMap(({ at, groups = [], picked = [] }) => {
+    const unpicked = picked.length > 0 ? groups.filter(({ key }) => !picked.includes(key)) : [];
+    return unpicked.length > 0 ? { at, rows: new Set(unpicked.flatMap(({ rows }) => rows)) } : [];
+  });
+  return file.withoutHidden ? [...filters, { rows: new Set(sheetOf(file).hidden) }] : filters;
+}
+
+/** The rows that are imported. */
+export function fieldRows<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): FieldRow<Field>[] {
+  const exclusions = exclusionsOf(layout, file);
+  return allRows(layout, file).filter(({ number }) => !exclusions.some(({ rows }) => rows.has(number)));
 }

@@ -14,11 +14,11 @@ interface Props<Value> {
   about: string;
   title: string;
   hint?: string | undefined;
-  /** What the question is about, each with examples from the file. */
-  facts?: readonly (readonly [name: string, examples: string])[];
   choices: readonly Choice<Value>[];
   /** Undefined: the question is open. */
   answer: Value | undefined;
+  /** The answer needs something more. */
+  isOpen?: boolean;
   onAnswer: (value: Value) => void;
   /** A field for an answer that is not among the choices. */
   children?: ComponentChildren;
@@ -26,22 +26,12 @@ interface Props<Value> {
 
 /** Something that a file does not say. No answer is chosen in advance. */
 export function Question<Value>(props: Props<Value>): JSX.Element {
-  const { about, title, hint, facts, choices, answer, onAnswer, children } = props;
+  const { about, title, hint, choices, answer, isOpen, onAnswer, children } = props;
   const name = useId();
   return (
-    <fieldset class={`question ${answer === undefined ? 'is-open' : ''}`} data-about={about}>
+    <fieldset class={`question ${answer === undefined || isOpen ? 'is-open' : ''}`} data-about={about}>
       <legend>{title}</legend>
       {hint && <p>{hint}</p>}
-      {facts && (
-        <dl class="file-facts">
-          {facts.map(([fact, examples]) => (
-            <div key={fact}>
-              <dt>{fact}</dt>
-              <dd>{examples}</dd>
-            </div>
-          ))}
-        </dl>
-      )}
       <div class="answers">
         {choices.map(({ value, text, detail }) => (
           <label key={String(value)}>

@@ -2,6 +2,7 @@ import { columnName } from '@floodgate/contracts/tables';
 import { placeOf, type Sheet, type SheetRow } from '../sheet.js';
 import { findHeader, namedHeaderAt } from './header.js';
 import { headingOf, type Layout } from './layout.js';
+import { fieldColumns, matchColumns } from './match-columns.js';
 
 /** The positions of the sheets that have such a list. The sheet that is being read is always one of them. */
 export function listSheets<Field extends string>(
@@ -39,12 +40,13 @@ export function joinSheets<Field extends string>(layout: Layout<Field>, sheets: 
   const hasOneUnit = allUnits.length <= 1;
   for (const sheet of sheets) {
     const header = findHeader(layout, sheet);
+    const found = fieldColumns(layout, matchColumns(layout, sheet, header.at));
     const below = sheet.rows.slice(header.at + 1);
     const width = below.reduce((most, { cells }) => Math.max(most, cells.length), 0);
     const taken = new Set<number>();
     const targets = Array.from({ length: width }, (_, at) => {
       const head = String(sheet.rows[header.at]?.cells[at] ?? '');
-      const field = layout.fields.find((one) => header.columns[one] === at);
+      const field = layout.fields.find((one) => found[one] === at && !layout.rules[one].isRepeated);
       const meaning = field && `${field} ${layout.rules[field].isCostly ? remarkOf(head) : ''}`;
       const same = columns.findIndex(
         (column, target) =>
@@ -76,9 +78,9 @@ export function joinSheets<Field extends string>(layout: Layout<Field>, sheets: 
     rows: hasHeadings ? [{ number: 1, cells: columns.map(({ head }) => head) }, ...rows] : rows,
     units: allUnits,
     sizes: [...new Set(sheets.flatMap(({ sizes = [] }) => sizes))],
+    sums: [...new Set(sheets.flatMap(({ sums = [] }) => sums))],
     hidden,
     notes,
-    ...(sheets[0]?.known && { known: sheets[0].known }),
   };
 }
 

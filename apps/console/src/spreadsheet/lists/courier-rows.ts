@@ -1,6 +1,6 @@
 import { isVoided } from '@floodgate/contracts/tables';
 import { isNamed } from '../columns/layout.js';
-import { sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
+import { readingOf, sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
 import { courierLayout, type CourierField } from './list-layouts.js';
 
 type Row = FieldRow<CourierField>;
@@ -22,9 +22,10 @@ export function courierRows(file: OpenedFile<CourierField>, rows: readonly Row[]
   const valid = rows.filter((row) => !voided.has(row));
   // An export has a row for each item of an order, and one of them with the number is enough.
   const tracked = new Set(valid.filter((row) => textIn(row, 'tracking') !== '').map((row) => textIn(row, 'order')));
-  const { columns, answers } = file.header;
-  const isEmptyColumn = !('tracking' in answers) && heads.some((head) => isNamed(courierLayout.rules.tracking, head));
-  const hasColumn = columns.tracking !== undefined || isEmptyColumn;
+  const { columns, fields } = readingOf(courierLayout, file);
+  const isEmptyColumn = (head: string, at: number): boolean =>
+    isNamed(courierLayout.rules.tracking, head) && !columns.some((column) => column.at === at);
+  const hasColumn = fields.tracking !== undefined || heads.some(isEmptyColumn);
   const lacksNumber = (row: Row): boolean => hasColumn && textIn(row, 'tracking') === '' && textIn(row, 'order') !== '';
   return {
     parcels: valid.filter((row) => !lacksNumber(row)),

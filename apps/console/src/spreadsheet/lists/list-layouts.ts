@@ -1,6 +1,5 @@
 import { codeHeadings, isVoided, parcelHeadings, pinWords, trackingWords } from '@floodgate/contracts/tables';
-import type { Layout } from '../columns/layout.js';
-import type { OtherColumns } from '../review/other-rules.js';
+import type { Layout, OtherColumns } from '../columns/layout.js';
 
 /** Codes and accounts that are used up, or no longer valid. */
 const validity: OtherColumns = {

@@ -4,7 +4,8 @@ import {
   fieldRows,
   isSettled,
   openWorkbook,
-  withColumn,
+  readingOf,
+  withMeaning,
   withHeaderAt,
   type OpenedFile,
 } from '../columns/opened-file.js';
@@ -44,14 +45,16 @@ describe('a file of codes', () => {
 
   it('does not sell an unknown heading as a code', () => {
     const file = open(codeLayout, 'Lahjakortti\nA-1\n');
-    expect([valuesOf(codeLayout, file), valuesOf(codeLayout, withHeaderAt(codeLayout, file, 0))]).toEqual([
-      'asks',
-      ['A-1'],
-    ]);
+    expect([valuesOf(codeLayout, file), valuesOf(codeLayout, withHeaderAt(file, 0))]).toEqual(['asks', ['A-1']]);
   });
 });
 
 describe('a file of a courier', () => {
+  const openColumns = (file: OpenedFile<'order' | 'tracking' | 'carrier'>) =>
+    readingOf(courierLayout, file).columns.flatMap(({ at, meaning, state }) =>
+      state === 'open' ? `${meaning} ${at}` : [],
+    );
+
   function sorted(file: OpenedFile<'order' | 'tracking' | 'carrier'>) {
     const { parcels, voided, untracked } = courierRows(file, fieldRows(courierLayout, file));
     expect(isSettled(courierLayout, file)).toBe(true);
@@ -85,15 +88,15 @@ describe('a file of a courier', () => {
 
   it('with a number for the return asks which number counts', () => {
     const file = open(courierLayout, 'courier-dhl.csv');
-    expect(file.header.questions).toMatchObject([{ field: 'tracking', columns: [0, 7], isOpen: true }]);
+    expect(openColumns(file)).toEqual(['tracking 0', 'tracking 7']);
     const shipped = [1, 2, 3, 4, 6].map((end) => `0034043416109401590${end}`);
-    expect(sorted(withColumn(courierLayout, file, 'tracking', 0))).toEqual({ shipped, voided: [6], asked: [] });
+    expect(sorted(withMeaning(courierLayout, file, 0, 'tracking'))).toEqual({ shipped, voided: [6], asked: [] });
   });
 
   it('with an unknown heading asks which column has the tracking numbers', () => {
     const file = open(courierLayout, 'courier-unknown-tracking-heading.csv');
-    expect(file.header.questions).toMatchObject([{ field: 'tracking', columns: [1], isOpen: true }]);
-    expect(sorted(withColumn(courierLayout, file, 'tracking', 1)).shipped).toEqual(['1Z999AA10123456784 UPS']);
+    expect(isSettled(courierLayout, file)).toBe(false);
+    expect(sorted(withMeaning(courierLayout, file, 1, 'tracking')).shipped).toEqual(['1Z999AA10123456784 UPS']);
     expect(isSettled(courierLayout, open(courierLayout, 'Order,Label\nA1,JJD0001234'))).toBe(false);
   });
 });

@@ -66,7 +66,6 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
   const listed = rows.filter((row) => isProduct(row, skus));
   const sums = sumRows(listed.filter(({ card }) => card === undefined));
   const own = listed.filter(({ number }) => !sums.has(number));
-  const has = (field: Field): boolean => own.some(({ values }) => textOf(values[field]) !== '');
   const list: List = {
     rules,
     skus,
@@ -75,8 +74,7 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     titles: new TitleCheck(),
     firstWith: new Map(),
     limits: new Map(),
-    hasSkus: has('skuId'),
-    hasQuotas: has('quota'),
+    hasSkus: own.some(({ values }) => textOf(values.skuId) !== ''),
     doubts: [],
   };
   const products = new Map<number, Product>();

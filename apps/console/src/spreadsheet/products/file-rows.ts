@@ -1,26 +1,28 @@
-import { fieldRows, sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
+import { readingOf } from '../columns/opened-file.js';
 import type { Cell } from '../sheet.js';
+import { readTaxRate } from '../tax-rate.js';
 import { commonMark } from './check.js';
 import type { ErrorKind } from './error-kind.js';
+import { itemRows, type ItemRow, type ItemRows } from './item-rows.js';
 import type { DecimalMark } from './number-text.js';
-import { listDoubts, splitLists, withNamedOptions, type ListDoubt } from './option-lists.js';
-import { plainText } from './plain-text.js';
-import { priceTermsOf, Pricing, replyTo, type PriceTerms } from './price-terms.js';
-import { optionFields, productLayout, type Field } from './product-columns.js';
-import { textOf, type ProductRow } from './product-rows.js';
+import { listDoubts, splitLists, type ListDoubt } from './option-lists.js';
+import { priceTermsOf, Pricing, replyTo, type PriceField, type PriceTerms } from './price-terms.js';
+import { fields, optionFields, type Field, type FileField } from './product-columns.js';
+import { productLayout, type ProductFile } from './product-layout.js';
+import { groupBy, textOf, type ProductRow } from './product-rows.js';
 import type { Rules } from './read-numbers.js';
-import { withoutDittos } from './table-marks.js';
-
-type ProductFile = OpenedFile<Field>;
+import type { VariantOption } from './variants.js';
 
 /** A heading can have the word that belongs to each number below it: `库存(万件)`, `Qty (boxes)`. */
 const wordInHeading = /[(（](?:in )?([千万萬][元件个]?|k|箱|打|box(?:es)?|cases?|cartons?|kartons?|dozen)[)）]/i;
 
 /** What a file of products says beside its cells, and the questions about it. */
-export interface FileTerms {
-  rows: readonly FieldRow<Field>[];
+export interface FileTerms extends Omit<ItemRows, 'rows'> {
+  rows: readonly ItemRow[];
   prices: PriceTerms;
   lists: readonly ListDoubt[];
+  /** The items for which the file has no units. */
+  uncounted: readonly ItemRow[];
 }
 
 /** A page needs the terms many times, and they depend on all rows. */
@@ -29,17 +31,36 @@ const knownTerms = new WeakMap<ProductFile, FileTerms>();
 export function termsOf(file: ProductFile): FileTerms {
   const known = knownTerms.get(file);
   if (known) return known;
-  const rows = withoutDittos(fieldRows(productLayout, file));
-  const lists = hasOptions(file) ? listDoubts(withNamedOptions(rows), isExport(file)) : [];
-  const terms = { rows, lists, prices: priceTermsOf(file) };
+  const items = itemRows(file);
+  const rows = splitLists(items.rows, file.replies ?? {});
+  const isAsked = readingOf(productLayout, file).columns.some((one) => one.meaning === 'quota' && one.state === 'open');
+  const isUncounted = ({ values, sharesUnits, isShifted }: ItemRow): boolean =>
+    !isAsked &&
+    !sharesUnits &&
+    !isShifted &&
+    !textOf(values.quota) &&
+    Boolean(textOf(values.title) && textOf(values.price));
+  const prices = priceTermsOf(file, rows);
+  const terms = { ...items, rows, prices, lists: listDoubts(items.rows), uncounted: rows.filter(isUncounted) };
   knownTerms.set(file, terms);
   return terms;
 }
 
-/** Whether the merchant has answered each question about prices and lists of sizes. */
-export function hasReplies(file: ProductFile): boolean {
-  const { prices, lists } = termsOf(file);
-  return prices.doubts.every((doubt) => replyTo(file, doubt)) && lists.every(({ kind }) => file.replies?.[kind]);
+/** Whether VAT must be added to the prices, and nothing says how much. */
+export const lacksTaxRate = (file: ProductFile, typed: string | undefined): boolean =>
+  replyTo(file, termsOf(file).prices.net) === 'yes' &&
+  readingOf(productLayout, file).fields.taxRate === undefined &&
+  typeof readTaxRate(typed) !== 'number';
+
+/** Whether the merchant has answered each question about prices, lists of sizes and units. */
+export function hasReplies(file: ProductFile, { quota, taxRate }: Rules): boolean {
+  const { prices, lists, uncounted } = termsOf(file);
+  return (
+    prices.doubts.every((doubt) => replyTo(file, doubt)) &&
+    !lacksTaxRate(file, taxRate) &&
+    lists.every(({ kind }) => file.replies?.[kind]) &&
+    (uncounted.length === 0 || quota !== null || file.replies?.['units'] === 'typed')
+  );
 }
 
 const percentOf = (cell: Cell | undefined): number =>
@@ -47,16 +68,13 @@ const percentOf = (cell: Cell | undefined): number =>
 /** Rates of VAT are between 2 % and 30 %. */
 const isFraction = (cell: Cell | undefined): boolean =>
   cell !== undefined && percentOf(cell) >= 2 && percentOf(cell) <= 30;
-const isExport = (file: ProductFile): boolean => sheetOf(file).known !== undefined;
-const hasOptions = ({ header }: ProductFile): boolean => optionFields.some((field) => field in header.columns);
 
-/** The rows below the header, one for each item, with the columns and answers that the merchant has chosen. */
+/** One row for each item, with the columns and answers that the merchant has chosen. */
 export function productRows(file: ProductFile, rules: Rules): readonly ProductRow[] {
-  const { at, columns } = file.header;
   const { rows, prices } = termsOf(file);
-  const headOf = (field: Field): string => textOf(sheetOf(file).rows[at]?.cells[columns[field] ?? -1]);
-  const names = optionFields.map(headOf);
-  const words = (['price', 'listPrice', 'quota'] as const).flatMap((field) => {
+  const { columns } = readingOf(productLayout, file);
+  const headOf = (field: FileField): string => columns.find(({ meaning }) => meaning === field)?.head ?? '';
+  const words = (['price', 'salePrice', 'listPrice', 'quota'] as const).flatMap((field) => {
     const word = wordInHeading.exec(headOf(field))?.[1];
     return word ? [[field, word] as const] : [];
   });
@@ -65,38 +83,52 @@ export function productRows(file: ProductFile, rules: Rules): readonly ProductRo
     !/[%％]/.test(headOf('taxRate')) && rows.every(({ values }) => !(percentOf(values.taxRate) >= 100));
   let shown: { mark: DecimalMark | null } | undefined;
   const pricing = new Pricing(file, prices, rules, () => (shown ??= { mark: commonMark(rows, rules.currency) }).mark);
-  const read = rows.map((source) => {
+  const namesOf = optionNamer(rows);
+  return rows.map((source) => {
     const values = { ...source.values };
     for (const [field, word] of words)
       if (/\d$/.test(textOf(values[field]))) values[field] = textOf(values[field]) + word;
-    if (typeof values.description === 'string') values.description = plainText(values.description);
     if (hasFractions && isFraction(values.taxRate)) values.taxRate = `${percentOf(values.taxRate)}%`;
-    if (pricing.isRegular(source)) Object.assign(values, { price: values.listPrice ?? '', listPrice: '' });
-    if (source.isShifted) Object.assign(values, { price: '', quota: '' });
-    return rowOf({ ...source, values, optionNames: source.optionNames ?? names }, file, pricing);
+    if (source.isShifted) Object.assign(values, { price: '', salePrice: '', quota: '' });
+    return rowOf({ ...source, values }, namesOf(source), pricing);
   });
-  if (!hasOptions(file)) return read;
-  return splitLists(isExport(file) ? read : withNamedOptions(read), isExport(file), file.replies ?? {});
 }
 
-function rowOf(source: FieldRow<Field>, { header }: ProductFile, pricing: Pricing): ProductRow {
-  const { number, place, values, optionNames = [], isShifted } = source;
+/** Gives the names of a row's options. A name has the same place in all rows of a product, and if possible in all rows. */
+function optionNamer(rows: readonly ItemRow[]): (row: ItemRow) => readonly string[] {
+  const namesIn = (some: readonly ItemRow[]): string[] => [
+    ...new Set(some.flatMap(({ options }) => options.map(({ name }) => name))),
+  ];
+  const all = namesIn(rows.toSorted((a, b) => b.options.length - a.options.length));
+  if (all.length <= optionFields.length) return () => all;
+  const products = groupBy(rows, ({ values }) => values.title);
+  const names = new Map([...products].map(([title, own]) => [title, namesIn(own)]));
+  return ({ values }) => names.get(values.title)!;
+}
+
+function rowOf(source: ItemRow, names: readonly string[], pricing: Pricing): ProductRow {
+  const { number, place, isShifted, options } = source;
+  const values: Partial<Record<Field, Cell>> = {};
+  const own: ProductRow['values'] = source.values;
+  for (const field of fields) if (own[field] !== undefined) values[field] = own[field];
+  const optionNames = optionFields.slice(0, names.length).map((field, at) => {
+    // An item has at most three options, so the third takes all further ones.
+    const taken = field === 'option3' ? names.slice(at) : [names[at]!];
+    const found = taken.flatMap((name): VariantOption[] => options.filter((one) => one.name === name));
+    values[field] = found.map(({ value }) => value).join(' / ');
+    return taken.join(' / ');
+  });
   const currencies: Partial<Record<Field, readonly string[]>> = {};
-  const unclear: Partial<Record<Field, ErrorKind>> = {};
-  for (const field of ['price', 'listPrice'] as const) {
-    if (values[field] === undefined) continue;
-    currencies[field] = pricing.currenciesOf(source, field) ?? [];
-    const price = pricing.priceOf(source, field);
+  const unclear: Partial<Record<Field, ErrorKind>> = source.sharesUnits ? { quota: 'shared' } : {};
+  const take = (field: 'price' | 'listPrice', from: PriceField): void => {
+    if (source.values[from] === undefined) return;
+    currencies[field] = pricing.currenciesOf(source, from) ?? [];
+    const price = pricing.priceOf(source, from);
     values[field] = price.cell;
     if (price.unclear) unclear[field] = price.unclear;
-  }
-  const isShared = (field: Field): boolean => source.shared?.includes(header.columns[field] ?? NaN) ?? false;
-  // Units in a merged cell may be those of each row, or of all together.
-  if (isShared('quota')) unclear.quota = 'shared';
-  if (isShared('skuId') && textOf(values.skuId) !== '') {
-    const own = optionFields.filter((field) => !isShared(field)).map((field) => textOf(values[field]));
-    // A sum below the table has no title, and is known by its first cell.
-    if (textOf(values.title) !== '') values.skuId = [textOf(values.skuId), ...own].filter(Boolean).join('-');
-  }
+  };
+  const isOnSale = pricing.isOnSale(source);
+  take('price', isOnSale ? 'salePrice' : 'price');
+  take('listPrice', isOnSale && textOf(source.values.price) !== '' ? 'price' : 'listPrice');
   return { number, place, values, optionNames, isShifted, currencies, unclear };
 }

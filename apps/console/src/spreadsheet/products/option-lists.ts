@@ -1,10 +1,10 @@
 import { placeOf } from '../sheet.js';
-import { optionFields } from './product-columns.js';
-import { textOf, type ProductRow } from './product-rows.js';
-import { isSize, sizesIn, valuesIn, type ListKind, type ValueList } from './sizes.js';
+import type { ItemRow } from './item-rows.js';
+import { textOf } from './product-rows.js';
+import type { ListKind, ValueList } from './sizes.js';
 
-/** `each`: each variant gets the units of the row. `typed`: the merchant types them. `one`: the cell is a single value. */
-export type ListReply = 'each' | 'typed' | 'one';
+/** The variants `share` the units of the row, or `each` gets them, or they are `typed`. `one`: the cell is a single value. */
+export type ListReply = 'share' | 'each' | 'typed' | 'one';
 
 /** The first cell of a kind that may name several variants. */
 export interface ListDoubt extends ValueList {
@@ -14,49 +14,24 @@ export interface ListDoubt extends ValueList {
   quota: string;
 }
 
-/** A row that would become more variants than this is no list of sizes and colours. */
-const partsMax = 250;
-/** Keeps the search for a name quick in a file whose cells all have different ones. */
-const namesMax = 100;
+/** Whether a list leaves nothing to ask: it has the units of each value, or there are none to divide. */
+const isClear = ({ kind, units }: ValueList, { values }: ItemRow): boolean =>
+  units !== undefined || (kind === 'list' && textOf(values.quota) === '');
 
-const mayHaveList = ({ values }: ProductRow): boolean =>
-  optionFields.some((field) => typeof values[field] === 'string' && /\W/.test(values[field]));
-
-/** The lists in the options of a row. @param isExport shop systems have one value in a cell, except for those joined by `|` */
-function listsOf({ values }: ProductRow, isExport: boolean): (ValueList | null)[] {
-  const lists = optionFields.map((field) => {
-    const text = textOf(values[field]);
-    if (text === '') return null;
-    if (isExport) return valuesIn(text, / \| /);
-    if (field === 'option2') return valuesIn(text);
-    const list = sizesIn(text);
-    // `Black, 41` is one variant.
-    return field === 'option1' || list?.values.every(isSize) ? list : null;
-  });
-  return lists.reduce((count, list) => count * (list?.values.length ?? 1), 1) > partsMax ? [] : lists;
-}
-
-export function listDoubts(rows: readonly ProductRow[], isExport: boolean): ListDoubt[] {
+export function listDoubts(rows: readonly ItemRow[]): ListDoubt[] {
   const doubts = new Map<ListKind, ListDoubt>();
-  for (const row of rows.filter(mayHaveList))
-    for (const [at, list] of listsOf(row, isExport).entries()) {
-      if (!list || list.units || doubts.has(list.kind)) continue;
-      const text = textOf(row.values[optionFields[at]!]);
-      doubts.set(list.kind, { ...list, text, place: placeOf(row), quota: textOf(row.values.quota) });
-    }
+  for (const row of rows)
+    for (const { list, value } of row.options)
+      if (list && !isClear(list, row) && !doubts.has(list.kind))
+        doubts.set(list.kind, { ...list, text: value, place: placeOf(row), quota: textOf(row.values.quota) });
   return [...doubts.values()];
 }
 
 /** Gives each value of a list its own row. If a row is split, all rows are counted anew. */
-export function splitLists(
-  rows: readonly ProductRow[],
-  isExport: boolean,
-  replies: Readonly<Record<string, string>>,
-): readonly ProductRow[] {
+export function splitLists(rows: readonly ItemRow[], replies: Readonly<Record<string, string>>): readonly ItemRow[] {
   const split = rows.flatMap((row) => {
-    if (!mayHaveList(row)) return row;
-    const lists = listsOf(row, isExport).map((list) =>
-      list && (list.units || (replies[list.kind] ?? 'one') !== 'one') ? list : null,
+    const lists = row.options.map(({ list }) =>
+      list && (isClear(list, row) || (replies[list.kind] ?? 'one') !== 'one') ? list : null,
     );
     const isOnly = lists.filter(Boolean).length === 1;
     return lists.reduce(
@@ -70,42 +45,22 @@ export function splitLists(
     : split.map((row, at) => ({ ...row, number: at + 1, place: placeOf(row) }));
 }
 
-function partsOf(row: ProductRow, at: number, list: ValueList, reply: string | undefined, isOnly: boolean) {
+function partsOf(row: ItemRow, at: number, list: ValueList, reply: string | undefined, isOnly: boolean): ItemRow[] {
   const skuId = textOf(row.values.skuId);
+  const quota = textOf(row.values.quota);
+  const { length } = list.values;
   // `5/8/3` beside `S/M/L`.
-  const beside = textOf(row.values.quota).split(/\s*[/;|、]\s*|,\s+/);
-  const units = list.units ?? (beside.length === list.values.length ? beside : undefined);
-  const isClear = units ? isOnly : reply === 'each';
-  return list.values.map((value, index): ProductRow => ({
+  const beside = quota.split(/\s*[/;|、]\s*|,\s+/);
+  const own = list.units ?? (beside.length === length ? beside : undefined);
+  const isShared = !own && reply === 'share' && /^\d+(?:\.0+)?$/.test(quota) && !/\.000$/.test(quota);
+  const units = isShared
+    ? list.values.map((_, index) => Math.floor((Number(quota) + length - 1 - index) / length))
+    : own;
+  const hasUnits = own ? isOnly : isShared || reply === 'each' || quota === '';
+  return list.values.map((value, index) => ({
     ...row,
-    values: {
-      ...row.values,
-      [optionFields[at]!]: value,
-      ...(skuId && { skuId: `${skuId}-${value}` }),
-      ...(units && { quota: units[index]! }),
-    },
-    ...(!isClear && { unclear: { ...row.unclear, quota: 'shared' } }),
+    options: row.options.with(at, { ...row.options[at]!, value }),
+    values: { ...row.values, ...(skuId && { skuId: `${skuId}-${value}` }), ...(units && { quota: units[index]! }) },
+    sharesUnits: row.sharesUnits || !hasUnits,
   }));
-}
-
-/** Marketplaces write all options into one cell: `颜色分类:黑色;鞋码:41`. Each name gets an option field that no column has. */
-export function withNamedOptions(rows: readonly ProductRow[]): readonly ProductRow[] {
-  const free = optionFields.filter((field) => field === 'option3' || rows[0]?.values[field] === undefined);
-  const names: string[] = [];
-  return rows.map((row) => {
-    const text = textOf(row.values.option3);
-    if (!/[:：=]/.test(text)) return row;
-    const parts = text.split(/[;；|，]|,(?!\d)/).filter((part) => part.trim() !== '');
-    const pairs = parts.map((part) => /^\s*([^:：=\d]+?)\s*[:：=]\s*(.+)$/.exec(part));
-    if (!pairs.every((pair) => pair !== null) || pairs.length > free.length || isSize(pairs[0]?.[1] ?? '')) return row;
-    for (const [, name] of pairs) if (!names.includes(name!) && names.length < namesMax) names.push(name!);
-    const values = { ...row.values, option3: '' };
-    const optionNames = [...(row.optionNames ?? [])];
-    // The rows of a product may name their options in different orders.
-    for (const [at, pair] of pairs.toSorted((a, b) => names.indexOf(a[1]!) - names.indexOf(b[1]!)).entries()) {
-      values[free[at]!] = pair[2]!;
-      optionNames[optionFields.indexOf(free[at]!)] = pair[1]!;
-    }
-    return { ...row, values, optionNames };
-  });
 }

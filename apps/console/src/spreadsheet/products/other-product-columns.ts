@@ -1,18 +1,4 @@
-import type { FilledColumn } from '../columns/header.js';
-import type { OtherColumns } from '../review/other-rules.js';
-import { currenciesIn } from './currency.js';
-
-type Column = Pick<FilledColumn, 'head' | 'samples'>;
-
-/** A column that names the currency of each row. */
-export const hasCurrencies = ({ head, samples }: Column): boolean =>
-  /^(?:currency(?:.?code)?|curr\.?|ccy|währung|waehrung|devise|币种|货币|幣別)\W*$/i.test(head) ||
-  samples.every((text) => /^(?:[A-Z]{3}|[A-Z]{0,2}\p{Sc}|元)$/u.test(text) && currenciesIn(text).length > 0);
-
-/** A column that may lower the price of each row by a percentage. */
-export const hasDiscounts = ({ head, samples }: Column): boolean =>
-  /discount|\boff\b|markdown|reduction|rabatt|nachlass|折扣|优惠/i.test(head) &&
-  samples.some((text) => (/[%％]/.test(head) ? /\d/ : /\d\s*[%％折]$/).test(text));
+import type { OtherColumns } from '../columns/layout.js';
 
 /** Whole headings only: `Weight` changes nothing, but `Price by weight` does. */
 const harmless = `
@@ -32,17 +18,16 @@ const terms = [
 ];
 
 export const otherColumns: OtherColumns = {
-  asksAboutAll: true,
+  confirmsAll: true,
   harmless: new RegExp(`^(?:${harmless.join('|')})\\s*(?:[(（].*)?$`, 'i'),
-  isUnderstood: (column) => hasCurrencies(column) || hasDiscounts(column),
   isTerm: (note) => [...terms, otherColumns.dropped].some((words) => words.test(note)),
-  changesOthers: /^(?:discount|rabatt|nachlass|折扣|优惠)\W*(?:amount|betrag|金额)?\W*$|pack|reserv|surcharge|箱规/i,
+  kinds: /\btype?\b|visib|sichtbar|类型|可见/i,
   neverFilters: /tax|vat|steuer|mwst|税|unit|einheit|单位/i,
   kept: /^(?:active|published|live|enabled|available|in stock|on sale|for sale|aktiv|veröffentlicht|lieferbar|verfügbar|auf lager|在售|出售中|销售中|已?上架|正常|有货)$/i,
   dropped:
     /\b(?:draft|archived?|unpublished|unlisted|private|hidden|inactive|disabled|deleted|discontinued|unavailable|external|grouped|sold out|out of stock|not for sale|do not sell|entwurf|archiv(?:iert)?|inaktiv|deaktiviert|ausverkauft|ausgelistet|eingestellt|gesperrt|nicht (?:lieferbar|verkaufen))\b|草稿|下架|停售|停产|归档|售罄|缺货|仓库中|已删除|非卖/i,
   keepsIf:
-    /^(?:is )?(?:active|published|enabled|visible|available|in stock|for sale|sell|online|aktiv|veröffentlicht|sichtbar|lieferbar|verfügbar|(?:是否)?(?:上架|在售|启用)|已发布)\W*$/i,
+    /^(?:is |product |im onlineshop )?(?:status|active|published|enabled|visible|available|in stock|for sale|sell|online|aktiv|veröffentlicht|sichtbar|lieferbar|verfügbar|vorrätig|(?:是否)?(?:上架|在售|启用)|已发布|有货)(?: (?:on |for |\().*|\W*)$/i,
   dropsIf:
     /^(?:is )?(?:draft|archived|discontinued|hidden|deleted|disabled|inactive|excluded?|sold out|entwurf|archiviert|inaktiv|gesperrt|ausverkauft|(?:是否|已)?(?:下架|停售|停产))\W*$/i,
 };

@@ -1,75 +1,67 @@
-import { filledColumns, type FilledColumn } from '../columns/header.js';
-import { reviewOf, sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
+import { readingOf, sheetOf } from '../columns/opened-file.js';
 import { notesOf } from '../columns/sheets.js';
 import type { Cell } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
 import { currenciesIn } from './currency.js';
 import type { ErrorKind } from './error-kind.js';
+import type { ItemRow } from './item-rows.js';
 import { readNumber, type DecimalMark } from './number-text.js';
-import { hasCurrencies, hasDiscounts } from './other-product-columns.js';
-import { productLayout, type Field } from './product-columns.js';
-import { textOf } from './product-rows.js';
+import { gross, net } from './product-columns.js';
+import { cents, productLayout, type ProductFile } from './product-layout.js';
+import { isPositive, textOf } from './product-rows.js';
 import { decimalsOf, type Rules } from './read-numbers.js';
 
-export type PriceField = 'price' | 'listPrice';
+export type PriceField = 'price' | 'salePrice' | 'listPrice';
 
 /** Something outside of the cells that may change the prices. The reply `yes` applies it. */
 export interface PriceDoubt {
-  about: 'cents' | 'net' | 'discount' | 'ended' | 'upcoming';
+  about: 'cents' | 'net';
   /** Names the reply. After another column is chosen for the price, the question is a new one. */
   key: string;
   /** The heading or note that says it. Empty if there is none. */
   source: string;
   /** Absent: the merchant must answer. */
   usual?: 'yes' | 'no';
-  /** Of a discount. */
-  column?: number;
 }
 
 /** What a file says about its prices, outside of their cells. */
 export interface PriceTerms {
   doubts: readonly PriceDoubt[];
+  /** One of the doubts, which each file has. */
+  net: PriceDoubt;
   heads: Readonly<Record<PriceField, string>>;
-  currencyColumn: FilledColumn | undefined;
   /** Titles and notes that speak of prices. */
   notes: readonly string[];
 }
 
-const cents = /(?<![a-z])(?:(?:euro)?cents?|ct|pence|rappen|fen|minor)(?![a-z])|[(（:：_\s/]分(?!\p{L})/iu;
-const net =
-  /(?<![a-z])(?:net(?:to)?(?![a-z])(?!.(?:weight|\d))|nettopreis|ex(?:[ck]l\w*)?\.?.(?:vat|tax|gst|mwst|ust)|zzgl\.?.{1,12}(?:mwst|ust)|(?:without|before|plus|ohne|\+).?(?:vat|tax|mwst|ust))|不含税|未税|税前/i;
-const gross = /gross|brutto|in[ck]l|(?<!不)含税/i;
 const aboutPrices = /price|preis|amount|beträge|currency|währung|vat|mwst|价|金额|单位|币种/i;
 
-export function priceTermsOf(file: OpenedFile<Field>): PriceTerms {
+export function priceTermsOf(file: ProductFile, rows: readonly ItemRow[]): PriceTerms {
   const sheet = sheetOf(file);
-  const { at, columns } = file.header;
-  const headOf = (field: Field): string => textOf(sheet.rows[at]?.cells[columns[field] ?? -1]);
-  const heads = { price: headOf('price'), listPrice: headOf('listPrice') };
-  const others = filledColumns(sheet, at).filter((column) => !Object.values(columns).includes(column.at));
+  const { at } = file.header;
+  const { fields, otherSheets } = readingOf(productLayout, file);
+  const headOf = (field: PriceField): string => textOf(sheet.rows[at]?.cells[fields[field] ?? -1]);
+  const heads = { price: headOf('price'), salePrice: headOf('salePrice'), listPrice: headOf('listPrice') };
   // A cover sheet can have the terms of the whole price list.
-  const covers = reviewOf(productLayout, file).otherSheets.flatMap((other) => notesOf(other, other.rows.length));
+  const covers = otherSheets.flatMap((other) => notesOf(other, other.rows.length));
   const notes = [...notesOf(sheet, at), ...covers].filter((note) => aboutPrices.test(note));
   const doubts: PriceDoubt[] = [];
   const doubt = (about: PriceDoubt['about'], source: string | undefined, more: Partial<PriceDoubt> = {}): void => {
-    if (source !== undefined) doubts.push({ about, source, key: `${about} ${columns.price} ${source}`, ...more });
+    if (source !== undefined) doubts.push({ about, source, key: `${about} ${fields.price} ${source}`, ...more });
   };
   const noteWith = (words: RegExp): string | undefined => notes.find((note) => words.test(note));
   if (cents.test(heads.price)) doubt('cents', heads.price, { usual: 'yes' });
   else doubt('cents', noteWith(cents));
-  if (net.test(heads.price)) doubt('net', heads.price);
-  else if (sheet.known?.mayBeNet) {
-    // Shops that enter net prices need more decimals to arrive at round prices with VAT.
-    const isLikely = sheet.rows.some(({ cells }) => /[.,]\d{2,}[1-9]$/.test(String(cells[columns.price ?? -1])));
-    doubt('net', '', isLikely ? {} : { usual: 'no' });
-  } else if (!gross.test(heads.price)) doubt('net', noteWith(net));
-  for (const { head, at: column } of others.filter(hasDiscounts)) doubt('discount', head, { column });
-  if (sheet.rows.some(({ offer }) => offer === 'ended')) doubt('ended', '', { usual: 'yes' });
-  if (sheet.rows.some(({ offer }) => offer === 'upcoming')) doubt('upcoming', '');
-  return { doubts, heads, notes, currencyColumn: others.find(hasCurrencies) };
+  const saysNet = net.test(heads.price) ? heads.price : gross.test(heads.price) ? undefined : noteWith(net);
+  // Shops that enter net prices need more decimals to arrive at round prices with VAT.
+  const looksNet = rows.some(
+    ({ values }) => typeof values.price === 'string' && /^\d+[.,]\d{3,}[1-9]0*$/.test(values.price),
+  );
+  doubt('net', saysNet ?? '', saysNet !== undefined || looksNet ? {} : { usual: 'no' });
+  return { doubts, heads, notes, net: doubts.find(({ about }) => about === 'net')! };
 }
 
-export const replyTo = ({ replies }: OpenedFile<Field>, { key, usual }: PriceDoubt): string | undefined =>
+export const replyTo = ({ replies }: ProductFile, { key, usual }: PriceDoubt): string | undefined =>
   replies?.[key] ?? usual;
 
 /** A price as buyers pay it. */
@@ -83,7 +75,7 @@ export class Pricing {
   private readonly applied: readonly PriceDoubt[];
 
   constructor(
-    private readonly file: OpenedFile<Field>,
+    private readonly file: ProductFile,
     private readonly terms: PriceTerms,
     private readonly rules: Rules,
     private readonly markOf: () => DecimalMark | null,
@@ -91,17 +83,18 @@ export class Pricing {
     this.applied = terms.doubts.filter((doubt) => replyTo(file, doubt) === 'yes');
   }
 
-  /** Whether the shop's regular price replaces its sale price. */
-  isRegular({ offer }: FieldRow<Field>): boolean {
-    return this.applied.some(({ about }) => about === offer);
+  /** Whether buyers pay the sale price of a row. Shops write 0 if there is none. */
+  isOnSale(row: ItemRow): boolean {
+    const { salePrice = '', price = '' } = row.values;
+    return isPositive(salePrice) && salePrice !== price && !row.isOffSale;
   }
 
   /** The currencies that the cell, its format, its row or its heading names. Undefined if none does. */
-  currenciesOf(row: FieldRow<Field>, field: PriceField): readonly string[] | undefined {
-    const inRow = textOf(row.cells[this.terms.currencyColumn?.at ?? -1]);
-    const format = row.units?.[this.file.header.columns[field] ?? -1] ?? '';
+  currenciesOf(row: ItemRow, field: PriceField): readonly string[] | undefined {
+    const inRow = textOf(row.values.currency);
+    const format = row.units?.[readingOf(productLayout, this.file).fields[field] ?? -1] ?? '';
     // The merchant has answered for the heading of the price.
-    const head = field === 'listPrice' ? this.terms.heads.listPrice : '';
+    const head = field === 'price' ? '' : this.terms.heads[field];
     const named = [row.values[field] ?? '', format, head]
       .filter((text) => text !== '')
       .map(currenciesIn)
@@ -110,44 +103,48 @@ export class Pricing {
     return named.find((one) => !one.includes(this.rules.currency ?? '')) ?? named[0];
   }
 
-  priceOf(row: FieldRow<Field>, field: PriceField): FinalPrice {
+  priceOf(row: ItemRow, field: PriceField): FinalPrice {
     const cell = row.values[field] ?? '';
     const factor = this.factorOf(row, field);
-    if (factor === 1 || !/\p{N}/u.test(String(cell))) return { cell };
+    const surcharge =
+      field !== 'listPrice' && /[1-9]/.test(textOf(row.values.surcharge)) ? textOf(row.values.surcharge) : '';
+    if ((factor === 1 && surcharge === '') || !/\p{N}/u.test(String(cell))) return { cell };
     if (typeof factor === 'string') return { cell, unclear: factor };
     const decimals = decimalsOf(this.rules.currency);
     const isWhole = this.isInCents(field) && /^\d{1,3}(?:[.,]\d{3})+$/.test(String(cell));
     // Net prices have further decimals, which count before VAT is added.
     const precision = isWhole ? 0 : 6;
     const read = readNumber(cell, precision, this.markOf());
-    if (typeof read === 'string') return { cell, unclear: 'no-number' };
+    const added = readNumber(surcharge.replace(/^[-+]/, '') || 0, precision, this.markOf());
+    if (typeof read === 'string' || typeof added === 'string') return { cell, unclear: 'no-number' };
     // `12.90` among cents is probably in euros.
     if (this.isInCents(field) && read.value % 10 ** precision !== 0) return { cell, unclear: 'too-precise' };
-    const minor = Number((read.value * factor * 10 ** (decimals - precision)).toPrecision(12));
+    const sum = read.value + (surcharge.startsWith('-') ? -added.value : added.value);
+    const minor = Number((sum * factor * 10 ** (decimals - precision)).toPrecision(12));
     return { cell: Math.round(minor) / 10 ** decimals };
   }
 
   private isInCents(field: PriceField): boolean {
     const { heads } = this.terms;
     const doubt = this.applied.find(({ about }) => about === 'cents');
-    if (field === 'price') return doubt !== undefined;
+    if (field !== 'listPrice') return doubt !== undefined;
     return cents.test(heads.listPrice) || (doubt !== undefined && doubt.source !== heads.price);
   }
 
-  private factorOf(row: FieldRow<Field>, field: PriceField): number | ErrorKind {
+  private factorOf(row: ItemRow, field: PriceField): number | ErrorKind {
     let factor = this.isInCents(field) ? 10 ** -decimalsOf(this.rules.currency) : 1;
-    for (const { about, column = -1, source } of this.applied) {
-      if (about === 'discount' && field === 'price') {
-        const rest = restAfter(textOf(row.cells[column]));
-        if (rest === null) return 'no-number';
-        factor *= rest;
-      }
-      // A recommended price includes VAT, unless its own heading or the shop's setting says otherwise.
-      if (about === 'net' && (field === 'price' || source === '' || net.test(this.terms.heads.listPrice))) {
-        const rate = readTaxRate(row.values.taxRate) ?? readTaxRate(this.rules.taxRate);
-        if (typeof rate !== 'number') return 'net';
-        factor *= 1 + rate / 100;
-      }
+    const { heads } = this.terms;
+    if (field === 'price' && !row.isOffSale && !this.isOnSale(row)) {
+      const rest = restAfter(textOf(row.values.discount));
+      if (rest === null) return 'no-number';
+      factor *= rest;
+    }
+    const source = this.applied.find(({ about }) => about === 'net')?.source;
+    // A recommended price includes VAT, unless its own heading or the shop's setting says otherwise.
+    if (source !== undefined && (field !== 'listPrice' || source === '' || net.test(heads.listPrice))) {
+      const rate = readTaxRate(row.values.taxRate) ?? readTaxRate(this.rules.taxRate);
+      if (typeof rate !== 'number') return 'net';
+      factor *= 1 + rate / 100;
     }
     return factor;
   }

@@ -1,8 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { findHeader } from '../columns/header.js';
-import { openWorkbook } from '../columns/opened-file.js';
+import { openWorkbook, readingOf } from '../columns/opened-file.js';
 import type { Cell, Sheet } from '../sheet.js';
-import { productLayout } from './product-columns.js';
+import { productLayout } from './product-layout.js';
 
 const sheetOf = (...rows: Cell[][]): Sheet => ({
   name: 'A',
@@ -10,16 +9,17 @@ const sheetOf = (...rows: Cell[][]): Sheet => ({
   units: [],
   hidden: [],
 });
-const guess = (heads: string) => {
-  const cells = heads.split(';');
-  return findHeader(
-    productLayout,
+function read(sheet: Sheet) {
+  const file = openWorkbook(productLayout, 'A', { sheets: [sheet], encoding: null });
+  return { ...readingOf(productLayout, file), at: file.header.at };
+}
+const guess = (heads: string) =>
+  read(
     sheetOf(
-      cells,
-      cells.map(() => '1'),
+      heads.split(';'),
+      heads.split(';').map(() => '2'),
     ),
-  ).columns;
-};
+  ).fields;
 
 describe('the columns of an assortment', () => {
   it.each([
@@ -43,7 +43,7 @@ describe('the columns of an assortment', () => {
   });
 
   it('tells the price from the old one if the headings do', () => {
-    expect(guess('SKU;Name;Price;Sale price')).toEqual({ skuId: 0, title: 1 });
+    expect(guess('SKU;Name;Price;Sale price')).toEqual({ skuId: 0, title: 1, price: 2, salePrice: 3 });
     expect(guess('Artikel-Nr.;Name;Aktionspreis EUR;Unverbindliche Preisempfehlung')).toMatchObject({
       price: 2,
       listPrice: 3,
@@ -53,13 +53,13 @@ describe('the columns of an assortment', () => {
 
   it('are under titles and notes', () => {
     const sheet = sheetOf(['Preisliste Herbst'], ['Stand: 1.9.', ''], ['SKU', 'Titel', 'Preis'], ['a', 'b', 1]);
-    expect(findHeader(productLayout, sheet)).toMatchObject({ at: 2, columns: { skuId: 0, title: 1, price: 2 } });
+    expect(read(sheet)).toMatchObject({ at: 2, fields: { skuId: 0, title: 1, price: 2 } });
   });
 
-  it('are not guessed in an unknown language, but their header is found', () => {
-    const sheet = sheetOf(['Hinnasto'], ['Koodi', 'Kuvaus', 'Hinta'], ['a-1', 'Pannu', 12]);
-    const { at, columns, questions } = findHeader(productLayout, sheet);
-    expect([at, columns, questions.map(({ field }) => field)]).toEqual([1, {}, ['title', 'price', 'quota']]);
+  it('are guessed by their cells in an unknown language', () => {
+    const sheet = sheetOf(['Hinnasto'], ['Koodi', 'Kuvaus', 'Hinta', 'Varasto'], ['a-1', 'Pannu', '12,50', 4]);
+    const { at, doubts } = read(sheet);
+    expect([at, doubts]).toEqual([1, ['unused 0', 'title 1', 'price 2', 'quota 3']]);
   });
 
   it('are in the sheet that looks most like an assortment', () => {

@@ -1,10 +1,10 @@
-import type { FieldRule, Layout } from '../columns/layout.js';
-import { otherColumns } from './other-product-columns.js';
+import type { FieldRule } from '../columns/layout.js';
+import { endWords, startWords } from '../columns/row-groups.js';
 
 /** What tells the variants of a product apart, such as size and colour. */
 export const optionFields = ['option1', 'option2', 'option3'] as const;
 
-/** What a column of an assortment can be. `perAccount` is the limit of the whole product, and `variantLimit` that of one variant. */
+/** What an item has. `perAccount` is the limit of the whole product, and `variantLimit` that of one variant. */
 export const fields = [
   'skuId',
   'title',
@@ -20,30 +20,59 @@ export const fields = [
 ] as const;
 export type Field = (typeof fields)[number];
 
+/** What a column of a file can be. An item gets its fields from several of them, and from other rows. */
+export type FileField =
+  | Exclude<Field, (typeof optionFields)[number]>
+  | 'parent'
+  | 'option'
+  | 'optionName'
+  | 'currency'
+  | 'salePeriod'
+  | 'salePrice'
+  | 'discount'
+  | 'surcharge'
+  | 'tracked';
+
+export const sizeHeadings =
+  'size sizes availablesizes shoesize größe größen groesse grösse taille talla taglia maat rozmiar размер 尺码 尺寸 尺碼 码数 鞋码 サイズ';
+export const colourHeadings =
+  'colour color colours colors farbe farben couleur colore kleur kolor цвет 颜色 顏色 颜色分类 色 カラー';
+export const net =
+  /(?<![a-z])(?:net(?:to)?(?![a-z])(?!.(?:weight|\d))|nettopreis|ex(?:[ck]l\w*)?\.?.(?:vat|tax|gst|mwst|ust)|(?:vat|tax).?ex[ck]l|ht(?![a-z])|zzgl\.?.{1,12}(?:mwst|ust)|(?:without|before|plus|ohne|\+).?(?:vat|tax|mwst|ust))|不含税|未税|税前/i;
+export const gross = /gross|brutto|in[ck]l|\bttc\b|(?<!不)含税/i;
+
 /** A number, perhaps with a currency or a unit. No date, and no percentage. */
 const number = /^[^\d%]{0,5}\d[\d.,'’\s]*[^\d%折]{0,12}$/u;
-const priceWords = /price|preis|prix|precio|prezzo|preço|prijs|pris\b|cena|цена|[价價価]|가격/iu;
+const priceWords = /price|preis|prix|\btarif\b|precio|prezzo|preço|prijs|pris\b|cena|цена|[价價価]|가격/iu;
 const unitWords =
   /qty|quant|stock|units|pieces|pcs|inventor|availab|alloc|quota|on ?hand|menge|anzahl|bestand|stück|kontingent|voorraad|aantal|cantidad|ilość|колич|остат|[数數量]|库存|庫存|在庫|名额|配额|재고/iu;
 /** Columns with these words have the price or the units of the sale, if they have numbers. */
 const saleWords =
   /sale|deal|promo|offer|flash|special|discount|\bnow\b|\bnew\b|aktion|angebot|秒杀|活动|促销|抢购|优惠|セール/iu;
+const both = (one: RegExp, other: RegExp): RegExp => new RegExp(`^(?=.*(?:${one.source})).*(?:${other.source})`, 'iu');
 const saleWithout = (other: RegExp): RegExp => new RegExp(`^(?!.*(?:${other.source})).*(?:${saleWords.source})`);
 const either = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'), 'iu');
 
 /** A remark can change what a known heading means: `Price (per 100)`, `Stock / Berlin`. These ones are understood. */
 const unknownRemark =
-  /[([（【/|]\s*(?!\s|(?:in )?(?:\p{Sc}|(?:euro?|usd|gbp|cny|rmb|chf|cad|aud|jpy|hkd|sek|nok|dkk|pln|czk|cents?|ct|pence|pcs|pieces?|units?|each|stk|gross|brutto|net|netto|in[ck]l|ex[ck]l|zzgl|k|box|boxes|cases?|cartons?|kartons?|dozen)\b|stück|不?含税|[元円分件个双千万萬箱打]))/u;
+  /[([（【/|]\s*(?!\s|(?:in )?(?:\p{Sc}|(?:euro?|usd|gbp|cny|rmb|chf|cad|aud|jpy|hkd|sek|nok|dkk|pln|czk|cents?|ct|pence|pcs|pieces?|units?|each|stk|gross|brutto|net|netto|tax|vat|ht|ttc|in[ck]l\w*|ex[ck]l|zzgl|k|box|boxes|cases?|cartons?|kartons?|dozen)\b|stück|不?含税|[元円分件个双千万萬箱打]))/iu;
 
-/** Headings as merchants write them. */
-const rules: Readonly<Record<Field, FieldRule>> = {
+const perPack = /[([（【/|].*(?:\d|\b(?:per|pro|je)\b|每)/i;
+
+/** Headings as merchants write them. If a column fits two fields, the earlier one gets it. */
+export const rules: Readonly<Record<FileField, FieldRule>> = {
+  parent: {
+    headings: 'handle urlhandle handleid parent',
+    words: /\bparent\b|übergeordnet|父级|句柄/i,
+    otherWords: /categor|kategor|child/i,
+  },
   skuId: {
-    headings: `sku skuid skunumber articlenumber articleno itemnumber itemno itemcode productcode productnumber
-      productid stockcode partnumber modelnumber reference ref artikelnummer artikelnr artikel-nr artnr artno styleno stylenumber stylecode
+    headings: `sku variantsku skuid skunumber articlenumber articleno itemnumber itemno itemcode productcode productnumber
+      stockcode partnumber modelnumber reference ref artikelnummer artikelnr artikel-nr artnr artno styleno stylenumber stylecode
       art.-nr. art.nr. bestellnummer bestellnr produktnummer produktnr materialnummer sachnummer 货号 商品货号 商品编码
       商品编号 产品编号 产品编码 商家编码 编码 编号 款号 型号 référence réf codearticle referencia código codigo codice codicearticolo
       артикул 品番 商品コード 상품코드 indeks numerkatalogowy`,
-    fallbacks: 'ean gtin barcode upc 条码 条形码 id style',
+    fallbacks: 'ean gtin barcode upc 条码 条形码 id productid style',
     // A style can also be a word, such as `Slim`.
     fallbackCells: /^(?!\p{Lu}?[\p{Ll} ]+$)/u,
     words: /\bsku\b|(?:article|artikel|item|product).?(?:n[or]|num|code)|货号|编码|编号/i,
@@ -59,41 +88,62 @@ const rules: Readonly<Record<Field, FieldRule>> = {
     otherWords: /brand|vendor|supplier|categor|option|file|seo|shop|店铺|品牌|分类|规格/i,
     need: 'required',
   },
-  option1: {
-    headings:
-      'size sizes availablesizes shoesize größe größen groesse grösse taille talla taglia maat rozmiar размер 尺码 尺寸 尺碼 码数 鞋码 サイズ option1',
+  option: {
+    headings: `${sizeHeadings} ${colourHeadings} option1 option2 option3 variant variation option options attributes style flavour
+      flavor variante ausführung 规格 規格 商品规格 款式 口味 销售属性 规格属性 sku属性 sku规格 规格名称`,
+    isRepeated: true,
   },
-  option2: {
-    headings:
-      'colour color colours colors farbe farben couleur colore kleur kolor цвет 颜色 顏色 颜色分类 色 カラー option2',
+  optionName: { headings: '', isRepeated: true },
+  currency: { headings: 'currency currencycode curr ccy währung waehrung devise 币种 货币 幣別' },
+  salePeriod: {
+    headings: 'onsale',
+    words: both(/\bsale\b|special|discount|promo|angebot|aktion|rabatt|促销|活动/, either(startWords, endWords)),
+    cells: /^\d{1,4}[-/.年]\d{1,2}[-/.月]\d/,
+    isRepeated: true,
   },
-  option3: {
-    headings: `variant variation option options attributes style flavour flavor variante ausführung 规格 規格 商品规格 款式 口味
-      销售属性 规格属性 sku属性 sku规格 规格名称 option3`,
+  discount: {
+    headings: '',
+    words: /discount|\boff\b|markdown|reduction|rabatt|nachlass|折扣|优惠/i,
+    // The price may have the discount already.
+    doubts: /./,
+    cells: /\d\s*[%％折]$/,
+    isCostly: true,
   },
+  salePrice: {
+    headings: `saleprice flashprice flashsaleprice dealprice offerprice promoprice promotionprice specialprice
+      discountprice discountedprice actionprice aktionspreis angebotspreis sonderpreis salepreis prixpromo
+      活动价 秒杀价 促销价 促销价格 特价 优惠价 折后价 到手价 抢购价 秒杀价格 活动价格`,
+    words: both(priceWords, saleWords),
+    otherWords: /%|percent|wholesale|sales/i,
+    doubts: perPack,
+    remarks: unknownRemark,
+    cells: number,
+    isCostly: true,
+  },
+  surcharge: { headings: '', words: /^(?:surcharge|aufpreis|加价)$/i, cells: /\d/, isCostly: true },
   price: {
-    headings: `saleprice salesprice flashprice flashsaleprice dealprice offerprice promoprice promotionprice
-      specialprice discountprice discountedprice actionprice aktionspreis angebotspreis sonderpreis salepreis
-      活动价 秒杀价 促销价 特价 优惠价 折后价 到手价 抢购价 sellingprice unitprice price verkaufspreis vk vkpreis vk-preis vkbrutto
-      bruttopreis preisbrutto preis 售价 销售价 现价 单价 价格 价钱 prixpromo prix precio prezzo preço cena цена 価格 販売価格 가격
-      retailprice 零售价 秒杀价格 活动价格 價格 售價`,
+    headings: `price variantprice salesprice sellingprice unitprice verkaufspreis vk vkpreis vkbrutto bruttopreis
+      preisbrutto preis 售价 销售价 现价 单价 价格 价钱 prix precio prezzo preço cena цена 価格 販売価格 가격 價格 售價
+      retailprice regularprice normalprice normalpreis regulärerpreis 零售价 常规售价`,
     words: either(priceWords, saleWithout(unitWords), /cost|\b[ev]k\b|netto|brutto|成本/),
-    otherWords: /%|percent/i,
-    doubts: either(/cost|purchase|wholesale|supplier|einkauf|\bek\b|成本|进货|批发/, unknownRemark),
+    otherWords: /%|percent|compare|msrp|weight|gewicht/i,
+    prefers: both(priceWords, gross),
+    avoids: net,
+    doubts: either(/cost|purchase|wholesale|supplier|einkauf|\bek\b|成本|进货|批发/, perPack),
+    remarks: unknownRemark,
+    someCell: /[1-9]/,
     cells: number,
     signs: /\p{Sc}|元|円|\b(?:EUR|USD|CHF|GBP)\b/u,
     isCostly: true,
     need: 'required',
   },
   listPrice: {
-    headings: `listprice rrp msrp srp originalprice regularprice normalprice retailprice compareatprice wasprice
+    headings: `listprice rrp msrp srp originalprice regularprice normalprice retailprice compareatprice variantcompareatprice vergleichspreis wasprice
       oldprice uvp uvpe unverb. unverbindlichepreisempfehlung preisempfehlung listenpreis normalpreis
       regulärerpreis altpreis alterpreis streichpreis stattpreis statt 原价 市场价 划线价 吊牌价 零售价 建议零售价 官方价 日常价
       prixconseillé prixbarré precioanterior prezzodilistino cenaregularna 定価 compareprice formerprice
-      previousprice was`,
-    // Beside `Sale price`, this is the usual price.
-    fallbacks: 'price preis 价格 售价 销售价',
-    words: /^(?:price|preis|价格)\W*(?:regular|list|old|original|normal|regulär|alt|原价|日常)/i,
+      previousprice was 常规售价`,
+    words: /^(?:price|preis|价格)\W*(?:regular|list|old|original|normal|regulär|alt|原价|日常)|msrp/i,
     cells: number,
   },
   taxRate: {
@@ -106,18 +156,23 @@ const rules: Readonly<Record<Field, FieldRule>> = {
   quota: {
     headings: `quantity qty quota units pieces pcs stock instock available availability inventory menge anzahl stück
       stückzahl stk bestand lagerbestand verfügbar kontingent 数量 库存 活动库存 秒杀库存 库存数量 件数 quantité qté cantidad
-      quantità ilość количество кол-во 数 在庫 수량 秒杀数量 活动数量 數量 庫存 在庫数 stockquantity stockqty`,
+      quantità ilość количество кол-во 数 在庫 수량 秒杀数量 活动数量 數量 庫存 在庫数 stockquantity stockqty
+      inventoryquantity variantinventoryqty lager`,
     words: either(unitWords, saleWithout(priceWords), /amount|\bcount\b/),
-    otherWords: /%|percent|weight|low.?stock|重量|容量|销量/i,
-    doubts: either(/sold|reserved|ordered|min|已售/, unknownRemark),
+    otherWords: /%|percent|weight|low.?stock|geringe|alert|notify|\bmin|\bmax|discount(?!ed)|tax|不足|重量|容量|销量/i,
+    prefers: both(unitWords, saleWords),
+    doubts: either(/sold|reserved|ordered|已售/, perPack),
+    remarks: unknownRemark,
+    // Other columns about stock have 0 or 1 for no and yes.
+    someCell: /[2-9]|1\d/,
     cells: /^[\d０-９][^%折€$£¥元]{0,20}$/u,
     isCostly: true,
-    need: 'wanted',
   },
+  tracked: { headings: '', words: both(/track/, unitWords), cells: /^(?:\D+|[01])$/ },
   perAccount: {
     headings: `limit productlimit limitperproduct limitperperson limitpercustomer limitperaccount perperson percustomer peraccount maxperperson
       maxpercustomer maxperorder purchaselimit limitproperson limitprokunde maxproperson maxprokunde properson
-      prokunde höchstmenge 限购 限购数量 每人限购 每人限购数量 单人限购 限购件数 商品限购`,
+      prokunde höchstmenge 限购 限购数量 每人限购 每人限购数量 单人限购 限购件数 商品限购 soldindividually? nureinzelnverkaufen? 单独出售？`,
     words: /(?:per|pro|each|je).?(?:person|customer|buyer|account|user|kunde)|限购|限購/i,
     isCostly: true,
   },
@@ -130,14 +185,13 @@ const rules: Readonly<Record<Field, FieldRule>> = {
       bildlink foto produktbild 图片 图片链接 图片地址 主图 主图链接 商品图片 产品图片 imagen immagine zdjęcie фото 画像 images pictures
       photos bilder`,
     words: /image|picture|photo|bild|图片|主图|画像/i,
-    cells: /\/|\.\w{3,4}$/,
+    cells: /^https?:\/\//i,
+    isRepeated: true,
   },
   description: {
-    headings: `description productdescription details longtext beschreibung produktbeschreibung langtext
+    headings: `description productdescription body details longtext beschreibung produktbeschreibung langtext
       beschreibungstext 描述 商品描述 产品描述 详情 说明 卖点 descripción descrizione opis описание`,
     words: /description|beschreibung|描述|详情/i,
-    otherWords: /seo|meta/i,
+    otherWords: /seo|meta|option|image/i,
   },
 };
-
-export const productLayout: Layout<Field> = { fields, rules, others: otherColumns };

@@ -30,6 +30,9 @@ export function textOf(cell: Cell | undefined): string {
   return typeof cell === 'number' || plain.test(text) ? text : cellText(text);
 }
 
+/** Whether a cell has a number above 0. */
+export const isPositive = (cell: Cell | undefined): boolean => /^[^-−]*[1-9１-９]/.test(textOf(cell));
+
 export const oneLine = (text: string): string =>
   text === '' || plain.test(text)
     ? text
@@ -37,6 +40,16 @@ export const oneLine = (text: string): string =>
         .normalize()
         .replaceAll(/[\s\p{Cc}]+/gu, ' ')
         .trim();
+
+export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (groups.has(key)) groups.get(key)!.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
 
 /** A typed value is final: what the file says about the old one does not count for it. */
 export function withTyped(row: ProductRow, typed: Partial<Record<Field, string>>): ProductRow {

@@ -11,7 +11,7 @@ export interface Rules {
   currency: string | null;
   /** The merchant's answer to what `1.000` means. Null: the other numbers decide. */
   mark: DecimalMark | null;
-  /** The units of each product, if no column has them. */
+  /** The units of each item for which the file has none. */
   quota: number | null;
   /** What a word behind a number multiplies it by: 24 for `箱`. */
   factors?: Readonly<Record<string, number>>;
@@ -44,7 +44,6 @@ export interface NumberList {
   rules: Rules;
   /** The decimal mark that the numbers show. */
   shownMark: DecimalMark | null;
-  hasQuotas: boolean;
   doubts: Doubt[];
 }
 
@@ -156,8 +155,7 @@ export function readCount(
   if (unclear) return error(field, unclear);
   // Shops count below zero when they have sold more than they had.
   if (field === 'quota' && /^[-−]\d+$/.test(text)) return error(field, 'below-zero') ?? 0;
-  if (text === '')
-    return list.hasQuotas || quota === null ? error(field, row.isShifted ? 'shifted' : 'missing') : quota;
+  if (text === '') return row.isShifted || quota === null ? error(field, row.isShifted ? 'shifted' : 'missing') : quota;
   const count = readCell(row, field, list, error);
   return count === 0 && field !== 'quota' ? null : count;
 }

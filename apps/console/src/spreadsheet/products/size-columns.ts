@@ -1,8 +1,9 @@
-import { filledColumns, namedHeaderAt, type FilledColumn } from '../columns/header.js';
+import type { FilledColumn } from '../columns/column.js';
+import { filledColumns, namedHeaderAt } from '../columns/header.js';
 import { hasWord } from '../columns/layout.js';
 import { moved } from '../columns/sheets.js';
 import { placeOf, type Sheet, type SheetRow } from '../sheet.js';
-import { productLayout } from './product-columns.js';
+import { productLayout } from './product-layout.js';
 import { textOf } from './product-rows.js';
 import { isSize } from './sizes.js';
 
@@ -17,14 +18,15 @@ const sizeOf = (head: string): string => head.replace(prefix, '');
 
 /** Turns a sheet with the units of each size in a column into one with a row for each size. Other sheets stay as they are. */
 export function fromSizeColumns(sheet: Sheet): Sheet {
-  const at = sheet.known ? -1 : namedHeaderAt(productLayout, sheet);
+  const at = namedHeaderAt(productLayout, sheet);
   const header = sheet.rows[at];
   if (!header?.cells.some((cell) => isSize(sizeOf(textOf(cell))))) return sheet;
   const columns = filledColumns(sheet, at);
   const sizes = columns.filter(({ head }) => isSize(sizeOf(head)));
   if (!areSizes(sizes, columns)) return sheet;
   const below = sheet.rows.slice(at + 1);
-  const kept = columns.filter((column) => !sizes.includes(column) && !isSum(column, sizes, below));
+  const sums = columns.filter((column) => !sizes.includes(column) && isSum(column, sizes, below));
+  const kept = columns.filter((column) => !sizes.includes(column) && !sums.includes(column));
   const sources = kept.map((column) => column.at);
   const shared = kept.map((_, column) => column);
   const wasHidden = new Set(sheet.hidden);
@@ -49,6 +51,7 @@ export function fromSizeColumns(sheet: Sheet): Sheet {
     ...sheet,
     hidden,
     sizes: sizes.map(({ head }) => sizeOf(head)),
+    sums: sums.map(({ head }) => head),
     rows: [...sheet.rows.slice(0, at), { number: header.number, cells: heads }, ...rows],
   };
 }

@@ -43,3 +43,14 @@ function rangeOf(from: string, to: string): string[] {
   const length = Number(to) - Number(from) + 1;
   return from !== '' && length <= rangeMax ? Array.from({ length }, (_, at) => String(Number(from) + at)) : [];
 }
+
+/** The options in a cell that names them: `颜色分类:黑色;鞋码:41`, `size=S,color=Grey`, or `Name=Size|Value=S`. */
+export function pairsIn(text: string): { name: string; value: string }[] {
+  if (!/[:：=]/.test(text)) return [];
+  const parts = text
+    .replaceAll(/(?:Type=[^|]*\|)?Name=([^|]*)\|Value=([^|:]*)[^|]*/g, '$1=$2')
+    .split(/[;；|，,](?=[^;；|，,:：=]+[:：=])/);
+  const pairs = parts.map((part) => /^\s*([^:：=]+?)\s*[:：=]\s*(.*?)[;；]?$/s.exec(part));
+  if (!pairs.every((pair) => pair !== null) || isSize(pairs[0]![1]!)) return [];
+  return pairs.map(([, name = '', value = '']) => ({ name, value }));
+}

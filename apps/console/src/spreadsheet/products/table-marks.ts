@@ -1,29 +1,24 @@
-import type { FieldRow } from '../columns/opened-file.js';
-import type { Field } from './product-columns.js';
-import { textOf } from './product-rows.js';
-
-type Row = FieldRow<Field>;
+import type { Cell } from '../sheet.js';
+import { textOf, type ProductRow } from './product-rows.js';
 
 const ditto = /^(?:["”“〃„]|''|-?"-|dto\.?|do\.|ditto|dito|idem|same as above|as above|s\. ?o\.|wie oben|同上)$/i;
-const sumWord = /\b(?:(?:sub)?total|sum|gesamt\w*)\b|summe\b|合计|小计|总计/i;
+export const sumWord = /\b(?:(?:sub)?total|sum|gesamt\w*)\b|summe\b|合计|小计|总计/i;
 
-/** Gives each cell with a ditto mark, such as `〃` or `同上`, the value above it. */
-export function withoutDittos(rows: readonly Row[]): Row[] {
-  let above: Row['values'] = {};
-  return rows.map((row) => {
-    const marked = (Object.keys(row.values) as Field[]).filter((field) => ditto.test(textOf(row.values[field])));
-    const repeated = Object.fromEntries(marked.map((field) => [field, above[field] ?? '']));
-    const read = marked.length > 0 ? { ...row, values: { ...row.values, ...repeated } } : row;
-    above = read.values;
-    return read;
-  });
+/** For the rows of a table, one after the other: gives each cell with a ditto mark, such as `〃` or `同上`, the value above it. */
+export function dittoReader(): (cells: readonly Cell[]) => readonly Cell[] {
+  const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell !== '' && ditto.test(cell.trim());
+  let above: readonly Cell[] = [];
+  return (cells) => {
+    above = cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? '') : cell)) : cells;
+    return above;
+  };
 }
 
 /**
  * The numbers of the rows that add up others, such as `Total kitchen`. A product can be called `Total Care`, so the units of such a row
  * must also be the sum of several rows above it.
  */
-export function sumRows(rows: readonly { number: number; values: Row['values'] }[]): Set<number> {
+export function sumRows(rows: readonly ProductRow[]): Set<number> {
   const sums = new Set<number>();
   /** The units of the first products: of none, of one, of two and so on. */
   const unitsOfFirst = [0];

@@ -1,11 +1,10 @@
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { accountLayout, codeLayout, courierLayout } from '../lists/list-layouts.js';
-import { productLayout } from '../products/product-columns.js';
+import { productLayout } from '../products/product-layout.js';
 import type { Sheet } from '../sheet.js';
-import { headerAt } from './header.js';
 import { headingsIn, type Layout } from './layout.js';
-import { isSettled, openWorkbook, withColumn } from './opened-file.js';
+import { isSettled, openWorkbook, readingOf, withMeaning } from './opened-file.js';
 
 const sheetOf = (heads: readonly string[]): Sheet => ({
   name: 'A',
@@ -44,8 +43,9 @@ const layouts: [string, Layout<string>][] = [
   ['couriers', courierLayout],
 ];
 
-it.each(layouts)('if two columns fit a field, the page asks: %s', (_, layout) => {
-  const { fields, rules } = layout;
+it.each(layouts)('if two columns fit a field, neither is dropped without an answer: %s', (_, layout) => {
+  const { rules } = layout;
+  const fields = layout.fields.filter((field) => rules[field]!.headings !== '' && !rules[field]!.isRepeated);
   const listed = (field: string) => headingsIn(rules[field]?.headings);
   const own = (field: string) =>
     listed(field).filter(
@@ -71,11 +71,12 @@ it.each(layouts)('if two columns fit a field, the page asks: %s', (_, layout) =>
       const sheet = sheetOf(columns.map(({ text }) => text));
       const file = {
         ...openWorkbook(layout, 'A', { sheets: [sheet], encoding: null }),
-        header: headerAt(layout, sheet, 0),
+        header: { at: 0 },
       };
-      expect(file.header.questions).toContainEqual({ field, cause: 'several', columns: fitting, isOpen: true });
-      expect([file.header.columns[field], isSettled(layout, file)]).toEqual([undefined, false]);
-      for (const at of fitting) expect(withColumn(layout, file, field, at).header.columns[field]).toBe(at);
+      const rivals = readingOf(layout, file).columns.filter(({ at }) => fitting.includes(at));
+      const isAsked = rivals.some(({ state }) => state === 'open' || state === 'guessed');
+      expect([isAsked, isSettled(layout, file)]).toEqual([true, false]);
+      for (const at of fitting) expect(readingOf(layout, withMeaning(layout, file, at, field)).fields[field]).toBe(at);
     }),
     { seed: 67, numRuns: 150 },
   );

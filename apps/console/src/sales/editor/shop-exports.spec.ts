@@ -1,0 +1,135 @@
+import { describe, expect, it } from '@jest/globals';
+import { readingOf, withMeaning } from '../../spreadsheet/columns/opened-file.js';
+import { productLayout } from '../../spreadsheet/products/product-layout.js';
+import type { Rules } from '../../spreadsheet/products/read-numbers.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
+import { rowsOf, withFile } from './assortment.js';
+import { importWorkbook, type ImportAnswers } from './import-harness.js';
+
+/** Confirms the columns, and expects that exactly these other answers are needed. */
+function imported(text: string, answers: ImportAnswers = {}, rules: Partial<Rules> = {}) {
+  const result = importWorkbook(sampleWorkbook(text), { ...answers, columns: 'yes' }, rules);
+  const asked = result.asked.filter((name) => name !== 'columns');
+  expect([asked, result.open, result.mayContinue]).toEqual([Object.keys(answers), [], true]);
+  return { ...result, oldPrices: result.items.map(({ listPrice }) => listPrice?.amount ?? null) };
+}
+
+describe('the variants of a product', () => {
+  it.each([
+    ['share a title', 'Token,Item,Kind of piece,Price,Qty\nX1,Coat,Short,80,3\nX2,Coat,Long,90,4\nX3,Hat,Regular,20,5'],
+    ['have no title of their own', 'Item,Cut,Price,Qty\nCoat,,,\n,Short,80,3\n,Long,90,4\nHat,,20,5'],
+    [
+      'add their options to the title of their parent',
+      'name,price,qty,extra\nCoat-Short,80,3,"size=Short,eco=1"\nCoat-Long,90,4,"size=Long,eco=1"\nCoat,80,0,eco=1\nHat,20,5,eco=0',
+    ],
+    [
+      'name their parent',
+      'sku,name,parent_sku,size_name,price,quantity\nC,Coat,,,,\nC1,A short coat,C,Short,80,3\nC2,A long coat,C,Long,90,4\nH,Hat,,,20,5',
+    ],
+    [
+      'add a surcharge to the price of their parent',
+      `handleId,name,price,surcharge,inventory,productOptionName1,productOptionType1,productOptionDescription1
+c,Coat,80,,InStock,Length,DROP_DOWN,Short;Long\nc,,,,3,,,Short\nc,,,10,4,,,Long\nh,Hat,20,,5,,,`,
+    ],
+    [
+      'have name and value in one cell',
+      'Name,Options,Price,Current Stock\nCoat,,80,0\n,Type=Box|Name=Length|Value=Short,,3\n,Type=Box|Name=Length|Value=Long,90,4\nHat,,20,5',
+    ],
+    [
+      'have attributes beside their options',
+      `Handle,Title,Option1 Name,Option1 Value,Price,Qty,Color (product.metafields.color)
+c,Coat,Length,Short,80,3,red; blue\nc,,,Long,90,4,\nh,Hat,Title,Default Title,20,5,red`,
+    ],
+  ])('%s', (_, text) => {
+    expect(imported(text)).toMatchObject({
+      sold: ['Coat (Short) 8000 × 3', 'Coat (Long) 9000 × 4', 'Hat 2000 × 5'],
+      errors: [],
+    });
+  });
+
+  it.each([
+    'TITLE,PRICE,QUANTITY,VARIATION 1 TYPE,VARIATION 1 NAME,VARIATION 1 VALUES\nCoat,80,7,Size,Size,"S,M"\nHat,20,5,,,',
+    'Title,Price,Quantity,Comes in\nCoat,80,7,"S,M"\nHat,20,5,',
+  ])('are a list below any heading: %.40s', (text) => {
+    expect(imported(text, { list: 'share' }).sold).toEqual(['Coat (S) 8000 × 4', 'Coat (M) 8000 × 3', 'Hat 2000 × 5']);
+  });
+
+  it('are not told apart from a sum below them, and find their parent with any kind of blank', () => {
+    const text = 'name,price,qty,shown,extra\nBig\u00A0coat-S,80,3,Alone,size=S\nBig coat,80,0,Everywhere,\n,160,3,,';
+    expect(imported(text).sold).toEqual(['Big coat (S) 8000 × 3']);
+  });
+
+  it('are left out with their product, and do not join another one if its row is hidden', () => {
+    const text = 'Title,Size,Price,Qty,Visible\nCoat,S,80,3,Yes\nTee,S,9,1,No\n,M,9,1,';
+    expect(imported(text).sold).toEqual(['Coat (S) 8000 × 3']);
+    const { assortment } = imported('Title,Size,Price,Qty\nCoat,S,80,3\nTee,S,9,1\n,M,9,1');
+    const { workbook } = assortment.file!;
+    const hiding = { ...workbook, sheets: [{ ...workbook.sheets[0]!, hidden: [3] }] };
+    const file = { ...assortment.file!, workbook: hiding, withoutHidden: true };
+    expect(rowsOf({ ...assortment, file }).map(({ values }) => values.title)).toEqual(['Coat', 'Tee']);
+  });
+
+  it('are not made of products with their own titles or units', () => {
+    const handles = 'Name,Handle,Price,Qty\nKnife,wood,9,1\nFork,wood,8,2';
+    expect(imported(handles).sold).toEqual(['Knife 900 × 1', 'Fork 800 × 2']);
+    const longer = 'Name,Size,Price,Qty\nMug,,9,1\nMug XL,XL,12,2';
+    expect(imported(longer).sold).toEqual(['Mug 900 × 1', 'Mug XL (XL) 1200 × 2']);
+  });
+});
+
+describe('a price', () => {
+  it('that only some rows have as a sale price applies to those', () => {
+    const { sold, oldPrices, asked } = imported('Name,Price,Sale price,Qty\nCoat,80,60,1\nHat,20,,1\nTee,9,0.00,1');
+    expect([sold, oldPrices, asked]).toEqual([
+      ['Coat 6000 × 1', 'Hat 2000 × 1', 'Tee 900 × 1'],
+      [8_000, null, null],
+      [],
+    ]);
+  });
+
+  it('that is switched off is not the price', () => {
+    const { sold } = imported('Title,Price,Sale Price,On Sale,Stock\nCoat,80,60,Yes,1\nHat,20,15,No,1');
+    expect(sold).toEqual(['Coat 6000 × 1', 'Hat 2000 × 1']);
+  });
+
+  it.each(['Preis (netto);Preis (brutto)', 'Price (tax excl.);Price (tax incl.)', 'price_net;price_gross'])(
+    'with VAT wins against the one without: %s',
+    (heads) =>
+      expect(imported(`Name;${heads};Qty\nCoat;100;119;1`)).toMatchObject({
+        sold: ['Coat 11900 × 1'],
+        oldPrices: [null],
+      }),
+  );
+
+  it.each(['Price tax excluded', 'Price (tax excl.)', 'Prix HT'])('gets VAT after a question: %s', (head) => {
+    expect(imported(`Name,${head},Qty\nCoat,100,1`, { net: 'yes' }, { taxRate: '19' }).sold).toEqual([
+      'Coat 11900 × 1',
+    ]);
+  });
+});
+
+describe('stock that is not counted is asked for', () => {
+  it.each([
+    'Title,Inventory Tracker,Qty,Price\nCoat,,0,80\nHat,shopify,5,20',
+    'Title,Track stock,Qty,Price\nCoat,N,0,80\nHat,Y,5,20',
+    'Title,Stock,Price\nCoat,Unlimited,80\nHat,5,20',
+    'Title,Stock,Price\nCoat,,80\nHat,5,20',
+  ])('%j', (text) => {
+    expect(imported(text, { units: 'typed' })).toMatchObject({ sold: ['Hat 2000 × 5'], errors: ['2 quota missing'] });
+    expect(imported(text, {}, { quota: 7 }).sold).toEqual(['Coat 8000 × 7', 'Hat 2000 × 5']);
+  });
+
+  it('also if no row has any', () => {
+    expect(importWorkbook(sampleWorkbook('Title,Stock,Price\nCoat,0,80\nHat,-2,20')).open).toEqual(['units']);
+  });
+});
+
+it('columns of flags need one press together, and each can decide what is imported', () => {
+  const { assortment, asked, sold } =
+    imported(`Item Name,Shelf,Delivery Enabled,Online Visibility,Price,Default Unit Cost,Current Quantity Pier,Stock Alert Count Pier
+Coat,Clothes,Y,unavailable,80,30,3,2\nMug,Kitchen,N,unavailable,9,2,4,2`);
+  expect([asked, sold]).toEqual([['columns'], ['Coat 8000 × 3', 'Mug 900 × 4']]);
+  expect(readingOf(productLayout, assortment.file!).columns).toHaveLength(8);
+  const file = { ...withMeaning(productLayout, assortment.file!, 1, 'rows'), picks: { 1: ['kitchen'] } };
+  expect(rowsOf(withFile(assortment, file)).map(({ values }) => values.title)).toEqual(['Mug']);
+});
