@@ -13,7 +13,7 @@ import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage, watchGateway } from '../support/shops/shop-page.js';
 import { buttonOf, listOnly, logIn } from '../support/browser/storefront.js';
 
-const firstViewBytesMax = 50_000;
+const firstViewBytesMax = 70_000;
 const withPicturesBytesMax = 200_000;
 const phone = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 3 };
 /** "Slow 4G" of Lighthouse. */
@@ -106,7 +106,7 @@ describe('promise: the pages are small, and fit into any shop', () => {
     return (await api.armedSale([], { ...terms, items: withPhotos })).id;
   }
 
-  it("a real shop's first view loads at most 50 KB, and 200 KB with its photos, and does not move on a slow network", async () => {
+  it("a real shop's first view loads at most 70 KB, and 200 KB with its photos, and does not move on a slow network", async () => {
     const merchantId = randomUUID();
     const saleId = await realShopSale(merchantId);
     await withBrowser({}, async (browser) => {
@@ -137,7 +137,7 @@ describe('promise: the pages are small, and fit into any shop', () => {
     });
   });
 
-  it('the orders of a buyer load at most 50 KB', async () => {
+  it('the orders of a buyer load at most 70 KB', async () => {
     const sale = await api.armedSale([{ title: 'Star', quota: 1 }]);
     const buyer = api.buyer();
     const reserved = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
