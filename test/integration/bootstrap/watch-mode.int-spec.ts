@@ -33,13 +33,9 @@ describe('jest --watchAll --runInBand, started without flags for Node', () => {
     mkdirSync(path.dirname(path.join(clone, file)), { recursive: true });
     writeFileSync(path.join(clone, file), text);
   };
-  /** Returns the output of the run that the change causes. */
-  async function runAfter(change: () => void): Promise<string> {
-    output = '';
-    change();
-    await eventually(() => expect(output).toContain('Ran all test suites'), { timeoutMs: 90_000 });
-    return output;
-  }
+  /** The output of the last run that has ended. One save can cause two runs, so a run may still be under way at the next save. */
+  const lastRun = (): string => output.split('Ran all test suites').at(-2) ?? '';
+  const patiently = { timeoutMs: 90_000 };
 
   beforeAll(async () => {
     for (const file of [
@@ -53,15 +49,15 @@ describe('jest --watchAll --runInBand, started without flags for Node', () => {
     symlinkSync(path.join(repository, 'node_modules'), path.join(clone, 'node_modules'));
     for (const [file, text] of Object.entries(sources)) write(file, text);
     const args = ['watched.spec', '--watchAll', '--runInBand', '--no-watchman', `--cacheDirectory=${clone}/cache`];
-    const first = await runAfter(() => {
-      jest = spawn(process.execPath, ['node_modules/jest/bin/jest.js', ...args], {
-        cwd: clone,
-        env: { PATH: process.env['PATH'] },
-      });
-      for (const stream of [jest.stdout!, jest.stderr!])
-        stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
+    jest = spawn(process.execPath, ['node_modules/jest/bin/jest.js', ...args], {
+      cwd: clone,
+      env: { PATH: process.env['PATH'] },
     });
-    if (!first.includes('PASS')) throw new Error(first);
+    for (const stream of [jest.stdout!, jest.stderr!])
+      stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
+    await eventually(() => {
+      if (!lastRun().includes('PASS')) throw new Error(output);
+    }, patiently);
   });
   afterAll(() => {
     jest?.kill('SIGKILL');
@@ -74,7 +70,9 @@ describe('jest --watchAll --runInBand, started without flags for Node', () => {
     ['apps/gateway/src/script.lua', 'broken'],
     ['apps/gateway/src/openapi/sales.yaml', 'broken'],
   ] as const)('fails after %s was broken, and passes after it was mended', async (file, broken) => {
-    expect(await runAfter(() => write(file, broken))).toMatch(/FAIL[^]*broken/);
-    expect(await runAfter(() => write(file, sources[file]))).toContain('PASS');
+    write(file, broken);
+    await eventually(() => expect(lastRun()).toMatch(/FAIL[^]*broken/), patiently);
+    write(file, sources[file]);
+    await eventually(() => expect(lastRun()).toContain('PASS'), patiently);
   });
 });

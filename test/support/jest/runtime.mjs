@@ -43,6 +43,7 @@ const compiled = new Map();
 /** The JavaScript of each source file with the time of its last change, and the files with their source maps. */
 const transformed = new Map();
 const sourceMaps = new Map();
+let runStartedAtMs = Date.now();
 
 export default class extends JestRuntime {
   constructor(config, environment, ...others) {
@@ -61,8 +62,11 @@ export default class extends JestRuntime {
     cache.sourceMaps = sourceMaps;
     cache.transform = (file, options) => {
       if (!file.endsWith('.ts')) return transform(file, options);
-      if (!transformed.has(file))
-        transformed.set(file, { changedAtMs: changedAt(file), code: transform(file, options) });
+      if (!transformed.has(file)) {
+        // If the file was saved during this run, Jest may have read its earlier text.
+        const changedAtMs = changedAt(file) < runStartedAtMs ? changedAt(file) : null;
+        transformed.set(file, { changedAtMs, code: transform(file, options) });
+      }
       return transformed.get(file).code;
     };
   }
@@ -70,6 +74,7 @@ export default class extends JestRuntime {
 
 /** Lets the next test file see the changes of the sources. Modules read Lua files while they load, so all are loaded anew. */
 export function forgetSources() {
+  runStartedAtMs = Date.now();
   keptByProject.clear();
   for (const [file, { changedAtMs }] of transformed) {
     if (changedAt(file) === changedAtMs) continue;
