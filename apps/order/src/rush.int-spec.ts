@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
-import { rowsRead } from '@floodgate/platform/testing';
+import { eventually, rowsRead } from '@floodgate/platform/testing';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { PaymentWebhookHandler } from './payment/race/payment-webhook-handler.js';
 import { OrderHarness, type Placed } from './support/order-harness.js';
@@ -100,9 +100,12 @@ function stepsOf(sale: SaleDocument): Step[] {
 async function expensive(steps: readonly Step[], max: number): Promise<string[]> {
   const found = new Set<string>();
   for (let turn = 0; turn < 7; turn++)
-    for (const [name, step] of steps)
+    for (const [name, step] of steps) {
+      // The relay runs in the background. If the broker is slow, it would read the messages of earlier steps during this one.
+      await eventually(async () => expect(await at.database.query('SELECT id FROM outbox LIMIT 1')).toEqual([]));
       for (const [table, rows] of await rowsRead(at.database, step))
         if (rows > max) found.add(`${name} reads ${table}`);
+    }
   return [...found];
 }
 
