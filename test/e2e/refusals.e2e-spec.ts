@@ -87,6 +87,9 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
       }),
       'ITEM_NOT_FOUND',
     );
+    const maxTotal = { amount: 1, currency: 'GBP' };
+    const overAll = { ...body([{ itemId: limited, quantity: 9 }]), maxTotal };
+    expectProblem(await send({ body: overAll }), 'PRICE_CHANGED', { maxTotal });
     expectProblem(
       await send({
         body: body([

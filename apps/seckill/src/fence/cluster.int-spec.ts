@@ -111,7 +111,7 @@ it('buyers of sales on every server join lines and solve challenges, and their o
     const closesAtMs = Date.now() + 60_000;
     const accounts = ['ada', 'bob'].map((account) => ({ pseudonym: pseudonymOf('ab'.repeat(16), account), drawn: 0 }));
     const waitingLine = { saleId, drawAtMs, opensAtMs: drawAtMs, closesAtMs, joined: 0, last: 0, accounts };
-    expect(await harness.client.request('join-line', waitingLine)).toEqual(accept({ numbers: [1, 2] }));
+    expect(await harness.client.request('join-line', waitingLine)).toEqual(accept({ numbers: [1, 2], ofPersons: [] }));
 
     const challenges = [{ saleId, id: 'ab'.repeat(16), expiresMs: closesAtMs }];
     const use = () => harness.client.request('use-challenges', { challenges });
