@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
+import type { WaitingLine } from '@floodgate/contracts';
 import { nextRecalls } from './calls.js';
-import { moveCounter, newCounter, type Counter, type WaitingLineFacts } from './counter.js';
+import { moveCounter, newCounter, restoredCounter, type Counter, type WaitingLineFacts } from './counter.js';
 import { firstPace, nextPace, queuedOf, rehearsedPace, type Load, type Pace } from './pace.js';
 
 const opensAtMs = 1_000_000;
@@ -118,6 +119,13 @@ describe('the counter of a line', () => {
     const from = Math.floor(running.counter);
     expect([gone.soldOut, gone.counter]).toEqual([true, running.counter]);
     expect([19, 39].map((seconds) => play(gone, seconds, 0, { available: 1 }).counter - from)).toEqual([10, 40]);
+  });
+
+  it('still gives each call 20 s after a sell-out if Redis has lost the line', () => {
+    const known = { counter: 50, perSecond: 10, opensAtMs, stopped: 'sold-out' } as WaitingLine;
+    const later = play(restoredCounter(known, opensAtMs + 60_000), 30, 0, { available: 1, last: 50 });
+    const called = play(later, 0.25, 0, { available: 1 });
+    expect(called.calls.map(([, dueMs]) => dueMs - called.movedAtMs)).toEqual([20_000]);
   });
 
   it('notes an item that has run out, and starts its time when it has units again', () => {

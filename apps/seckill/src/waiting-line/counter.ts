@@ -112,6 +112,7 @@ export const restoredCounter = (waitingLine: WaitingLine, nowMs: number): Counte
   counter: waitingLine.counter,
   openMs: waitingLine.movedMs ?? Math.max(0, nowMs - waitingLine.opensAtMs),
   soldOut: waitingLine.stopped === 'sold-out',
+  hasSoldOut: waitingLine.stopped === 'sold-out',
   recallUntilMs: nowMs < waitingLine.opensAtMs ? 0 : nowMs + recallMs,
 });
 

@@ -43,7 +43,7 @@ function* overtaken(buyers: readonly Buyer[], platform: SimulatedPlatform): Iter
       if (buyer.quantity > round.units) continue;
       // A buyer who has wanted more units than were left has no claim on the rest of this round.
       const shortAtMs = buyer.quantity > 1 ? buyer.refusedAtMs.find((atMs) => atMs > round.fromMs) : undefined;
-      const untilMs = Math.min(buyer.leftAtMs, shortAtMs ?? Infinity);
+      const untilMs = Math.min(buyer.leftAtMs, (shortAtMs ?? Infinity) - buyer.latencyMs / 2);
       const higher = round.wins.filter(
         ({ rid, atMs }) =>
           places.get(rid)! > buyer.number && atMs <= untilMs && atMs > Math.max(sinceMs, buyer.joinedAtMs),
