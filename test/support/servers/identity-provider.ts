@@ -34,9 +34,9 @@ export class IdentityProvider {
     this.keysUrl = `${this.issuer}/jwks`;
   }
 
-  /** The provider answers only after {@link register}, because a gateway needs the issuer before it has an address of its own. */
+  /** The provider answers 503 until {@link register}, because a gateway needs the issuer before it has an address of its own. */
   static async start(): Promise<IdentityProvider> {
-    const server = createServer().listen(0, '127.0.0.1');
+    const server = createServer((_, response) => response.writeHead(503).end()).listen(0, '127.0.0.1');
     await once(server, 'listening');
     return new IdentityProvider(server);
   }
@@ -68,7 +68,7 @@ export class IdentityProvider {
       if (context['oidc']?.params?.['grant_type'] === 'refresh_token') this.renewals++;
     });
     const respond = provider.callback();
-    this.server.on('request', (request, response) => void respond(request, response));
+    this.server.removeAllListeners('request').on('request', (request, response) => void respond(request, response));
   }
 
   close(): void {
