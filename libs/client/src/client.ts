@@ -77,8 +77,8 @@ export function createClient(options: ClientOptions = {}): Client {
     return send(url + path, {
       method,
       headers,
-      // HEAD asks whether the gateway can be reached now, so the browser's cache must not answer.
-      ...(method === 'HEAD' ? { cache: 'no-store' } : {}),
+      // The browser must ask before it uses its copy: a CDN may have raised `max-age` from a second to hours.
+      cache: 'no-cache',
       ...(body === undefined ? {} : { body: isFile ? body : JSON.stringify(body) }),
       ...(signal ? { signal } : {}),
     });
