@@ -1,6 +1,6 @@
 import { answerOf, noAnswer } from './http/response.js';
 import { createClock, type ServerClock } from './clock.js';
-import { safeStore, type KeyStore } from './browser/key-store.js';
+import { clientStore, type KeyStore } from './browser/key-store.js';
 import type { Result } from './http/refusal.js';
 import { browserTabs, type Tabs } from './browser/tabs.js';
 import type { Schemas } from './types.js';
@@ -114,7 +114,7 @@ export function createClient(options: ClientOptions = {}): Client {
   return {
     url,
     clock,
-    storage: safeStore(options.storage),
+    storage: clientStore(options.storage),
     tabs: options.tabs ?? browserTabs(),
     patienceMs,
     solve: options.solve,

@@ -10,7 +10,7 @@ export { follow } from './follow/follow.js';
 export { logOutEverywhere } from './logout.js';
 export { loginLinkHash, logInWithCode, logInWithLink, parseLoginLink, requestLoginCode } from './mail-login.js';
 export type { LoginArea, LoginLink, PendingLogin } from './mail-login.js';
-export type { KeyStore } from './browser/key-store.js';
+export { safeStore, type KeyStore } from './browser/key-store.js';
 export {
   cancel,
   checkPayment,

@@ -11,3 +11,4 @@ export { laterTexts, loadLaterTexts } from './texts/later-texts.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';
 export type { Preview, PreviewEvent } from './preview.js';
+export { deviceStorage, readJson, tabStorage, writeJson } from './storage.js';

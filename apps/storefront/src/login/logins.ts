@@ -1,4 +1,4 @@
-import { LoginStore } from '@floodgate/pages';
+import { LoginStore, tabStorage } from '@floodgate/pages';
 import { sendLanguage } from './mail-language.js';
 import type { ShopLogin } from './shop-login.js';
 
@@ -12,7 +12,7 @@ const ownLoginKey = 'floodgate own login';
 
 /** Whether the buyer has logged in in this tab. Only then does a press from before the login continue. */
 export const isOwnLogin = (logins: Logins): boolean =>
-  isShopLogin(logins) ? !logins.isForeign : sessionStorage.getItem(ownLoginKey) === logins.current?.name;
+  isShopLogin(logins) ? !logins.isForeign : tabStorage.getItem(ownLoginKey) === logins.current?.name;
 
 const stores = new Map<string, LoginStore>();
 
@@ -21,7 +21,7 @@ export function loginStoreOf(url: string): LoginStore {
   const store: LoginStore =
     stores.get(url) ??
     new LoginStore(url, '', (client) => {
-      sessionStorage.setItem(ownLoginKey, store.current?.name ?? '');
+      tabStorage.setItem(ownLoginKey, store.current?.name ?? '');
       void sendLanguage(client);
     });
   stores.set(url, store);

@@ -1,5 +1,6 @@
 import type { OrderRecipient, Recipient, Sale } from '@floodgate/client';
 import { typedOf, type Typed } from '@floodgate/contracts/address';
+import { deviceStorage, readJson, writeJson } from '@floodgate/pages';
 import { saleRecipientPrefix } from '../login/log-out.js';
 
 /** What an account has typed in this browser. Other accounts do not see it. */
@@ -64,24 +65,13 @@ function keepForSale(account: string | null, { id, closesAt }: KeptFor, kept: Ke
 
 /** @param shownSaleId this sale may have been moved to a later day, so its entry stays */
 function removeExpired(shownSaleId: string | undefined): void {
-  const keys = withStorage(() => Object.keys(localStorage)) ?? [];
+  const keys = deviceStorage.keys();
   for (const key of keys.filter(
     (one) => one.startsWith(saleRecipientPrefix) && one !== saleRecipientPrefix + shownSaleId,
   ))
     if (((read(key) as ForSale | null)?.untilMs ?? 0) < Date.now()) write(key, null);
 }
 
-const read = (key: string): unknown => withStorage((): unknown => JSON.parse(localStorage.getItem(key) ?? 'null'));
+const read = (key: string): unknown => readJson(deviceStorage, key);
 
-function write(key: string, value: object | null): void {
-  withStorage(() => (value ? localStorage.setItem(key, JSON.stringify(value)) : localStorage.removeItem(key)));
-}
-
-/** The browser may forbid storage, or something else may have written there. Then the buyer types the address again. */
-function withStorage<T>(use: () => T): T | null {
-  try {
-    return use();
-  } catch {
-    return null;
-  }
-}
+const write = (key: string, value: object | null): void => writeJson(deviceStorage, key, value);

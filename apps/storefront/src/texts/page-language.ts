@@ -1,5 +1,5 @@
 import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
-import { languageKey } from '@floodgate/pages';
+import { deviceStorage, languageKey } from '@floodgate/pages';
 import { useState } from 'preact/hooks';
 import { loadTexts } from './load-texts.js';
 
@@ -18,7 +18,7 @@ export function startLanguage(): Promise<void> {
 }
 
 export function chooseLanguage(language: string): Promise<void> {
-  localStorage.setItem(languageKey, language);
+  deviceStorage.setItem(languageKey, language);
   return show();
 }
 
@@ -30,7 +30,7 @@ export function usePageLanguage(): BuyerLanguage {
   return shown;
 }
 
-const wanted = (): BuyerLanguage => buyerLanguage([localStorage.getItem(languageKey) ?? '', ...navigator.languages]);
+const wanted = (): BuyerLanguage => buyerLanguage([deviceStorage.getItem(languageKey) ?? '', ...navigator.languages]);
 
 async function show(): Promise<void> {
   const language = wanted();

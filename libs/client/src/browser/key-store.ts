@@ -6,34 +6,45 @@ export interface KeyStore {
 }
 
 /**
- * Keeps everything in memory too: a browser may forbid storage (private mode, blocked cookies), or have no space.
- * @param store default: `localStorage`
+ * A store that never throws: a browser may block its storage, or have no space. Each value is in the first storage that takes it, or else
+ * in memory.
+ * @param storages functions, because even reading the global `localStorage` may throw
  */
-export function safeStore(store?: KeyStore): KeyStore {
+export function safeStore(...storages: (() => KeyStore)[]): KeyStore & { keys(): string[] } {
   const memory = new Map<string, string>();
-  const attempt = <T>(use: (store: KeyStore) => T): T | null => {
-    try {
-      // In a browser, even reading the global may throw. Node warns when a program reads it.
-      const found = store ?? (typeof document === 'undefined' ? null : globalThis.localStorage);
-      return found ? use(found) : null;
-    } catch {
-      return null;
-    }
-  };
+  const inEach = <T>(use: (storage: KeyStore) => T | null): T[] =>
+    storages.flatMap((storage) => {
+      try {
+        return use(storage()) ?? [];
+      } catch {
+        return [];
+      }
+    });
   return {
     // Reads the browser's storage before the memory, because another tab may have changed the value.
-    getItem: (name) => attempt((one) => one.getItem(name)) ?? memory.get(name) ?? null,
+    getItem: (name) => inEach((storage) => storage.getItem(name))[0] ?? memory.get(name) ?? null,
     setItem: (name, value) => {
-      const written = attempt((one) => (one.setItem(name, value), true));
-      if (written) memory.delete(name);
+      let holder: KeyStore | undefined;
+      inEach((storage) => {
+        if (!holder) storage.setItem(name, value);
+        holder ??= storage;
+      });
+      // A full storage would still return the value from before.
+      inEach((storage) => storage !== holder && storage.removeItem(name));
+      if (holder) memory.delete(name);
       else memory.set(name, value);
     },
     removeItem: (name) => {
       memory.delete(name);
-      attempt((one) => one.removeItem(name));
+      inEach((storage) => storage.removeItem(name));
     },
+    keys: () => [...inEach(Object.keys).flat(), ...memory.keys()],
   };
 }
+
+/** The store of a client. Default: `localStorage`, but only in a browser, because Node warns when a program reads it. */
+export const clientStore = (given?: KeyStore): KeyStore =>
+  given || typeof document !== 'undefined' ? safeStore(() => given ?? localStorage) : safeStore();
 
 /** An idempotency key that nobody can guess. `crypto.randomUUID` exists only on pages with https. */
 export function newKey(): string {

@@ -1,6 +1,7 @@
 import { createClient, type Client, type Result } from '@floodgate/client';
 import { fetchEarly } from './early.js';
 import type { Login, LoginOffer } from './login.js';
+import { deviceStorage, readJson, writeJson } from '../storage.js';
 
 /** A token is renewed this long before it expires, so that it does not expire while a request is on its way. */
 const renewMs = 60_000;
@@ -65,8 +66,7 @@ export class LoginStore {
   set(login: Login | null, wasRefused = false): void {
     this.wasRefused = wasRefused;
     const isAnother = login !== null && login.name !== this.current?.name;
-    if (login) localStorage.setItem(this.key, JSON.stringify(login));
-    else localStorage.removeItem(this.key);
+    writeJson(deviceStorage, this.key, login);
     this.changed();
     if (isAnother) this.onLogin?.(this.client);
   }
@@ -97,11 +97,7 @@ export class LoginStore {
   }
 
   private get stored(): Login | null {
-    try {
-      return JSON.parse(localStorage.getItem(this.key) ?? 'null') as Login | null;
-    } catch {
-      return null;
-    }
+    return readJson<Login>(deviceStorage, this.key);
   }
 
   private get expiresSoon(): boolean {

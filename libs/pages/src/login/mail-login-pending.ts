@@ -1,5 +1,6 @@
 import type { LoginArea, PendingLogin, Schemas } from '@floodgate/client';
 import type { LoginStore } from './login-store.js';
+import { deviceStorage, readJson, writeJson } from '../storage.js';
 
 /** Stores the login that waits for its code, for all tabs: buyers often return from the mail app in a new one. */
 export class PendingLoginStore {
@@ -13,19 +14,14 @@ export class PendingLoginStore {
 
   /** Null once its code has expired. */
   get current(): PendingLogin | null {
-    try {
-      const pending = JSON.parse(localStorage.getItem(this.key) ?? 'null') as PendingLogin | null;
-      if (pending && Date.parse(pending.expiresAt) > this.logins.client.clock.now()) return pending;
-      this.set(null);
-      return null;
-    } catch {
-      return null;
-    }
+    const pending = readJson<PendingLogin>(deviceStorage, this.key);
+    if (pending && Date.parse(pending.expiresAt) > this.logins.client.clock.now()) return pending;
+    this.set(null);
+    return null;
   }
 
   set(pending: PendingLogin | null): void {
-    if (pending) localStorage.setItem(this.key, JSON.stringify(pending));
-    else localStorage.removeItem(this.key);
+    writeJson(deviceStorage, this.key, pending);
   }
 
   finish({ token, accountId, expiresAt }: Schemas['MailLogin']): void {

@@ -1,7 +1,8 @@
 import type { Client } from '@floodgate/client';
-import { UserManager, WebStorageStateStore, type User } from 'oidc-client-ts';
+import { UserManager, type StateStore, type User } from 'oidc-client-ts';
 import { homeUrl } from '../home.js';
 import type { Login, LoginOffer } from './login.js';
+import { deviceStorage } from '../storage.js';
 
 /** What this file needs of the LoginStore. */
 type Logins = { area: string; client: Client };
@@ -42,10 +43,27 @@ function managerOf({ area }: Logins, { issuer = '', clientId = '', scope = 'open
     scope,
     // Providers accept only the registered address. `state` keeps the path of a sale and the part after `#`.
     redirect_uri: homeUrl(),
-    userStore: new WebStorageStateStore({ store: localStorage, prefix: `${area}oidc.` }),
+    userStore: storeWith(`${area}oidc.`),
+    stateStore: storeWith('oidc.'),
+    // Every request of the page waits for a renewal.
+    requestTimeoutInSeconds: 10,
     automaticSilentRenew: false,
     monitorSession: false,
   });
+}
+
+function storeWith(prefix: string): StateStore {
+  return {
+    get: async (key) => deviceStorage.getItem(prefix + key),
+    set: async (key, value) => deviceStorage.setItem(prefix + key, value),
+    remove: async (key) => {
+      const value = deviceStorage.getItem(prefix + key);
+      deviceStorage.removeItem(prefix + key);
+      return value;
+    },
+    getAllKeys: async () =>
+      deviceStorage.keys().flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : [])),
+  };
 }
 
 function loginOf(user: User, nowMs: number): Login {
