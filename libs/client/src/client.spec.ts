@@ -125,3 +125,14 @@ describe('a payment', () => {
     expect(sent).toHaveLength(1);
   });
 });
+
+it('a token or a response that never comes ends by the timeout', async () => {
+  const never = (): Promise<never> => new Promise(() => {});
+  for (const options of [{ token: never }, { fetch: never }]) {
+    const client = createClient({ timeoutMs: 5, ...options });
+    expect([await client.request('/v1/me/orders'), await client.account()]).toMatchObject([
+      { code: 'NO_ANSWER' },
+      null,
+    ]);
+  }
+});

@@ -13,6 +13,11 @@ export interface ClientOptions {
    * token.
    */
   token?: () => string | null | undefined | Promise<string | null | undefined>;
+  /**
+   * Called when the gateway refuses a token with 401. If `token` then returns another one of the same account, the request is sent once
+   * more. If this throws, the request fails as `NO_ANSWER`.
+   */
+  onTokenRefused?: (token: string) => unknown;
   /** Stores idempotency keys, so that they survive a reload. Default: `localStorage`, or memory where it is missing or full. */
   storage?: KeyStore;
   /** Connects the tabs of this browser. Default: Web Locks and `BroadcastChannel`, where they exist. */
@@ -62,27 +67,7 @@ export interface Client {
 export function createClient(options: ClientOptions = {}): Client {
   const { timeoutMs = 10_000, patienceMs = 30_000, token = () => null } = options;
   const url = checkedUrl(options.url ?? '');
-  const send = options.fetch ?? ((target: string, init: RequestInit) => fetch(target, init));
-
-  async function open(
-    path: string,
-    { method = 'GET', body, key, anonymous, signal, accept }: RequestOptions & { accept: string },
-  ): Promise<Response> {
-    const bearer = anonymous ? null : await token();
-    const headers: Record<string, string> = { accept };
-    if (bearer) headers['authorization'] = `Bearer ${bearer}`;
-    if (key) headers['idempotency-key'] = key;
-    const isFile = body instanceof Blob;
-    if (body !== undefined) headers['content-type'] = isFile ? body.type : 'application/json';
-    return send(url + path, {
-      method,
-      headers,
-      // The browser must ask before it uses its copy: a CDN may have raised `max-age` from a second to hours.
-      cache: 'no-cache',
-      ...(body === undefined ? {} : { body: isFile ? body : JSON.stringify(body) }),
-      ...(signal ? { signal } : {}),
-    });
-  }
+  const open: Client['open'] = (path, call) => sendWithToken(options, url + path, call);
 
   async function request<T>(path: string, call: RequestOptions = {}): Promise<Result<T>> {
     const late = new AbortController();
@@ -92,8 +77,9 @@ export function createClient(options: ClientOptions = {}): Client {
     try {
       if (call.signal?.aborted) stop();
       const sentAtMs = performance.now();
-      const response = await open(path, { ...call, signal: late.signal, accept: 'application/json' });
-      const result = answerOf<T>(response, await response.text());
+      const opened = open(path, { ...call, signal: late.signal, accept: 'application/json' });
+      const answered = opened.then(async (response) => answerOf<T>(response, await response.text()));
+      const result = await unlessAborted(answered, late.signal);
       // Some responses to one buyer carry the platform's time, which saves the request for it.
       const now = result.ok && !call.anonymous && (result.value as Partial<Schemas['Time']> | null)?.now;
       if (now) clock.offer(Date.parse(now), performance.now() - sentAtMs);
@@ -121,13 +107,57 @@ export function createClient(options: ClientOptions = {}): Client {
     request,
     open,
     account: async () => {
+      const late = new AbortController();
+      const timer = setTimeout(() => late.abort(), timeoutMs);
       try {
-        return accountIn(await token());
+        return accountIn(await unlessAborted(Promise.resolve(token()), late.signal));
       } catch {
         return null; // The login failed, so the buyer has to repeat it.
+      } finally {
+        clearTimeout(timer);
       }
     },
   };
+}
+
+type Call = Parameters<Client['open']>[1];
+
+async function sendWithToken(options: ClientOptions, url: string, call: Call): Promise<Response> {
+  const { token, onTokenRefused, fetch: send = fetch } = options;
+  const bearer = call.anonymous ? null : await token?.();
+  const response = await send(url, initOf(call, bearer));
+  if (response.status !== 401 || !bearer || !onTokenRefused) return response;
+  await onTokenRefused(bearer);
+  const renewed = await token?.();
+  if (!renewed || renewed === bearer || accountIn(renewed) !== accountIn(bearer)) return response;
+  const repeated = await send(url, initOf(call, renewed));
+  if (repeated.status === 401) await onTokenRefused(renewed);
+  return repeated;
+}
+
+function initOf({ method = 'GET', body, key, signal, accept }: Call, bearer: string | null | undefined): RequestInit {
+  const headers: Record<string, string> = { accept };
+  if (bearer) headers['authorization'] = `Bearer ${bearer}`;
+  if (key) headers['idempotency-key'] = key;
+  const isFile = body instanceof Blob;
+  if (body !== undefined) headers['content-type'] = isFile ? body.type : 'application/json';
+  return {
+    method,
+    headers,
+    // The browser must ask before it uses its copy: a CDN may have raised `max-age` from a second to hours.
+    cache: 'no-cache',
+    ...(body === undefined ? {} : { body: isFile ? body : JSON.stringify(body) }),
+    ...(signal ? { signal } : {}),
+  };
+}
+
+/** Ends the wait for work that ignores the signal, such as a page's own `token` or `fetch`. */
+function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason as Error));
+    work.then(resolve, reject);
+    signal.throwIfAborted();
+  });
 }
 
 /** Returns the URL without a path. An empty URL means the host of the page. */

@@ -27,6 +27,20 @@ export async function startBrowser(hosts: Readonly<Record<string, string>> = {})
   });
 }
 
+/**
+ * Stops all scripts, timers and messages of a tab, as a phone does in the background. It uses the debugger, because Chromium freezes no tab
+ * that Playwright keeps visible.
+ * @returns wakes the tab
+ */
+export async function freeze(page: Page): Promise<() => Promise<void>> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Debugger.enable');
+  const paused = new Promise((resolve) => session.once('Debugger.paused', resolve));
+  // The script also ends if the tab leaves its page.
+  await Promise.race([paused, session.send('Runtime.evaluate', { expression: 'debugger' }).catch(() => {})]);
+  return () => session.detach();
+}
+
 /** What axe finds wrong on a page, and in its frames. */
 export async function accessibilityErrors(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await loadAxe(page);

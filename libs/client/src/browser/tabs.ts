@@ -1,3 +1,5 @@
+import { underLock } from './tab-lock.js';
+
 /** Connects the tabs of one browser. */
 export interface Tabs {
   /**
@@ -5,7 +7,10 @@ export interface Tabs {
    * requests to the gateway.
    */
   readonly connected: boolean;
-  /** Waits until no other tab runs work with this name, then runs `work`. Resolves to null if the signal aborts the waiting. */
+  /**
+   * Waits until no other tab runs work with this name, then runs `work`. Resolves to null if the signal aborts the waiting. It waits only
+   * three seconds for a frozen tab, whose work goes on when that tab wakes. So the work must be safe to repeat.
+   */
   alone<T>(name: string, work: () => Promise<T>, signal?: AbortSignal): Promise<T | null>;
   /** Receives what the other tabs send on this channel. */
   channel(name: string, onMessage: (message: unknown) => void): TabChannel;
@@ -23,16 +28,12 @@ export function browserTabs(): Tabs {
   const alone = inThisTab();
   return {
     connected: Boolean(locks) || !inBrowser,
-    alone: locks
-      ? async (name, work, signal) => {
-          try {
-            return await locks.request(`floodgate:${name}`, signal ? { signal } : {}, work);
-          } catch (error) {
-            if (signal?.aborted) return null;
-            throw error;
-          }
-        }
-      : alone,
+    alone: async (name, work, signal) => {
+      const started = locks && (await underLock(`floodgate:${name}`, work, signal));
+      if (started) return started.result;
+      // A browser that blocks cookies refuses locks, too.
+      return signal?.aborted ? null : alone(name, work, signal);
+    },
     channel: (name, onMessage) => {
       if (!inBrowser || typeof BroadcastChannel === 'undefined') return { send: () => {}, close: () => {} };
       const channel = new BroadcastChannel(`floodgate:${name}`);

@@ -34,6 +34,16 @@ function buyer(responses: (() => unknown)[], options: ClientOptions & { over?: s
 const accepted = (reservationId: string) => () => ({ reservationId });
 
 describe('a press', () => {
+  it('continues with the key of a tab that has pressed while this one was frozen', async () => {
+    const freeze = (): Response => {
+      for (const name of ann.stored.keys()) ann.stored.set(name, JSON.stringify({ key: 'other', requested: [one] }));
+      return problem(403, 'ENTRY_TOKEN_INVALID');
+    };
+    const ann = buyer([freeze, accepted('R1')]);
+    await ann.press();
+    expect(ann.keys()[1]).toBe('other');
+  });
+
   it('is stored before its request is sent', async () => {
     let atRequest = '';
     const ann = buyer([() => ((atRequest = [...ann.stored.values()].join()), { reservationId: 'R1' })]);

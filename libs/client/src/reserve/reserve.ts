@@ -161,9 +161,10 @@ const isEarly = (refusal: Refusal): boolean => refusal.code === 'RATE_LIMITED' &
 async function send(
   client: Client,
   { saleId, account, withTotal }: Target,
-  { key, requested }: Attempt,
+  attempt: Attempt,
   mayHold: boolean,
 ): Promise<{ result: Result<Accepted>; mayHold: boolean }> {
+  const { requested } = attempt;
   let next = 0;
   let tokens = 1;
   let used = '';
@@ -174,11 +175,13 @@ async function send(
     // Somebody else may have logged in during the wait.
     if ((await client.account()) !== account) return noLogin;
     used = token.value;
+    // While this tab was frozen, another one may have begun a new attempt for these items.
+    attempt.key = readAttempt(client, attemptName(account, saleId, requested[0]!))?.key ?? attempt.key;
     const body = { entryToken: used, items: requested[next] };
     const response = await withTotal((maxTotal) =>
       client.request<Accepted>(`/v1/sales/${saleId}/reservations`, {
         method: 'POST',
-        key,
+        key: attempt.key,
         body: { ...body, maxTotal },
       }),
     );
