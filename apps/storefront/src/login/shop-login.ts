@@ -1,6 +1,7 @@
 import { createClient, type Client } from '@floodgate/client';
+import { FetchedTokens, pauseMs, type ShopTokens } from './shop-tokens.js';
 
-export type TokenSource = () => string | null | Promise<string | null>;
+export type TokenSource = ShopTokens['token'];
 
 /** The login of a shop that shows a sale in its own page. The shop makes the tokens. */
 export class ShopLogin {
@@ -11,22 +12,17 @@ export class ShopLogin {
   /** Whether a login that appears now may come from another tab. */
   isForeign = false;
   private hasAsked = false;
+  private refused: { token: string; untilMs: number } | undefined;
+  private retrying: ReturnType<typeof setTimeout> | undefined;
   private readonly subscribers = new Set<() => void>();
 
   /** @param openLogin opens the shop's login, and returns whether there is one */
   constructor(
     url: string,
-    token: TokenSource,
+    private readonly tokens: ShopTokens,
     private readonly openLogin: () => boolean,
   ) {
-    this.client = createClient({
-      url,
-      token: async () => {
-        const given = await token();
-        this.saw(Boolean(given));
-        return given;
-      },
-    });
+    this.client = createClient({ url, token: () => this.token(), onTokenRefused: (token) => this.renew(token) });
   }
 
   readonly ask = (): void => {
@@ -42,6 +38,31 @@ export class ShopLogin {
     return () => void this.subscribers.delete(callback);
   }
 
+  private async token(): Promise<string | null> {
+    try {
+      const given = await this.tokens.token();
+      const isRefused = given === this.refused?.token && performance.now() < this.refused.untilMs;
+      this.saw(Boolean(given) && !isRefused);
+      return isRefused ? null : given;
+    } catch (error) {
+      this.retrying ??= setTimeout(this.retry, pauseMs.failed * (1 + Math.random() / 2));
+      throw error;
+    }
+  }
+
+  /** A guest's page sends no requests that need a token, so nothing else would find out that the shop answers again. */
+  private readonly retry = (): void => {
+    this.retrying = undefined;
+    if (this.subscribers.size > 0) void this.client.account();
+  };
+
+  /** If the shop has no other token, the buyer counts as logged out, and the page offers the login. */
+  private async renew(token: string): Promise<void> {
+    await this.tokens.renew?.(token);
+    this.refused = { token, untilMs: performance.now() + pauseMs.answered };
+    await this.token();
+  }
+
   private saw(isLoggedIn: boolean): void {
     if (!isLoggedIn && !this.hasAsked) this.isForeign = true;
     if (isLoggedIn === this.isLoggedIn) return;
@@ -55,26 +76,10 @@ export class ShopLogin {
   }
 }
 
-/**
- * Fetches tokens from the shop's server, which knows the buyer by its cookie, and keeps each until a minute before its end.
- */
-function tokensFrom(url: string): TokenSource {
-  let known: { token: string | null; untilMs: number } | undefined;
-  return async () => {
-    if (known && performance.now() < known.untilMs) return known.token;
-    const response = await fetch(url, { method: 'POST', credentials: 'same-origin' });
-    const { token = null, expiresInSeconds = 60 } = response.ok
-      ? ((await response.json()) as { token?: string; expiresInSeconds?: number })
-      : {};
-    known = { token, untilMs: performance.now() + Math.max(10, expiresInSeconds - 60) * 1_000 };
-    return token;
-  };
-}
-
 /** The login that the page around an element has set with `token` or `token-url`. Null: it has set none. */
 export function shopLoginOf(element: HTMLElement, gateway: string, token: TokenSource | null): ShopLogin | null {
   const tokenUrl = element.getAttribute('token-url');
-  const source = token ?? (tokenUrl === null ? null : tokensFrom(tokenUrl));
+  const source = token ? { token } : tokenUrl === null ? null : new FetchedTokens(tokenUrl);
   return source && new ShopLogin(gateway, source, () => openLogin(element));
 }
 

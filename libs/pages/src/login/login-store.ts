@@ -14,6 +14,7 @@ export class LoginStore {
   private renewing: Promise<void> | undefined;
   private wasRefused = false;
   private hasSent = false;
+  private wasLoggedIn: boolean;
   /** A client that sends requests to the gateway with this login. */
   readonly client: Client;
 
@@ -29,6 +30,7 @@ export class LoginStore {
   ) {
     this.key = `floodgate ${area}login ${url}`;
     this.client = createClient({ url, token: () => this.token(), fetch: (to, init) => this.send(to, init) });
+    this.wasLoggedIn = this.isLoggedIn;
     addEventListener('storage', ({ key }) => {
       if (key === this.key || key === null) this.changed();
     });
@@ -110,15 +112,14 @@ export class LoginStore {
       this.renewing ??= this.renewInOneTab().finally(() => (this.renewing = undefined));
       await this.renewing;
     }
+    // A login that expires causes no event.
+    if (this.isLoggedIn !== this.wasLoggedIn) this.changed();
     return this.current?.token ?? null;
   }
 
   /** Many providers accept a refresh token only once, and end the login if a second tab sends it, too. */
   private async renewInOneTab(): Promise<void> {
-    // Browsers offer locks only to pages with https, and to those of this machine.
-    const locks = navigator.locks as LockManager | undefined;
-    if (!locks) return this.renew();
-    await locks.request(this.key, async () => {
+    await this.client.tabs.alone(this.key, async () => {
       if (this.expiresSoon) await this.renew();
     });
   }
@@ -133,6 +134,7 @@ export class LoginStore {
   }
 
   private changed(): void {
+    this.wasLoggedIn = this.isLoggedIn;
     for (const callback of this.subscribers) callback();
   }
 }
