@@ -133,6 +133,7 @@ describe('the login by mail', () => {
     const link = `/${loginLinkHash({ email, secret })}`;
     const page = await tabs.open(withMailLogin(scene(), 'none', requests), `/sale/S1${link.slice(1)}`, looks[0]);
     await shows(page, `Log in as ${email}?`);
+    await page.getByRole('banner').getByText('Hearth & Home').waitFor();
     expect(await layoutErrors(page, 'mail-login-link')).toEqual([]);
     expect(requests).toEqual([]);
     await buttonOf(page, 'Log in').click();

@@ -16,9 +16,14 @@ export class MailComposer {
     private readonly settings: Settings,
   ) {}
 
-  /** The name in mails that belong to no sale: that of the platform's only shop, or else the one in `MAIL_FROM`. It may be empty. */
-  async shopName(): Promise<string> {
-    return (await this.shops.lookOf(null)).shop?.name ?? this.settings.shopName;
+  /**
+   * Whose mail a login mail is: that of the sale's shop, or else of the platform's only shop, or else of the name in `MAIL_FROM`.
+   * @returns a name that may be empty, and the sale if it has a shop
+   */
+  async senderFor(saleId: string | undefined): Promise<{ name: string; saleId?: string }> {
+    const shop = saleId && (await this.shops.lookOf(saleId)).shop;
+    if (shop) return { name: shop.name, saleId };
+    return { name: (await this.shops.lookOf(null)).shop?.name ?? this.settings.shopName };
   }
 
   /** @throws InfrastructureError if the mail has to wait for the text of its terms */

@@ -66,10 +66,16 @@ const wrong = 'no code';
 const times = <T>(count: number, call: (at: number) => Promise<T>): Promise<T[]> =>
   Promise.all(Array.from({ length: count }, (_, at) => call(at)));
 
-it("a login mail is the shop's", async () => {
+it.each([
+  ["the platform's only shop", undefined, null],
+  ['the shop of the sale that the request names', 'Sale1', 'Sale1'],
+  ["the platform's only shop if the named sale has none", 'Unknown', null],
+])('a login mail comes from %s', async (_, saleId, withShop) => {
   const shop = { name: 'Pottery', replyTo: 'help@pottery.example' };
-  const look = jest.spyOn(service.get(ShopClient), 'lookOf').mockResolvedValue(lookOfSale({ items: [] }, shop));
-  const login = newLogin();
+  const look = jest
+    .spyOn(service.get(ShopClient), 'lookOf')
+    .mockImplementation(async (id) => lookOfSale({ items: [] }, id === withShop ? shop : null));
+  const login = newLogin({ saleId });
   await codeOf(login).finally(() => look.mockRestore());
   const { text } = mailsTo(login.mail)[0]!;
   for (const line of ['From: Pottery <', 'Reply-To: help@pottery.example', 'Subject: Your login code for Pottery'])

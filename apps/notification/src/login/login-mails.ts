@@ -63,8 +63,9 @@ export class LoginMails {
     const priority: MailPriority = hasSolvedPuzzle ? 'frequent-login' : 'login';
     const until = AbortSignal.any([this.stopped.signal, AbortSignal.timeout(codeLifeMs)]);
     const write = async (): Promise<ComposedMail> => {
-      const reader = { language, shop: await this.composer.shopName(), isStaff: area === 'staff' };
-      return this.composer.compose(loginMailOf(methods, reader), language);
+      const isStaff = area === 'staff';
+      const { name: shop, ...sale } = await this.composer.senderFor(isStaff ? undefined : request.saleId);
+      return this.composer.compose({ ...loginMailOf(methods, { language, shop, isStaff }), ...sale }, language);
     };
     await sendLoginMail({ to, priority, until, write }, this.mailer, this.outages);
   }

@@ -1,5 +1,6 @@
 import { finishLinkLogin, finishReturnedLogin, loadLaterTexts } from '@floodgate/pages';
 import { render } from 'preact';
+import { LinkHeader } from '../login/link-header.js';
 import { loginStoreOf } from '../login/logins.js';
 import pageCss from '../look/page.css?inline';
 import { styles } from '../look/styles.js';
@@ -29,8 +30,10 @@ export async function startStorefront(): Promise<void> {
   } else {
     await finishReturnedLogin(logins);
     const app = document.getElementById('app')!;
+    const route = routeOf(location);
+    const header = route.page === 'sale' && <LinkHeader logins={logins} saleId={route.saleId} />;
     // A login without a sale began at the buyer's orders.
-    if ((await finishLinkLogin(logins, app, shownLanguage())) && location.pathname === '/')
+    if ((await finishLinkLogin(logins, app, shownLanguage(), header)) && location.pathname === '/')
       location.replace('#/orders');
     render(<Storefront gateway={gateway} logins={logins} merchantId={setting('merchant') || undefined} />, app);
   }

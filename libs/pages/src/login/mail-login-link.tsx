@@ -1,5 +1,5 @@
 import { logInWithLink, parseLoginLink, type BuyerLanguage, type LoginLink, type Refusal } from '@floodgate/client';
-import { render, type JSX } from 'preact';
+import { render, type ComponentChildren, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { LanguageContext } from '../texts/texts-of.js';
 import type { LoginStore } from './login-store.js';
@@ -8,10 +8,16 @@ import { PendingLoginStore } from './mail-login-pending.js';
 import { useMailLoginTexts } from './mail-login-texts.js';
 
 /** Shows the page of a login link, until somebody has logged in or declined. Then the link's secret leaves the browser's history. */
-export async function showLoginLink(logins: LoginStore, element: HTMLElement, language: BuyerLanguage): Promise<void> {
+export async function showLoginLink(
+  logins: LoginStore,
+  element: HTMLElement,
+  language: BuyerLanguage,
+  header: ComponentChildren,
+): Promise<void> {
   await new Promise<void>((resolve) => {
     render(
       <LanguageContext.Provider value={language}>
+        {header}
         <LinkPage logins={logins} link={parseLoginLink(location.hash)} onDone={resolve} />
       </LanguageContext.Provider>,
       element,
