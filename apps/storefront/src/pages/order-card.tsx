@@ -12,7 +12,8 @@ import {
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { lookAtOrdersMs, whileVisible } from '../look/while-visible.js';
+import { Picture } from '../look/picture.js';
+import { lookAtOrdersMs } from '../look/while-visible.js';
 import { InclTax } from '../sale/incl-tax.js';
 import { OrderState } from '../sale/order-state.js';
 import { lacksRecipient } from '../sale/use-order-facts.js';
@@ -24,6 +25,7 @@ import { useCardTexts } from './order-card-texts.js';
 import { PayButton } from './order-pay-button.js';
 import type { SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
+import { isFinal, pauseAfter, pollList } from './poll-list.js';
 
 interface Props {
   order: Order;
@@ -41,7 +43,8 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
   const { id, state } = order;
   const payment = usePaymentOf(order, client, onChanged);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
-  const notes = order.items.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
+  const kept = order.items.filter(({ itemId, quantity }) => refundedOf(order, itemId) < quantity);
+  const notes = kept.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
   const facts = { ...order, payment: payment ?? null, notes, lacksRecipient: lacksRecipient(stored) };
   const { status, title } = orderTitle(facts, language);
   const isToPay = !isEmbedded && payment !== undefined && (status === 'to-pay' || status === 'declined');
@@ -83,7 +86,7 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
           onCancelled={onChanged}
         />
       )}
-      <Items order={order} />
+      <Items order={order} sale={sale} client={client} />
       <Total order={order} />
       <Payment order={order} />
       {isToPay && (
@@ -132,27 +135,39 @@ function Payment({ order }: { order: Order }): JSX.Element | null {
   return money && <money.PaymentLines of={order} />;
 }
 
-function Items({ order }: { order: Order }): JSX.Element {
+const refundedOf = ({ lines }: Order, id: string): number => lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
+
+function Items({ order, sale, client }: Pick<Props, 'order' | 'sale' | 'client'>): JSX.Element {
   const { language } = useWords();
   const t = useCardTexts();
   const money = useMoneyLines(hasMoneyLines(order));
-  const refundedOf = (id: string): number => order.lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
+  // Orders of earlier releases have no picture of their own.
+  const pictureOf = (itemId: string): string | undefined =>
+    sale?.items.find(({ id }) => id === itemId)?.imageUrl ?? sale?.imageUrls?.[0];
   return (
     <ul class="lines">
-      {order.items.map(({ itemId, title, quantity, price }) => (
-        <li key={itemId}>
-          <span dir="auto">
-            {quantity} × {title} {refundedOf(itemId) > 0 && <small>({t.refunded(refundedOf(itemId))})</small>}
-          </span>
-          <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
-        </li>
-      ))}
+      {order.items.map(({ itemId, title, quantity, price, imageUrl }) => {
+        const refunded = refundedOf(order, itemId);
+        const Text = refunded < quantity ? 'span' : 's';
+        return (
+          <li key={itemId} class="ordered-item">
+            <Picture url={imageUrl ?? pictureOf(itemId)} title={title} base={client.url} sizes="64px" />
+            <span dir="auto">
+              <Text>
+                {quantity} × {title}
+              </Text>{' '}
+              {refunded > 0 && <small>({t.refunded(refunded)})</small>}
+            </span>
+            <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
+          </li>
+        );
+      })}
       {money && <money.ChargeLines of={order} />}
     </ul>
   );
 }
 
-const confirmAgainMs = 4_000;
+const confirmAgainMs = 3_000;
 
 /**
  * How far the payment of an unpaid order is. Undefined until the first response, because a buyer who has paid must not
@@ -168,13 +183,14 @@ function usePaymentOf(
   const isConfirming = progress === 'confirming';
   useEffect(() => {
     if (!isOpen) return;
-    const look = async (): Promise<void> => {
+    let failures = 0;
+    return pollList(async () => {
       const response = await checkPayment(client, id);
       setProgress((known) => (response.ok ? response.value : (known ?? null)));
       if (isConfirming) onChanged();
-    };
-    void look();
-    return whileVisible(() => void look(), isConfirming ? confirmAgainMs : lookAtOrdersMs);
+      if (!response.ok && !isFinal(response)) return pauseAfter(++failures, response);
+      return isConfirming ? confirmAgainMs : lookAtOrdersMs;
+    });
   }, [client, id, isOpen, isConfirming]);
   return isOpen ? progress : null;
 }

@@ -1,24 +1,16 @@
-import {
-  getOrder,
-  listMyOrders,
-  listMyRaffleEntries,
-  refusalText,
-  type Client,
-  type Order,
-  type Refusal,
-  type Schemas,
-} from '@floodgate/client';
+import { listMyRaffleEntries, refusalText, type Client, type Refusal, type Schemas } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
-import { lookAtOrdersMs, whileVisible } from '../look/while-visible.js';
 import { useWords } from '../texts/words.js';
 import { useCardTexts } from './order-card-texts.js';
 import css from './order-list.css?inline';
 import { useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
 import { useOrderListTexts } from './order-list-texts.js';
+import { untilAnswered } from './poll-list.js';
+import { useOrders } from './use-orders.js';
 
 addStyles(css);
 
@@ -35,22 +27,7 @@ interface OrdersProps {
 export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): JSX.Element {
   const { t } = useWords();
   const { otherAccount } = useCardTexts();
-  const [orders, setOrders] = useState<Order[] | null>(null);
-  const [cursor, setCursor] = useState<string | null>(null);
-  const [refusal, setRefusal] = useState<Refusal | null>(null);
-  const load = useCallback(
-    async (from: string | null): Promise<void> => {
-      const response = await loadOrders(client, orderId, from);
-      setRefusal(response.ok ? null : response);
-      if (!response.ok) return;
-      setOrders((known) => [...(from === null ? [] : (known ?? [])), ...response.value.items]);
-      setCursor(response.value.nextCursor);
-    },
-    [client, orderId],
-  );
-  useEffect(() => void load(null), [load]);
-  const renewAll = useCallback(() => void renew(client, orderId, setOrders), [client, orderId]);
-  useEffect(() => whileVisible(renewAll, lookAtOrdersMs), [renewAll]);
+  const { orders, cursor, refusal, renew, loadMore } = useOrders(client, orderId);
   const [entries, setEntries] = useEntries(client, !orderId && !embeddedBy && orders !== null);
   const sales = useSalesOf(client, orders && [...orders, ...(entries?.items ?? [])]);
   const raffles = useLater(!!entries?.items[0], () => import('./my-raffle-entries.js'));
@@ -69,7 +46,7 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
     );
   return (
     <>
-      {refusal && <NotLoaded refusal={refusal} onRetry={() => void load(null)} />}
+      {refusal && <NotLoaded refusal={refusal} onRetry={renew} />}
       {!orders && !refusal && (
         <p class="empty" role="status">
           {t.loading}
@@ -85,12 +62,12 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
               client={client}
               sale={sales.get(order.saleId)}
               isEmbedded={!!embeddedBy}
-              onChanged={renewAll}
+              onChanged={renew}
             />
           ))}
       </ul>
       {cursor && (
-        <button class="more" onClick={() => void load(cursor)}>
+        <button class="more" onClick={loadMore}>
           {t.more}
         </button>
       )}
@@ -133,34 +110,11 @@ function NoOrders({ hasLink }: { hasLink: boolean }): JSX.Element {
 function useEntries(client: Client, isNeeded: boolean) {
   const state = useState<Schemas['RaffleEntryPage']>();
   useEffect(() => {
-    if (isNeeded)
-      void listMyRaffleEntries(client).then((response) =>
-        state[1](response.ok ? response.value : { items: [], nextCursor: null }),
-      );
+    if (!isNeeded) return undefined;
+    return untilAnswered(
+      () => listMyRaffleEntries(client),
+      (response) => state[1](response.ok ? response.value : { items: [], nextCursor: null }),
+    );
   }, [client, isNeeded]);
   return state;
-}
-
-/** One page of the buyer's orders, or a page with the one that is named. */
-async function loadOrders(
-  client: Client,
-  orderId: string | undefined,
-  cursor: string | null,
-): ReturnType<typeof listMyOrders> {
-  if (!orderId) return listMyOrders(client, cursor);
-  const response = await getOrder(client, orderId);
-  return response.ok ? { ...response, value: { items: [response.value], nextCursor: null } } : response;
-}
-
-/** Loads the newest orders again. The older ones stay as they are. */
-async function renew(
-  client: Client,
-  orderId: string | undefined,
-  setOrders: Dispatch<StateUpdater<Order[] | null>>,
-): Promise<void> {
-  const response = await loadOrders(client, orderId, null);
-  if (!response.ok) return;
-  const { items } = response.value;
-  const isNew = new Set(items.map(({ id }) => id));
-  setOrders((known) => [...items, ...(known ?? []).filter(({ id }) => !isNew.has(id))]);
 }

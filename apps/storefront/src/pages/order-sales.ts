@@ -1,6 +1,7 @@
 import { listSales, type Client, type Order, type Schemas } from '@floodgate/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Shop } from './shop-frame.js';
+import { untilAnswered } from './poll-list.js';
 
 export type SaleDescription = Schemas['SaleDescription'];
 
@@ -10,16 +11,17 @@ export function useSalesOf(
   orders: readonly Pick<Order, 'saleId'>[] | null,
 ): ReadonlyMap<string, SaleDescription> {
   const [sales, setSales] = useState<ReadonlyMap<string, SaleDescription>>(new Map());
-  const asked = useRef(new Set<string>());
+  /** By sale: stops asking for it. */
+  const asked = useRef(new Map<string, () => void>());
   useEffect(() => {
-    const load = async (saleId: string): Promise<void> => {
-      asked.current.add(saleId);
-      const response = await client.request<SaleDescription>(`/v1/sales/${saleId}/description`, { anonymous: true });
-      if (response.ok) setSales((known) => new Map(known).set(saleId, response.value));
-      else if (response.code !== 'SALE_NOT_FOUND') asked.current.delete(saleId);
-    };
-    for (const { saleId } of orders ?? []) if (!asked.current.has(saleId)) void load(saleId);
+    const load = (saleId: string): (() => void) =>
+      untilAnswered(
+        () => client.request<SaleDescription>(`/v1/sales/${saleId}/description`, { anonymous: true }),
+        (response) => response.ok && setSales((known) => new Map(known).set(saleId, response.value)),
+      );
+    for (const { saleId } of orders ?? []) if (!asked.current.has(saleId)) asked.current.set(saleId, load(saleId));
   }, [client, orders]);
+  useEffect(() => () => asked.current.forEach((stop) => stop()), []);
   return sales;
 }
 

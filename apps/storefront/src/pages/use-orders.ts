@@ -1,0 +1,64 @@
+import { getOrder, listMyOrders, type Client, type Order, type Refusal } from '@floodgate/client';
+import { useEffect, useState } from 'preact/hooks';
+import { lookAtOrdersMs } from '../look/while-visible.js';
+import { isFinal, pauseAfter, pollList } from './poll-list.js';
+
+interface Loaded {
+  /** Null until the first response. */
+  orders: Order[] | null;
+  /** Null if there are no older orders. */
+  cursor: string | null;
+}
+
+export interface MyOrders extends Loaded {
+  /** Why the last request has failed. */
+  refusal: Refusal | null;
+  renew: () => void;
+  loadMore: () => void;
+}
+
+/** Keeps the buyer's newest orders up to date, and asks again soon after a failure. @param orderId only this order */
+export function useOrders(client: Client, orderId: string | undefined): MyOrders {
+  const [loaded, setLoaded] = useState<Loaded>({ orders: null, cursor: null });
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const [renewals, setRenewals] = useState(0);
+  useEffect(() => {
+    let failures = 0;
+    return pollList(async (signal) => {
+      const response = await loadOrders(client, orderId);
+      if (signal.aborted) return 0;
+      setRefusal(response.ok ? null : response);
+      if (!response.ok) return isFinal(response) ? lookAtOrdersMs : pauseAfter(++failures, response);
+      failures = 0;
+      const { items, nextCursor } = response.value;
+      setLoaded(({ orders, cursor }) => ({
+        orders: joined(items, orders ?? []),
+        cursor: orders ? cursor : nextCursor,
+      }));
+      return lookAtOrdersMs;
+    });
+  }, [client, orderId, renewals]);
+
+  const loadMore = async (): Promise<void> => {
+    const response = await listMyOrders(client, loaded.cursor);
+    setRefusal(response.ok ? null : response);
+    if (response.ok)
+      setLoaded(({ orders }) => ({
+        orders: joined(orders ?? [], response.value.items),
+        cursor: response.value.nextCursor,
+      }));
+  };
+  return { ...loaded, refusal, renew: () => setRenewals((count) => count + 1), loadMore: () => void loadMore() };
+}
+
+/** The first page of the buyer's orders, or a page with the one that is named. */
+async function loadOrders(client: Client, orderId: string | undefined): ReturnType<typeof listMyOrders> {
+  if (!orderId) return listMyOrders(client, null);
+  const response = await getOrder(client, orderId);
+  return response.ok ? { ...response, value: { items: [response.value], nextCursor: null } } : response;
+}
+
+const joined = (newer: Order[], older: Order[]): Order[] => [
+  ...newer,
+  ...older.filter(({ id }) => !newer.some((one) => one.id === id)),
+];
