@@ -28,6 +28,9 @@ describe("a raffle's page", () => {
     const page = await open(made);
     await page.getByLabel('42', { exact: true }).check();
     await press(page, 'Enter raffle');
+    // The link of a login mail opens a new tab.
+    await page.evaluate(() => sessionStorage.clear());
+    await page.reload();
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
     await says(page, 'You are in the raffle');
@@ -52,6 +55,17 @@ describe("a raffle's page", () => {
     expect(made.asked.filter((path) => /entry-token|\/line|cryptography/.test(path))).toEqual([]);
   });
 
+  it('offers no entry for a size without units, and tells a buyer who has one', async () => {
+    const made = raffleScene('OPEN', {});
+    made.raffle.items[0]!.units = 0;
+    const page = await open(made);
+    await says(page, 'This item has no units in the raffle');
+    expect(await layoutErrors(page, 'raffle-no-units')).toEqual([]);
+    await press(page, 'Withdraw entry');
+    await says(page, 'You have withdrawn your entry');
+    expect(await page.locator('.buy button').getAttribute('aria-disabled')).toBe('true');
+  });
+
   it('follows an entry from the closing to its order, and never says "sold out"', async () => {
     const made = raffleScene('CLOSED', {});
     const page = await open(made);
@@ -69,12 +83,13 @@ describe("a raffle's page", () => {
     await says(page, 'The numbers are drawn');
     await become(raffleScene('DRAWN', {}));
     await says(page, '40 units are not paid yet.');
-    expect(await page.locator('.out, .stock .bar, .buy').count()).toBe(0);
+    expect(await page.locator('.out:has(:checked), .stock .bar, .buy').count()).toBe(0);
 
     const order = reservation('ORDERED', { items: [{ itemId: ownItem, quantity: 1 }], payBy: inMinutes(350) });
     await become({ ...raffleScene('DRAWN', { state: 'WON', reservationId: order.id }), reservations: [order] });
     await says(page, 'It is yours until');
     await says(page, 'Pay £', '.reservation');
+    expect(await layoutErrors(page, 'raffle-won')).toEqual([]);
   });
 
   it("checks the result and drand's signature in a shop's page without https", async () => {
@@ -121,7 +136,8 @@ describe("a raffle's page", () => {
   it('says that a draw had no beacon', async () => {
     const drawn = drawnRaffle({ entries: 9, number: 7, itemId: ownItem, beacon: null });
     const page = await open(raffleScene('OVER', { state: 'LOST' }, drawn));
-    await says(page, 'Not drawn this time');
+    await says(page, 'You did not win this time');
+    expect(await layoutErrors(page, 'raffle-lost')).toEqual([]);
     expect(await page.locator('.no-beacon').textContent()).toContain('without the public beacon');
   });
 

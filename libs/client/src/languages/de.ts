@@ -949,6 +949,8 @@ export const raffle = {
   entered: 'Sie nehmen teil',
   enteredHint: (time: string) =>
     `Bis ${time} können Sie Ihre Teilnahme ändern oder zurückziehen. Danach wird ausgelost. Sie können diese Seite schließen.`,
+  noUnits: 'Von diesem Artikel wird kein Stück verlost',
+  chooseAnother: 'Wählen Sie einen anderen, und wechseln Sie zu ihm.',
   withdrawn: 'Sie haben Ihre Teilnahme zurückgezogen',
   enterAgain: 'Bis zum Teilnahmeschluss können Sie erneut teilnehmen.',
   closed: 'Die Ziehung steht bevor',
@@ -964,7 +966,7 @@ export const raffle = {
   number: (own: number, all: number) => `Unter allen Teilnahmen haben Sie Nummer ${number(own)} von ${number(all)}.`,
   granting: 'Die Nummern sind gezogen',
   grantingHint: 'Die niedrigsten Nummern kommen zuerst an die Reihe. Ihr Ergebnis erscheint hier.',
-  waiting: 'Bisher nicht ausgelost',
+  waiting: 'Sie haben bisher nicht gewonnen',
   unpaid: (count: number) =>
     `${notPaid(count)}. Bis zum Ende der Verlosung gehen unbezahlte Stücke an die nächsten Plätze.`,
   noneUnpaid: 'Es steht keine Zahlung mehr aus. Wird ein Stück frei, geht es an die nächste Nummer.',
@@ -974,7 +976,7 @@ export const raffle = {
   otherSpelling:
     'Die Bestellung gehört dem Konto, das zuletzt teilgenommen hat. Melden Sie sich mit dieser Schreibweise Ihrer E-Mail-Adresse an.',
   orderEnded: 'Sie haben gewonnen, aber Ihre Bestellung ist beendet',
-  lost: 'Diesmal nicht ausgelost',
+  lost: 'Sie haben diesmal nicht gewonnen',
   lostHint: 'Die Verlosung ist beendet. Danke für Ihre Teilnahme.',
   calledOff: 'Die Verlosung wurde abgesagt',
   calledOffHint: 'Es tut uns leid, dass sie nicht wie geplant stattfinden konnte. Ihnen entstehen keine Kosten.',

@@ -46,6 +46,7 @@ export const raffleActs = {
     async play(scene, entry, die) {
       const buyer = spellingOf(entry.mailbox, die);
       const product = pick(scene.records.products, Math.floor(die / 3));
+      if (product.units === 0) return `${product.name} has no units`;
       const { pseudonym, offer } = await sendEntry(scene, buyer, product);
       // A request that repeats the entry changes nothing, so the first total stays.
       const isRepeated = buyer === entry.buyer && product === entry.product;

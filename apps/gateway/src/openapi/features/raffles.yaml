@@ -235,7 +235,7 @@ components:
               - { $ref: 'problems.yaml#/components/schemas/Problem' }
               - { type: object, properties: { code: { type: string, enum: [SALE_NOT_FOUND, NOT_FOUND] } } }
     RaffleOrItemNotFound:
-      description: No such sale or item, or the sale is no raffle.
+      description: No such sale or item, the item has no units, or the sale is no raffle.
       x-codes: [SALE_NOT_FOUND, NOT_FOUND, ITEM_NOT_FOUND]
       content:
         application/problem+json:

@@ -169,6 +169,7 @@ components:
         item-sale-withdrawn: []
         item-sold-out: []
         item-winners-page-not-found: []
+        item-without-units: []
         key-expiry-passed: []
         key-has-other-change: []
         key-has-other-items: []

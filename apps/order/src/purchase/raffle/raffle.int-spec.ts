@@ -64,6 +64,14 @@ describe('an entry', () => {
     expect(await entriesByItem(raffle)).toEqual([0]);
   });
 
+  it('is refused for an item without units, and the earlier entry stays', async () => {
+    const raffle = await TestRaffle.open(at, [1, 0]);
+    accepted(await raffle.enter('ada'));
+    for (const account of ['ada', 'bo'])
+      expect(await raffle.enter(account, 2)).toMatchObject({ code: 'ITEM_NOT_FOUND' });
+    expect(await entriesByItem(raffle)).toEqual([1, 0]);
+  });
+
   it('is refused outside of its time, for an unknown item, and without a raffle', async () => {
     const raffle = await TestRaffle.open(at, [1], { opensAtMs: Date.now() + 60_000 });
     expect(await raffle.enter('ada')).toMatchObject({ code: 'SALE_NOT_OPEN' });
@@ -132,8 +140,10 @@ describe('an entry', () => {
 
 describe('the draw', () => {
   it('of format 1 follows the published list, its digest and a later round of the beacon', async () => {
-    const raffle = await TestRaffle.open(at, [0, 0], { drawTerms: undefined });
+    const raffle = await TestRaffle.open(at, [1, 0], { drawTerms: undefined });
     const [account] = await raffle.crowd(1);
+    // A paused raffle gives out no units, so all entries keep waiting.
+    await raffle.change({ state: 'PAUSED' });
     await at.database.query(
       `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, item_id, entered_at)
        SELECT $1, md5(n::text), n, $1 || '-' || n % 2 + 1, now() FROM generate_series(1, $2) AS n`,

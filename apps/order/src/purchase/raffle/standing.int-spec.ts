@@ -172,7 +172,7 @@ describe('an entry', () => {
   });
 
   it('has its place among the entries for its item', async () => {
-    const raffle = await TestRaffle.open(at, [0, 0]);
+    const raffle = await TestRaffle.open(at, [1, 1]);
     await raffle.crowd(5);
     const entries = await entriesOf(raffle, await raffle.draw());
     const places = (item: number) =>

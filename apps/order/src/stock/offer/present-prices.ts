@@ -10,6 +10,8 @@ export interface PricedItem extends ChargeTerms {
   price: number;
   priceHistory: PriceVersion[] | null;
   currency: string;
+  /** Sold or not, and with those of later waves. */
+  units: number;
 }
 
 /** Those of these items that the sale has, by id. */
@@ -21,7 +23,7 @@ export async function readPricedItems(
   const rows = await tx.query<PricedItem>({
     name: 'priced-items',
     text: `SELECT i.item_id AS "itemId", i.kind, i.price::float8 AS price, ${priceHistorySql('$1', 'i.item_id')} AS "priceHistory",
-        s.currency, ${chargeTermsSql('s')}
+        i.quota + i.later_units AS units, s.currency, ${chargeTermsSql('s')}
       FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id = ANY($2)`,
     values: [saleId, texts([...new Set(itemIds)])],
   });

@@ -7,7 +7,7 @@ import { useWords } from '../../texts/words.js';
 import type { Offer } from '../product/buy-row.js';
 import { RaffleRefusal } from './raffle-refusal.js';
 import { useRaffleTexts } from './raffle-texts.js';
-import { itemOf, type Stage } from './stage.js';
+import { itemOf, unitsOf, type Stage } from './stage.js';
 import type { Entering } from './use-raffle-entry.js';
 
 interface ChancesProps {
@@ -23,7 +23,7 @@ export function Chances({ items, stage, raffle, entry }: ChancesProps): JSX.Elem
   const t = useRaffleTexts();
   const { unavailable } = useWords().t;
   if (items.length === 0) return <p class="stock">{unavailable}</p>;
-  const units = items.reduce((sum, { id, quota }) => sum + (itemOf(raffle, id)?.units ?? quota), 0);
+  const units = items.reduce((sum, item) => sum + unitsOf(raffle, item), 0);
   // The count may be older than the buyer's own entry.
   const entriesOf = (id: string): number => Math.max(itemOf(raffle, id)?.entries ?? 0, entry?.itemId === id ? 1 : 0);
   const count = items.reduce((sum, { id }) => sum + entriesOf(id), 0);
@@ -46,7 +46,7 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
   const own = item && press?.itemId === item.id ? press : null;
   const items = item ? [{ itemId: item.id, quantity: 1 }] : [];
   function button(): { text: string; onClick?: () => void } {
-    if (!item) return { text: usual.unavailable };
+    if (!item || item.soldOut) return { text: usual.unavailable };
     if (stage === 'upcoming') return { text: usual.notYet };
     if (own?.isBusy) return { text: t.entering };
     if (entry?.itemId === item.id) return { text: t.isEntered };

@@ -13,13 +13,17 @@ function said(entry: Partial<RaffleEntry>, raffle: Partial<Raffle> = {}): string
     view: { reservations: [], toPay },
   };
   const times = { stage: 'closed', entriesCloseAt: '', nowMs: 0 } as const;
-  const { title, sentences } = outcomeOf({ ...facts, ...times }, useRaffleTexts.table('en'), (time) => time);
-  return `${title}. ${sentences.join(' ')}`;
+  const {
+    title,
+    sentences,
+    ranks = [],
+  } = outcomeOf({ ...facts, ...times }, useRaffleTexts.table('en'), (time) => time);
+  return `${title}. ${[...sentences, ...ranks].join(' ')}`;
 }
 
-it('a loser first reads the place for the chosen item, and the number only if there are other items', () => {
+it('a loser reads the result, then the place for the chosen item, and the number only if there are other items', () => {
   expect(said({ state: 'LOST' })).toMatch(
-    /^Not drawn this time\. Your place for this item is 2 of 2, and it has 1 unit\..* number 2 of 5\.$/,
+    /^You did not win this time\. The raffle has ended\..* Your place for this item is 2 of 2, and it has 1 unit\..* number 2 of 5\.$/,
   );
   expect(said({ state: 'LOST' }, { entries: 2 })).not.toContain('number');
 });

@@ -4,8 +4,12 @@ import { itemOf, takesEntries, type Stage } from './stage.js';
 
 /** What the raffle means for the buyer now. */
 export interface Outcome {
+  /** The one sentence of the state. */
   title: string;
+  /** What follows from it. */
   sentences: string[];
+  /** The buyer's place and number in the draw. */
+  ranks?: string[];
 }
 
 export interface Facts {
@@ -29,9 +33,7 @@ export function outcomeOf(facts: Facts, t: RaffleTexts, time: Time): Outcome {
   // The place for the item decides. A higher number can win if fewer people have chosen its item.
   const standing = place ? [t.yourPlace(place, itemEntries, itemOf(raffle, itemId)?.units ?? 0)] : [];
   const number = place && itemEntries === raffle.entries ? [] : [t.number(entry.number, raffle.entries)];
-  // The place comes first if the buyer waits or has lost, because it explains the result.
-  const isLast = entry.state === 'WON' || entry.state === 'OUT';
-  return { title, sentences: isLast ? [...sentences, ...standing, ...number] : [...standing, ...sentences, ...number] };
+  return { title, sentences, ranks: [...standing, ...number] };
 }
 
 /** What an entry alone says, for a list. */
@@ -45,8 +47,11 @@ export function titleOf({ state, blocked, calledOff }: RaffleEntry, t: RaffleTex
 export const hasNoBeacon = (raffle: Raffle | null): boolean => raffle?.roundDelaySeconds === 0;
 
 const outcomes: Record<RaffleEntry['state'], (facts: Facts, t: RaffleTexts, time: Time) => Outcome> = {
-  ENTERED: ({ raffle, stage, entriesCloseAt, nowMs }, t, time) => {
-    if (takesEntries(stage)) return { title: t.entered, sentences: [t.enteredHint(time(entriesCloseAt))] };
+  ENTERED: ({ entry, raffle, stage, entriesCloseAt, nowMs }, t, time) => {
+    if (takesEntries(stage))
+      return itemOf(raffle, entry.itemId)?.units === 0
+        ? { title: t.noUnits, sentences: [t.chooseAnother] }
+        : { title: t.entered, sentences: [t.enteredHint(time(entriesCloseAt))] };
     if (hasNoBeacon(raffle)) return { title: t.closed, sentences: [t.drawNow] };
     const at = raffle?.round?.at;
     return { title: t.closed, sentences: [at && Date.parse(at) > nowMs ? t.drawAt(time(at)) : t.drawLate] };

@@ -59,6 +59,7 @@ export function RaffleEntryCard(props: Props): JSX.Element | null {
           {shown.sentences.length > 0 && <p>{paragraph(...shown.sentences)}</p>}
         </div>
       )}
+      {shown?.ranks && <small>{paragraph(...shown.ranks)}</small>}
       {raffle?.drawnAt && !raffle.beacon && <p class="notice no-beacon">{t.noBeacon}</p>}
       {entry && <Actions {...props} entry={entry} />}
       {refusal && <RaffleRefusal sale={sale} refusal={refusal} />}
@@ -80,7 +81,9 @@ function Actions({ sale, raffle, stage, entering, client, entry }: Props & { ent
     <>
       <div class="row">
         {entry.number !== null && <CheckButton check={check} />}
-        <button onClick={() => saveReceipt(sale, entry, raffle)}>{t.saveReceipt}</button>
+        <button class="link" onClick={() => saveReceipt(sale, entry, raffle)}>
+          {t.saveReceipt}
+        </button>
         {mayWithdraw && (
           <button class="link" onClick={isFinal ? () => setAsking(false) : withdraw}>
             {isFinal ? t.keep : t.withdraw}

@@ -21,7 +21,7 @@ import { hasNoBeacon } from './outcome.js';
 import { RaffleHints, RaffleStatus, RaffleTerms } from './raffle-status.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import css from './raffle.css?inline';
-import { takesEntries, type Stage } from './stage.js';
+import { takesEntries, unitsOf, type Stage } from './stage.js';
 import { useRaffleEntry, type Entering } from './use-raffle-entry.js';
 import { useRaffle } from './use-raffle.js';
 
@@ -97,8 +97,11 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
   const { phase } = view;
   const { entry } = entering;
   const isWaiting = entry?.state === 'ENTERED' || entry?.state === 'WAITING';
-  // Items without a free unit still take entries and may still come back.
-  const offered = useMemo(() => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: false })) }), [sale]);
+  // A unit that is won may still come back, so only items without any unit are marked.
+  const offered = useMemo(
+    () => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: unitsOf(raffle, item) === 0 })) }),
+    [sale, raffle],
+  );
   const login = <RaffleLogin {...props} />;
   const isLoginFirst = !takesEntries(stage) || sale.acceptsCodes === true;
   return (

@@ -51,6 +51,8 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     entered: 'You are in the raffle',
     enteredHint: (time: string) =>
       `You can change or withdraw your entry until ${time}. The draw follows, and you do not need to keep this page open.`,
+    noUnits: 'This item has no units in the raffle',
+    chooseAnother: 'Choose another one, and change your entry.',
     withdrawn: 'You have withdrawn your entry',
     enterAgain: 'You can enter again until entries close.',
     closed: 'Waiting for the draw',
@@ -66,7 +68,7 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     number: (number: number, entries: number) => `Among all entries, you have number ${n(number)} of ${n(entries)}.`,
     granting: 'The numbers are drawn',
     grantingHint: 'Units go to the first places. Your result appears here.',
-    waiting: 'Not drawn so far',
+    waiting: 'You have not won yet',
     unpaid: (count: number) =>
       `${counted(count, 'unit is', 'units are')} not paid yet. Until the raffle ends, unpaid units go to the next places.`,
     noneUnpaid: 'No unit is waiting for payment. If one becomes free, it goes to the next place.',
@@ -75,7 +77,7 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     orNext: 'Pay by then, or it goes to the next place.',
     otherSpelling: 'The order is in the account that entered last. Log in with that spelling of your email address.',
     orderEnded: 'You won, but your order has ended',
-    lost: 'Not drawn this time',
+    lost: 'You did not win this time',
     lostHint: 'The raffle has ended. Thank you for entering.',
     calledOff: 'The raffle was called off',
     calledOffHint: 'We are sorry that it could not go ahead as planned. You have not been charged.',
@@ -128,6 +130,8 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
 
     entered: '报名成功',
     enteredHint: (time) => `${time} 前可修改或取消报名。截止后开奖，无需停留在本页面。`,
+    noUnits: '此款没有可抽签的库存',
+    chooseAnother: '请选择其他款式并修改报名。',
     withdrawn: '您已取消报名',
     enterAgain: '截止前可重新报名。',
     closed: '等待开奖',

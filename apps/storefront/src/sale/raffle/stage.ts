@@ -1,4 +1,4 @@
-import type { Raffle, RaffleEntry, SalePhase, SaleSummary } from '@floodgate/client';
+import type { Raffle, RaffleEntry, SaleItem, SalePhase, SaleSummary } from '@floodgate/client';
 
 export type Stage = 'upcoming' | 'open' | 'closed' | 'drawn' | 'over';
 
@@ -22,6 +22,10 @@ export const takesEntries = (stage: Stage): boolean => stage === 'upcoming' || s
 
 export const itemOf = (raffle: Pick<Raffle, 'items'> | null, itemId: string): Raffle['items'][number] | undefined =>
   raffle?.items.find((item) => item.itemId === itemId);
+
+/** All units of an item, also those that are won already. */
+export const unitsOf = (raffle: Pick<Raffle, 'items'> | null, { id, quota }: Pick<SaleItem, 'id' | 'quota'>): number =>
+  itemOf(raffle, id)?.units ?? quota;
 
 /** Whether the public state shows that the entry has changed. No cache has entries, so a page reads its own only then. */
 export function hasUpdate(

@@ -6,7 +6,7 @@ import {
   type Refusal,
   type TotalOptions,
 } from '@floodgate/client';
-import { useStoredState } from '@floodgate/pages';
+import { deviceStorage, useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
 import { sendLanguage } from '../../login/mail-language.js';
@@ -59,7 +59,9 @@ export function useRaffleEntry({ saleId, logins, account, emit }: Options, watch
   const { client } = logins;
   const { entry, outdated, read, show } = useOwnEntry(logins, saleId, account, watched);
   const [press, setPress] = useState<(Press & { account: string }) | null>(null);
-  const [early, setEarly] = useStoredState<EarlyPress | null>(`floodgate enter ${saleId}`, null);
+  // The link of a login mail opens another tab.
+  const [pressed, setEarly] = useStoredState<EarlyPress | null>(`floodgate enter ${saleId}`, null, deviceStorage);
+  const early = pressed && Date.now() - pressed.atMs < forgottenMs ? pressed : null;
   const own = press?.account === account ? press : null;
 
   const act = async (itemId: string | null, accepted: TotalOptions = {}): Promise<void> => {
@@ -82,10 +84,12 @@ export function useRaffleEntry({ saleId, logins, account, emit }: Options, watch
     if (isShopLogin(logins)) logins.ask();
   };
   useEffect(() => {
-    if (!early || entry === undefined) return;
+    if (!early || entry === undefined || !isOwnLogin(logins)) return;
     setEarly(null);
-    if (entry === null && Date.now() - early.atMs < forgottenMs && isOwnLogin(logins)) enter(early.itemId, early);
+    if (entry === null) enter(early.itemId, early);
   }, [entry === undefined]);
+  // A press must not outlast a logout, or it would enter for the next account.
+  useEffect(() => (account ? () => setEarly(null) : undefined), [account]);
   return {
     entry,
     press: own,
@@ -139,7 +143,11 @@ function useOwnEntry(
   useEffect(() => {
     if (!account || isUpcoming) return undefined;
     document.addEventListener('visibilitychange', readIfShown);
-    return () => document.removeEventListener('visibilitychange', readIfShown);
+    addEventListener('online', readIfShown);
+    return () => {
+      document.removeEventListener('visibilitychange', readIfShown);
+      removeEventListener('online', readIfShown);
+    };
   }, [account, isUpcoming]);
   useEffect(() => {
     if (entry && raffle && hasUpdate(entry, raffle)) void read();

@@ -13,6 +13,7 @@ export const missingReasons = {
   'path-not-found': 'There is nothing here.',
   'picture-not-found': 'There is no such picture.',
   'item-not-in-sale': 'The sale has no such item.',
+  'item-without-units': 'The raffle has no units of this item.',
   'account-has-no-entry': 'This account has no entry.',
   'raffle-not-found': 'There is no such raffle, it has not begun, or its records were deleted.',
   'raffle-not-drawn': 'The raffle is not drawn yet.',
