@@ -117,4 +117,12 @@ export const fairRaffleMutants: readonly Mutant[] = [
     replace: '',
     test: { path: 'apps/seckill/src/stock/reserve-raffle.int-spec.ts', name: 'a raffle stays one' },
   },
+  {
+    name: 'time-to-pay-cut-after-entries',
+    guard: 'entrants keep the time to pay that they were shown',
+    file: 'apps/promotion/src/sale/change/worse-for-entrants.ts',
+    find: 'nowMs < sale.opensAtMs',
+    replace: 'nowMs < sale.entriesCloseAtMs!',
+    test: { path: 'apps/promotion/src/sale/change/change-sale.spec.ts', name: 'cannot shorten the time to pay' },
+  },
 ];

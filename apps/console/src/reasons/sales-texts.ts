@@ -154,8 +154,8 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
     `报名截止后不能提高 ${skuId} 的价格。`,
   ],
   'raffle-payment-window-fixed': [
-    'The time to pay cannot be shortened after entries have closed.',
-    '报名截止后不能缩短付款时限。',
+    'The time to pay cannot be shortened after the raffle has opened.',
+    '报名开始后不能缩短付款时限。',
   ],
   'entries-closed': ['Entries have closed.', '报名已截止。'],
   'has-order': ['This entry has won. Cancel its order instead.', '此报名已中签，请改为取消其订单。'],

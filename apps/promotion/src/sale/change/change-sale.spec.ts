@@ -155,6 +155,18 @@ describe('a change of a sale', () => {
     expect(approveProposal(proposed, approver, nowMs, closedMs)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
+  it('cannot shorten the time to pay of a raffle that has opened, also if that was proposed before', () => {
+    const { sale: race, nowMs } = saleIn('ARMED');
+    const sale: Sale = { ...race, mode: 'lottery', entriesCloseAtMs: opensAtMs + minuteMs };
+    const shorter = { paymentWindowSeconds: 2 };
+    const refusal = { code: 'INVALID_TRANSITION', detail: expect.stringContaining('cannot be shortened') };
+    expect(editSale(sale, shorter, merchant, opensAtMs)).toMatchObject(refusal);
+    const early = editSale(sale, shorter, merchant, nowMs);
+    const proposed = { ...sale, proposal: early.ok ? early.value.proposal! : null };
+    expect(approveProposal(proposed, approver, nowMs, opensAtMs - 1)).toMatchObject({ ok: true });
+    expect(approveProposal(proposed, approver, nowMs, opensAtMs)).toMatchObject(refusal);
+  });
+
   it('of a price applies at once if it is lower, and a little later if it is higher', () => {
     const { sale, nowMs } = saleIn('OPEN');
     const repriced = (isCopied: boolean, amount: number) => {

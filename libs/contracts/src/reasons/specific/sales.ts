@@ -113,7 +113,7 @@ export const saleReasons = {
       `The price of ${skuId} cannot be raised any more: the raffle's entries have closed, and winners pay at most the price at which they entered.`,
   ),
   'raffle-payment-window-fixed':
-    "The time to pay cannot be shortened any more: the raffle's entries have closed, and its entrants count on it.",
+    'The time to pay cannot be shortened any more: the raffle has opened, and its entrants count on it.',
   'sale-changed': withParams(
     { version: 4, seenVersion: 3 },
     ({ version, seenVersion }) =>
