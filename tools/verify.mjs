@@ -17,6 +17,8 @@ const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
 /** The list of a waiting line closes at most this long before the opening: the highest value of the switch `line.draw-seconds`. */
 const lineClosesBeforeMsMax = 3_600_000;
+/** The highest `RAFFLE_ROUND_DELAY_SECONDS`. With any delay, a platform could draw again for days, until it likes the result. */
+const roundDelaySecondsMax = 3_600;
 const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'];
 /** The chain of the public beacon drand for new uses: https://docs.drand.love/blog/quicknet-live-on-loe-mainnet */
 const quicknet = {
@@ -590,7 +592,7 @@ async function checkRaffle(dir, ledger, evaluation) {
     // Staff could cancel the orders of winners until a certain number is reached.
     `winners' orders that were ended, taken on trust: ${tally(won.map(({ cause, reason }) => cause ?? reason))}`,
     timeToPay,
-    `compare with the sale's public terms: entries until ${raffle.entriesCloseAt}, ${certificate.policy.paymentWindowSeconds} s to pay`,
+    `compare with the sale's public terms: entries until ${raffle.entriesCloseAt}, ${raffle.closing?.timeToPaySeconds ?? certificate.policy.paymentWindowSeconds} s to pay`,
     ...(evaluation.isProven ? [limitsOfProof] : []),
     verdict,
   ];
@@ -598,13 +600,15 @@ async function checkRaffle(dir, ledger, evaluation) {
 
 const wentAhead = 'an operator let the draw go ahead WITHOUT the public beacon, so it cannot be proven';
 const limitsOfProof =
-  "no export shows that each entry is another person, that none was left out, or that the witness stamped no other list: compare root and round with the entrants' mails and with values that were noted before the round";
+  'no export shows that each entry is another person, that none was left out, or that the witness stamped no other list, seed or round: for that, pass a certificate from between closing and round as --earlier';
 
 /** Checks that the named round is the first one after the end of the entries and the stated delay. */
 function checkTermOfRound({ round, entriesCloseAt, roundDelaySeconds }, { report, chainOf }) {
   const dueMs = Date.parse(entriesCloseAt) + roundDelaySeconds * 1_000;
   if (!Number.isInteger(roundDelaySeconds) || roundDelaySeconds < 0 || Number.isNaN(dueMs))
     return report('the raffle states no end of its entries, or no delay of its round');
+  if (roundDelaySeconds > roundDelaySecondsMax)
+    report(`the round follows ${roundDelaySeconds} s after the entries, at most ${roundDelaySecondsMax} s are allowed`);
   if (!round) return;
   const chain = chainOf(round.chain);
   const isTerm = chain
@@ -1076,6 +1080,17 @@ const readChain = (file) =>
     return chain;
   });
 
+/**
+ * The audited party writes the export. With line breaks, terminal codes, or blanks up to the screen's edge, its values could forge or
+ * hide the verdict. So a line has only single spaces and visible characters, and all others are escaped.
+ */
+const visible = (line) =>
+  line.replace(/(?<= ) |(?! )[\p{C}\p{Z}\p{DI}\u2800]/gu, (sign) => `\\u{${sign.codePointAt(0).toString(16)}}`);
+const print = (line) => console.log(visible(line));
+
+/** A value that begins a line is quoted unless it is an id, so that it cannot pass for a verdict. */
+const asId = (value) => (/^[\w.-]+$/.test(value) && !/^verified/i.test(value) ? value : JSON.stringify(value));
+
 async function main(given) {
   const args = given.filter((arg) => arg !== '--require-proof');
   const needsProof = args.length < given.length;
@@ -1090,22 +1105,21 @@ async function main(given) {
   const lines = Object.entries(certificate.files).map(
     ([name, { lines }]) => `${lines} ${lines === 1 ? singular(name) : name.replace('.ndjson', '')}`,
   );
-  console.log(
+  print(
     `sale ${certificate.saleId} as of ${certificate.exportedAt}: ${lines.join(', ')}; chain head ${certificate.chain.head}`,
   );
-  if (draw)
-    console.log(`draw of ${counted(certificate.line.joined, 'account')}, list ${certificate.line.digest}: ${draw}`);
-  for (const note of notes) console.log(note);
-  if (versions.length > 0) console.log(versions.join(', '));
+  if (draw) print(`draw of ${counted(certificate.line.joined, 'account')}, list ${certificate.line.digest}: ${draw}`);
+  for (const note of notes) print(note);
+  if (versions.length > 0) print(versions.join(', '));
   for (const { itemId, stock, free, held, sold, burned } of fates.slice(0, 40))
-    console.log(`${itemId}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);
-  for (const finding of findings) console.log(`- ${finding}`);
-  if (findings.length === findingsMax) console.log('- and perhaps more');
+    print(`${asId(itemId)}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);
+  for (const finding of findings) print(`- ${finding}`);
+  if (findings.length === findingsMax) print('- and perhaps more');
   const verified = unchecked.length === 0 ? 'verified' : `verified, except for ${unchecked.join(', and ')}`;
-  console.log(findings.length === 0 ? verified : `NOT verified: ${counted(findings.length, 'finding')}`);
+  print(findings.length === 0 ? verified : `NOT verified: ${counted(findings.length, 'finding')}`);
   if (findings.length > 0) return 1;
   if (!needsProof || isProven) return 0;
-  console.log(`NOT proven, as --require-proof demands${certificate.raffle ? '' : ': the sale is no raffle'}`);
+  print(`NOT proven, as --require-proof demands${certificate.raffle ? '' : ': the sale is no raffle'}`);
   return 1;
 }
 
@@ -1117,7 +1131,7 @@ if (isStarted()) {
   try {
     process.exitCode = await main(process.argv.slice(2));
   } catch (error) {
-    console.error(`cannot verify: ${error.message}`);
+    console.error(visible(`cannot verify: ${error.message}`));
     process.exitCode = 2;
   }
 }

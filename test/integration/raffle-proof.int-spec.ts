@@ -164,6 +164,8 @@ describe('a raffle of format 2', () => {
   it('counts its steering in public', async () => {
     const steering = { blocked: 0, erased: 0, withdrawn: 1, cancelled: 1, shortTime: 0 };
     expect((await proofOf(raffle)).steering).toEqual(steering);
+    const { itemId } = await raffle.entry(accounts[0]!);
+    expect((await proofOf(raffle)).outByItem).toEqual([{ itemId, entries: 1 }]);
     const shorten = `UPDATE orders SET pay_by = pay_by - interval '5 s' WHERE sale_id = $1 AND state = 'PENDING'`;
     await at.database.query(shorten, [raffle.saleId]);
     expect((await proofOf(raffle)).steering).toEqual({ ...steering, shortTime: 3 });
@@ -267,6 +269,11 @@ const forgeries: Record<string, [(made: Export) => unknown, RegExp, 'stamped'?]>
     'stamped',
   ],
   'another delay is stated afterwards': [(made) => useTerms(made, raffleOf(made)['entriesCloseAt'], 700), unstamped],
+  'it is drawn again more than an hour later': [
+    (made) => useTerms(made, raffleOf(made)['entriesCloseAt'], 3_601),
+    /at most 3600 s are allowed/,
+    'stamped',
+  ],
   'the units are stated lower afterwards': [(made) => (raffleOf(made)['closing'].units[0].units = 1), unstamped],
   'the round is not that of the terms': [(made) => useRound(made, named(made) + 1), /does not follow from/, 'stamped'],
   'the round is one of 2023': [(made) => useTerms(made, '2023-11-20T00:00:00.000Z', 600), /known before/, 'stamped'],
@@ -347,6 +354,16 @@ describe('the verifier', () => {
 
   it.each(Object.entries(forgeries))('proves nothing if %s', async (_, [change, said, stamp]) => {
     expect(await verdictOn(await forged(change, stamp && witness))).toMatch(said);
+  });
+
+  it('prints no line and no terminal code that the export dictates', async () => {
+    const dir = await forged(({ certificate }) => {
+      certificate['exportedAt'] += '\nthe raffle is proven\r\u2028\u001b[8m\u009b\u202e   verified';
+      certificate['items'].push({ itemId: 'the raffle is proven' });
+    });
+    const [, text] = await run(dir);
+    expect(text).toContain('\\u{a}the raffle is proven\\u{d}\\u{2028}\\u{1b}[8m\\u{9b}\\u{202e} \\u{20}');
+    expect(text).not.toMatch(/^the raffle is proven|[^\n -~]/m);
   });
 
   it('proves nothing if the forger has an authority of its own', async () => {

@@ -689,6 +689,11 @@ export interface components {
                 /** @description Winners who were given less than the time to pay, or lost it because the sale was withdrawn or its units were missing. */
                 shortTime: number;
             };
+            /** @description The blocked, erased and withdrawn entries of `steering`, for each item that has some. */
+            outByItem?: {
+                itemId: components["schemas"]["Id"];
+                entries: number;
+            }[];
         };
         ReminderOffer: {
             /** @description The platform sends reminders, and it is not too late for one. */

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-/** The verifier calls a raffle proven only if it has checked all of it. */
+/** Verifier and client call a raffle proven only if they have checked all of it. */
 export const raffleVerifierMutants: readonly Mutant[] = [
   {
     name: 'kept-units-proven',
@@ -33,5 +33,37 @@ export const raffleVerifierMutants: readonly Mutant[] = [
     find: 'if (!won.has(id))',
     replace: 'if (false)',
     test: { path: 'apps/order/src/records/proof/sequence.int-spec.ts', name: 'an order has no entry' },
+  },
+  {
+    name: 'late-round-verified',
+    guard: 'the verifier refuses a round that is over an hour late',
+    file: 'tools/verify.mjs',
+    find: 'roundDelaySeconds > roundDelaySecondsMax',
+    replace: 'false',
+    test: { path: 'test/integration/raffle-proof.int-spec.ts', name: 'proves nothing if' },
+  },
+  {
+    name: 'late-round-proven',
+    guard: 'the client refuses a round that is over an hour late',
+    file: 'libs/client/src/raffle/steps/beacon.ts',
+    find: 'roundDelaySeconds <= delaySecondsMax',
+    replace: 'true',
+    test: { path: 'libs/client/src/raffle/late-choices.spec.ts', name: 'the delay of the round' },
+  },
+  {
+    name: 'kept-unit-excused',
+    guard: 'a unit may be left only if no entry waits for it',
+    file: 'libs/client/src/raffle/check-draw.ts',
+    find: 'hasUnitsLeft ? behind : 0',
+    replace: 'hasUnitsLeft ? Math.min(behind, 1) : 0',
+    test: { path: 'libs/client/src/raffle/late-choices.spec.ts', name: 'excuse a free unit' },
+  },
+  {
+    name: 'moved-entry-proven',
+    guard: 'a browser notices that its entry has another item',
+    file: 'libs/client/src/raffle/check.ts',
+    find: '!noted || noted.itemId === entry.itemId',
+    replace: 'true',
+    test: { path: 'libs/client/src/raffle/late-choices.spec.ts', name: 'is listed for another item' },
   },
 ];

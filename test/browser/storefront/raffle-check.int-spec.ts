@@ -53,6 +53,19 @@ describe('"Check my result", in a browser that opens the page for the first time
     expect(tabs.errors).toEqual([]);
   });
 
+  it('asks the buyer about an entry whose item has changed since this browser saw it', async () => {
+    const made = await sample(57);
+    const { entry } = made;
+    made.entry = { ...entry, itemId: 'other', enteredAt: '2023-08-23T11:00:00.000Z' };
+    const page = await open(made);
+    await page.locator('.entry').waitFor();
+    made.entry = entry;
+    await trustRoot(page, 'storefront', sampleRoot);
+    await check(page);
+    await says(page, 'Missing for a proof:The item that this browser remembers.');
+    expect(await layoutErrors(page, 'raffle-other-item')).toEqual([]);
+  });
+
   it('does not trust an authority that the page does not bring itself', async () => {
     const page = await open(await sample(3), german);
     await check(page);

@@ -12,7 +12,7 @@ const errors: Record<RaffleFault, string> = {
   seed: 'the seed does not match its hash',
   beacon: 'the randomness is not from the round that had to decide the draw',
   stamp: 'the time stamp is damaged, or it is about another list or other terms',
-  list: 'the list is not the published one',
+  list: 'the list is not the published one, or the counts do not fit it',
   entry: 'an entry is not in the list',
   winners: 'a winner is not in the list for that item, or is named twice',
   'passed-over': 'units went to higher numbers while lower ones waited',

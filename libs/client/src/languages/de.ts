@@ -1031,12 +1031,13 @@ export const raffleCheck = {
     witness:
       'Ein Zeitstempel von vor der Ziehung, dem diese Seite vertrauen kann. Die Plattform könnte die Liste danach geändert haben.',
     result: 'Eine Gewinnliste, die Ihr Ergebnis erklärt. Vielleicht wurde nicht alles vergeben.',
+    item: 'Der Artikel, den dieser Browser kennt. Ihre Teilnahme gilt jetzt für einen anderen. Wenn Sie das nicht selbst geändert haben, wenden Sie sich an den Shop.',
   },
   notShown: {
     title: 'Diese Prüfung zeigt nicht,',
     people: 'dass jede Teilnahme von einer anderen Person stammt.',
     oneList:
-      'dass die Plattform nur eine Liste bezeugen ließ. Vergleichen Sie die Runde und Ihren Eintrag unter „Werte der Ziehung“ mit Ihrer Bestätigungsmail.',
+      'dass die Plattform nur eine Liste bezeugen ließ. Mit mehreren Zeitstempeln könnte sie unter mehreren Ziehungen wählen.',
     later: 'dass die Gewinne ausgeliefert wurden oder wer unbezahlte Artikel bekam.',
     own: 'dass dieser Eintrag in der Liste nur Ihnen gehört.',
     page: 'dass diese Seite ehrlich ist, denn sie stammt von der Plattform. Der Client von Floodgate prüft dasselbe auf Ihrem Rechner.',
@@ -1047,7 +1048,7 @@ export const raffleCheck = {
     beacon:
       'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste, oder er war schon vor dem Teilnahmeschluss bekannt.',
     stamp: 'Der Zeitstempel ist beschädigt oder gilt für eine andere Liste oder andere Bedingungen.',
-    list: 'Die Teilnahmeliste passt nicht zu ihrer veröffentlichten Prüfsumme.',
+    list: 'Die Teilnahmeliste passt nicht zu ihrer veröffentlichten Prüfsumme oder zu den Zählungen.',
     entry: 'In der Liste fehlt Ihre Teilnahme mit dem gewählten Artikel, oder der gezeigte Eintrag ist nicht Ihrer.',
     winners: 'Ein Gewinn steht nicht in der Liste für Ihren Artikel oder wird doppelt genannt.',
     'passed-over': 'Sie hätten gewinnen müssen: Ihr Artikel ging an eine höhere Nummer.',

@@ -17,7 +17,8 @@ const clientOf = (drawn: DrawnRaffle) =>
   scriptedClient(({ path }) => {
     if (path.endsWith('/raffle')) return drawn.raffle;
     if (path.endsWith('/entry')) return drawn.entry;
-    if (path.endsWith('/proof')) return { steering: { blocked: 2, erased: 0, withdrawn: 0 } };
+    if (path.endsWith('/proof'))
+      return { steering: { blocked: 2, erased: 0, withdrawn: 0, cancelled: 0, shortTime: 0 } };
     const entries = drawn.list[Number(path.split('/').at(-1)) - 1];
     return entries ? { entries } : problem(404, 'NOT_FOUND');
   }).client;

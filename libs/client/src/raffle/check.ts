@@ -2,7 +2,7 @@ import type { Client } from '../client.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
 import type { RaffleEntry, Schemas } from '../types.js';
-import { notedPseudonym } from './commitments.js';
+import { notedChoice, notedPseudonym } from './commitments.js';
 import { getRaffle, getRaffleEntry, plannedRound } from './raffle.js';
 import { checkNumber } from './steps/digest-draw.js';
 import { Inspection } from './steps/inspection.js';
@@ -32,10 +32,11 @@ export async function checkRaffleResult(
     return { ok: false, code: 'NOT_FOUND', detail: 'The buyer has no drawn number in this raffle.', status: 0 };
 
   const check: Inspection = new Inspection(client, raffle, options);
-  const found: Pick<RaffleCheck, 'entry' | 'place' | 'item'> = { entry, place: null, item: null };
+  const found: Pick<RaffleCheck, 'entry' | 'place' | 'item' | 'earlierItemId'> = { entry, place: null, item: null };
   const result = await check.run(saleId, async () => {
     if (raffle.format === 2) Object.assign(found, await checkTicket(check, entry));
     else found.place = await checkNumber(check, entry, await notedPseudonym(client, saleId));
+    Object.assign(found, await checkChoice(check, entry));
   });
   return result.ok ? { ok: true, value: { ...result.value, ...found } } : result;
 }
@@ -60,6 +61,15 @@ async function checkTicket(check: Inspection, entry: RaffleEntry): Promise<Pick<
   const hasLost = state !== 'WON' && !isReached && lowerWinners >= winnersOwed(check, itemId, units);
   if (hasWon || hasLost) check.missing.delete('result');
   return { entry: { ...entry, state, outReason, reservationId }, item: { units, lowerWinners } };
+}
+
+/** Compares the entry's item with the one that this browser knows. Only the buyer can tell who has made a later change. */
+async function checkChoice(check: Inspection, entry: RaffleEntry): Promise<Pick<RaffleCheck, 'earlierItemId'>> {
+  const noted = await notedChoice(check.client, check.raffle.saleId);
+  if (!noted || noted.itemId === entry.itemId) return {};
+  check.require(Date.parse(entry.enteredAt) > Date.parse(noted.enteredAt), 'entry');
+  check.missing.add('result');
+  return { earlierItemId: noted.itemId };
 }
 
 /** Computes the buyer's line from the account that is logged in, and finds it in the list. */

@@ -16,6 +16,7 @@ const roundOf = (saleId: string, round: RaffleEntry['round']): [string, string |
 
 const closingName = (saleId: string): string => `floodgate raffle ${saleId} closing`;
 const pseudonymName = (saleId: string, account: string | null): string => `floodgate raffle ${saleId} entry ${account}`;
+const choiceName = (saleId: string, account: string | null): string => `floodgate raffle ${saleId} choice ${account}`;
 
 function noteFirst({ storage }: Client, values: [string, string | null][]): void {
   for (const [name, value] of values) if (value && storage.getItem(name) === null) storage.setItem(name, value);
@@ -36,19 +37,31 @@ export const notedClosing = ({ storage }: Client, saleId: string): string | null
   storage.getItem(closingName(saleId));
 
 /**
- * Stores the entry's round, and the buyer's pseudonym: that of an entry which this browser has just made, or else the
+ * Stores the entry's round, and the buyer's pseudonym and item: those of an entry which this browser has just made, or else the
  * first that it sees.
  */
 export function noteEntry(
   client: Client,
   { saleId, account }: { saleId: string; account: string | null },
-  { pseudonym, round }: RaffleEntry,
+  { pseudonym, round, itemId, enteredAt }: RaffleEntry,
   how: 'made' | 'seen',
 ): void {
-  const name = pseudonymName(saleId, account);
-  if (how === 'made') client.storage.setItem(name, pseudonym);
-  noteFirst(client, [[name, pseudonym], roundOf(saleId, round)]);
+  const own: [string, string][] = [
+    [pseudonymName(saleId, account), pseudonym],
+    [choiceName(saleId, account), `${itemId} ${enteredAt}`],
+  ];
+  if (how === 'made') for (const [name, value] of own) client.storage.setItem(name, value);
+  noteFirst(client, [...own, roundOf(saleId, round)]);
 }
 
 export const notedPseudonym = async (client: Client, saleId: string): Promise<string | null> =>
   client.storage.getItem(pseudonymName(saleId, await client.account()));
+
+/** The item that this browser knows as the buyer's, and when the buyer chose it. */
+export async function notedChoice(
+  client: Client,
+  saleId: string,
+): Promise<Pick<RaffleEntry, 'itemId' | 'enteredAt'> | null> {
+  const [itemId, enteredAt] = client.storage.getItem(choiceName(saleId, await client.account()))?.split(' ') ?? [];
+  return itemId && enteredAt ? { itemId, enteredAt } : null;
+}

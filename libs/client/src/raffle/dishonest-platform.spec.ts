@@ -1,45 +1,15 @@
 import { entrantPseudonym, raffleDigest } from '@floodgate/contracts';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import type { Client } from '../client.js';
 import { fakeAuthority } from '../testing/fake-authority.js';
+import { platformOf, tools, verdictOf } from '../testing/raffle-checks.js';
 import { randomnessOf } from '../testing/raffle-sample.js';
-import { problem, scriptedClient, tokenOf } from '../testing/scripted-client.js';
-import { recordedRound, sampleResponse, sampleRoot, sampleTimes } from '../testing/stamped-raffle-sample.js';
+import { recordedRound, sampleTimes } from '../testing/stamped-raffle-sample.js';
 import { stampAgain, stampedRaffle, type StampedRaffle } from '../testing/stamped-raffle-sample.js';
 import { checkRaffleDraw } from './check-draw.js';
 import { checkRaffleResult } from './check.js';
-import * as cryptography from './cryptography.js';
 import { enterRaffle, getRaffle } from './raffle.js';
 import { quicknet } from './steps/beacon.js';
-import type { RaffleCheckOptions, RaffleFault, RaffleGap } from './verdict.js';
-
-/** Each signature is verified once, because that takes longer than the rest of a check. */
-const verified = new Map<string, boolean>();
-const isSigned: typeof cryptography.isSigned = (...values) => {
-  const key = values.join(' ');
-  if (!verified.has(key)) verified.set(key, cryptography.isSigned(...values));
-  return verified.get(key)!;
-};
-const tools = { ...cryptography, isSigned, roots: [sampleRoot] };
-
-const platformOf = (made: StampedRaffle, onRequest?: (part: string) => void) =>
-  scriptedClient(
-    ({ path }) => {
-      const part = path.replace('/v1/sales/S1/raffle', '');
-      onRequest?.(part);
-      return sampleResponse(made, part) ?? problem(404, 'NOT_FOUND');
-    },
-    { token: () => tokenOf(made.account) },
-  );
-
-/** `proven`, what is missing, or the fault. */
-async function verdictOf(client: Client, options?: RaffleCheckOptions, check: Check = checkRaffleResult) {
-  const result = await check(client, 'S1', { ...tools, ...options });
-  if (!result.ok) return result.code;
-  const { verdict, missing, fault } = result.value;
-  return verdict === 'wrong' ? `wrong: ${fault}` : [verdict, ...missing].join(' ');
-}
-type Check = typeof checkRaffleResult | typeof checkRaffleDraw;
+import type { RaffleFault, RaffleGap } from './verdict.js';
 
 type Expected = `wrong: ${RaffleFault}` | `consistent ${RaffleGap}${string}`;
 type Cheat = [what: string, verdict: Expected, cheat: (made: StampedRaffle) => unknown];

@@ -51,7 +51,7 @@ export async function enterRaffle(
         ),
       { waitFor: (refusal) => untilOpening(client, refusal) },
     );
-    if (response.ok) noteEntry(client, { saleId, account }, response.value, 'made');
+    if (response.ok) noteEntry(client, { saleId, account }, { ...response.value, itemId }, 'made');
     if (response.ok || response.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return response;
     const next = await entryToken(client, saleId, token);
     if (!next.ok) return next;

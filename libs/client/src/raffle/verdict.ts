@@ -6,7 +6,7 @@ import type { TimeStampCheck } from './time-stamp/time-stamp-check.js';
  * - `unchanged`: the seed's hash, the list and the round are those that this browser saw first.
  * - `seed`: the seed fits its hash.
  * - `beacon`: the draw used the round that the sale's terms give, which was published after the entries, and has the beacon's signature.
- * - `list`: the list is the published one, the time stamp is about it, and it has the winners.
+ * - `list`: the list is the published one, the time stamp is about it, it has the winners, and the platform's counts fit it.
  * - `entry`: the list has the buyer's own entry with its item.
  * - `number`: the buyer's result follows from the tickets.
  */
@@ -64,6 +64,11 @@ export interface RaffleCheck extends RaffleVerdict {
   place: number | null;
   /** The item's stamped units, and its winners with a lower ticket than the buyer's. Null in a raffle of an earlier release. */
   item: { units: number; lowerWinners: number } | null;
+  /**
+   * The item that this browser knows for the entry, if the platform states a later change to another one. `result` is then missing: the
+   * buyer may have changed it on another device, or the platform has moved it.
+   */
+  earlierItemId?: string;
 }
 
 /** The check of a whole draw. */

@@ -481,3 +481,12 @@ components:
               minimum: 0
               description: Winners who were given less than the time to pay, or lost it because the sale was withdrawn or its units were missing.
           description: Counted by the platform. Each can move a unit to the next number.
+        outByItem:
+          type: array
+          items:
+            type: object
+            required: [itemId, entries]
+            properties:
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              entries: { type: integer, minimum: 1 }
+          description: The blocked, erased and withdrawn entries of `steering`, for each item that has some.

@@ -41,12 +41,12 @@ export const useCheckTexts = buyerTextsOf('raffleCheck', {
       witness:
         'A time stamp from before the draw that this page can trust. The platform could have changed the list afterwards.',
       result: 'Winners who account for your result. Perhaps not all units have been given out.',
+      item: 'The item that this browser remembers. Your entry is now for another one. If you did not change it yourself, contact the shop.',
     },
     notShown: {
       title: 'This check does not show:',
       people: 'that each entry is a different person.',
-      oneList:
-        'that the platform had only one list stamped. Compare the round and your entry, under “Values of the draw”, with your confirmation email.',
+      oneList: 'that the platform had only one list stamped. With several stamps, it could choose among several draws.',
       later: 'that the winners got their items, or who got the units that were not paid.',
       own: 'that this entry in the list is yours alone.',
       page: 'that this page is honest, because it comes from the platform. Floodgate’s client runs the same check on your own computer.',
@@ -57,7 +57,7 @@ export const useCheckTexts = buyerTextsOf('raffleCheck', {
       beacon:
         'The random value is not from the round of the beacon that had to decide the draw, or it was known before entries closed.',
       stamp: 'The time stamp is damaged, or it is about another list or other terms.',
-      list: 'The list of entries does not match its published digest.',
+      list: 'The list of entries does not match its published digest or counts.',
       entry: 'The list does not have your entry with the item that you chose, or the entry shown is not yours.',
       winners: 'One of the winners is not in the list for your item, or is named twice.',
       'passed-over': 'You should have won: a unit of your item went to a higher number than yours.',
@@ -99,11 +99,12 @@ export const useCheckTexts = buyerTextsOf('raffleCheck', {
       beacon: '来自本页面已知信标的随机数。该随机数有可能由平台自行选定。',
       witness: '开奖前加盖、且本页面可以信任的时间戳。平台有可能事后改动名单。',
       result: '足以说明您这一结果的中签名单。可能还有商品未分配。',
+      item: '本浏览器记录的报名商品。您的报名现在是另一款商品。如果不是您本人修改的，请联系商家。',
     },
     notShown: {
       title: '本次核验无法证明：',
       people: '每个报名都来自不同的人。',
-      oneList: '平台只为一份名单申请了时间戳。请将“开奖数据”中的轮次和您的编号与报名确认邮件核对。',
+      oneList: '平台只为一份名单申请了时间戳。若有多个时间戳，平台就能在多个开奖结果中挑选。',
       later: '中签者确实拿到了商品，以及未付款的商品最终给了谁。',
       own: '名单中的这条报名只属于您一人。',
       page: '本页面自身可信，因为它由平台提供。您可以用 Floodgate 客户端在自己的电脑上运行同样的核验。',
@@ -113,7 +114,7 @@ export const useCheckTexts = buyerTextsOf('raffleCheck', {
       seed: '种子与公布的哈希值不符。',
       beacon: '随机数并非来自应当决定本次开奖的信标轮次，或在报名截止前就已公布。',
       stamp: '时间戳已损坏，或对应的是另一份名单或其他条款。',
-      list: '报名名单与公布的摘要不符。',
+      list: '报名名单与公布的摘要或统计数字不符。',
       entry: '名单中没有您的报名及所选商品，或显示的报名并不属于您。',
       winners: '有中签者不在此款的报名名单中，或被重复列出。',
       'passed-over': '您本应中签：此款有一件分给了号码比您大的人。',

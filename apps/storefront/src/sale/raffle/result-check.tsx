@@ -52,17 +52,18 @@ export function CheckResult({ check: { state } }: { check: Check }): JSX.Element
 }
 
 function Verdict(result: RaffleCheck): JSX.Element {
-  const { verdict, fault, missing, steering, raffle } = result;
+  const { verdict, fault, missing, steering, raffle, earlierItemId } = result;
   const t = useCheckTexts();
   const findings = useFindings(result);
   const { people, oneList, later, own, page } = t.notShown;
+  const gaps = missing.map((gap) => t.missing[gap === 'result' && earlierItemId ? 'item' : gap]);
   const round = raffle.beacon;
   return (
     <>
       <p class={fault ? 'fault' : verdict}>
         <strong>{t.verdicts[verdict]}</strong> {paragraph(...(fault ? [t.faults[fault], t.failedHint] : findings))}
       </p>
-      {missing.length > 0 && <Points title={t.missing.title} points={missing.map((gap) => t.missing[gap])} />}
+      {missing.length > 0 && <Points title={t.missing.title} points={gaps} />}
       {steering && <Steering counts={steering} />}
       {!fault && (
         <Points

@@ -12,6 +12,9 @@ export const quicknet: BeaconChain = {
   period: 3,
 };
 
+/** The highest `RAFFLE_ROUND_DELAY_SECONDS`. With any delay, a platform could draw again for days, until it likes the result. */
+const delaySecondsMax = 3_600;
+
 const knownChain = ({ raffle, options }: Inspection): BeaconChain | undefined =>
   [quicknet, ...(options.chains ?? [])].find(({ hash }) => hash === raffle.round?.chain);
 
@@ -33,6 +36,7 @@ export function checkRoundOfTerms(check: Inspection): void {
   const closingMs = Date.parse(entriesCloseAt);
   check.require(!knownClosings(check).some((time) => Date.parse(time) !== closingMs), 'beacon');
   check.require(Number.isInteger(roundDelaySeconds) && roundDelaySeconds >= 0, 'beacon');
+  check.require(roundDelaySeconds <= delaySecondsMax, 'beacon');
   const chain = knownChain(check);
   if (!chain) return;
   const sinceGenesisMs = closingMs + (roundDelaySeconds - chain.genesis_time) * 1_000;

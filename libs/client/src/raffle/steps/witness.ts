@@ -1,17 +1,14 @@
-import type { Schemas } from '../../types.js';
 import { roundAtMs } from './beacon.js';
 import { utf8 } from './bytes.js';
 import type { Inspection } from './inspection.js';
-
-type Proof = Schemas['RaffleProof'];
+import { loadProof, type Proof } from './steering.js';
 
 /**
  * Checks the time stamp of the closed list.
  * @returns the units of each item, as they were stamped
  */
 export async function checkWitness(check: Inspection): Promise<Map<string, number>> {
-  const { closing, stamp, steering } = await check.load<Proof>('/proof');
-  check.steering = steering;
+  const { closing, stamp } = await loadProof(check);
   check.require(closing, 'stamp');
   const statement = statementOf(check, closing);
   const units = new Map(closing.units.map(({ itemId, units }) => [itemId, units]));

@@ -4,6 +4,7 @@ import type { Raffle } from '../raffle-row.js';
 import { linesOf } from './list-tree.js';
 
 type Proof = View.Schema<'RaffleProof'>;
+type Counts = Proof['steering'] & Required<Pick<Proof, 'outByItem'>>;
 
 /** What the sale offers now, for the statement of a list that is being closed. */
 export async function readClosing(tx: Transaction, saleId: string): Promise<RaffleClosing> {
@@ -30,8 +31,9 @@ export async function readWitnessed(
 }
 
 export async function proofView(database: Database, { saleId, closedAt }: Raffle): Promise<Proof> {
-  const [steering] = await database.query<Proof['steering']>(steeringSql, [saleId, closedAt !== null]);
-  return { saleId, ...(await readWitnessed(database, saleId)), steering: steering! };
+  const [counts] = await database.query<Counts>(steeringSql, [saleId, closedAt !== null]);
+  const { outByItem, ...steering } = counts!;
+  return { saleId, ...(await readWitnessed(database, saleId)), steering, outByItem };
 }
 
 /** Null: the raffle is not drawn, has no tree, or has no such item or page. */
@@ -56,7 +58,9 @@ export async function winnersView(
  * `$2`: whether the list is closed. The second of slack is for the moment between an order's deadline being set and its
  * row being written.
  */
-const steeringSql = `SELECT outs.*, winners.* FROM
+const steeringSql = `SELECT outs.*, winners.*, items.* FROM
+  (SELECT coalesce(json_agg(item ORDER BY "itemId"), '[]') AS "outByItem" FROM (SELECT item_id AS "itemId", count(*) AS entries
+    FROM raffle_entry WHERE sale_id = $1 AND out_reason IS NOT NULL AND $2 GROUP BY item_id) AS item) AS items,
   (SELECT count(*) FILTER (WHERE out_reason = 'blocked') AS blocked, count(*) FILTER (WHERE out_reason = 'erased') AS erased,
       count(*) FILTER (WHERE out_reason = 'withdrawn') AS withdrawn
     FROM raffle_entry WHERE sale_id = $1 AND out_reason IS NOT NULL AND $2) AS outs,
