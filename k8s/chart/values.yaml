@@ -1,5 +1,8 @@
 # docs/operate/helm.md explains an installation. A namespace has one release, because objects have the names that the runbooks use.
 
+# For the `condition` of a parent chart. A release needs all six services, so they have no such value.
+enabled: true
+
 image:
   # Required. The image with all services, such as registry.example.com/floodgate.
   repository: ''
@@ -77,6 +80,16 @@ ingress:
   tlsSecret: floodgate-tls
   annotations: {}
 
+# The gateway's Service. NodePort and LoadBalancer publish only its public port, as plain HTTP: end TLS before it, and name the
+# sources in `networkPolicy.ingressNetworks`.
+service:
+  type: ClusterIP
+  annotations: {}
+
+test:
+  # `helm test` also calls https:// and the host. Turn it off if pods cannot reach the cluster's own public address.
+  publicUrl: true
+
 # The policies apply only to the chart's pods, and refuse every connection that is not listed here.
 networkPolicy:
   enabled: true
@@ -132,7 +145,25 @@ pods:
   affinity: {}
   priorityClassName: ''
 
-# Each service may also have `settings` and `secrets` of its own.
+# Each replaces the chart's whole context, unless it is empty. Secrets are readable by the pod's `fsGroup`. OpenShift assigns the ids:
+#   podSecurityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+podSecurityContext: {}
+securityContext: {}
+
+# More entries for `env`, `volumes` and `volumeMounts` of each service. Floodgate's own settings belong in `settings` and `secrets`.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
+serviceAccount:
+  annotations: {}
+
+# `periodSeconds`, `failureThreshold` and `timeoutSeconds`. By default, a service has 30 tries, every 2 seconds.
+startupProbe: {}
+
+# Each service may also have values of its own:
+# - `settings`, `secrets`, `extraEnv`, `extraVolumes`, `extraVolumeMounts`, `serviceAccount` and `startupProbe` add to those above;
+# - `nodeSelector`, `tolerations`, `affinity` and `priorityClassName` replace those of `pods`.
 # There are no CPU limits, because throttling in the opening second would be an outage.
 services:
   gateway:

@@ -31,6 +31,27 @@ const count = z.int().min(1).max(1_000);
 const setting = z.union([text, z.number(), z.boolean()]).optional().meta({ id: 'setting' });
 const secretSource = z.strictObject({ name: text.optional(), key: text.optional() }).optional().meta({ id: 'source' });
 
+const namedObjects = z.array(z.looseObject({ name: text.min(1) })).meta({ id: 'namedObjects' });
+const placement = z.object({
+  nodeSelector: texts,
+  tolerations: z.array(kubernetesObject),
+  affinity: kubernetesObject,
+  priorityClassName: text,
+});
+/** For all services, or for one. */
+const additions = z
+  .object({
+    extraEnv: namedObjects,
+    extraVolumes: namedObjects,
+    extraVolumeMounts: namedObjects,
+    serviceAccount: z.strictObject({ annotations: texts }).meta({ id: 'serviceAccount' }),
+    startupProbe: z
+      .strictObject({ periodSeconds: count, failureThreshold: count, timeoutSeconds: count })
+      .partial()
+      .meta({ id: 'probe' }),
+  })
+  .partial();
+
 /** The values `settings` and `secrets` for these names. So a secret is never a plain value, and a misspelled name is refused. */
 function settingsOf(names: string[]): Record<'settings' | 'secrets', z.ZodObject> {
   const free = [...new Set(names)].filter((name) => !fixed.includes(name)).toSorted();
@@ -48,6 +69,8 @@ function serviceOf(names: string[]): z.ZodObject {
     resources: kubernetesObject,
     settings: settings.optional(),
     secrets: secrets.optional(),
+    ...placement.partial().shape,
+    ...additions.shape,
   });
 }
 
@@ -105,14 +128,17 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
     networkPolicy,
     autoscaling: z.strictObject({ enabled: z.boolean(), cpuPercent: z.int().min(1).max(100) }),
     monitoring,
-    pods: z.strictObject({
-      annotations: texts,
-      labels: texts,
-      nodeSelector: texts,
-      tolerations: z.array(kubernetesObject),
-      affinity: kubernetesObject,
-      priorityClassName: text,
-    }),
+    pods: z.strictObject({ annotations: texts, labels: texts, ...placement.shape }),
+    // These are optional, because `helm upgrade --reuse-values` keeps the defaults of the release that it replaces.
+    enabled: z.boolean().optional(),
+    service: z
+      .strictObject({ type: z.enum(['ClusterIP', 'NodePort', 'LoadBalancer']), annotations: texts })
+      .partial()
+      .optional(),
+    test: z.strictObject({ publicUrl: z.boolean() }).optional(),
+    podSecurityContext: kubernetesObject.optional(),
+    securityContext: kubernetesObject.optional(),
+    ...additions.shape,
     services: z.strictObject(
       Object.fromEntries(Object.entries(settingsByService).map(([name, names]) => [name, serviceOf(names)])),
     ),

@@ -103,6 +103,8 @@ describe('the values of the chart', () => {
     ['operators without mail', 'mail.enabled=false', 'staff.operators needs mail'],
     ['a part of an identity provider', 'oidc.issuer=https://id.example.com', 'need each other'],
     ['no payment provider', 'stripe.enabled=false', 'no payment provider'],
+    ['a setting in extraEnv', 'extraEnv[0].name=JWT_SECRET_FILE', 'extraEnv has JWT_SECRET_FILE'],
+    ['a condition that no parent chart reads', 'enabled=false', 'parent chart'],
     ['more replicas than the maximum', 'autoscaling.enabled=true,services.seckill.replicas=9', 'seckill.maxReplicas'],
   ])('are refused with %s', (_what, value, message) => {
     // Only helm's own message, because the error also repeats the command.
@@ -142,8 +144,73 @@ describe('the values of the chart', () => {
   });
 });
 
-it('the network policies let the pod of helm test reach each of its addresses', () => {
+describe("the values for a team's cluster", () => {
+  const podOf = (manifests: Manifest[], service: string): Manifest =>
+    named(manifests, `Deployment/${service}`).spec.template.spec;
+
+  it('add variables, volumes, annotations and time to start, for all services and for one', () => {
+    const manifests = minimalWith(
+      'extraEnv[0].name=TZ,extraEnv[0].value=UTC,services.order.extraEnv[0].name=OWN',
+      'extraVolumes[0].name=tmp,extraVolumes[0].emptyDir.medium=Memory',
+      'extraVolumeMounts[0].name=tmp,extraVolumeMounts[0].mountPath=/tmp',
+      'serviceAccount.annotations.role=all,services.order.serviceAccount.annotations.role=own',
+      'startupProbe.failureThreshold=90,services.order.startupProbe.periodSeconds=5',
+    );
+    const added = ['order', 'seckill'].map((service) => {
+      const { containers, volumes } = podOf(manifests, service);
+      const { env, volumeMounts, startupProbe } = containers[0];
+      expect(env).toContainEqual({ name: 'TZ', value: 'UTC' });
+      expect([volumes[1].emptyDir, volumeMounts[1].mountPath]).toEqual([{ medium: 'Memory' }, '/tmp']);
+      const { role } = named(manifests, `ServiceAccount/${service}`).metadata.annotations;
+      return [env.at(-1).name, role, startupProbe.failureThreshold * startupProbe.periodSeconds];
+    });
+    expect(added).toEqual([
+      ['OWN', 'own', 450],
+      ['TZ', 'all', 180],
+    ]);
+  });
+
+  it("replace the security contexts, and one service's placement", () => {
+    const manifests = minimalWith(
+      'podSecurityContext.runAsNonRoot=true,securityContext.privileged=false',
+      'pods.nodeSelector.pool=usual,services.gateway.nodeSelector.edge=fast',
+    );
+    expect(JSON.stringify(manifests)).not.toMatch(/runAsUser|fsGroup|readOnlyRoot/);
+    expect(podOf(manifests, 'gateway').nodeSelector).toEqual({ edge: 'fast' });
+    expect(podOf(manifests, 'order')).toMatchObject({
+      nodeSelector: { pool: 'usual' },
+      securityContext: { runAsNonRoot: true },
+      containers: [{ securityContext: { privileged: false } }],
+    });
+  });
+
+  it("publish only the gateway's public port", () => {
+    const services = ofKind(minimalWith('service.type=LoadBalancer,service.annotations.scheme=public'), 'Service');
+    expect(services.filter(({ spec }) => spec.type)).toMatchObject([
+      { metadata: { annotations: { scheme: 'public' } }, spec: { type: 'LoadBalancer', ports: [{ port: 80 }] } },
+    ]);
+  });
+});
+
+it.each([
+  ['a new installation', [], 'false'],
+  ['a trial', ['--set', 'settings.TEST_PAYMENTS=true'], 'true'],
+  ['an upgrade', ['--is-upgrade'], undefined],
+  ['a tool that renders without the cluster', ['--set', 'generateKeys=false'], undefined],
+])('TEST_PAYMENTS of %s', (_what, options, value) => {
+  const manifests = template(['--values', exampleFile('minimal'), ...options]);
+  expect(settingsOf(manifests, 'order')['TEST_PAYMENTS']).toBe(value);
+});
+
+it('helm test calls the shop through the ingress controller', () => {
   const manifests = minimalWith();
+  const { metadata, spec } = named(manifests, 'Pod/floodgate-test');
+  expect(spec.containers[0].args).toContain('https://shop.example.com/v1/sales');
+  expect(mayReach(manifests, { labels: metadata.labels }, { namespace: 'traefik' }, 8443)).toBe(true);
+});
+
+it.each(['ClusterIP', 'NodePort'])('the pod of helm test may reach each service, with the type %s', (type) => {
+  const manifests = minimalWith(`service.type=${type},test.publicUrl=false`);
   const { metadata, spec } = named(manifests, 'Pod/floodgate-test');
   const blocked = spec.containers[0].args.filter((url: string) => {
     const { hostname, port } = new URL(url);

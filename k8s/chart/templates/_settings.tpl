@@ -54,6 +54,21 @@ RUNBOOK_LINK: {{ printf "%s{page}" . | quote }}
 {{- end }}
 {{- end }}
 
+{{/*
+Not empty if the order service refuses test keys by default: in a new installation, and in one that has TEST_PAYMENTS. Another one may
+run with a test key, and an upgrade must not stop it. Without `generateKeys`, the chart may be rendered without a cluster, so that each
+upgrade looks like a new installation.
+*/}}
+{{- define "floodgate.refusesTestPayments" -}}
+{{- with lookup "apps/v1" "Deployment" .Release.Namespace "order" }}
+{{- range (first .spec.template.spec.containers).env }}
+{{- if eq .name "TEST_PAYMENTS" }}yes{{ end }}
+{{- end }}
+{{- else }}
+{{- if and .Release.IsInstall .Values.generateKeys }}yes{{ end }}
+{{- end }}
+{{- end }}
+
 {{/* The ports on the internet to which a service may connect, as JSON. Takes `root` and `name`. */}}
 {{- define "floodgate.internetPorts" -}}
 {{- $values := .root.Values }}
@@ -72,6 +87,9 @@ RUNBOOK_LINK: {{ printf "%s{page}" . | quote }}
 {{- $all := include "floodgate.derivedSettings" .root | fromYaml }}
 {{- if $values.networkPolicy.enabled }}
 {{- $_ := set $all "OUTBOUND_PORTS" (include "floodgate.internetPorts" . | fromJsonArray | join ",") }}
+{{- end }}
+{{- if and (eq .name "order") (include "floodgate.refusesTestPayments" .root) }}
+{{- $_ := set $all "TEST_PAYMENTS" "false" }}
 {{- end }}
 {{- range $given := list $values.settings (get $values.services .name).settings }}
 {{- range $setting, $value := $given }}

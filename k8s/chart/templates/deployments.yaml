@@ -27,7 +27,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ $name }}
-      {{- include "floodgate.pod" $ | nindent 6 }}
+      {{- include "floodgate.pod" (dict "Values" $.Values "service" $service) | nindent 6 }}
       {{- /* More than preStop and the ten seconds within which a service drains. */}}
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
@@ -54,10 +54,11 @@ spec:
             {{- range $setting, $_ := $secrets }}
             - { name: {{ $setting }}_FILE, value: /run/secrets/floodgate/{{ $setting }} }
             {{- end }}
+            {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraEnv") | indent 12 }}
           startupProbe:
             httpGet: { path: /livez, port: internal }
-            periodSeconds: 2
-            failureThreshold: 30
+            {{- $usual := dict "periodSeconds" 2 "failureThreshold" 30 }}
+            {{- merge dict ($service.startupProbe | default dict) ($.Values.startupProbe | default dict) $usual | toYaml | nindent 12 }}
           readinessProbe:
             httpGet: { path: /readyz, port: internal }
             periodSeconds: 3
@@ -75,6 +76,7 @@ spec:
             {{- toYaml $service.resources | nindent 12 }}
           volumeMounts:
             - { name: secrets, mountPath: /run/secrets/floodgate, readOnly: true }
+            {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraVolumeMounts") | indent 12 }}
       volumes:
         - name: secrets
           projected:
@@ -87,4 +89,5 @@ spec:
               {{- if $.Values.extraCa.name }}
               - secret: { name: {{ quote $.Values.extraCa.name }}, items: [{ key: {{ quote $.Values.extraCa.key }}, path: ca.crt }] }
               {{- end }}
+        {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraVolumes") | indent 8 }}
 {{- end }}

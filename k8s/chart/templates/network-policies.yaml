@@ -77,4 +77,14 @@ spec:
     {{- include "floodgate.dnsRule" . | nindent 4 }}
     - to: {{ include "floodgate.peers" (dict "pods" $services) }}
       ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 9464 }]
+    {{- if (.Values.test).publicUrl }}
+    # The shop's public address, which may be in a private network.
+    - to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [169.254.0.0/16] } }]
+      ports: [{ protocol: TCP, port: 443 }]
+    {{- with $policy.ingressNamespace }}
+    # A cluster may send that request straight to a pod of the ingress controller. These are the controllers' usual ports.
+    - to: {{ include "floodgate.peers" (dict "namespaces" (list .)) }}
+      ports: {{ include "floodgate.ports" (list 443 8443 10443) }}
+    {{- end }}
+    {{- end }}
 {{- end }}

@@ -1,6 +1,9 @@
 {{- /* Checks what values.schema.json cannot say clearly, and names all problems in one message. */}}
 {{- $problems := list }}
 {{- with .Values }}
+{{- if eq (toString .enabled) "false" }}
+{{- $problems = append $problems "enabled=false works only as the condition of a parent chart's dependency" }}
+{{- end }}
 {{- if not .image.repository }}
 {{- $problems = append $problems "image.repository is missing: the image with all services, such as registry.example.com/floodgate" }}
 {{- end }}
@@ -36,6 +39,12 @@
 {{- $problems = append $problems "ingress.clusterIssuer needs ingress.tlsSecret" }}
 {{- end }}
 {{- range $name, $service := .services }}
+{{- $known := get ($.Files.Get "files/settings.json" | fromJson) $name }}
+{{- range include "floodgate.extras" (dict "root" $ "name" $name "list" "extraEnv") | fromYamlArray }}
+{{- if has (trimSuffix "_FILE" .name) $known }}
+{{- $problems = append $problems (printf "extraEnv has %s: Floodgate's own settings belong in settings or secrets" .name) | uniq }}
+{{- end }}
+{{- end }}
 {{- if and $.Values.autoscaling.enabled $service.maxReplicas (lt (int $service.maxReplicas) (max 2 $service.replicas)) }}
 {{- $problems = append $problems (printf "services.%s.maxReplicas is less than its replicas" $name) }}
 {{- end }}

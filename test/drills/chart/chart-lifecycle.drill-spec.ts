@@ -1,12 +1,12 @@
 /**
- * @seconds 50
+ * @seconds 90
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { commandsOf, scriptsOf } from '../../deploy/page-commands.js';
-import { chart, exampleFile, nameOf, ofKind, type Manifest } from '../../deploy/manifests.js';
+import { chart, exampleFile, nameOf, ofKind, root, type Manifest } from '../../deploy/manifests.js';
 import { eventually } from '../../support/eventually.js';
 import { ApiServer } from './api-server.js';
 
@@ -18,6 +18,25 @@ const full = [
   '--set',
   'generateKeys=true,monitoring.podMonitor=false,monitoring.rules=false,monitoring.alertRoutes=false',
 ];
+
+/** The arguments of the runbooks' commands that change the chart's objects. */
+function runbookChanges(): string[][] {
+  const pages = globSync(path.join(root, 'docs/runbooks/**/*.md'))
+    .toSorted()
+    .map((file) => readFileSync(file, 'utf8'));
+  const lines = pages
+    .join('\n')
+    .replaceAll('SERVICE', 'order')
+    .match(/kubectl -n floodgate (?:scale|patch|set \w+|rollout (?:undo|restart)) (?:deployment|hpa)[^`#\n]*/g);
+  return commandsOf([...new Set(lines)].join('\n')).map(({ args }) => args);
+}
+
+/** The manual's commands. They cannot wait here, because no pod starts. */
+const [upgrade, rollback] = scriptsOf('docs/operate/helm.md')['Upgrade and roll back']!.map((script) =>
+  commandsOf(script)[0]!
+    .args.filter((arg) => arg !== '--wait')
+    .map((arg) => (arg === 'k8s/chart' ? chart : arg)),
+) as [string[], string[]];
 
 describe('promise: the chart installs, upgrades and rolls back, and never loses its keys', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-api-server-'));
@@ -102,8 +121,49 @@ describe('promise: the chart installs, upgrades and rolls back, and never loses 
     expect((await get('deployment/gateway')).spec.replicas).toBe(17);
   });
 
+  /** `rollout undo` needs earlier revisions of a Deployment, which only a controller would record. */
+  async function recordRevisions(): Promise<void> {
+    const { apiVersion, kind, metadata, spec } = await get('deployment/order');
+    const ownerReferences = [{ apiVersion, kind, name: 'order', uid: metadata.uid, controller: true }];
+    for (const revision of ['1', '2']) {
+      spec.template.spec.containers[0].image = `floodgate:revision-${revision}`;
+      const annotations = { ...metadata.annotations, 'deployment.kubernetes.io/revision': revision };
+      const replicaSet = {
+        apiVersion,
+        kind: 'ReplicaSet',
+        metadata: { name: `order-${revision}`, labels: spec.template.metadata.labels, annotations, ownerReferences },
+        spec: { selector: spec.selector, template: spec.template },
+      };
+      await kubectl(['create', '--filename', '-'], JSON.stringify(replicaSet));
+    }
+  }
+
+  async function followRunbooks(): Promise<void> {
+    for (const args of runbookChanges()) await kubectl(args);
+    // The last of them has restored the chart's number.
+    await kubectl(['scale', 'deployment/order', '--replicas=5']);
+  }
+
+  it("upgrades and rolls back as the manual says, after the runbooks' commands", async () => {
+    const state = async (): Promise<unknown[]> => {
+      const { 'Deployment/order': order, 'HorizontalPodAutoscaler/gateway': autoscaler } = await objects();
+      return [order.template.spec.containers[0].image.split(':').at(-1), order.replicas, autoscaler.minReplicas];
+    };
+    await recordRevisions();
+    await followRunbooks();
+    expect(await state()).toEqual(['revision-1', 5, 12]);
+    await helm(...upgrade, '--set', 'image.tag=mended');
+    expect(await state()).toEqual(['mended', 2, 3]);
+    await followRunbooks();
+    await helm(...rollback);
+    expect(await state()).toEqual(['later', 2, 3]);
+  }, 300_000);
+
   it('rolls back to the first revision, with the same keys', async () => {
-    await helm('rollback', 'floodgate', '1');
+    // Helm keeps the annotation of a restart.
+    const withoutRestart = '{"spec":{"template":{"metadata":{"annotations":null}}}}';
+    await kubectl(['patch', 'deployment', 'gateway', 'order', '--patch', withoutRestart]);
+    await helm(...rollback, '1');
     expect(await objects()).toEqual(firstObjects);
     expect(await keys()).toEqual(firstKeys);
   });
@@ -120,6 +180,14 @@ describe('promise: the chart installs, upgrades and rolls back, and never loses 
     expect(await objects()).toEqual({});
     await helm('install', 'floodgate', chart, ...minimal);
     expect(await keys()).toEqual(firstKeys);
+  });
+
+  it('does not begin to refuse test keys in an installation that has accepted them by default', async () => {
+    const order = async (): Promise<string> => JSON.stringify((await get('deployment/order')).spec);
+    expect(await order()).toContain('{"name":"TEST_PAYMENTS","value":"false"}');
+    await kubectl(['set', 'env', 'deployment/order', 'TEST_PAYMENTS-']);
+    expect(await helm(...upgrade)).toContain('WARNING');
+    expect(await order()).not.toContain('TEST_PAYMENTS');
   });
 
   it('refuses an upgrade if the keys were deleted, until they are restored from the backup', async () => {

@@ -67,9 +67,14 @@ export function chartTests(prepared: () => Containers): void {
     await Promise.all(running.map((pod) => pods.end(pod)));
   }, 300_000);
 
-  /** Renders the manual's first installation, with its generated keys. It only adds the authority of the fake Stripe. */
+  /** Renders the manual's first installation, with its generated keys. It only adds what the fake Stripe needs. */
   async function install(): Promise<{ pods: Pods; jwtSecret: string }> {
-    const manifests = template(['--values', exampleFile('minimal'), '--set', 'extraCa.name=stripe-ca']);
+    const manifests = template([
+      '--values',
+      exampleFile('minimal'),
+      '--set',
+      'extraCa.name=stripe-ca,settings.TEST_PAYMENTS=true',
+    ]);
     expect(ofKind(manifests, 'Deployment')).toHaveLength(services.length);
     const signer = new RenderedSecrets([], folder, {}, { rabbitmq: '', postgres: '' });
     const certificate = signer.sign('stripe', { subject: 'stripe', names: ['api.stripe.com'] });
