@@ -4,7 +4,8 @@ import path from 'node:path';
 
 /** npm adds these to every package. */
 const always = ['README.md', 'LICENSE'];
-const onlyInClones = ['dependencies', 'devDependencies', 'overrides', 'scripts', 'workspaces'];
+/** `private` keeps a clone from being published, and would do the same to the package. */
+const onlyInClones = ['dependencies', 'devDependencies', 'overrides', 'private', 'scripts', 'workspaces'];
 
 /**
  * Copies the built platform into dist/npm, and returns this folder. Its package.json names only what has binaries for each machine: Node

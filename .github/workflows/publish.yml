@@ -136,6 +136,6 @@ jobs:
           registry=$(npm config get registry)
           npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
           for file in ./floodgate-*.tgz; do
-            package=$(tar -xOzf "$file" package/package.json | jq -r '"\(.name)@\(.version)"')
+            package=$(tar -xOzf "$file" package/package.json | node -p 'const { name, version } = JSON.parse(fs.readFileSync(0)); name + "@" + version')
             if [ -z "$(npm view "$package" version 2> /dev/null)" ]; then npm publish "$file" --access public; fi
           done

@@ -61,7 +61,7 @@ function drillStep({ file, seconds, isAlone }: Drill): Step {
 
 function partOfDrill(file: string): Part {
   if (file.startsWith('test/released/')) return 'upgrades';
-  return /\/(?:package|containers|one-server|chart-lifecycle)\./.test(file) ? 'installation' : 'drills';
+  return /\/(?:package|publish|containers|one-server|chart-lifecycle)\./.test(file) ? 'installation' : 'drills';
 }
 
 /** One step for each level. Each step tries several mutants at once. */

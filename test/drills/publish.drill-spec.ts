@@ -1,0 +1,76 @@
+/**
+ * @seconds 150
+ */
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { parse } from 'yaml';
+import { repositoryRoot } from '../../tools/local-platform/src/config.js';
+import { freePort } from '../../tools/local-platform/src/process/free-port.js';
+import { eventually } from '../support/eventually.js';
+
+const run = promisify(execFile);
+const root = repositoryRoot();
+const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
+const steps: { run?: string }[] = parse(readFileSync(path.join(root, '.github/workflows/publish.yml'), 'utf8')).jobs
+  .packages.steps;
+const [pack, publish] = steps.flatMap((step) => step.run ?? []) as [string, string];
+const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-publish-'));
+let registry: ChildProcess | undefined;
+let url: string;
+
+/** Verdaccio, on loopback and without another registry behind it. */
+async function startRegistry(): Promise<void> {
+  const home = path.join(folder, 'registry');
+  await run('npm', ['install', '--prefix', home, '--ignore-scripts', '--no-audit', 'verdaccio@6.10.4']);
+  url = `http://127.0.0.1:${await freePort()}/`;
+  const config = {
+    storage: 'storage',
+    auth: { htpasswd: { file: 'users' } },
+    packages: { '**': { access: '$all', publish: '$authenticated' } },
+    max_body_size: '50mb',
+  };
+  writeFileSync(path.join(home, 'config.yaml'), JSON.stringify(config));
+  const args = ['node_modules/.bin/verdaccio', '--config', 'config.yaml', '--listen', url];
+  registry = spawn(process.execPath, args, { cwd: home, env: { HOME: home }, stdio: 'ignore' });
+  await eventually(() => fetch(`${url}-/ping`), { timeoutMs: 60_000 });
+}
+
+async function newToken(): Promise<string> {
+  const response = await fetch(`${url}-/user/org.couchdb.user:maintainer`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ name: 'maintainer', password: randomUUID() }),
+  });
+  return ((await response.json()) as { token: string }).token;
+}
+
+/** Runs a step as GitHub does. npm gets none of this machine's settings, so it knows only the local registry. */
+async function runStep(script: string, token: string): Promise<string> {
+  const npm = { NPM_CONFIG_REGISTRY: url, NPM_CONFIG_GLOBALCONFIG: path.join(folder, 'none'), NPM_TOKEN: token };
+  const env = { PATH: process.env['PATH'], HOME: folder, ...npm };
+  return (await run('bash', ['-e', '-c', script], { cwd: folder, env })).stdout.trim();
+}
+
+beforeAll(async () => {
+  await startRegistry();
+  await run('bash', ['-e', '-c', `${pack} --prefix "$0"`, root], { cwd: folder });
+}, 600_000);
+afterAll(async () => {
+  if (registry?.kill('SIGKILL')) await once(registry, 'exit');
+  rmSync(folder, { recursive: true });
+});
+
+it("promise: the workflow's commands publish both packages, and can run again", async () => {
+  const token = await newToken();
+  expect(await runStep('npm config get registry', token)).toBe(url);
+  const published = (await runStep(publish, token)).split('\n');
+  expect(published).toEqual([`+ floodgate@${version}`, `+ @floodgate/client@${version}`]);
+  expect(await runStep('npm view floodgate bin.floodgate', token)).toBe('tools/floodgate.mjs');
+  expect(await runStep(publish, token)).toBe('');
+}, 300_000);
