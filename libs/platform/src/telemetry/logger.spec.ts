@@ -60,3 +60,17 @@ it('a line has no mail address, and stays JSON', () => {
     write.mockRestore();
   }
 });
+
+it("Nest's lists of modules and routes need the level debug", () => {
+  const stream = Reflect.get(createLogger('any'), symbols.streamSym) as { write: (line: string) => void };
+  const write = jest.spyOn(stream, 'write').mockImplementation(() => undefined);
+  try {
+    setLogLevel('info');
+    const logger = new NestLogger('service');
+    for (const context of ['InstanceLoader', 'RoutesResolver', 'RouterExplorer', 'NestApplication'])
+      logger.log('said', context);
+    expect(write.mock.calls.map(([line]) => JSON.parse(line).context)).toEqual(['NestApplication']);
+  } finally {
+    write.mockRestore();
+  }
+});

@@ -39,6 +39,9 @@ export function setLogLevel(level: LevelWithSilent): void {
 /** A short one-way hash of an account. It is stable, so that log lines can be joined. */
 export const hashForLog = (accountId: string): string => hash('sha256', accountId, 'hex').slice(0, 12);
 
+/** These parts of Nest write a line for each module, controller and route, at every start. */
+const listingContexts: ReadonlySet<unknown> = new Set(['InstanceLoader', 'RoutesResolver', 'RouterExplorer']);
+
 /** Writes Nest's own lines in the same format. Nest calls it with `(message, ...details, context)`. */
 export class NestLogger implements LoggerService {
   private readonly logger: Logger;
@@ -48,7 +51,7 @@ export class NestLogger implements LoggerService {
   }
 
   log(message: unknown, ...rest: unknown[]): void {
-    this.write('info', message, rest);
+    this.write(listingContexts.has(rest.at(-1)) ? 'debug' : 'info', message, rest);
   }
   error(message: unknown, ...rest: unknown[]): void {
     this.write('error', message, rest);
