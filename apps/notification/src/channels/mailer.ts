@@ -16,6 +16,8 @@ import type { Sent, TeamMessage } from './team-channel.js';
 export interface Mail extends MailMessage {
   /** Default: `usual`. */
   priority?: MailPriority;
+  /** A test starts no outage: one merchant chooses its recipient and its text, and an outage closes the login of all shops. */
+  isTest?: boolean;
   /** When it is aborted, sending stops waiting for a response. */
   until: AbortSignal;
 }
@@ -86,7 +88,7 @@ export class Mailer implements OnApplicationShutdown {
         await client.turns.take(priority, until, () => this.watchSilence(stream, client.send(message)));
       } catch (error) {
         if (until.aborted) throw new DeliveryError('outage', 'the mail server has not answered in time');
-        throw await this.noteFailed(stream, { to, priority }, error);
+        throw await this.noteFailed(stream, { ...mail, to }, error);
       }
       await this.noteAccepted(stream, to);
     };
@@ -127,15 +129,11 @@ export class Mailer implements OnApplicationShutdown {
     await this.record(this.outages.noteAccepted(stream));
   }
 
-  private async noteFailed(
-    stream: MailStream,
-    { to, priority }: Pick<Mail, 'to' | 'priority'>,
-    error: unknown,
-  ): Promise<DeliveryError> {
+  private async noteFailed(stream: MailStream, { to, priority, isTest }: Mail, error: unknown): Promise<DeliveryError> {
     const { cause, text } = readFailure(error, to);
     // Strangers choose the recipients of login mails. A few addresses that the server dislikes must not close the login.
     const provesNothing = cause === 'unclear' && (priority === 'login' || priority === 'frequent-login');
-    if (provesNothing || !this.detectors[stream].noteFailed(to, cause))
+    if (isTest || provesNothing || !this.detectors[stream].noteFailed(to, cause))
       return new DeliveryError(problems[cause], text, { cause: error });
     await this.record(this.outages.noteFailed(stream, text));
     return new DeliveryError('outage', text, { cause: error });

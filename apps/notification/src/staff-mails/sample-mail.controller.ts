@@ -62,7 +62,7 @@ export class SampleMailController {
       return accept({ isSent: false, problem: 'no-server', error: 'no mail server is configured (SMTP_URL)' });
     try {
       const priority = bulkKinds.has(kind) ? 'bulk' : 'usual';
-      await this.mailer.send({ ...mail.value, to, priority, until: AbortSignal.timeout(sendMs) });
+      await this.mailer.send({ ...mail.value, to, priority, isTest: true, until: AbortSignal.timeout(sendMs) });
       countMail('test', 'sent');
       return accept({ isSent: true });
     } catch (error) {

@@ -268,6 +268,16 @@ describe('a test mail', () => {
     expect([await send('pat@pottery.example'), receivers()]).toMatchObject([{ code: 'RATE_LIMITED' }, []]);
   });
 
+  it.each([
+    ['MAIL FROM', '550 5.7.1 account is suspended'],
+    ['RCPT TO', '550 Recipient is blocked'],
+    ['DATA', '550 Mail content denied.'],
+  ] as const)('starts no outage if it is refused at %s', async (at, reply) => {
+    server.refusal = { at, reply };
+    for (const name of ['a', 'b', 'c']) expect(valueOf(await send(`${name}@pottery.example`)).isSent).toBe(false);
+    expect(await query('SELECT FROM mail_outage')).toEqual([]);
+  });
+
   it("tells only an operator the mail server's words", async () => {
     server.refusal = { at: 'MAIL FROM', reply: '550 5.7.1 account relay-7 is suspended' };
     const own = valueOf(await send('pat@pottery.example'));

@@ -62,5 +62,10 @@ export const recipientReplies: readonly (readonly [...Row, problem: string])[] =
     'recipient-refused',
   ],
   ['Postfix', 'RCPT TO', '450 4.1.2 <{to}>: Recipient address rejected: Domain not found', 'mailbox-unavailable'],
+  ['Exim', 'RCPT TO', '550 Mailbox is full / Blocks limit exceeded / Inode limit exceeded', 'mailbox-unavailable'],
+  ['a web host', 'RCPT TO', '550 Mailbox is full', 'mailbox-unavailable'],
+  ['a web host', 'RCPT TO', '550 Mailbox quota exceeded', 'mailbox-unavailable'],
+  ['a web host', 'RCPT TO', '552 Requested mail action aborted: exceeded storage allocation', 'mailbox-unavailable'],
+  ['Dovecot', 'DATA', '552 5.2.2 <{to}> Quota exceeded (mailbox for user is full)', 'mailbox-unavailable'],
   ['Sendmail', 'RCPT TO', '550 {to}... User unknown', 'recipient-refused'],
 ];

@@ -30,6 +30,11 @@ const unknownRecipientWords =
 const unknownRecipientStatus = /^5\.(?:1\.(?:1|2|3|6|10)|2\.1)$/;
 /** A full mailbox, one that gets too much mail, and an address that cannot be checked now. */
 const busyMailboxStatus = /^(?:[45]\.2\.2|4\.2\.[01]|4\.1\.[12])$/;
+/** Many servers report a full mailbox without a status, and with words such as "quota" and "limit". */
+const fullMailboxWords =
+  /(?:mailbox|inbox|mail ?folder)\b.{0,20}\b(?:full|quota|size limit|storage)|(?:user|recipient) (?:is )?over ?quota|exceeded storage alloc/i;
+/** Microsoft 365 says "mailbox full" about the sender's mailbox, and adds STOREDRV. */
+const senderWords = /relay|send(?:er|ing)|storedrv/i;
 
 /**
  * Reads an error of Nodemailer. The reply code alone says little: providers report a used-up quota with a 5xx, also after RCPT TO. So a
@@ -57,8 +62,9 @@ function causeOf({ responseCode, status, words, command }: Reply): FailureCause 
   if (command === 'RCPT TO') {
     // Postfix refuses a sender only here. For an unknown recipient it may name its "relay recipient table".
     if (unknownRecipientStatus.test(status) && !/sender|quota|limit/i.test(words)) return 'recipient';
-    if (busyMailboxStatus.test(status) && !/relay|send(?:er|ing)/i.test(words)) return 'mailbox';
   }
+  const hasMailboxStatus = command === 'RCPT TO' ? busyMailboxStatus.test(status) : status.endsWith('.2.2');
+  if ((hasMailboxStatus || fullMailboxWords.test(words)) && !senderWords.test(words)) return 'mailbox';
   if (responseCode === 421 || accountWords.test(words)) return 'account';
   // After DATA, an invalid address may be our own, so the reply must name the recipient.
   const namesRecipient = command === 'RCPT TO' || /recipient/i.test(words);
