@@ -15,7 +15,7 @@ import {
 export const providerConfig = {
   /**
    * With `false`, the service does not start if buyers could pay without money: with the sandbox provider, a test key of Stripe, or
-   * Alipay's sandbox. The installation on one server sets it.
+   * Alipay's sandbox. The installation on one server sets it, and so does a new one with Helm.
    */
   TEST_PAYMENTS: z.stringbool().default(true),
   /** The sandbox provider, for test payments. Needs `SANDBOX_API_KEY`, `SANDBOX_WEBHOOK_SECRET` and `CALLBACK_URL`. */
@@ -86,7 +86,7 @@ export function* providerErrors(config: ProviderConfig): Generator<{ path: strin
 }
 
 /** The variables that lead to a provider at which no real money moves. */
-function* testSettings(config: ProviderConfig): Generator<keyof ProviderConfig> {
+export function* testSettings(config: Partial<ProviderConfig>): Generator<keyof ProviderConfig> {
   if (config.SANDBOX_URL !== undefined) yield 'SANDBOX_URL';
   if (config.STRIPE_SECRET_KEY?.includes('_test_')) yield 'STRIPE_SECRET_KEY';
   if (config.ALIPAY_URL?.includes('alipaydev.com')) yield 'ALIPAY_URL';

@@ -3,6 +3,7 @@ import type { DoctorCheck, Finding } from '@floodgate/contracts';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { ProbeTickets } from '../../../apps/gateway/src/doctor/probe-tickets.js';
 import { secrets } from '../../../apps/gateway/src/testing/gateway-fixture.js';
+import { TestSettings } from '../../../apps/order/src/payment/preflight/test-settings.js';
 import { oldestVersions } from '../../../apps/promotion/src/doctor/examine-servers.js';
 import { domain, FakeInstallation } from './fake-installation.js';
 
@@ -15,6 +16,15 @@ afterAll(() => at.stop());
 type Damage = [what: string, says: string, damage: () => unknown];
 
 const setRecords = (name: string, ...records: string[]): void => void (at.dns.records![name] = records);
+const returnPath = (record: string): string[] => {
+  setRecords('bounces.example', record);
+  return ['--return-path', 'bounces.example'];
+};
+/** A record with six lookups, and these. */
+const including = (terms: string): void => {
+  setRecords(domain, 'v=spf1 a mx a:a.example mx:b.example exists:%{i}.example include:spf.example -all a');
+  setRecords('spf.example', `v=spf1 ip4:192.0.2.0/24 ${terms} ~all`);
+};
 const pay = (state: 'unpaid' | 'paid' | 'refunded', hasWebhook: boolean): string[] => {
   at.setTestPayment({ state, hasNotice: hasWebhook, error: state === 'paid' ? 'no balance' : null });
   return ['--pay', 'wechat-pay', '--wait', '1'];
@@ -54,10 +64,13 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ['a closed port', 'port in BULK_SMTP_URL', () => (at.mailConfig.BULK_SMTP_URL = 'smtp://127.0.0.1:2')],
   ],
   spf: [
-    ['no record', 'has no SPF record', () => setRecords(domain, 'site-verification=1')],
+    ['no record', 'has no SPF record', () => returnPath('site-verification=1')],
     ['two records', 'Join them', () => setRecords(domain, 'v=spf1 mx -all', 'v=spf1 a -all')],
     ['a record for all', 'every server', () => setRecords(domain, 'v=spf1 mx +all')],
-    ['a record for none', 'no server', () => setRecords(domain, 'v=spf1 -all')],
+    ['a record for none', 'no server', () => returnPath('v=spf1 -all')],
+    ['11 lookups', 'more than 10', () => including('a mx a/24 mx/24 ptr')],
+    ['a loop', 'more than 10', () => setRecords(domain, `v=spf1 redirect=${domain}`)],
+    ['an include without a record', 'leads to gone.example', () => including('include:gone.example')],
   ],
   dmarc: [
     ['no record', `at _dmarc.${domain}`, () => setRecords(`_dmarc.${domain}`)],
@@ -164,6 +177,20 @@ describe('floodgate doctor', () => {
     expect((await at.doctor()).out).toMatch(/^failed +spf +DNS gives no answer/m);
   });
 
+  it('accepts an SPF record with ten lookups, or at the Return-Path of a provider', async () => {
+    including('a mx a/24 mx/24');
+    expect((await at.doctor()).out).toMatch(/^ok +spf/m);
+    setRecords(domain);
+    expect(await at.doctor()).toMatchObject({ exit: 0, out: expect.stringMatching(/^warning +spf .*Return-Path/m) });
+    expect((await at.doctor(returnPath('v=spf1 mx -all'))).out).toContain('all checks passed');
+  });
+
+  it("warns about a provider's test key", async () => {
+    const { findings } = new TestSettings({ STRIPE_SECRET_KEY: 'rk_test_1' });
+    at.client.on('name-providers', () => ({ providers: ['stripe'], findings }));
+    expect((await at.doctor()).out).toMatch(/^warning +payments +STRIPE_SECRET_KEY is for tests/m);
+  });
+
   it('prints its findings also if they cannot be stored', async () => {
     at.client.fail('saveDoctorReport', 'TIMEOUT');
     expect((await at.doctor(['--json'])).json()).toMatchObject({ result: 'ok', isSaved: false });
@@ -175,6 +202,7 @@ describe('floodgate doctor', () => {
       '--last-backup yesterday',
       '--last-backup 2999-01-01T00:00:00Z',
       '--dns-server dns',
+      '--return-path a@b',
       '--currency EUR',
     ];
     for (const args of wrong) expect([args, (await at.doctor(args.split(' '))).exit]).toEqual([args, 2]);

@@ -26,6 +26,7 @@ export const doctorCases = (stage: () => Stage): Record<string, () => Promise<vo
     const { out } = await ended(1, args, { apart: true, until: payOnce }).finally(() => dns.stop());
     expect(await paying).toBe(202);
     expect(out).toMatch(/Postgres \d+.*(?:Redis|Valkey) \d+.*RabbitMQ \d+/s);
+    expect(out).toMatch(/^warning +payments +SANDBOX_URL is for tests/m);
     const { report } = expectStatus(200, await api.admin('operator', 'GET', '/doctor/report'));
     const results = Object.fromEntries(report.findings.map(({ check, result }: Finding) => [check, result]));
     expect(results).toMatchObject({ ...Object.fromEntries(sound.map((check) => [check, 'ok'])), backup: 'failed' });

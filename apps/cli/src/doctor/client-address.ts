@@ -10,7 +10,7 @@ const forwardAdvice = "Let the proxy put the client's address into X-Forwarded-F
  */
 export function examineClientAddress(
   { address, isPublic, peer, forwardedFor }: View.Schema<'Probe'>,
-  { localAddress, hasProxy }: { localAddress: string; hasProxy: boolean },
+  { localAddress, hasProxy, isOnServer }: { localAddress: string; hasProxy: boolean; isOnServer: boolean },
 ): Finding {
   const isForwarded = forwardedFor.some((hop) => hop !== claimedAddress);
   if (!isForwarded && hasProxy)
@@ -31,6 +31,10 @@ export function examineClientAddress(
   if (address === localAddress) return ok(`The gateway sees this machine's address, ${address}.`);
   if (isPublic)
     return ok(`The gateway sees you at ${address}. If that is a CDN's address, add its networks to TRUSTED_PROXIES.`);
+  if (isOnServer)
+    return ok(
+      `The proxy passes on this server's own address, ${address}. Only a run from outside shows which address a buyer gets.`,
+    );
   return warning(
     `The gateway sees you at ${address}, which is a private address.`,
     "Run the doctor from the internet. If you did, a load balancer hides all buyers' addresses: let it pass them on, and add it to TRUSTED_PROXIES.",

@@ -37,6 +37,12 @@ export const doctorCommands: readonly Command[] = [
         about: "for SPF and DMARC, instead of this machine's",
         parse: parseDnsServer,
       },
+      {
+        flags: '--return-path <domain>',
+        about: "for SPF: the domain in the Return-Path of a received mail, instead of the sender's",
+        parse: parseReturnPath,
+      },
+      { flags: '--on-server', about: "the command runs on the shop's own server, so its address is a private one" },
     ],
     async run({ gateway, options, stop, screen, json }) {
       const { pay: provider, currency, wait } = options;
@@ -72,6 +78,11 @@ async function save(gateway: Gateway, findings: Finding[]): Promise<boolean> {
 function parseCurrency(text: string): string {
   if (/^[A-Za-z]{3}$/.test(text)) return text.toUpperCase();
   throw usageFailure('--currency must have three letters, such as USD');
+}
+
+function parseReturnPath(text: string): string {
+  if (/^[\w-]+(?:\.[\w-]+)+$/.test(text)) return text;
+  throw usageFailure('--return-path must be a domain, such as bounces.shop.example');
 }
 
 function parseDnsServer(text: string): string {

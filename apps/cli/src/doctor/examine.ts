@@ -2,12 +2,12 @@ import { findingsOf, type Finding, type View } from '@floodgate/contracts';
 import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 import { examineBackup, type BackupTime } from './backup.js';
-import { examineMailDomain } from './mail-domain.js';
+import { examineMailDomain, type MailDomainOptions } from './mail-domain.js';
 import { examinePublicUrl } from './public-url.js';
 
-interface Options {
+interface Options extends MailDomainOptions {
   lastBackup: BackupTime | undefined;
-  dnsServer: string | undefined;
+  onServer: boolean | undefined;
 }
 
 /** Runs all checks that move no money. @throws Failure if the caller may not run them, or is interrupted */
@@ -20,8 +20,8 @@ export async function examine(gateway: Gateway, options: Options, stop: AbortSig
     return [findingsOf('services').failed(`No other check could run: ${inside.message}.`, advice), backup];
   }
   const outside = await Promise.all([
-    examinePublicUrl(inside, gateway, stop),
-    inside.senderDomain === null ? [] : examineMailDomain(inside.senderDomain, options.dnsServer),
+    examinePublicUrl(inside, gateway, stop, options.onServer === true),
+    inside.senderDomain === null ? [] : examineMailDomain(inside.senderDomain, options),
     examineProviders(gateway, inside.providers),
   ]);
   if (stop.aborted) throw new Failure('interrupted', 'stopped');
@@ -48,16 +48,11 @@ async function examineProviders(gateway: Gateway, providers: readonly string[] |
 /** A provider's own texts say what to change. */
 function providerFindings({ provider, findings }: View.ProviderCheckView): Finding[] {
   const again = `Then run \`floodgate payments check ${provider}\`.`;
-  const all = findings.map(({ check, result, text }) =>
+  return findings.map(({ check, result, text }) =>
     result === 'ok'
       ? payments.ok(`${provider}, ${check}: ${text}`)
       : payments[result](`${provider}, ${check}: ${text}`, again),
   );
-  if (provider !== 'sandbox') return all;
-  return [
-    ...all,
-    payments.warning('Buyers can pay in the sandbox, without money.', 'Remove SANDBOX_URL before a real sale.'),
-  ];
 }
 
 /** An outage is a finding. A refused token or an interruption ends the command. */

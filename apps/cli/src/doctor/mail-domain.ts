@@ -1,11 +1,18 @@
 import { Resolver } from 'node:dns/promises';
 import { findingsOf, type Finding } from '@floodgate/contracts';
+import { examineSpf, type ReadRecords } from './spf.js';
 
-/** Returns the TXT records of a name that match. @throws if DNS gives no response */
-type ReadRecords = (name: string, kind: RegExp) => Promise<string[]>;
+export interface MailDomainOptions {
+  dnsServer: string | undefined;
+  /** The domain of the Return-Path, if the operator has named it. */
+  returnPath: string | undefined;
+}
 
 /** Large mailboxes refuse a sender's mails unless its domain says who may send them. */
-export async function examineMailDomain(domain: string, dnsServer: string | undefined): Promise<Finding[]> {
+export async function examineMailDomain(
+  domain: string,
+  { dnsServer, returnPath }: MailDomainOptions,
+): Promise<Finding[]> {
   if (domain === 'localhost')
     return [findingsOf('spf').warning('Mails come from localhost.', 'Set MAIL_FROM to an address of your domain.')];
   const resolver = new Resolver({ timeout: 3_000, tries: 2 });
@@ -18,30 +25,15 @@ export async function examineMailDomain(domain: string, dnsServer: string | unde
     // DNS splits a long record into parts.
     return records.map((parts) => parts.join('')).filter((record) => kind.test(record));
   };
-  const pending = (check: 'spf' | 'dmarc') => (error: NodeJS.ErrnoException) =>
+  const pending = (check: 'spf' | 'dmarc') => (error: { code?: string; hostname?: string }) =>
     findingsOf(check).failed(
-      `DNS gives no answer about ${domain} (${error.code}).`,
+      `DNS gives no answer about ${error.hostname ?? domain} (${error.code}).`,
       "Check the domain's name servers, or ask another server with --dns-server.",
     );
   return Promise.all([
-    examineSpf(domain, read).catch(pending('spf')),
+    examineSpf(returnPath ?? domain, returnPath !== undefined, read).catch(pending('spf')),
     examineDmarc(domain, read).catch(pending('dmarc')),
   ]);
-}
-
-/** RFC 7208. Which servers send the mails is known only to the mail provider, so the record is not evaluated. */
-async function examineSpf(domain: string, read: ReadRecords): Promise<Finding> {
-  const { ok, failed } = findingsOf('spf');
-  const [record, ...more] = await read(domain, /^v=spf1(?: |$)/i);
-  const example = 'with the value that your mail provider names, such as "v=spf1 include:PROVIDER ~all".';
-  if (record === undefined) return failed(`${domain} has no SPF record.`, `Add a TXT record at ${domain} ${example}`);
-  if (more.length > 0) return failed(`${domain} has several SPF records, so none counts.`, 'Join them into one.');
-  const terms = record.toLowerCase().split(/ +/).slice(1);
-  if (terms.some((term) => term === 'all' || term === '+all'))
-    return failed(`The SPF record of ${domain} lets every server send its mails.`, 'End the record with ~all or -all.');
-  if (!terms.some((term) => /^\+?(?:include:|ip[46]:|exists:|redirect=|(?:a|mx|ptr)(?:[:/]|$))/.test(term)))
-    return failed(`The SPF record of ${domain} lets no server send its mails.`, `Replace the record ${example}`);
-  return ok(`${domain} has "${record}". It must name your mail provider; that and DKIM were not checked.`);
 }
 
 /** RFC 7489. The record of a parent domain also counts for its subdomains. */

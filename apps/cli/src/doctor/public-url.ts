@@ -15,6 +15,7 @@ export async function examinePublicUrl(
   { publicUrl, probeTicket: ticket, hasConsoleHost, merchantHost }: View.Schema<'Examination'>,
   gateway: Gateway,
   stop: AbortSignal,
+  isOnServer: boolean,
 ): Promise<Finding[]> {
   if (publicUrl === null)
     return [
@@ -36,7 +37,7 @@ export async function examinePublicUrl(
     address.ok(`${url.href} leads to this installation.`),
     tls,
     // The gateway has no TLS of its own.
-    examineClientAddress(probe, { localAddress, hasProxy: url.protocol === 'https:' }),
+    examineClientAddress(probe, { localAddress, hasProxy: url.protocol === 'https:', isOnServer }),
     examineStream(response),
     await examineUpload(isForStaff ? gateway.at(url) : gateway),
     ...(merchantHost === null ? [] : [await examineMerchantUpload(url, merchantHost, stop)]),

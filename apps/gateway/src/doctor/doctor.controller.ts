@@ -28,8 +28,9 @@ export class DoctorController {
       services.request('name-providers', {}),
       examineLogin(config),
     ]);
+    const payments = isRefusal(providers) ? [] : (providers.findings ?? []);
     return accept({
-      findings: [...findingsIn({ promotion, seckill, order, fulfilment, notification }), ...login],
+      findings: [...findingsIn({ promotion, seckill, order, fulfilment, notification }), ...login, ...payments],
       publicUrl: config.PUBLIC_URL ?? null,
       hasConsoleHost: config.CONSOLE_HOST !== undefined,
       merchantHost: config.MERCHANT_HOST ?? null,

@@ -43,6 +43,7 @@ import { ProviderCheckController } from './preflight/provider-check.controller.j
 import { ProviderCheckStore } from './preflight/provider-check.store.js';
 import { ProviderFacts } from './preflight/provider-facts.js';
 import { StockCheckStore } from './preflight/stock-check.store.js';
+import { TestSettings } from './preflight/test-settings.js';
 import { OutsideProvider } from './provider/outside-provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { ProviderStatement } from './provider/provider-statement.js';
@@ -170,6 +171,7 @@ export class PaymentModule {
           inject: [StripeSessionStore, WalletTradeStore, OutsideMoneyStore],
         },
         { provide: ReturnAddresses, useValue: new ReturnAddresses(config.RETURN_SCHEMES) },
+        { provide: TestSettings, useValue: new TestSettings(config) },
       ],
     };
   }

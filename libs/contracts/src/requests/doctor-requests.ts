@@ -19,5 +19,5 @@ export const doctorRequests = {
     Findings & { senderDomain: string | null }
   >(),
   /** The payment providers of every currency. */
-  'name-providers': toOrder({}).response<{ providers: string[] }>(),
+  'name-providers': toOrder({}).response<{ providers: string[]; findings?: Finding[] }>(),
 };
