@@ -65,6 +65,9 @@ COPY deploy/alertmanager deploy/alertmanager
 COPY deploy/prometheus/prometheus.yaml deploy/prometheus/
 COPY deploy/prometheus/rules deploy/prometheus/rules
 COPY deploy/redis deploy/redis
+COPY docs/runbooks docs/runbooks
+COPY docs/operate docs/operate
+COPY docs/build docs/build
 COPY --chmod=755 deploy/image/floodgate.sh bin/floodgate
 # The only folder that a service may write: the database of the sandbox provider.
 COPY --from=build --chown=1000:1000 /app/data /data

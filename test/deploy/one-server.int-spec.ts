@@ -55,6 +55,12 @@ function configOf(name: string): Record<string, unknown> {
 }
 
 describe('the setup for one server', () => {
+  it('writes the runbook of each alert', () => {
+    expect(setUp(responses, secrets)).toBe('');
+    const rules = readdirSync(inside('config/prometheus/rules')).map((name) => read(`config/prometheus/rules/${name}`));
+    for (const page of rules.join().match(/docs\/\S+\.md/g)!) expect(read(page)).toMatch(/^# /);
+  });
+
   it('writes settings that every service accepts in production, and that only root can read', () => {
     const wallets = walletSettingsFor(newFakeKeys(), { sandboxUrl: 'http://sandbox', publicUrl: 'https://shop' });
     const [serial, key] = wallets['WECHAT_PAY_PRIVATE_KEY']!.split(':');

@@ -44,6 +44,7 @@ back_up() {
   local name files=(floodgate-server compose.yaml .env config secrets)
   name=floodgate-$(date +%Y%m%d-%H%M%S).tar
   if [[ -e /server/compose.override.yaml ]]; then files+=(compose.override.yaml); fi
+  if [[ -e /server/docs ]]; then files+=(docs); fi
   pg_dump --format=custom --file="$work/database.dump"
   (cd "$work" && sha256sum database.dump > database.sha256)
   tar --create --file "$work/$name" --directory /server "${files[@]}" --directory "$work" database.sha256 database.dump

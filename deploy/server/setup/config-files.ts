@@ -15,6 +15,10 @@ export function configFiles(answers: Answers): Record<string, string> {
     'compose.yaml': read('server/compose.yaml'),
     ...copies('server/config', 'config'),
     ...copies('prometheus/rules', 'config/prometheus/rules'),
+    // Alerts and the doctor name these pages.
+    ...copies('../docs/runbooks', 'docs/runbooks'),
+    ...copies('../docs/operate', 'docs/operate'),
+    ...copies('../docs/build', 'docs/build'),
     'config/redis.conf': read('redis/redis.conf'),
     'config/prometheus/prometheus.yaml':
       read('prometheus/prometheus.yaml') +

@@ -53,7 +53,9 @@ export function updateOf(
         ? []
         : [runbooks.lineFor(annotations['runbook'])]),
     ],
-    link:
-      status === 'firing' && externalUrl !== undefined && /^https?:\/\/[!-~]+$/.test(externalUrl) ? externalUrl : null,
+    link: status === 'firing' && externalUrl !== undefined && canBeOpened(externalUrl) ? externalUrl : null,
   };
 }
+
+/** Without `--web.external-url`, Alertmanager names its own host. In Docker, that is the id of its container. */
+const canBeOpened = (url: string): boolean => /^https?:\/\/(?![0-9a-f]{12}:)[!-~]+$/.test(url);
