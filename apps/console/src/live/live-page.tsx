@@ -103,7 +103,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
       )}
       <Sentence sale={sale} raffle={raffle} ageMs={ageMs} />
       <Cause sale={sale} />
-      {isBefore && <Preflight saleId={saleId} />}
+      {isBefore && <Preflight me={me} saleId={saleId} />}
       {!isBefore && <Figures sale={sale} raffle={raffle} />}
       <div class="live-parts">
         {isRacing && <Curves sale={sale} />}

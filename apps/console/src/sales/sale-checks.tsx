@@ -1,11 +1,13 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
+import type { Me } from '../frame/page.js';
 import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { CheckList, stateOf, type CheckRow } from './check-list.js';
 import { useWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
+import { shownChecks } from './shown-checks.js';
 import { ChangeTable } from './terms/change-table.js';
 
 /**
@@ -13,10 +15,18 @@ import { ChangeTable } from './terms/change-table.js';
  * folded up.
  * @param isChecked false: only the warnings
  */
-export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isChecked: boolean }): JSX.Element | null {
+export function SaleChecks({
+  me,
+  sale,
+  isChecked,
+}: {
+  me: Me;
+  sale: Schemas['Sale'];
+  isChecked: boolean;
+}): JSX.Element | null {
   const t = useSalesTexts();
   const { value, error, reload } = useQuery('getPreflight', isChecked && { path: { id: sale.id } });
-  const rows = value?.rows ?? [];
+  const rows = shownChecks(me, value?.rows ?? []);
   // The checks are newer than the warnings, except for those about what they do not look at.
   const warned = useWarnings(sale)
     .filter(({ check }) => !rows.some((row) => row.check === check))

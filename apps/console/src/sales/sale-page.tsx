@@ -88,7 +88,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       <SaleResult sale={sale} me={me} />
       {isRaffle(sale) && <SaleRaffle sale={sale} me={me} />}
       {isShareable(sale) && <ShareSale sale={sale} me={me} />}
-      <SaleChecks sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
+      <SaleChecks me={me} sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
       <Terms sale={sale} />
       <DefaultsLink sale={sale} me={me} />
       <SaleContent sale={sale} />

@@ -17,12 +17,12 @@ it.each(['no-channel', 'channels-fail', 'no-watchdog', null] as const)(
 
 it('the checks have no warning if alerts arrive', () => expect(checked('works')).toEqual({ ok: true, warnings: [] }));
 
-it('only operators get the row, because only they can add a channel', () => {
+it('all roles get the row, because released programs read it', () => {
   const sale = draftSale();
   const view = preflight(sale, soundFacts(sale, { alerts: 'no-channel' }), sale.opensAtMs);
   const reasonsFor = (role: string) =>
     visibleChecks({ accountId: 'ann', roles: [role] }, view)
       .rows.filter(({ warning }) => warning)
       .map(({ reason }) => reason);
-  expect(['merchant', 'approver', 'operator'].map(reasonsFor)).toEqual([[], [], ['alerts-have-no-channel']]);
+  for (const role of ['merchant', 'approver', 'operator']) expect(reasonsFor(role)).toEqual(['alerts-have-no-channel']);
 });

@@ -35,11 +35,9 @@ export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightVie
   return { ok: rows.every((row) => row.ok), rows };
 }
 
-/** Only operators can add a channel for alerts or run the doctor, so only they get those rows. */
+/** Only operators can run the doctor, so only they get its row. */
 export const visibleChecks = (actor: Actor, view: PreflightView): PreflightView =>
-  hasRight(actor, 'operate')
-    ? view
-    : { ...view, rows: view.rows.filter(({ check }) => check !== 'alerts' && check !== 'installation') };
+  hasRight(actor, 'operate') ? view : { ...view, rows: view.rows.filter(({ check }) => check !== 'installation') };
 
 /** Stands for the data that only the platform's checks need. It is not collected for warnings. */
 const unrequested = {
