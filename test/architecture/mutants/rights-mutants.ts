@@ -388,4 +388,12 @@ export const rightsMutants: readonly Mutant[] = [
       name: 'limits a merchant who is also of the support only in the sales of other merchants',
     },
   },
+  {
+    name: 'removed-picture-returns',
+    guard: 'a merchant cannot bring back a picture that an operator has removed',
+    file: 'apps/promotion/src/picture/picture.store.ts',
+    find: "if (hasRight(actor, 'operate'))",
+    replace: 'if (true)',
+    test: { path: 'apps/promotion/src/picture/picture.int-spec.ts', name: 'by an operator blocks the file' },
+  },
 ];

@@ -32,7 +32,7 @@ export const usePictureTexts = textsOf({
       'It goes offline within a minute. Sales, orders and emails that use it no longer show it. Copies that browsers or a CDN have kept remain.',
     deleted: 'Picture deleted',
     removal: 'Pictures',
-    removalAbout: 'Take an uploaded picture offline, in all shops.',
+    removalAbout: 'Take an uploaded picture offline, in all shops. Merchants cannot upload the same file again.',
     notUploaded: 'This is not the link to an uploaded picture. Right-click the picture, and copy its address.',
   },
   'zh-CN': {
@@ -63,7 +63,7 @@ export const usePictureTexts = textsOf({
     deleteEffect: '图片将在一分钟内下线，使用它的活动、订单和邮件将不再显示它。浏览器或 CDN 已缓存的副本不受影响。',
     deleted: '图片已删除',
     removal: '图片',
-    removalAbout: '在所有店铺中下线一张已上传的图片。',
+    removalAbout: '在所有店铺中下线一张已上传的图片。商家无法再次上传同一文件。',
     notUploaded: '这不是已上传图片的链接。请右键点击图片并复制图片地址。',
   },
 });

@@ -85,6 +85,10 @@ export const settingTexts: ReasonTable<typeof settingReasons> = {
   'switch-value-invalid': () => ['This switch cannot have this value.', '此开关不能设为该值。'],
 
   // Pictures.
+  'picture-blocked': [
+    'Your platform team has removed this picture. Choose another one.',
+    '平台团队已下线此图片，请换一张。',
+  ],
   'picture-empty': ['The file is empty.', '文件为空。'],
   'picture-damaged': ['The picture is damaged or incomplete. Export it again.', '图片已损坏或不完整，请重新导出。'],
   'picture-format-unknown': otherFormat,

@@ -12,6 +12,7 @@ import { auditText } from './1772000059303-audit-text.migration.js';
 import { blockList } from './1765000008002-block-list.migration.js';
 import { copiedFrom } from './1769000047001-copied-from.migration.js';
 import { doctorReport } from './1781000083401-doctor-report.migration.js';
+import { blockedPicture } from './1790000103001-blocked-picture.migration.js';
 import { drawTerms } from './1779000079102-draw-terms.migration.js';
 import { editDrafts } from './1767000018001-edit-drafts.migration.js';
 import { endedLogin } from './1777000077401-ended-login.migration.js';
@@ -82,4 +83,5 @@ export const migrations: readonly Migration[] = [
   selfPublisher,
   saleDefaults,
   doctorReport,
+  blockedPicture,
 ];

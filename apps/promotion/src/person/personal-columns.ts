@@ -71,6 +71,7 @@ export const accountColumns: Declaration = {
   activity: { plain: 'id title request_key request_body' },
   api_key: { plain: 'id name rights hash ending', staff: 'merchant_id created_by' },
   audience_code: { plain: 'sale_id code plain' },
+  blocked_picture: { plain: 'name' },
   doctor_report: { plain: 'findings' },
   picture: { plain: 'name type content', staff: 'merchant_id' },
   picture_size: { plain: 'name size content', staff: 'merchant_id' },

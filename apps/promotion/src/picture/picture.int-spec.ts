@@ -139,6 +139,18 @@ describe('a removal', () => {
     expect(await read(nameOf(url), '800.webp')).toMatchObject({ code: 'NOT_FOUND' });
   });
 
+  it('by an operator blocks the file for all merchants, until an operator uploads it', async () => {
+    const file = newJpeg();
+    valueOf(await remove(merchant, await upload(merchant, file)));
+    const url = await upload(merchant, file);
+    valueOf(await remove(operator, url));
+    for (const actor of [merchant, newMerchant()])
+      expect(await store(file, actor)).toMatchObject({ code: 'FORBIDDEN' });
+    expect(await exists(url)).toBe(false);
+    await upload({ ...newMerchant(), roles: ['merchant', 'operator'] }, file);
+    expect(await upload(merchant, file)).toBe(url);
+  });
+
   it('leaves a sale that names the picture free to be changed and copied', async () => {
     const url = await upload();
     const { id: saleId } = await promotion.draft({ items: itemsWith({ imageUrl: url }) });

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   accept,
   because,
+  hasRight,
   megabyte,
   merchantOf,
   picturePath,
@@ -50,7 +51,7 @@ export class PictureStore {
     return this.database.transaction((tx) => this.knownOrFull(tx, merchantId, name, 1));
   }
 
-  /** Stores a picture, unless the merchant has it already. Refuses with `LIMIT_REACHED`. */
+  /** Stores a picture, unless the merchant has it already. Refuses with `LIMIT_REACHED`, or `FORBIDDEN` if it is blocked. */
   add(actor: Actor, { name, type }: NewPicture, { full, sizes }: PictureFiles): Promise<Outcome<Schema<'Picture'>>> {
     const merchantId = merchantOf(actor);
     const bytes = full.length;
@@ -59,6 +60,10 @@ export class PictureStore {
       await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`pictures of ${merchantId}`]);
       const early = await this.knownOrFull(tx, merchantId, name, bytes + bytesOf(sizes));
       if (early) return early;
+      await lockName(tx, name);
+      if (hasRight(actor, 'operate')) await tx.query('DELETE FROM blocked_picture WHERE name = $1', [name]);
+      const blocks = await tx.query('SELECT FROM blocked_picture WHERE name = $1', [name]);
+      if (blocks.length > 0) return refuse('FORBIDDEN', 'picture-blocked');
       const [added] = await tx.query<Row>(
         `INSERT INTO picture (name, merchant_id, type, bytes, content) VALUES ($1, $2, $3, $4, $5) RETURNING ${shown}`,
         [name, merchantId, type, bytes, full],
@@ -72,15 +77,18 @@ export class PictureStore {
 
   /**
    * Removes a picture with all its sizes, also if a sale or a shop names it.
-   * @param merchantId null: the picture of every merchant who has it
+   * @param merchantId null: the picture of every merchant who has it. It is then blocked, until an operator uploads it
    * @returns whether there was one
    */
   remove(accountId: string, name: string, merchantId: string | null): Promise<boolean> {
     return this.database.transaction(async (tx) => {
+      await lockName(tx, name);
       const owners = await tx.query<{ subject: string }>(
         'DELETE FROM picture WHERE name = $1 AND merchant_id = coalesce($2, merchant_id) RETURNING merchant_id AS subject',
         [name, merchantId],
       );
+      if (merchantId === null && owners.length > 0)
+        await tx.query('INSERT INTO blocked_picture (name) VALUES ($1) ON CONFLICT DO NOTHING', [name]);
       for (const { subject } of owners)
         await this.auditLog.add(tx, {
           accountId,
@@ -154,6 +162,10 @@ export class PictureStore {
     };
   }
 }
+
+/** An upload during a removal is either removed too, or sees the block. */
+const lockName = (tx: Transaction, name: string): Promise<unknown> =>
+  tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`picture ${name}`]);
 
 const viewOf = ({ name, type, bytes, uploadedAt }: Row): Schema<'Picture'> => ({
   url: picturePath(name),

@@ -52,7 +52,8 @@ paths:
       summary: Remove a picture with all its sizes
       description: |-
         All gateways stop serving it within a minute, also if a sale or a profile names it: pages then show a plain tile. Browsers and
-        a CDN keep their copies. If another merchant has uploaded the same file, it stays online. An operator removes it for all.
+        a CDN keep their copies. If another merchant has uploaded the same file, it stays online. An operator removes it for all,
+        and a merchant's upload of the same file then gets 403.
       x-roles: [merchant, operator]
       x-rights: [manage-sales]
       parameters: [{ $ref: '#/components/parameters/PictureName' }]

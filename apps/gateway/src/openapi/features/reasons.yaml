@@ -326,6 +326,7 @@ components:
         person-needed: []
         pickup-has-shipping: []
         pickup-needs-goods: []
+        picture-blocked: []
         picture-damaged: []
         picture-empty: []
         picture-format-unknown: []

@@ -89,6 +89,7 @@ export const settingReasons = {
     { problem: 'must be true or false', name: 'reservations.enabled' },
     ({ problem, name }) => [problem, `${name} ${problem}.`],
   ),
+  'picture-blocked': 'An operator has removed this picture from the platform. Choose another one.',
   'picture-empty': 'The file is empty.',
   'picture-is-heic':
     'The file is a HEIC photo, which most browsers do not show. Export it as JPEG. On an iPhone, Settings > Camera > Formats > Most Compatible takes photos as JPEG.',
