@@ -1,6 +1,6 @@
 import { finishLinkLogin, finishReturnedLogin, loadLaterTexts } from '@floodgate/pages';
 import { render } from 'preact';
-import { LinkHeader } from '../login/link-header.js';
+import { LinkHeader } from './link-header.js';
 import { loginStoreOf } from '../login/logins.js';
 import pageCss from '../look/page.css?inline';
 import { styles } from '../look/styles.js';

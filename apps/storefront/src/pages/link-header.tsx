@@ -2,8 +2,8 @@ import type { LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { useShopPage } from '../look/use-shop-page.js';
-import { useSalesOf } from '../pages/order-sales.js';
-import { Header } from '../pages/shop-frame.js';
+import { useSalesOf } from './order-sales.js';
+import { Header } from './shop-frame.js';
 
 /** Gives the page of a login link the name and the look of the sale's shop. */
 export function LinkHeader({ logins, saleId }: { logins: LoginStore; saleId: string }): JSX.Element {
