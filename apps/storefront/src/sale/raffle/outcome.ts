@@ -10,6 +10,8 @@ export interface Outcome {
   sentences: string[];
   /** The buyer's place and number in the draw. */
   ranks?: string[];
+  /** The entry cannot win as it is. */
+  warns?: boolean;
 }
 
 export interface Facts {
@@ -26,14 +28,14 @@ type Time = (iso: string) => string;
 /** The entry decides, because the raffle may come from a cache. */
 export function outcomeOf(facts: Facts, t: RaffleTexts, time: Time): Outcome {
   const { entry, raffle } = facts;
-  if (entry.blocked) return { title: t.onHold, sentences: [t.onHoldHint] };
-  const { title, sentences } = outcomes[entry.state](facts, t, time);
-  if (entry.number === null || !raffle || entry.calledOff) return { title, sentences };
+  if (entry.blocked) return { title: t.onHold, sentences: [t.onHoldHint], warns: true };
+  const outcome = outcomes[entry.state](facts, t, time);
+  if (entry.number === null || !raffle || entry.calledOff) return outcome;
   const { place, itemEntries = 0, itemId } = entry;
   // The place for the item decides. A higher number can win if fewer people have chosen its item.
   const standing = place ? [t.yourPlace(place, itemEntries, itemOf(raffle, itemId)?.units ?? 0)] : [];
   const number = place && itemEntries === raffle.entries ? [] : [t.number(entry.number, raffle.entries)];
-  return { title, sentences, ranks: [...standing, ...number] };
+  return { ...outcome, ranks: [...standing, ...number] };
 }
 
 /** What an entry alone says, for a list. */
@@ -50,7 +52,7 @@ const outcomes: Record<RaffleEntry['state'], (facts: Facts, t: RaffleTexts, time
   ENTERED: ({ entry, raffle, stage, entriesCloseAt, nowMs }, t, time) => {
     if (takesEntries(stage))
       return itemOf(raffle, entry.itemId)?.units === 0
-        ? { title: t.noUnits, sentences: [t.chooseAnother] }
+        ? { title: t.noUnits, sentences: [t.chooseAnother], warns: true }
         : { title: t.entered, sentences: [t.enteredHint(time(entriesCloseAt))] };
     if (hasNoBeacon(raffle)) return { title: t.closed, sentences: [t.drawNow] };
     const at = raffle?.round?.at;

@@ -48,7 +48,7 @@ export function RaffleEntryCard(props: Props): JSX.Element | null {
     <section class="entry card" data-state={entry?.state ?? 'NONE'}>
       {shown && (
         <div class="outcome" role="status">
-          <h2 ref={heading} tabIndex={-1}>
+          <h2 ref={heading} tabIndex={-1} class={shown.warns ? 'warns' : ''}>
             {shown.title}
           </h2>
           {entry && (
