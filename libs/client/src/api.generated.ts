@@ -477,6 +477,16 @@ export interface components {
             nextCursor: components["schemas"]["NextCursor"];
             /** @description Only from `listSaleReservations`: the platform's time when it sent this response. */
             now?: components["schemas"]["Timestamp"];
+            /** @description The purchase limits of which the buyer has used a part. Only if the page has reservations, and the request names their sale. */
+            limitsLeft?: components["schemas"]["LimitLeft"][];
+        };
+        LimitLeft: {
+            /** @enum {string} */
+            scope: "sale" | "product" | "item";
+            /** @description The item, or one variant of the product. Absent for the limit of the sale. */
+            itemId?: components["schemas"]["Id"];
+            /** @description How many more units this limit allows. */
+            left: number;
         };
         Explanation: {
             id?: components["schemas"]["Id"];

@@ -39,7 +39,9 @@ import { WriteOff } from './steps/write-off.js';
 import { UnpaidController } from './unpaid/unpaid.controller.js';
 import { UnpaidStore } from './unpaid/unpaid.store.js';
 import { OrderListStore } from './view/order-list.store.js';
+import { LimitsLeftStore } from './view/limits-left.store.js';
 import { OrderController } from './view/order.controller.js';
+import { ReservationController } from './view/reservation.controller.js';
 import { SetReference } from './view/set-reference.js';
 import { WaitlistService } from './waitlist/waitlist.service.js';
 import { WaitlistController } from './waitlist/waitlist.controller.js';
@@ -66,6 +68,7 @@ const exported = [
   controllers: [
     PlaceOrderConsumer,
     OrderController,
+    ReservationController,
     SetReference,
     OrderCountryController,
     UnpaidController,
@@ -83,6 +86,7 @@ const exported = [
     ServeKeptUnitsJob,
     SupportLimit,
     AccountUsageStore,
+    LimitsLeftStore,
     AwaitPayment,
     CheckInventory,
     ClaimCodes,

@@ -474,6 +474,16 @@ export interface Schemas {
         nextCursor: Schemas["NextCursor"];
         /** @description Only from `listSaleReservations`: the platform's time when it sent this response. */
         now?: Schemas["Timestamp"];
+        /** @description The purchase limits of which the buyer has used a part. Only if the page has reservations, and the request names their sale. */
+        limitsLeft?: Schemas["LimitLeft"][];
+    };
+    LimitLeft: {
+        /** @enum {string} */
+        scope: "sale" | "product" | "item";
+        /** @description The item, or one variant of the product. Absent for the limit of the sale. */
+        itemId?: Schemas["Id"];
+        /** @description How many more units this limit allows. */
+        left: number;
     };
     Explanation: {
         id?: Schemas["Id"];

@@ -16,7 +16,10 @@ export const purchaseRequests = {
   'get-reservations': toOrder({ wanted: listOf(z.object({ rid, accountId }), readsMax) }).response<{
     all: Outcome<View.ReservationView>[];
   }>(),
-  'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<View.ReservationView>(),
+  'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<
+    View.ReservationView,
+    Pick<View.Schema<'ReservationPage'>, 'limitsLeft'>
+  >(),
   'get-order': toOrder({ rid, accountId }).outcome<View.OrderView>(),
   'list-orders': toOrder({ accountId }).page<View.OrderView>(),
   'explain-reservation': toOrder({ rid, accountId }).outcome<View.ExplanationView>(),

@@ -12,7 +12,11 @@ function requestTo(to: RequestQueueName) {
       /** The response is a value or a refusal. */
       outcome: <T>() => row(typed<Outcome<T>>()),
       /** The request also has a `limit` and a `cursor`. The response is a page of these items, or a refusal. */
-      page: <Item>() => ({ to, request: z.object({ ...fields, ...page }), response: typed<Outcome<Page<Item>>>() }),
+      page: <Item, More = unknown>() => ({
+        to,
+        request: z.object({ ...fields, ...page }),
+        response: typed<Outcome<Page<Item> & More>>(),
+      }),
       /** The response is always a value. */
       response: <T>() => row(typed<T>()),
       /** The same, and the answering service checks it against these fields before it sends it. */

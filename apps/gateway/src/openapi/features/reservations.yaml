@@ -411,6 +411,19 @@ components:
         now:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: "Only from `listSaleReservations`: the platform's time when it sent this response."
+        limitsLeft:
+          type: array
+          items: { $ref: '#/components/schemas/LimitLeft' }
+          description: The purchase limits of which the buyer has used a part. Only if the page has reservations, and the request names their sale.
+    LimitLeft:
+      type: object
+      required: [scope, left]
+      properties:
+        scope: { type: string, enum: [sale, product, item] }
+        itemId:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: The item, or one variant of the product. Absent for the limit of the sale.
+        left: { type: integer, minimum: 0, description: How many more units this limit allows. }
     Explanation:
       type: object
       properties:
