@@ -15,7 +15,7 @@ export const listMyOrders = (client: Client, cursor?: string | null): Promise<Re
   client.request(`/v1/me/orders${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`);
 
 /** The caller's reservations in a sale, newest first. */
-export const listMyReservations = (client: Client, saleId: string): Promise<Result<Page<Reservation>>> =>
+export const listMyReservations = (client: Client, saleId: string): Promise<Result<Schemas['ReservationPage']>> =>
   client.request(`/v1/sales/${encodeURIComponent(saleId)}/reservations`);
 
 /** The providers at which buyers of a sale can pay. It needs no login. */

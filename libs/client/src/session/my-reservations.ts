@@ -1,10 +1,11 @@
+import type { TabChannel } from '../browser/tabs.js';
 import type { Client } from '../client.js';
 import { follow } from '../follow/follow.js';
 import { listMyReservations } from '../orders.js';
 import type { Refusal } from '../http/refusal.js';
 import { pause } from '../http/retry.js';
-import type { Accepted, MyReservation, Reservation, ReservationItem } from '../types.js';
-import { watchPayments } from './payment-watch.js';
+import type { Accepted, MyReservation, Reservation, ReservationItem, Schemas } from '../types.js';
+import { watchPayments, type PaymentWatch } from './payment-watch.js';
 import { reloadsOf } from './reloads.js';
 
 /** A reservation appears after this time at the latest, even if the payment provider has not said how far its payment is. */
@@ -13,97 +14,117 @@ const paymentWithinMs = 1_500;
 /** The end of a reservation that the platform has lost. Its version stays, so that an order that comes after all replaces this state. */
 const lost = { state: 'RELEASED', reason: 'order-rejected', terminal: true, ahead: null } as const;
 
-export interface MyReservations {
-  /** Loads the reservations of the account that is logged in. */
-  load(): Promise<void>;
-  /** Adds a new reservation, also to the other tabs. */
-  add(reservation: Reservation | string): void;
-  stop(): void;
-}
+type Listed = Schemas['ReservationPage'] | undefined;
 
 /** Keeps the buyer's reservations in a sale up to date, in all tabs. */
-export function myReservations(
-  client: Client,
-  saleId: string,
-  onChange: (reservations: readonly MyReservation[]) => void,
-  onRefusal: (of: string, refusal: Refusal | null) => void,
-): MyReservations {
-  const shown = new Map<string, Reservation>();
-  const follows = new Map<string, () => void>();
-  const tabs = client.tabs.channel(`sale ${saleId}`, (id) => followOne(String(id)));
-  let account: string | null = null;
-  let stopped = new AbortController();
-  const changed = (): void => onChange(withPayments([...shown.values()], payments));
-  const payments = watchPayments(client, changed);
-  const reloads = reloadsOf(() => void load());
-  function show(reservation: Reservation): void {
-    // A slow answer may be older than what is shown.
-    if (reservation.version >= (shown.get(reservation.id)?.version ?? 0)) shown.set(reservation.id, reservation);
-    if (!reservation.terminal) followOne(reservation.id);
-    else if (reservation.state !== 'RELEASED') reloads.regularly();
-    changed();
+export class MyReservations {
+  private readonly shown = new Map<string, Reservation>();
+  private readonly follows = new Map<string, () => void>();
+  private readonly tabs: TabChannel;
+  private readonly payments: PaymentWatch;
+  private readonly reloads = reloadsOf(() => void this.load());
+  private account: string | null = null;
+  private listed: Listed;
+  private stopped = new AbortController();
+
+  constructor(
+    private readonly client: Client,
+    private readonly saleId: string,
+    private readonly onChange: (reservations: readonly MyReservation[], listed: Listed) => void,
+    private readonly onRefusal: (of: string, refusal: Refusal | null) => void,
+  ) {
+    this.tabs = client.tabs.channel(`sale ${saleId}`, (id) => this.follow(String(id)));
+    this.payments = watchPayments(client, this.changed);
   }
-  function followOne(id: string): void {
-    if (!follows.has(id)) follows.set(id, follow(client, id, show, refused.bind(null, id)));
-  }
-  function refused(id: string, refusal: Refusal | null): void {
-    if (refusal?.code !== 'NOT_FOUND' || shown.get(id)?.state !== 'QUEUED') return onRefusal(id, refusal);
-    follows.delete(id);
-    onRefusal(id, null);
-    show({ ...shown.get(id)!, ...lost });
-  }
-  function stop(): void {
-    for (const end of follows.values()) end();
-    follows.clear();
-    payments.stop();
-    reloads.stop();
-    stopped.abort();
-    stopped = new AbortController();
-  }
-  async function load(): Promise<void> {
-    const now = await client.account();
-    if (now !== account) {
-      stop();
-      shown.clear();
-      changed();
+
+  /** Loads the reservations of the account that is logged in. */
+  async load(): Promise<void> {
+    const account = await this.client.account();
+    if (account !== this.account) {
+      this.forget();
+      this.changed();
     }
-    account = now;
-    if (now === null) return;
-    const { signal } = stopped;
-    const response = await listMyReservations(client, saleId);
-    onRefusal('reservations', response.ok ? null : response);
+    this.account = account;
+    if (account === null) return;
+    const { signal } = this.stopped;
+    const response = await listMyReservations(this.client, this.saleId);
     if (signal.aborted) return;
-    reloads.after(response);
+    this.onRefusal('reservations', response.ok ? null : response);
+    this.reloads.after(response);
     if (!response.ok) return;
-    await lookAtPayments(payments, response.value.items);
-    if (!signal.aborted) response.value.items.forEach(show);
+    await lookAtPayments(this.payments, response.value.items);
+    if (signal.aborted) return;
+    this.listed = response.value;
+    response.value.items.forEach(this.show);
   }
-  return {
-    load,
-    add: (reservation) => {
-      const id = typeof reservation === 'string' ? reservation : reservation.id;
-      if (typeof reservation !== 'string' && !shown.has(id)) show(reservation);
-      followOne(id);
-      tabs.send(id);
-    },
-    stop: () => {
-      stop();
-      tabs.close();
-    },
+
+  /** Adds a new reservation, also to the other tabs. */
+  add(reservation: Reservation | string): void {
+    const id = typeof reservation === 'string' ? reservation : reservation.id;
+    if (typeof reservation !== 'string' && !this.shown.has(id)) this.show(reservation);
+    this.follow(id);
+    this.tabs.send(id);
+  }
+
+  stop(): void {
+    this.forget();
+    this.tabs.close();
+  }
+
+  private readonly changed = (): void =>
+    this.onChange(withPayments([...this.shown.values()], this.payments), this.listed);
+
+  private readonly show = (reservation: Reservation): void => {
+    const { id, version, terminal, state } = reservation;
+    // A slow answer may be older than what is shown.
+    if (version >= (this.shown.get(id)?.version ?? 0)) this.shown.set(id, reservation);
+    if (!terminal) this.follow(id);
+    else if (state !== 'RELEASED') this.reloads.regularly();
+    this.changed();
   };
+
+  private follow(id: string): void {
+    if (this.follows.has(id)) return;
+    // A buyer who came before the opening has a reservation before the first `load`.
+    void this.client.account().then((account) => (this.account ??= account));
+    this.follows.set(
+      id,
+      follow(this.client, id, this.show, (refusal) => this.refused(id, refusal)),
+    );
+  }
+
+  private refused(id: string, refusal: Refusal | null): void {
+    if (refusal?.code !== 'NOT_FOUND' || this.shown.get(id)?.state !== 'QUEUED') return this.onRefusal(id, refusal);
+    this.follows.delete(id);
+    this.onRefusal(id, null);
+    this.show({ ...this.shown.get(id)!, ...lost });
+  }
+
+  /** Drops everything of the last account, also its failed requests. */
+  private forget(): void {
+    for (const [id, end] of this.follows) {
+      end();
+      this.onRefusal(id, null);
+    }
+    this.onRefusal('reservations', null);
+    this.follows.clear();
+    this.shown.clear();
+    this.listed = undefined;
+    this.payments.stop();
+    this.reloads.stop();
+    this.stopped.abort();
+    this.stopped = new AbortController();
+  }
 }
 
 /** Newest first. */
-const withPayments = (all: Reservation[], payments: ReturnType<typeof watchPayments>): MyReservation[] =>
+const withPayments = (all: Reservation[], payments: PaymentWatch): MyReservation[] =>
   all
     .sort((a, b) => b.number - a.number)
     .map((one) => ({ ...one, payment: one.state === 'ORDERED' ? payments.of(one.id) : null }));
 
 /** The buyer may come back from the payment provider, and must not be asked to pay again. */
-async function lookAtPayments(
-  payments: ReturnType<typeof watchPayments>,
-  reservations: readonly Reservation[],
-): Promise<void> {
+async function lookAtPayments(payments: PaymentWatch, reservations: readonly Reservation[]): Promise<void> {
   const unpaid = reservations.filter(({ state }) => state === 'ORDERED');
   if (unpaid.length > 0)
     await Promise.race([Promise.all(unpaid.map(({ id }) => payments.look(id))), pause(paymentWithinMs)]);

@@ -4,8 +4,8 @@ import { isTemporary } from '../http/retry.js';
 
 /** Paid orders change seldom, but the shop can refund a part of the money. Up to half of the pause is added at random. */
 const paidLookMs = 60_000;
-/** The pause after a failed request. Up to as much again is added at random. */
-const loadAgainMs = 3_000;
+/** The pause after a failed request. A single lost one is usual on a phone. Up to as much again is added at random. */
+const loadAgainMs = { first: 500, later: 3_000 };
 
 export interface Reloads {
   /** Loads from time to time from now on. */
@@ -19,6 +19,7 @@ export interface Reloads {
 export function reloadsOf(load: () => void): Reloads {
   let regular: ReturnType<typeof setInterval> | undefined;
   let again: ReturnType<typeof setTimeout> | undefined;
+  let failures = 0;
   const loadIfShown = (): void => void (isShown() && load());
   return {
     regularly: () => {
@@ -26,8 +27,10 @@ export function reloadsOf(load: () => void): Reloads {
     },
     after: (response) => {
       clearTimeout(again);
+      failures = response.ok ? 0 : failures + 1;
       if (response.ok || !isTemporary(response)) return;
-      again = setTimeout(loadIfShown, Math.max(loadAgainMs, response.retryAfterMs ?? 0) * (1 + Math.random()));
+      const pauseMs = failures === 1 && response.code === 'NO_ANSWER' ? loadAgainMs.first : loadAgainMs.later;
+      again = setTimeout(loadIfShown, Math.max(pauseMs, response.retryAfterMs ?? 0) * (1 + Math.random()));
     },
     stop: () => {
       clearTimeout(again);

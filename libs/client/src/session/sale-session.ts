@@ -12,7 +12,7 @@ import { enterCode, getSale } from '../sales.js';
 import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
 import { isShown, onWake } from '../browser/wake.js';
 import { failedLoad } from './first-load.js';
-import { myReservations, queued, type MyReservations } from './my-reservations.js';
+import { MyReservations, queued } from './my-reservations.js';
 import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
 import { nextStockLookMs } from './stock-pace.js';
 import { isWaitOver, mayComeBack, returnLookMaxMs } from './unit-returns.js';
@@ -112,7 +112,11 @@ class Session implements SaleSession {
       maxTotal: maxTotal === undefined ? this.view.sale && totalOf(this.view.sale, items) : maxTotal,
       onWait: () => signal.aborted || this.set({ busy: null, wanted: items }),
     });
-    if (signal.aborted) return result;
+    if (signal.aborted) {
+      // The request was already on its way when the buyer took it back.
+      if (result.ok) this.reservations?.add(queued(this.saleId, items, result.value));
+      return result;
+    }
     this.set({ busy: null, wanted: null, refusal: result.ok ? null : result });
     if (!result.ok && result.code === 'NOT_ELIGIBLE') this.set({ needsCode: true });
     // In a crowd, the next poll may be minutes away.
@@ -204,7 +208,9 @@ class Session implements SaleSession {
 
   /** Looks once when the page is shown again. A buyer who still waits for the turn has reserved nothing meanwhile. */
   private async wake(): Promise<void> {
-    await Promise.all([this.look(), this.lookAtLine()]);
+    const looks = Promise.all([this.look(), this.lookAtLine()]);
+    // The time to pay runs, so a reservation does not wait for the stock.
+    if (this.view.reservations.length === 0 && !this.failures.has('reservations')) await looks;
     const { phase, place, reservations } = this.view;
     const isWaiting = place?.state === 'waiting' && reservations.length === 0 && !this.failures.has('reservations');
     if (phase !== 'upcoming' && !isWaiting) await this.reservations?.load();
@@ -215,12 +221,12 @@ class Session implements SaleSession {
   }
 
   private start(): void {
-    this.reservations = myReservations(
+    this.reservations = new MyReservations(
       this.client,
       this.saleId,
-      (reservations) => {
+      (reservations, listed) => {
         const isHeld = reservations.some(({ id, terminal }) => id === this.view.repeated && !terminal);
-        this.set({ ...mineIn(this.view.sale, reservations), ...(isHeld ? {} : { repeated: null }) });
+        this.set({ ...mineIn(this.view.sale, reservations), listed, ...(isHeld ? {} : { repeated: null }) });
       },
       (of, refusal) => this.report(of, refusal),
     );

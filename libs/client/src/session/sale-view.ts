@@ -1,6 +1,6 @@
 import type { Refusal } from '../http/refusal.js';
 import { isAhead, waits, type Place } from '../waiting-line/place.js';
-import type { MyReservation, ReservationItem, Sale } from '../types.js';
+import type { MyReservation, ReservationItem, Sale, Schemas } from '../types.js';
 
 /** Everything that a sale's page shows. Each change makes a new object. */
 export interface SaleView {
@@ -15,6 +15,8 @@ export interface SaleView {
   readonly reservations: readonly MyReservation[];
   /** The reservation that the buyer has to pay next. Null if there is none, also while its payment is being confirmed. */
   readonly toPay: MyReservation | null;
+  /** The platform's last list of these reservations, with what the purchase limits still allow. `allowanceOf` reads it. */
+  readonly listed?: Schemas['ReservationPage'] | undefined;
   /** Whether the buyer is logged in. Without a login, the view has no reservations and no place. */
   readonly isLoggedIn: boolean;
   /**
