@@ -15,10 +15,7 @@ const calls = findAll(code, /\b(?:buyerTextsOf|textTable|splitTextTable)(?:<.*>)
 const english = new Map<string, Group>();
 
 beforeAll(async () => {
-  // Pages load these two at their start.
   addTexts({ en: englishTexts });
-  const storefront = { ...(await load('apps/storefront/src/texts/words.ts')) };
-  Object.assign(storefront['tables']!, { en: (await load('apps/storefront/src/texts/english.ts'))['english'] });
   for (const call of calls)
     for (const value of Object.values(await load(call.path))) {
       const table = typeof value === 'function' && 'table' in value ? value.table : value;

@@ -147,7 +147,7 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     await buttonOf(winner.page, /^Pay$/).click();
     await winner.page.getByRole('link', { name: 'Back to the shop' }).click();
     for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
-    await loser.page.locator('.line:is(.sold-out, .over)').waitFor();
+    await loser.page.locator('[data-state=size-gone], [data-state=lost]').waitFor();
     expect(winner.own).toContain('PUT recipient');
     expect([winner.own.slice(8), loser.own.slice(2)]).toEqual([[], []]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));

@@ -1,9 +1,9 @@
-import { chosenLanguage, finishLinkLogin, finishReturnedLogin } from '@floodgate/pages';
+import { chosenLanguage, finishReturnedLogin, isOpenedByLoginLink, showLoginLink } from '@floodgate/pages';
 import { render } from 'preact';
 import { Console } from './frame/console.js';
 import { logins } from './frame/login.js';
 
 await finishReturnedLogin(logins);
 const app = document.getElementById('app')!;
-await finishLinkLogin(logins, app, chosenLanguage());
+if (isOpenedByLoginLink()) await showLoginLink(logins, app, chosenLanguage());
 render(<Console />, app);

@@ -1,5 +1,9 @@
 export { createClient, type Client, type ClientOptions, type RequestOptions } from './client.js';
 export type { ServerClock } from './clock.js';
+export { allowanceOf, limitsOf, type PurchaseLimit } from './buyer/allowance.js';
+export { buyerState } from './buyer/buyer-state.js';
+export type { BuyerAction, BuyerChoice, BuyerFacts, BuyerState, PriceChange } from './buyer/buyer-state.js';
+export { describeState, variantName, type StateDescription } from './buyer/describe-state.js';
 export { entryToken, prepareEntry } from './entry/entry-token.js';
 export { lookAgainMsOf } from './entry/newcomers.js';
 export { lineWatch, type LineWatch } from './waiting-line/waiting-line-watch.js';

@@ -1,13 +1,12 @@
-export { finishLinkLogin } from './login/link-login.js';
+export { isOpenedByLoginLink } from './login/link-login.js';
+export { showLoginLink } from './login/mail-login-link.js';
 export { LoginForm } from './login/login-form.js';
 export { LoginSheet } from './login/login-sheet.js';
 export { LoginStore } from './login/login-store.js';
 export { SaleContext, type LoginOffer } from './login/login.js';
 export { finishReturnedLogin } from './login/returned-login.js';
 export { useStoredState } from './look/stored-state.js';
-export { useLater, useFirstViewPart } from './look/use-later.js';
 export { chosenLanguage, languageKey, useLanguageChoice } from './texts/language-choice.js';
-export { laterTexts, loadLaterTexts } from './texts/later-texts.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';
 export type { Preview, PreviewEvent } from './preview.js';

@@ -117,7 +117,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'turn-orders-at-new-price',
     guard: 'a request that waits for its turn keeps the total of the press',
-    file: 'apps/storefront/src/sale/use-turn.ts',
+    file: 'apps/storefront/src/sale/request/use-turn.ts',
     find: 'await reserve(items, maxTotal);',
     replace: 'await reserve(items, undefined);',
     test: { path: 'test/browser/storefront/price-change.int-spec.ts', name: 'orders nothing for pickup' },

@@ -10,7 +10,7 @@ import { reservation, scene, scenes, type Scene } from './scenes.js';
 
 const mug = { title: 'Stoneware mug, forest', items: [{ itemId: 'S1-2', quantity: 1 }] };
 const lantern = { title: 'Iron lantern, tall', items: [{ itemId: 'S1-3', quantity: 1 }] };
-const promise = 'We reserve this for you at your turn.';
+const promise = 'We reserve this for you at your turn';
 const reserved = 'Reserved for you';
 const before = (more: Partial<Scene> = {}): Scene => scene({ state: 'ARMED', opensIn: 134, endsIn: 194 }, more);
 const tokenOf = (sub: string): string => `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`;
@@ -52,7 +52,10 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const appears = (element: Locator) => expect(element.waitFor()).resolves.toBeUndefined();
 const shows = (page: Page, text: string) => appears(page.getByText(text).first());
 const tick = (page: Page, { title }: typeof mug) =>
-  page.locator('li.item', { hasText: title }).locator('button[aria-pressed]').click();
+  page
+    .locator('li.item', { hasText: title })
+    .getByRole('button', { name: /^(Select|Reserve at)/ })
+    .click();
 const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
 const presses = (): number => requests.filter((one) => one === 'POST /v1/sales/S1/reservations').length;
 const itemsIn = (made: Scene) => made.reservations.map(({ items }) => items);
@@ -91,7 +94,7 @@ describe('a choice from before the opening', () => {
     await Promise.all([first, second].map((page) => page.reload().then(() => shows(page, 'Your place'))));
     made.line = { ...line!, counter: 1_283 };
     await opening(made, first, second);
-    await shows(first, 'Open now');
+    await appears(first.getByRole('button', { name: 'Reserve at my turn' }).first());
     await shows(first, '1 × Stoneware mug');
     expect(await layoutErrors(first, 'choice-in-line')).toEqual([]);
     expect(presses()).toBe(0);
@@ -108,7 +111,7 @@ describe('a choice from before the opening', () => {
     const first = await open();
     const second = await open();
     await tick(first, mug);
-    await button(second, 'Cancel').press('Enter');
+    await button(second, 'Cancel request').click();
     await first.getByText(promise).waitFor({ state: 'detached' });
     await second.close();
     await opening(made, first);
@@ -261,8 +264,8 @@ describe('a size of a shoe', () => {
     const { made, page, size } = await sizeGoneAtTurn('line');
     await eventually(() => expect(presses()).toBe(1), { timeoutMs: 15_000 });
     await settled();
-    await shows(page, 'We reserve this for you if units come back');
-    expect([presses(), await page.getByText('you can buy now').count()]).toEqual([1, 0]);
+    await shows(page, 'we reserve it at your turn if it comes back');
+    expect([presses(), await page.getByText('It is your turn').count()]).toEqual([1, 0]);
     await takePicture(page, 'choice-size-may-return');
     size.remaining = 1;
     await shows(page, reserved);
@@ -273,7 +276,7 @@ describe('a size of a shoe', () => {
     const { made, page, size } = await sizeGoneAtTurn('list');
     await appears(page.locator('.line.card.wish'));
     await page.locator('.choice').waitFor({ state: 'detached' });
-    expect(await page.getByText('you can buy now').count()).toBe(0);
+    expect(await page.getByText('It is your turn').count()).toBe(0);
     await takePicture(page, 'choice-size-on-waitlist');
     expect([made.wish?.items, itemsIn(made)]).toEqual([[{ itemId: size.id, quantity: 1 }], []]);
   });
@@ -290,12 +293,12 @@ describe('a size of a shoe', () => {
     const title = await page.locator('.chosen bdi').textContent();
     const { id } = made.sale.items.find((item) => item.title === title)!;
     made.stock.items.find((item) => item.id === id)!.remaining = 0;
-    await shows(page, `${title} is sold out.`);
+    await shows(page, 'Ember, 40 is sold out.');
     await takePicture(page, 'choice-size-sold-out');
-    await button(page, 'Choose another').press('Enter');
+    await page.getByRole('button', { name: 'Choose another' }).press('Enter');
     await page.locator('[data-items] :focus').waitFor();
     await page.getByRole('radio', { name: '46', exact: true }).check();
-    await request.click();
+    await page.getByRole('button', { name: 'Change to Ember, 46' }).click();
     made.line!.counter = 1_290;
     await shows(page, reserved);
     const titles = itemsIn(made)

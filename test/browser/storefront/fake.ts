@@ -81,9 +81,16 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (part === 'entry-token')
     return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
   if (route.request().method() === 'POST')
-    return refusalForPrice(route, scene) ?? scene.reserve(route.request().postDataJSON().items);
+    return (
+      refusalBeforeTurn(scene) ?? refusalForPrice(route, scene) ?? scene.reserve(route.request().postDataJSON().items)
+    );
   return { items: scene.reservations, nextCursor: null };
 }
+
+const refusalBeforeTurn = ({ line, place }: Scene): object | null =>
+  line && place?.number && place.number > line.counter
+    ? { code: 'RATE_LIMITED', scope: 'sale', counter: line.counter }
+    : null;
 
 /** Refuses a request for units that cost more than its buyer accepts. */
 export function refusalForPrice(route: Route, { sale }: Scene): object | null {

@@ -92,16 +92,20 @@ describe("a real shop's first screen on a phone", () => {
     expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-Ember-38', quantity: 1 }]]);
   });
 
-  it('replaces the size that a buyer has asked for by the next one, and says once to keep the page open', async () => {
+  it('keeps a request through a second tap and a look at another size, and changes it only at a press', async () => {
     const made = realShop(scenes['waiting']!());
     const page = await open(fake(made));
+    await page.locator('.line').waitFor();
     await radio(page, '41').check();
-    await page.locator('.main').click();
-    await page.getByText('1 × Trail Runner (Ember, 41)').waitFor();
+    await page.locator('.main').dblclick();
+    await radio(page, 'Ocean').check();
     await radio(page, '43').check();
-    await page.getByText('1 × Trail Runner (Ember, 43)').waitFor();
+    await page.getByText('1 × Trail Runner (Ember, 41)').waitFor();
+    expect(await isSeen(page.getByText('Ember, 41. Keep this page open.'))).toBe(true);
+    await page.getByRole('button', { name: 'Change to Ocean, 43' }).click();
+    await page.getByText('1 × Trail Runner (Ocean, 43)').waitFor();
     expect(await page.locator('.chosen li').count()).toBe(1);
-    expect(await page.getByText('this page').allTextContents()).toEqual([
+    expect(await page.locator('.sale').getByText('this page').allTextContents()).toEqual([
       expect.stringContaining('Keep this page open'),
     ]);
     await takePicture(page, 'first-asked');

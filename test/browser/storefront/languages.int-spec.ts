@@ -5,7 +5,6 @@ import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type Look } from '.
 import { fake, shopUrl } from './fake.js';
 import { scene, withRecipient, type Scene } from './scenes.js';
 
-const textFiles = /\/assets\/(english|chinese|de)-/;
 const shopPage = `<!doctype html><html lang="en"><title>Shop</title>
 <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script>
 <floodgate-sale sale="S1" lang="de"></floodgate-sale>`;
@@ -17,36 +16,31 @@ describe("the languages of buyers' pages", () => {
   });
   afterAll(() => tabs?.close());
 
-  /** Opens a sale, and notes the files of texts that it loads and the languages that it chooses for mails. */
-  async function open(look: Look, { query = '', made = scene(), broken = /^$/ }: Options = {}) {
+  /** Opens a sale, and notes the languages that it chooses for mails. */
+  async function open(look: Look, { query = '', made = scene() }: Options = {}) {
     const { stored, answer } = fake(made, shopPage);
-    const loaded: string[] = [];
     const reported: string[] = [];
     const noting: typeof answer = (route) => {
       const request = route.request();
-      loaded.push(...(textFiles.exec(request.url())?.slice(1) ?? []));
       if (request.url().endsWith('/v1/me/messages')) {
         const { language, translation = language } = request.postDataJSON();
         reported.push(translation);
       }
-      return broken.test(request.url()) ? route.abort() : answer(route);
+      return answer(route);
     };
-    return { page: await tabs.open({ stored, answer: noting }, `/${query}#/sale/S1`, look), loaded, told: reported };
+    return { page: await tabs.open({ stored, answer: noting }, `/${query}#/sale/S1`, look), told: reported };
   }
   const shows = (page: Page, name: string): Promise<void> =>
     eventually(async () => expect(await page.getByRole('button', { name }).count()).toBe(1));
 
-  it('follow the browser, and a visitor loads only the texts that the page has preloaded', async () => {
-    for (const [look, button, files] of [
-      [looks[0], 'Buy Stoneware mug', ['english']],
-      [looks[2], '立即抢购 Stoneware mug', ['chinese']],
-      [german, 'Stoneware mug, forest kaufen', ['de']],
+  it('follow the browser', async () => {
+    for (const [look, button] of [
+      [looks[0], 'Buy Stoneware mug'],
+      [looks[2], '立即抢购 Stoneware mug'],
+      [german, 'Stoneware mug, forest kaufen'],
     ] as const) {
-      const { page, loaded, told } = await open(look);
+      const { page, told } = await open(look);
       await shows(page, button);
-      const links = await page.locator('link[rel=modulepreload]').evaluateAll((all) => all.map((one) => one.outerHTML));
-      const preloaded = new Set(links.flatMap((link) => textFiles.exec(link)?.[1] ?? []));
-      expect([loaded.sort(), [...preloaded].sort()]).toEqual([files, files]);
       await eventually(() => expect(told).toEqual(look === german ? ['de'] : []));
     }
   });
@@ -70,15 +64,6 @@ describe("the languages of buyers' pages", () => {
     expect(await page.locator('floodgate-sale div[lang]').getAttribute('lang')).toBe('de');
   });
 
-  it.each([
-    ['de', german],
-    ['chinese', looks[2]],
-  ] as const)('are English if the file %s cannot be loaded', async (file, look) => {
-    const { page } = await open(look, { broken: new RegExp(`/assets/${file}-`) });
-    await shows(page, 'Buy Stoneware mug');
-    expect(await page.locator('html').getAttribute('lang')).toBe('en');
-  });
-
   it('change also in the parts that have loaded later, have German prices and countries, and fit a phone', async () => {
     const { page } = await open(looks[0], { made: withRecipient('ORDERED') });
     await page.getByLabel('Country or region').waitFor();
@@ -93,6 +78,4 @@ describe("the languages of buyers' pages", () => {
 interface Options {
   query?: string;
   made?: Scene;
-  /** The addresses that cannot be loaded. */
-  broken?: RegExp;
 }

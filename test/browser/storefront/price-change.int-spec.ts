@@ -100,7 +100,7 @@ describe('a buyer whose request waits', () => {
     Object.assign(made.sale, { payment: 'at-pickup', collectBy: inMinutes(900), shop });
     const page = await open(made);
     await press(page);
-    await page.locator('.promise.is-on').waitFor();
+    await page.locator('[data-state=will-reserve]').waitFor();
     reprice(made, 2_500);
     Object.assign(made.sale, { opensAt: inMinutes(-1) });
     made.stock.state = 'OPEN';
@@ -109,7 +109,7 @@ describe('a buyer whose request waits', () => {
       page.reload(),
     ]);
     expect(made.reservations).toEqual([]);
-    await eventually(async () => expect(await page.locator('.promise.is-on').count()).toBe(0));
+    await eventually(async () => expect(await page.locator('[data-state=will-reserve]').count()).toBe(0));
     await page.reload();
     expect(await card(page).innerText()).toMatch(/£19\.99[^]*£25\.00[^]*Order with obligation to pay/);
     expect(await layoutErrors(page, 'price-change-pickup')).toEqual([]);
@@ -122,7 +122,7 @@ describe('a buyer whose request waits', () => {
     const page = await open(made);
     await page.locator('.line').waitFor();
     await press(page);
-    await page.locator('.promise.is-on').waitFor();
+    await page.locator('[data-state=will-reserve]').waitFor();
     reprice(made, 2_500);
     await wake(page);
     expect(await card(page).innerText()).toContain('You keep your place in line.');

@@ -112,7 +112,8 @@ describe('products in the storefront', () => {
     const main = page.locator('.main');
     const says = async () => [await main.textContent(), await main.getAttribute('aria-disabled')];
     await radio(page, '44, Sold out').check();
-    expect(await says()).toEqual(['Sold out', 'true']);
+    await page.getByText('Ember, 44 is sold out.').waitFor();
+    expect(await says()).toEqual(['Choose another', 'false']);
     expect(await page.locator('.swatches .out').count()).toBe(0);
     await radio(page, '46').check();
     await radio(page, 'Ocean').check();

@@ -169,7 +169,8 @@ describe('the button that orders', () => {
     await page.getByText('01067 Dresden').waitFor();
     isLoginOver = true;
     await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
-    await page.getByRole('dialog').getByText('Your login has expired.').waitFor();
+    await page.getByRole('heading', { name: 'Your login has expired.' }).waitFor();
+    await page.getByRole('button', { name: 'Log in' }).click();
     await logIn(page);
     await page.getByText('01067 Dresden').waitFor();
     expect([await payButton(page).count(), payments]).toEqual([1, []]);

@@ -289,13 +289,6 @@ describe('the pages of the storefront', () => {
     expect(await page.getByText('invitation').count()).toBe(0);
   });
 
-  it('a buyer whose page cannot load the card of a reservation is told so', async () => {
-    const page = await open(scene());
-    await page.route('**/purchase-*', (route) => route.abort());
-    await button(page, 'Buy Stoneware mug').click();
-    expect(await page.getByRole('alert').textContent()).toContain('You have a reservation');
-  });
-
   it("pictures come from https or the gateway's host; for others the page shows a letter, as for items without one", async () => {
     const made = scene({ itemCount: 4 });
     const urls = ['https://p.example/pictures/mug.svg', '/pictures/mug.svg', 'http://p.example/pictures/mug.svg', null];

@@ -1,7 +1,7 @@
 import type { Client, Sale } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { useSecondScript } from '../scripts/scripts.js';
 
 /**
  * How buyers can pay. German law wants this before the order begins (§ 312j BGB). It loads when it comes into view, so the crowd at an
@@ -15,10 +15,10 @@ export function PaymentMeans({ sale, client }: { sale: Sale; client: Client }): 
     observer.observe(line.current!);
     return () => observer.disconnect();
   }, []);
-  const names = useLater(isSeen, () => import('./provider-names.js'));
+  const second = useSecondScript();
   return (
     <p ref={line} class="payment-means" style={{ minHeight: '1.5em' }}>
-      {names && <names.ProviderNames sale={sale} client={client} />}
+      {isSeen && second && <second.ProviderNames sale={sale} client={client} />}
     </p>
   );
 }

@@ -3,11 +3,13 @@ import { buyerTextsOf } from '@floodgate/pages';
 interface ProviderTexts {
   means: (names: string) => string;
   atPickup: string;
+  openInTab: string;
   names: Record<string, [name: string, hint: string]>;
 }
 
 const english: ProviderTexts = {
   means: (names) => `Ways to pay: ${names}`,
+  openInTab: 'Open the payment in a new tab',
   atPickup: 'You pay when you collect your order.',
   names: {
     alipay: ['Alipay', 'Balance, card or Huabei'],
@@ -20,6 +22,7 @@ const english: ProviderTexts = {
 
 const chinese: ProviderTexts = {
   means: (names) => `支付方式：${names}`,
+  openInTab: '在新标签页中打开付款页面',
   atPickup: '取货时付款。',
   names: {
     alipay: ['支付宝', '余额、银行卡或花呗'],

@@ -3,4 +3,4 @@ import { addStyles } from './styles.js';
 
 addStyles(css);
 
-export { LoginForm, LoginSheet } from '@floodgate/pages';
+export { LoginSheet } from '@floodgate/pages';

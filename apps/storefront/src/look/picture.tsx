@@ -32,6 +32,7 @@ export function Picture({ url, title, base, isFirst = false, sizes, onLoad }: Pr
         {...source}
         onLoad={({ currentTarget: image }) => {
           image.toggleAttribute('data-long', image.naturalHeight > longPictureRatio * image.naturalWidth);
+          image.toggleAttribute('data-upright', isUpright(image));
           onLoad?.(image);
         }}
         onError={() => setFailed(source.src)}
@@ -43,6 +44,10 @@ export function Picture({ url, title, base, isFirst = false, sizes, onLoad }: Pr
     </span>
   );
 }
+
+/** Whether a photo has one of the usual shapes of fashion, from 2:3 to almost square. */
+export const isUpright = ({ naturalWidth: width, naturalHeight: height }: HTMLImageElement): boolean =>
+  width < height && width >= 0.66 * height;
 
 /** Merchants write addresses with https, or paths on the platform's host. Browsers load no other pictures into the pages. */
 function sourceOf(url: string, base: string): { srcset?: string; src: string } | null {

@@ -1,10 +1,10 @@
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { logOut } from '../login/log-out.js';
 import { isShopLogin, type Logins } from '../login/logins.js';
 import { useAccount } from '../login/use-account.js';
 import { useWords } from '../texts/words.js';
+import { useSecondScript } from '../scripts/scripts.js';
 
 const noChange = (): void => {};
 
@@ -16,7 +16,7 @@ export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: st
   const { t } = useWords();
   const [isOpen, setOpen] = useState(false);
   const account = useAccount(logins, noChange, isOpen);
-  const orders = useLater(isOpen, () => import('./embedded-orders.js'));
+  const second = useSecondScript(isOpen);
   return (
     <>
       <div class="row" style={{ justifyContent: 'space-between', marginTop: '0.8rem' }}>
@@ -30,8 +30,8 @@ export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: st
           </button>
         )}
       </div>
-      {isOpen && orders && account !== undefined && (
-        <orders.EmbeddedOrders logins={logins} saleId={saleId} account={account} />
+      {isOpen && second && account !== undefined && (
+        <second.EmbeddedOrders logins={logins} saleId={saleId} account={account} />
       )}
     </>
   );

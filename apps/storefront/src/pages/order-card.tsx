@@ -9,21 +9,25 @@ import {
   type OrderRecipient,
   type PaymentProgress,
 } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Picture } from '../look/picture.js';
 import { lookAtOrdersMs } from '../look/while-visible.js';
 import { InclTax } from '../sale/incl-tax.js';
-import { OrderState } from '../sale/order-state.js';
-import { lacksRecipient } from '../sale/use-order-facts.js';
+import { OrderState } from '../sale/reservation/order-state.js';
+import { lacksRecipient } from '../sale/reservation/use-order-facts.js';
 import { useTotalTexts } from '../checkout/total-texts.js';
-import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
-import { TermsNote } from '../terms/terms-note.js';
+import { TermsLinks } from '../terms/terms-links.js';
 import { useWords } from '../texts/words.js';
-import { useCardTexts } from './order-card-texts.js';
+import { ChargeLines, PaymentLines } from '../money/money-lines.js';
+import { PickupCard } from '../pickup/pickup-card.js';
+import { ReceiptButton } from '../receipt/receipt-button.js';
+import { RecipientCard } from '../recipient/recipient-card.js';
+import { Codes } from '../sale/reservation/codes.js';
+import { BuyerWithdrawals } from '../terms/buyer-withdrawal.js';
 import { PayButton } from './order-pay-button.js';
 import type { SaleDescription } from './order-sales.js';
+import { OrderedUnits } from '../sale/reservation/ordered-units.js';
 import { linkTo } from './route.js';
 import { isFinal, pauseAfter, pollList } from './poll-list.js';
 
@@ -56,17 +60,7 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
       : undefined;
   const hasCodes = isWanted && state === 'FULFILLED' && (order.lines?.some(({ kind }) => kind === 'voucher') ?? true);
   const isToCollect = status === 'to-collect' && !isWithdrawnFrom(order);
-  const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
-  const pickup = useLater(isToCollect, () => import('../pickup/pickup-card.js'));
-  const codes = useLater(hasCodes, () => import('../sale/codes.js'));
-  const withdrawals = useLater(
-    !!(order.withdrawable ?? order.buyerWithdrawals),
-    () => import('../terms/buyer-withdrawal.js'),
-  );
-  const receipt = useLater(
-    (isKept || status === 'refunded') && order.amount.amount > 0,
-    () => import('../receipt/receipt-button.js'),
-  );
+  const hasReceipt = (isKept || status === 'refunded') && order.amount.amount > 0;
   return (
     <li class={`card ${state.toLowerCase()}`}>
       <Header order={order} />
@@ -74,8 +68,8 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
         <h3>{payment === undefined ? t.loading : title}</h3>
       </OrderState>
       {isToPay && order.payBy && <p class="pay-until">{t.payBy(time(order.payBy))}</p>}
-      {asked && recipient && (
-        <recipient.RecipientCard
+      {asked && (
+        <RecipientCard
           orderId={id}
           asked={asked}
           sale={sale}
@@ -88,20 +82,20 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
       )}
       <Items order={order} sale={sale} client={client} />
       <Total order={order} />
-      <Payment order={order} />
-      {isToPay && (
-        <PayButton order={order} client={client} isWaiting={!sale || (!!asked && !recipient)} onRefused={onChanged} />
-      )}
-      {pickup && isToCollect && <pickup.PickupCard orderId={id} />}
-      {codes && hasCodes && <codes.Codes orderId={id} client={client} />}
-      {receipt && <receipt.ReceiptButton orderId={id} order={order} client={client} />}
+      <PaymentLines of={order} />
+      {isToPay && <PayButton order={order} client={client} isWaiting={!sale} onRefused={onChanged} />}
+      {isToCollect && <PickupCard orderId={id} />}
+      {hasCodes && <Codes orderId={id} client={client} />}
+      {hasReceipt && <ReceiptButton orderId={id} order={order} client={client} />}
       {!isEmbedded && (
         <a class="button" href={linkTo.sale(order.saleId)}>
           {t.toSale}
         </a>
       )}
-      {withdrawals && <withdrawals.BuyerWithdrawals order={order} client={client} onChanged={onChanged} />}
-      {order.terms && <TermsNote shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
+      {(order.withdrawable ?? order.buyerWithdrawals) && (
+        <BuyerWithdrawals order={order} client={client} onChanged={onChanged} />
+      )}
+      {order.terms && <TermsLinks shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
     </li>
   );
 }
@@ -130,39 +124,23 @@ function Total({ order: { items, amount } }: { order: Order }): JSX.Element {
   );
 }
 
-function Payment({ order }: { order: Order }): JSX.Element | null {
-  const money = useMoneyLines(hasMoneyLines(order));
-  return money && <money.PaymentLines of={order} />;
-}
-
 const refundedOf = ({ lines }: Order, id: string): number => lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
 
 function Items({ order, sale, client }: Pick<Props, 'order' | 'sale' | 'client'>): JSX.Element {
   const { language } = useWords();
-  const t = useCardTexts();
-  const money = useMoneyLines(hasMoneyLines(order));
   // Orders of earlier releases have no picture of their own.
   const pictureOf = (itemId: string): string | undefined =>
     sale?.items.find(({ id }) => id === itemId)?.imageUrl ?? sale?.imageUrls?.[0];
   return (
     <ul class="lines">
-      {order.items.map(({ itemId, title, quantity, price, imageUrl }) => {
-        const refunded = refundedOf(order, itemId);
-        const Text = refunded < quantity ? 'span' : 's';
-        return (
-          <li key={itemId} class="ordered-item">
-            <Picture url={imageUrl ?? pictureOf(itemId)} title={title} base={client.url} sizes="64px" />
-            <span dir="auto">
-              <Text>
-                {quantity} × {title}
-              </Text>{' '}
-              {refunded > 0 && <small>({t.refunded(refunded)})</small>}
-            </span>
-            <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
-          </li>
-        );
-      })}
-      {money && <money.ChargeLines of={order} />}
+      {order.items.map(({ itemId, title, quantity, price, imageUrl }) => (
+        <li key={itemId} class="ordered-item">
+          <Picture url={imageUrl ?? pictureOf(itemId)} title={title} base={client.url} sizes="64px" />
+          <OrderedUnits title={title} quantity={quantity} refunded={refundedOf(order, itemId)} />
+          <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
+        </li>
+      ))}
+      <ChargeLines of={order} />
     </ul>
   );
 }

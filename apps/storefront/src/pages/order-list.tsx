@@ -1,10 +1,11 @@
 import { listMyRaffleEntries, refusalText, type Client, type Refusal, type Schemas } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
-import { useCardTexts } from './order-card-texts.js';
+import { useRaffleScript } from '../scripts/scripts.js';
+import { OrderCard } from './order-card.js';
+import { useCardTexts } from '../sale/reservation/order-card-texts.js';
 import css from './order-list.css?inline';
 import { useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
@@ -30,8 +31,7 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
   const { orders, cursor, refusal, renew, loadMore } = useOrders(client, orderId);
   const [entries, setEntries] = useEntries(client, !orderId && !embeddedBy && orders !== null);
   const sales = useSalesOf(client, orders && [...orders, ...(entries?.items ?? [])]);
-  const raffles = useLater(!!entries?.items[0], () => import('./my-raffle-entries.js'));
-  const card = useLater(!!orderId || !!orders?.[0], () => import('./order-card.js'));
+  const raffles = useRaffleScript(!!entries?.items[0]);
   const isEmpty = orders?.length === 0;
   useEffect(() => void ((isEmpty || sales.size > 0) && onSales?.([...sales.values()])), [sales, isEmpty]);
   const shown = orders?.filter(({ saleId }) => !embeddedBy || sales.get(saleId)?.merchantId === embeddedBy);
@@ -54,24 +54,23 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
       )}
       {hasNone && <NoOrders hasLink={!embeddedBy} />}
       <ul class="orders">
-        {card &&
-          shown?.map((order) => (
-            <card.OrderCard
-              key={order.id}
-              order={order}
-              client={client}
-              sale={sales.get(order.saleId)}
-              isEmbedded={!!embeddedBy}
-              onChanged={renew}
-            />
-          ))}
+        {shown?.map((order) => (
+          <OrderCard
+            key={order.id}
+            order={order}
+            client={client}
+            sale={sales.get(order.saleId)}
+            isEmbedded={!!embeddedBy}
+            onChanged={renew}
+          />
+        ))}
       </ul>
       {cursor && (
         <button class="more" onClick={loadMore}>
           {t.more}
         </button>
       )}
-      {raffles && entries && (
+      {raffles && entries?.items[0] && (
         <raffles.MyRaffleEntries client={client} page={entries} sales={sales} onMore={setEntries} />
       )}
     </>

@@ -2,6 +2,7 @@ import { formatMoney, pay, refusalText, type Client, type Order, type Refusal } 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { openProvider } from '../checkout/open-provider.js';
+import { ProviderLink } from '../checkout/provider-link.js';
 import { payAfterRecipient, useHeldPress } from '../recipient/before-paying.js';
 import { useWords } from '../texts/words.js';
 
@@ -18,10 +19,16 @@ export function PayButton({ order, client, isWaiting, onRefused }: Props): JSX.E
   const { t, language } = useWords();
   const [isBusy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const [blockedUrl, setBlockedUrl] = useState<string | null>(null);
   useHeldPress(order.id, isWaiting);
   const start = async (): Promise<void> => {
     setBusy(true);
-    const payment = await openProvider((request) => pay(client, order.id, request), language);
+    const payment = await openProvider((request) => pay(client, order.id, request), {
+      orderId: order.id,
+      gateway: client.url,
+      language,
+      onBlocked: setBlockedUrl,
+    });
     setBusy(false);
     setRefusal(payment.ok ? null : payment);
     if (!payment.ok) onRefused();
@@ -35,6 +42,7 @@ export function PayButton({ order, client, isWaiting, onRefused }: Props): JSX.E
       >
         {isBusy ? t.paying : (order.terms ? t.orderAndPay : t.pay)(formatMoney(order.amount, language))}
       </button>
+      {blockedUrl && <ProviderLink url={blockedUrl} />}
       {refusal && (
         <p class="fault" role="alert">
           {refusalText(refusal, language)}

@@ -1,8 +1,11 @@
-import { SaleContext, useLater, type LoginStore } from '@floodgate/pages';
+import { describeState } from '@floodgate/client';
+import { LoginForm, SaleContext, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
-import { useCardTexts } from './order-card-texts.js';
+import { forgetReturn, returnedOrder } from '../checkout/returned-order.js';
+import { LogOutEverywhere } from './log-out-everywhere.js';
+import { useCardTexts } from '../sale/reservation/order-card-texts.js';
 import { Orders } from './order-list.js';
 import { shopOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
@@ -21,7 +24,7 @@ interface Props {
 
 /** The buyer's orders in all sales, newest first, or the one to which a mail links. */
 export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: Props): JSX.Element {
-  const { t } = useWords();
+  const { t, language } = useWords();
   const { yourOrder, logInToSeeOne, allOrders } = useCardTexts();
   const [sales, setSales] = useState<SaleDescription[] | null>(null);
   // An order's id begins with the sale's id. So the page can show the shop to a guest who has not logged in yet.
@@ -32,9 +35,11 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
   const ownSale = useSalesOf(logins.client, named).get(named?.[0]?.saleId ?? '');
   const listed = useListedShop(logins.client, merchantId, !named && (!isLoggedIn || sales?.length === 0));
   const shop = ownSale?.shop ?? shopOf(sales ?? []) ?? listed;
-  const login = useLater(!isLoggedIn, () => import('../look/login-dialog.js'));
-  // It stands below the orders, so it is loaded after them.
-  const logout = useLater(isLoggedIn && sales !== null, () => import('./log-out-everywhere.js'));
+  const orderNumber = returnedOrder();
+  const returned =
+    orderNumber &&
+    describeState({ name: 'returned', orderNumber, action: 'log-in', place: null, sale: null, chosen: [] }, language);
+  useEffect(() => void (isLoggedIn && forgetReturn()), [isLoggedIn]);
   useEffect(() => void (shop && onShop(shop)), [shop]);
   return (
     <>
@@ -48,7 +53,10 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
         />
       ) : (
         <SaleContext.Provider value={ownSale?.id ?? null}>
-          {login && <login.LoginForm logins={logins} reason={orderId ? logInToSeeOne : t.logInToSee} />}
+          <LoginForm
+            logins={logins}
+            reason={returned ? `${returned.sentence} ${returned.details}` : orderId ? logInToSeeOne : t.logInToSee}
+          />
         </SaleContext.Provider>
       )}
       {isLoggedIn && orderId && (
@@ -56,7 +64,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
           <a href={linkTo.orders}>{allOrders}</a>
         </p>
       )}
-      {isLoggedIn && logout && <logout.LogOutEverywhere logins={logins} />}
+      {isLoggedIn && sales && <LogOutEverywhere logins={logins} />}
     </>
   );
 }

@@ -1,9 +1,9 @@
 import { formatMoney, isRaffle, type Client, type SalePhase, type SaleSummary } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { Countdown, ShortCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { useWords } from '../texts/words.js';
+import { useRaffleScript } from '../scripts/scripts.js';
 import { linkTo } from './route.js';
 
 export const isOver = ({ state }: SaleSummary): boolean => state === 'ENDED' || state === 'WITHDRAWN';
@@ -39,7 +39,7 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   const { t, time, language } = useWords();
   const phase = phaseOf(sale);
   const { clock } = client;
-  const raffle = useLater(isRaffle(sale), () => import('../sale/raffle/raffle-summary.js'));
+  const raffle = useRaffleScript(isRaffle(sale));
   const { chip, left } = isRaffle(sale)
     ? (raffle?.raffleSummary(sale, phase, clock, language) ?? {})
     : {

@@ -94,7 +94,11 @@ export function Footer({ shop }: { shop: Shop | undefined }): JSX.Element {
             </a>
           ),
       )}
-      <select aria-label={t.language} value={language} onChange={({ currentTarget }) => void choose(currentTarget)}>
+      <select
+        aria-label={t.language}
+        value={language}
+        onChange={({ currentTarget }) => chooseLanguage(currentTarget.value)}
+      >
         {buyerLanguages().map((one) => (
           <option key={one} value={one} lang={one}>
             {languageName(one)}
@@ -103,10 +107,4 @@ export function Footer({ shop }: { shop: Shop | undefined }): JSX.Element {
       </select>
     </footer>
   );
-}
-
-/** If the language cannot be loaded, the list goes back to the one that is shown. */
-async function choose(select: HTMLSelectElement): Promise<void> {
-  await chooseLanguage(select.value);
-  select.value = document.documentElement.lang;
 }

@@ -1,4 +1,4 @@
-import { finishLinkLogin, finishReturnedLogin, loadLaterTexts } from '@floodgate/pages';
+import { finishReturnedLogin, isOpenedByLoginLink, LanguageContext } from '@floodgate/pages';
 import { render } from 'preact';
 import { LinkHeader } from './link-header.js';
 import { loginStoreOf } from '../login/logins.js';
@@ -8,6 +8,9 @@ import { routeOf } from './route.js';
 import { Footer } from './shop-frame.js';
 import { Storefront } from './storefront.js';
 import { shownLanguage, startLanguage } from '../texts/page-language.js';
+import { StillLoading } from '../sale/outdated-banner.js';
+import { defineSaleElement } from '../sale/sale-element.js';
+import { loadSecondScript } from '../scripts/scripts.js';
 
 /** Reads a setting from index.html. The shop writes it there before it serves the files. */
 const setting = (name: string): string =>
@@ -20,21 +23,31 @@ export async function startStorefront(): Promise<void> {
   const pageStyles = new CSSStyleSheet();
   pageStyles.replaceSync(pageCss);
   document.adoptedStyleSheets = [pageStyles, styles];
-  // The list loads beside the texts, so that it costs no round trip of its own. index.html does the same for a sale.
-  if (routeOf(location).page === 'sales') void import('./sale-list-page.js');
-  await startLanguage();
+  startLanguage();
+  const app = document.getElementById('app')!;
   const payment = new URLSearchParams(location.search).get('pay');
-  if (payment) {
-    const [{ showPaymentPage }] = await Promise.all([import('../pay/pay-page.js'), loadLaterTexts()]);
-    showPaymentPage(logins.client, payment, Footer);
-  } else {
-    await finishReturnedLogin(logins);
-    const app = document.getElementById('app')!;
+  if (payment) return (await secondScriptFor(app)).showPaymentPage(logins.client, payment, Footer);
+  await finishReturnedLogin(logins);
+  if (isOpenedByLoginLink()) {
     const route = routeOf(location);
     const header = route.page === 'sale' && <LinkHeader logins={logins} saleId={route.saleId} />;
+    await (await secondScriptFor(app)).showLoginLink(logins, app, shownLanguage(), header);
     // A login without a sale began at the buyer's orders.
-    if ((await finishLinkLogin(logins, app, shownLanguage(), header)) && location.pathname === '/')
-      location.replace('#/orders');
-    render(<Storefront gateway={gateway} logins={logins} merchantId={setting('merchant') || undefined} />, app);
+    if (location.pathname === '/') location.replace('#/orders');
   }
+  defineSaleElement(gateway);
+  render(<Storefront logins={logins} merchantId={setting('merchant') || undefined} />, app);
+}
+
+/** For a page that can show nothing without the second script. */
+async function secondScriptFor(app: HTMLElement): ReturnType<typeof loadSecondScript> {
+  render(
+    <LanguageContext.Provider value={shownLanguage()}>
+      <StillLoading />
+    </LanguageContext.Provider>,
+    app,
+  );
+  const second = await loadSecondScript();
+  render(null, app);
+  return second;
 }

@@ -1,19 +1,22 @@
-import { LanguageContext, useLater, useFirstViewPart, type LoginStore } from '@floodgate/pages';
+import { LanguageContext, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
 import { useShopPage } from '../look/use-shop-page.js';
 import { useAccount } from '../login/use-account.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
+import { StillLoading } from '../sale/outdated-banner.js';
+import { salesWithRequest } from '../sale/request/use-choice.js';
+import { useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
-import { useRoute } from './route.js';
-import type { ShownActivity } from './sessions.js';
+import { MissingPage } from './missing-page.js';
+import { linkTo, useRoute } from './route.js';
+import { SaleListPage } from './sale-list-page.js';
+import { ActivityPage, Sessions, type ShownActivity } from './sessions.js';
 import { Footer, Header, type Shop } from './shop-frame.js';
 
 interface StorefrontProps {
-  /** The gateway's address, as index.html has it. */
-  gateway: string;
   logins: LoginStore;
   /** Lists only the sales of this merchant. */
   merchantId: string | undefined;
@@ -45,13 +48,15 @@ function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement 
   return main;
 }
 
-/** Loads `<floodgate-sale>` when a sale is shown first. It is half of the code, and the other pages do not need it. */
-function useSaleElement(isNeeded: boolean, gateway: string): void {
-  const element = useFirstViewPart(isNeeded, () => import('../sale/sale-element.js'));
-  useLayoutEffect(() => element?.defineSaleElement(gateway), [element !== null]);
+/** The sale of the address, and those whose requests go on meanwhile. One stays until the buyer has seen its page again. */
+function useOpenSales(shown: string | null, account: string | null | undefined): string[] {
+  const away = useMemo(() => new Set<string>(), [account]);
+  for (const saleId of account ? salesWithRequest(account) : []) away.add(saleId);
+  if (shown) away.delete(shown);
+  return shown ? [...away, shown] : [...away];
 }
 
-function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
+function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const { t, language } = useWords();
   const route = useRoute();
   const account = useAccount(logins, noChange, null);
@@ -63,18 +68,16 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
   const shop = owner?.shop;
   const setShop = useCallback((known: Shop | undefined) => setOwner({ shop: known }), []);
   const [activity, setActivity] = useState<ShownActivity | null>(null);
-  const sessions = useLater(route.page === 'activity' || activity !== null, () => import('./sessions.js'));
-  const list = useLater(route.page === 'sales', () => import('./sale-list-page.js'));
-  const orders = useLater(route.page === 'orders', () => import('./orders-page.js'));
-  const missing = useLater(route.page === 'missing', () => import('./missing-page.js'));
-  useSaleElement(route.page === 'sale', gateway);
+  const second = useSecondScript(route.page === 'orders');
+  const shownSale = route.page === 'sale' ? route.saleId : null;
+  const sales = useOpenSales(shownSale, account);
   const isLoading = !owner && route.page === 'sale';
   useShopPage(shop, logins.client.url, isLoading);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');
   // The page of a sale sends its own title as soon as it knows it, and the shop at the same time.
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.title = title;
-  }, [place, route.page === 'sale' ? t : title]);
+  }, [place, route.page === 'sale' || title]);
   const showSale = ({ detail }: CustomEvent<SaleSteps['shown']>): void => {
     const { activityId: id, activityTitle = '' } = detail;
     setActivity(id !== undefined && route.page === 'sale' ? { id, title: activityTitle, saleId: route.saleId } : null);
@@ -88,23 +91,25 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
       </button>
       <Header logins={logins} shop={shop} page={route.page} isLoading={isLoading} />
       <main ref={main} tabIndex={-1}>
-        {route.page === 'sales' && list && (
-          <list.SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />
-        )}
-        {route.page === 'activity' && sessions && (
-          <sessions.ActivityPage client={logins.client} activityId={route.activityId} />
-        )}
-        {route.page === 'sale' && activity && (
+        {shownSale && activity && (
           <div class="sessions-place">
-            {sessions && (
-              <sessions.Sessions key={activity.id} client={logins.client} activity={activity} saleId={route.saleId} />
-            )}
+            <Sessions key={activity.id} client={logins.client} activity={activity} saleId={shownSale} />
           </div>
         )}
-        {route.page === 'sale' &&
-          h('floodgate-sale', { sale: route.saleId, lang: language, 'onfloodgate-shown': showSale })}
-        {route.page === 'orders' && orders && (
-          <orders.OrdersPage
+        {sales.map((sale) =>
+          h('floodgate-sale', {
+            key: sale,
+            sale,
+            lang: language,
+            'data-away-from': sale === shownSale ? undefined : linkTo.sale(sale),
+            'onfloodgate-shown': showSale,
+          }),
+        )}
+        {route.page === 'sales' && <SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />}
+        {route.page === 'activity' && <ActivityPage client={logins.client} activityId={route.activityId} />}
+        {route.page === 'orders' && !second && <StillLoading />}
+        {route.page === 'orders' && second && (
+          <second.OrdersPage
             orderId={route.orderId}
             logins={logins}
             isLoggedIn={logins.isLoggedIn}
@@ -112,7 +117,7 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
             onShop={setShop}
           />
         )}
-        {route.page === 'missing' && missing && <missing.MissingPage />}
+        {route.page === 'missing' && <MissingPage />}
       </main>
       <Footer shop={shop} />
     </>

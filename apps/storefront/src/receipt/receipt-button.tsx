@@ -1,8 +1,8 @@
 import { getReceipt, refusalText, type Client, type Order, type Refusal, type Schemas } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
+import { showReceipt } from './receipt-dialog.js';
 import { useReceiptTexts } from './receipt-texts.js';
 
 interface Props {
@@ -17,10 +17,9 @@ export function ReceiptButton({ orderId, order, client }: Props): JSX.Element | 
   const { language } = useWords();
   const [receipt, setReceipt] = useState<Schemas['Receipt'] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
-  const dialog = useLater(receipt !== null, () => import('./receipt-dialog.js'));
   useEffect(
-    () => (receipt && dialog ? dialog.showReceipt({ receipt }, language, () => setReceipt(null)) : undefined),
-    [receipt, dialog, language],
+    () => (receipt ? showReceipt({ receipt }, language, () => setReceipt(null)) : undefined),
+    [receipt, language],
   );
   const open = async (): Promise<void> => {
     const response = await getReceipt(client, orderId);

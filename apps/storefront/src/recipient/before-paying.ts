@@ -23,7 +23,7 @@ export function useCheckBeforePaying(orderId: string | null, check: Check | null
   });
 }
 
-/** A quick buyer presses "Pay" before the address form has loaded. That press waits for the form. */
+/** A quick buyer presses "Pay" before the page knows whether the sale needs an address. That press waits. */
 export function useHeldPress(orderId: string, isLoading: boolean): void {
   const held = useRef<(() => void) | null>(null);
   const release = (next: Check): void => {

@@ -1,6 +1,6 @@
 import type { Client, Sale } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
+import { useSecondScript } from '../scripts/scripts.js';
 
 export interface GetReadyProps {
   sale: Sale;
@@ -15,8 +15,8 @@ export interface GetReadyProps {
 /** Asks a waiting buyer for the address, so that the buyer need not type it during the time to pay. */
 export function GetReady({ sale, client, account, isWaiting, isCommitted }: GetReadyProps): JSX.Element | null {
   const isOffered = isWaiting && !!account && (sale.recipient ?? 'none') !== 'none';
-  const card = useLater(isOffered, () => import('./early-recipient.js'));
-  return isOffered && card ? (
-    <card.EarlyRecipient key={account} sale={sale} client={client} account={account} isCommitted={isCommitted} />
+  const second = useSecondScript();
+  return isOffered && second ? (
+    <second.EarlyRecipient key={account} sale={sale} client={client} account={account} isCommitted={isCommitted} />
   ) : null;
 }

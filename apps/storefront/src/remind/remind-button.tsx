@@ -1,8 +1,8 @@
 import { refusalText, type Refusal } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
+import { useSecondScript } from '../scripts/scripts.js';
 import { useReminder } from './use-reminder.js';
 
 interface Props {
@@ -17,7 +17,7 @@ export function RemindButton({ logins, saleId, account }: Props): JSX.Element {
   const t = words.reminder;
   const { state, isOn, refusal, needsLogin, toggle, forgetLogin } = useReminder(logins, saleId, account);
   const hasSheet = needsLogin && !isShopLogin(logins);
-  const dialog = useLater(hasSheet, () => import('../look/login-dialog.js'));
+  const second = useSecondScript();
   const textOf = (one: Refusal): string => {
     if (one.code !== 'INVALID_TRANSITION') return refusalText(one, language);
     return one.reason === 'no-address' ? t.noAddress : t.tooLate;
@@ -28,7 +28,7 @@ export function RemindButton({ logins, saleId, account }: Props): JSX.Element {
       <p class={refusal ? 'fault' : 'terms'} role="status">
         {refusal ? textOf(refusal) : state !== 'none' && t[state]}
       </p>
-      {hasSheet && dialog && <dialog.LoginSheet logins={logins} reason={t.logIn} onClose={forgetLogin} />}
+      {hasSheet && second && <second.LoginSheet logins={logins} reason={t.logIn} onClose={forgetLogin} />}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { getReminderOffer, type Sale, type SalePhase } from '@floodgate/client';
-import { useFirstViewPart } from '@floodgate/pages';
 import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { saveOpening } from '../look/calendar.js';
 import type { Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
 import { RemindButton } from './remind-button.js';
@@ -23,19 +24,16 @@ export function Reminders({ logins, sale, phase, account }: Props): JSX.Element 
   const { client } = logins;
   const { t } = useWords();
   const isUpcoming = phase === 'upcoming';
-  const offered = useFirstViewPart(
-    isUpcoming && Date.parse(sale.opensAt) - client.clock.now() > offeredUntilMs,
-    async () => {
-      const offer = await getReminderOffer(client, sale.id);
-      return offer.ok && offer.value.available ? offer.value : null;
-    },
-  );
+  const isEarly = isUpcoming && Date.parse(sale.opensAt) - client.clock.now() > offeredUntilMs;
+  const [offered, setOffered] = useState(false);
+  useEffect(() => {
+    if (isEarly) void getReminderOffer(client, sale.id).then((offer) => setOffered(offer.ok && offer.value.available));
+  }, [isEarly]);
   if (!isUpcoming) return null;
-  const save = async (): Promise<void> =>
-    (await import('../look/calendar.js')).saveOpening({ ...sale, closesAt: sale.entriesCloseAt ?? sale.closesAt });
+  const save = (): void => saveOpening({ ...sale, closesAt: sale.entriesCloseAt ?? sale.closesAt });
   return (
     <div class="remind row">
-      <button onClick={() => void save()}>{t.remind}</button>
+      <button onClick={save}>{t.remind}</button>
       {offered && account !== undefined && <RemindButton saleId={sale.id} logins={logins} account={account} />}
     </div>
   );

@@ -1,12 +1,17 @@
-import type { Money, Reservation, ReservationItem, Sale, SaleItem, SaleView } from '@floodgate/client';
+import {
+  limitsOf,
+  type BuyerChoice,
+  type Refusal,
+  type ReservationItem,
+  type Sale,
+  type SaleItem,
+  type SaleView,
+} from '@floodgate/client';
 
-/** The items that a buyer has selected in a sale. They are reserved together. */
-export interface Choice {
-  items: readonly ReservationItem[];
-  /** Whether the buyer has asked the page to reserve the items at the turn. */
-  isAsked?: boolean;
-  /** The total that the page showed when the buyer asked. The order costs no more. */
-  maxTotal?: Money | null | undefined;
+/** The items that a buyer has selected in a sale, as the browser stores them. */
+export interface Choice extends BuyerChoice {
+  /** Why the request has failed, for other tabs and after a reload. */
+  refusal?: Refusal;
   /** When a page first sent the request, by the platform's clock. */
   sentAtMs?: number;
 }
@@ -28,20 +33,14 @@ const itemsMax = 20;
  * Removes the oldest items until the limits of the sale and of the newest item's product allow the rest. So with one unit per customer,
  * another size replaces the first.
  */
-export function withinLimit(
-  items: readonly ReservationItem[],
-  sale: Sale,
-  reservations: readonly Reservation[],
-): readonly ReservationItem[] {
-  const held = reservations.filter(({ state }) => state !== 'RELEASED').flatMap((one) => one.items);
+export function withinLimit(items: readonly ReservationItem[], view: SaleView): readonly ReservationItem[] {
   const kept = items.slice(-itemsMax);
-  const keepWithin = (limit: number, counts: (item: ReservationItem) => boolean): void => {
-    while (kept.filter(counts).length > 1 && unitsOf([...held, ...kept].filter(counts)) > limit)
+  const newest = view.sale?.items.find(({ id }) => id === kept.at(-1)?.itemId);
+  for (const limit of newest ? limitsOf(view, newest) : []) {
+    const counts = ({ itemId }: ReservationItem): boolean => limit.counts(itemId);
+    while (kept.filter(counts).length > 1 && unitsOf(kept.filter(counts)) > limit.left)
       kept.splice(kept.findIndex(counts), 1);
-  };
-  const newest = sale.items.find(({ id }) => id === kept.at(-1)?.itemId);
-  if (newest?.productLimit) keepWithin(newest.productLimit, ofSameProduct(newest, sale));
-  keepWithin(sale.limits.perAccount ?? Infinity, () => true);
+  }
   return kept;
 }
 
@@ -57,8 +56,7 @@ export const ofSameProduct =
   ({ itemId }: ReservationItem): boolean =>
     itemId === id || (!!product && items.find((item) => item.id === itemId)?.product === product);
 
-export const unitsOf = (items: readonly ReservationItem[]): number =>
-  items.reduce((sum, { quantity }) => sum + quantity, 0);
+const unitsOf = (items: readonly ReservationItem[]): number => items.reduce((sum, { quantity }) => sum + quantity, 0);
 
 /** The same text for the same items, in any order. */
 export const textOf = (items: readonly ReservationItem[]): string =>

@@ -1,7 +1,10 @@
 import type { Sale, SaleView, ServerClock } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { ComponentChildren, JSX } from 'preact';
-import type { Purchase } from './use-purchase.js';
+import { useSecondScript } from '../scripts/scripts.js';
+import type { Purchase } from './request/use-purchase.js';
+
+/** Between a focused field and the bar. */
+const gapPx = 24;
 
 interface Props {
   sale: Sale;
@@ -14,13 +17,33 @@ interface Props {
 
 /** The bar at the bottom of the screen: the payment, on phones, and the selected items. */
 export function Dock({ children, ...props }: Props): JSX.Element | null {
-  const { toPay } = props.view;
-  const pay = useLater(props.view.reservations.length > 0, () => import('./pay-bar.js'));
-  if (!(toPay && pay) && !children) return null;
+  const { state } = props.purchase;
+  const second = useSecondScript();
+  const pay = state.name === 'to-pay' && second && <second.PayBar {...props} toPay={state.reservation} />;
+  if (!pay && !children) return null;
   return (
-    <div class="dock">
-      {toPay && pay && <pay.PayBar {...props} toPay={toPay} />}
+    <div class="dock" ref={keepFieldsFree}>
+      {pay}
       {children}
     </div>
   );
+}
+
+/** Browsers scroll a focused field into view, but do not know that the bar covers it. */
+function keepFieldsFree(dock: HTMLElement | null): (() => void) | undefined {
+  const sale = dock?.parentElement;
+  if (!dock || !sale) return undefined;
+  const uncover = ({ target }: Event): void =>
+    void requestAnimationFrame(() => {
+      if (
+        !(target instanceof HTMLElement) ||
+        !target.matches('.recipient :is(input, textarea, select)') ||
+        !dock.offsetHeight
+      )
+        return;
+      const covered = target.getBoundingClientRect().bottom + gapPx - dock.getBoundingClientRect().top;
+      if (covered > gapPx) scrollBy({ top: covered, behavior: 'instant' });
+    });
+  sale.addEventListener('focusin', uncover);
+  return () => sale.removeEventListener('focusin', uncover);
 }

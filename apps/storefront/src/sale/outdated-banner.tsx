@@ -1,6 +1,7 @@
 import { refusalText, type Refusal } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { useIsScriptMissing } from '../scripts/later-script.js';
 import { useWords } from '../texts/words.js';
 
 /** Says why the page may be out of date. It stays at the top of the screen while the buyer scrolls. */
@@ -14,6 +15,17 @@ export function OutdatedBanner({ refusal }: { refusal: Refusal | null }): JSX.El
     for (const type of types) addEventListener(type, changed);
     return () => types.forEach((type) => removeEventListener(type, changed));
   }, []);
+  const isScriptMissing = useIsScriptMissing();
+  // After an update of the platform, only a reload finds the scripts.
+  if (isScriptMissing && !isCut && !refusal)
+    return (
+      <p class="outdated" role="alert">
+        {t.notLoaded}{' '}
+        <button class="link" onClick={() => location.reload()}>
+          {t.reload}
+        </button>
+      </p>
+    );
   if (!isCut && !refusal) return null;
   return (
     <p class="outdated" role="alert">
@@ -21,5 +33,18 @@ export function OutdatedBanner({ refusal }: { refusal: Refusal | null }): JSX.El
         ? t.offline
         : `${t.outdated} ${refusalText(refusal, language)}`}
     </p>
+  );
+}
+
+/** Stands in the place of a page whose script or data has not arrived yet. */
+export function StillLoading(): JSX.Element {
+  const { t } = useWords();
+  return (
+    <>
+      <OutdatedBanner refusal={null} />
+      <p class="empty" role="status">
+        {t.loading}
+      </p>
+    </>
   );
 }

@@ -1,19 +1,21 @@
-import type { Place, Sale, SaleSession, SaleView } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
+import type { Sale, SaleSession, SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { Logins } from '../login/logins.js';
 import { PaymentMeans } from '../checkout/payment-means.js';
 import { GetReady } from '../recipient/get-ready.js';
 import { Reminders } from '../remind/reminders.js';
+import { useSecondScript } from '../scripts/scripts.js';
 import { Dock } from './dock.js';
 import { OutdatedBanner } from './outdated-banner.js';
-import { OwnReservations } from './own-reservations.js';
+import { isLoginCard, OwnReservations } from './reservation/own-reservations.js';
 import { isOneProduct } from './product/products.js';
 import { Showcase } from './product/showcase.js';
 import { SaleLogin } from './sale-login.js';
-import { SaleHint, SaleStatus, SaleTerms } from './sale-status.js';
-import type { Purchase } from './use-purchase.js';
-import type { WaitlistState } from './waitlist-follower.js';
+import { SaleTerms } from './sale-terms.js';
+import { StateBand } from './state/state-band.js';
+import { StateDetails } from './state/state-details.js';
+import type { WaitlistState } from './state/use-waitlist.js';
+import type { Purchase } from './request/use-purchase.js';
 
 interface Props {
   session: SaleSession;
@@ -31,30 +33,33 @@ export function RacePanel(props: Props): JSX.Element {
   const { client } = logins;
   const { clock } = client;
   const { phase } = view;
-  const place = shownPlace(view, view.wanted !== null || !!waitlistState?.waiting);
+  const { state } = purchase;
   const isPage = isOneProduct(sale.items);
-  const hasChoice = phase !== 'ended' && purchase.chosen.length > 0;
-  const bar = useLater(hasChoice, () => import('./choice-bar.js'));
-  const choice = hasChoice && bar && <bar.ChoiceBar sale={sale} view={view} purchase={purchase} />;
-  const login = <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />;
+  const second = useSecondScript();
+  // A product page shows a choice that is no request by its options.
+  const hasChoice = phase !== 'ended' && (isPage ? purchase.isAsked : purchase.chosen.length > 0);
+  const choice = hasChoice && second && <second.ChoiceBar sale={sale} view={view} purchase={purchase} />;
+  const login = !isLoginCard(state) && (
+    <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />
+  );
   // Otherwise the button of a product leads to the login.
   const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true;
   return (
     <>
       <OutdatedBanner refusal={view.outdated} />
-      <section class="sale">
-        <OwnReservations sale={sale} client={client} view={view} purchase={purchase} />
+      <section class="sale" data-state={state.name}>
+        <OwnReservations sale={sale} logins={logins} view={view} purchase={purchase} />
         <Showcase
           view={view}
           sale={sale}
           purchase={purchase}
           waitlistState={waitlistState}
           pictureBase={client.url}
-          band={<SaleStatus sale={sale} view={view} clock={clock} place={place} />}
+          band={<StateBand sale={sale} view={view} state={state} clock={clock} hasDock={!isPage && !!choice} />}
           notes={
             <>
               {isPage && choice}
-              <Notes {...props} place={place} />
+              <Notes {...props} />
               {isLoginFirst && login}
               {!isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
             </>
@@ -65,7 +70,7 @@ export function RacePanel(props: Props): JSX.Element {
                 sale={sale}
                 client={client}
                 account={account}
-                isWaiting={purchase.later !== null}
+                isWaiting={purchase.later !== null && !('reservation' in state)}
                 isCommitted={purchase.isAsked}
               />
               {isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
@@ -88,25 +93,17 @@ export function RacePanel(props: Props): JSX.Element {
   );
 }
 
-/** What this buyer must know or do now. Most buyers need none of it, so each part loads when it is needed. */
-function Notes(props: Props & { place: Place | null }): JSX.Element {
-  const { session, view, sale, logins, account, purchase, waitlistState, place } = props;
+/** The details of the buyer's state, and what only some sales have: a limit of unpaid reservations, and invitation codes. */
+function Notes({ session, view, sale, logins, account, purchase, waitlistState }: Props): JSX.Element {
   const { client } = logins;
   const { id: saleId, acceptsCodes } = sale;
   const limit = sale.limits.unpaidReservations;
-  const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-banner.js'));
-  const line = useLater(view.place !== null, () => import('./waiting-line-card.js'));
-  const waitlistCard = useLater(
-    !!waitlistState?.waiting || !!waitlistState?.wasRemoved || !!waitlistState?.refusal,
-    () => import('./waitlist-card.js'),
-  );
+  const second = useSecondScript();
   const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));
-  const code = useLater(mayUseCode && !!account, () => import('./code-form.js'));
-  const needsChoice = view.canReserve === 'at-turn' && !purchase.isAsked;
   return (
     <>
-      {unpaid && limit && account && (
-        <unpaid.UnpaidBanner
+      {second && limit && account && (
+        <second.UnpaidBanner
           key={account}
           client={client}
           saleId={saleId}
@@ -115,15 +112,9 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
           onBarred={purchase.setBarred}
         />
       )}
-      {/* The place already says what to expect. */}
-      {place ? (
-        line && <line.WaitingLineCard place={place} needsChoice={needsChoice} onRecall={session.recallPlace} />
-      ) : (
-        <SaleHint sale={sale} view={view} />
-      )}
-      {waitlistCard && waitlistState && <waitlistCard.WaitlistStatus waitlistState={waitlistState} sale={sale} />}
-      {code && mayUseCode && account && (
-        <code.CodeForm
+      <StateDetails state={purchase.state} sale={sale} waitlist={waitlistState} onRecall={session.recallPlace} />
+      {second && mayUseCode && account && (
+        <second.CodeForm
           key={account}
           session={session}
           client={client}
@@ -136,14 +127,3 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
     </>
   );
 }
-
-/**
- * The place in the waiting line, if it still matters to the buyer. It does not after the buyer has reserved at the turn, or has missed the
- * turn and nothing is left. A called buyer who waits for a size cannot buy now.
- */
-const shownPlace = ({ place, phase, reservations }: SaleView, waitsForSize: boolean): Place | null => {
-  if (!place || phase === 'ended' || (place.state === 'called' && (phase === 'paused' || waitsForSize))) return null;
-  const hasReserved = reservations.some(({ state }) => state !== 'RELEASED');
-  if (place.state === 'late') return phase === 'open' && !hasReserved ? place : null;
-  return hasReserved && (place.state === 'called' || place.state === 'over') ? null : place;
-};

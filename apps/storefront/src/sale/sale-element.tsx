@@ -1,15 +1,14 @@
-import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
+import { buyerLanguage } from '@floodgate/client';
 import { LanguageContext, SaleContext } from '@floodgate/pages';
 import { render, type ComponentType } from 'preact';
 import { loginStoreOf, type Logins } from '../login/logins.js';
 import type { shopLoginOf, TokenSource } from '../login/shop-login.js';
 import { showShopLook } from '../look/shop-look.js';
 import { styles } from '../look/styles.js';
-import { loadTexts } from '../texts/load-texts.js';
 import { SalePanel } from './sale-panel.js';
 import type { SaleSteps } from './sale-steps.js';
 
-/** What only a shop's own page needs, so that the storefront does not load it. */
+/** What only a shop's own page needs. */
 interface Embedding {
   shopLoginOf: typeof shopLoginOf;
   /** What the storefront has in its header. */
@@ -22,13 +21,11 @@ interface Embedding {
  * `checkout="shop"`: the page takes the payment. It sends an event for each step of a purchase.
  */
 class FloodgateSale extends HTMLElement {
-  static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout'];
+  static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout', 'data-away-from'];
   static gateway = '';
   static embedding: Embedding | undefined;
   private source: TokenSource | null = null;
   private logins: Logins | null = null;
-  /** The texts that were asked for last. Earlier ones may arrive after them. */
-  private loading: Promise<BuyerLanguage> | null = null;
 
   /** Returns the buyer's token, or null without a login. */
   set token(source: TokenSource) {
@@ -51,13 +48,13 @@ class FloodgateSale extends HTMLElement {
     this.draw();
   }
 
+  /** Waits until the page's script has set all attributes and the token. */
   private draw(): void {
-    const wanted = buyerLanguage([this.closest<HTMLElement>('[lang]')?.lang ?? '', ...navigator.languages]);
-    const loading = (this.loading = loadTexts(wanted));
-    void loading.then((language) => loading === this.loading && this.drawIn(language));
+    queueMicrotask(() => this.drawNow());
   }
 
-  private drawIn(language: BuyerLanguage): void {
+  private drawNow(): void {
+    const language = buyerLanguage([this.closest<HTMLElement>('[lang]')?.lang ?? '', ...navigator.languages]);
     const saleId = this.getAttribute('sale');
     if (!this.isConnected || !this.shadowRoot || !saleId) return;
     this.logins ??= this.chooseLogin();
@@ -72,6 +69,7 @@ class FloodgateSale extends HTMLElement {
               logins={this.logins}
               emit={this.emit}
               isPaidInShop={this.getAttribute('checkout') === 'shop'}
+              awayFrom={this.getAttribute('data-away-from')}
             />
             {Below && <Below logins={this.logins} saleId={saleId} />}
           </SaleContext.Provider>

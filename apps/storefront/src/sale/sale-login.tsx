@@ -1,10 +1,11 @@
 import type { Sale, SalePhase } from '@floodgate/client';
-import { useLater, useStoredState } from '@floodgate/pages';
+import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
-import type { Purchase } from './use-purchase.js';
+import { useSecondScript } from '../scripts/scripts.js';
+import type { Purchase } from './request/use-purchase.js';
 
 interface Props {
   logins: Logins;
@@ -13,11 +14,13 @@ interface Props {
   account: string | null | undefined;
   /** Why to log in, if not in order to buy. */
   reason?: string;
+  /** Whether the login is the buyer's next step. */
+  isMain?: boolean;
   purchase: Pick<Purchase, 'needsLogin' | 'waitsToPay' | 'later' | 'forgetLogin'>;
 }
 
 /** Offers a guest the login. It opens above the page when the guest presses this button, or another one that needs it. */
-export function SaleLogin({ logins, sale, phase, account, purchase, reason: own }: Props): JSX.Element | null {
+export function SaleLogin({ logins, sale, phase, account, purchase, reason: own, isMain }: Props): JSX.Element | null {
   const { t } = useWords();
   // A phone may load the page again while the buyer reads the code in a mail.
   const [isOpen, setOpen] = useStoredState(`floodgate logging in ${sale.id}`, false);
@@ -26,7 +29,7 @@ export function SaleLogin({ logins, sale, phase, account, purchase, reason: own 
   }, [account]);
   const isOfShop = isShopLogin(logins);
   const hasSheet = account === null && (isOpen || purchase.needsLogin);
-  const dialog = useLater(hasSheet && !isOfShop, () => import('../look/login-dialog.js'));
+  const second = useSecondScript();
   if (account !== null) return null;
   const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
@@ -38,10 +41,12 @@ export function SaleLogin({ logins, sale, phase, account, purchase, reason: own 
   return (
     <div class="login-offer">
       <p>{reason}</p>
-      <button onClick={isOfShop ? logins.ask : () => setOpen(true)}>{t.logIn}</button>
+      <button class={isMain ? 'primary' : ''} onClick={isOfShop ? logins.ask : () => setOpen(true)}>
+        {t.logIn}
+      </button>
       {isOfShop && logins.hasNoWay && <NoLogin />}
-      {!isOfShop && hasSheet && dialog && (
-        <dialog.LoginSheet logins={logins} reason={purchase.needsLogin ? pressed : reason} onClose={close} />
+      {!isOfShop && hasSheet && second && (
+        <second.LoginSheet logins={logins} reason={purchase.needsLogin ? pressed : reason} onClose={close} />
       )}
     </div>
   );

@@ -1,42 +1,50 @@
 import { isRaffle, openSale, refusalText, type Refusal, type SaleSession, type SaleView } from '@floodgate/client';
-import { useLater, useFirstViewPart } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { isShopLogin, type Logins } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
 import { useAccount } from '../login/use-account.js';
+import { useRaffleScript } from '../scripts/scripts.js';
 import { useWords } from '../texts/words.js';
+import { StillLoading } from './outdated-banner.js';
 import { RacePanel } from './race-panel.js';
 import { beginSteps, emitStates, type EmitStep } from './sale-steps.js';
-import { usePurchase } from './use-purchase.js';
-import type { WaitlistState } from './waitlist-follower.js';
+import { StateNotice } from './state/state-notice.js';
+import { useBuyerState } from './state/use-buyer-state.js';
+import { useCall } from './state/use-call.js';
+import { useWaitlist } from './state/use-waitlist.js';
+import { usePresses } from './request/use-purchase.js';
 
 interface Props {
   saleId: string;
   logins: Logins;
   emit: EmitStep;
   /** The shop's page takes the payment: it hears `floodgate-ordered`. */
-  isPaidInShop?: boolean;
+  isPaidInShop: boolean;
+  /** The link back to the sale, if the storefront shows another page while the buyer's request goes on. */
+  awayFrom: string | null;
 }
 
 /** Loads and follows a sale, and shows it as a race or as a raffle. */
-export function SalePanel({ saleId, logins, emit, isPaidInShop = false }: Props): JSX.Element {
+export function SalePanel({ saleId, logins, emit, isPaidInShop, awayFrom }: Props): JSX.Element {
   const { client } = logins;
   const session = useMemo(() => openSale(client, saleId), [client, saleId]);
   const view = useView(session);
   // A login loads the reservations of its account.
   const account = useAccount(logins, session.refresh, view.sale);
   useMailLanguage(client, account, isShopLogin(logins));
-  const purchase = usePurchase(session, view, { saleId, logins, account, emit, isPaidInShop });
+  const options = { saleId, logins, account, emit, isPaidInShop };
+  const presses = usePresses(session, view, options);
   const onServed = (reservationId: string): void => showServed(reservationId, session, emit);
-  const hasWaitlist = view.sale?.returns === 'list';
-  const waitlist = useFirstViewPart(hasWaitlist, () => import('./waitlist-follower.js'));
-  const [waitlistState, setWaitlistState] = useState<WaitlistState | null>(null);
+  const waitlistState = useWaitlist({ client, saleId, view, purchase: presses, onServed });
+  const purchase = useBuyerState(view, presses, waitlistState, options);
+  useCall(purchase.state);
   const showsRaffle = isRaffle(view.sale);
-  const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));
+  const raffle = useRaffleScript(showsRaffle);
   useEffect(() => emitStates(view.reservations, emit), [view.reservations]);
   const { sale, phase } = view;
-  useEmitShown(sale, emit);
+  useEmitShown(awayFrom ? null : sale, emit);
+  if (awayFrom) return <StateNotice state={purchase.state} saleUrl={awayFrom} />;
   if (!sale || phase === 'loading' || (showsRaffle && !raffle))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)
@@ -53,28 +61,15 @@ export function SalePanel({ saleId, logins, emit, isPaidInShop = false }: Props)
       />
     );
   return (
-    <>
-      {hasWaitlist && waitlist && (
-        <waitlist.WaitlistFollower
-          client={client}
-          saleId={saleId}
-          isLoggedIn={logins.isLoggedIn}
-          view={view}
-          purchase={purchase}
-          onServed={onServed}
-          onChange={setWaitlistState}
-        />
-      )}
-      <RacePanel
-        session={session}
-        view={view}
-        sale={sale}
-        logins={logins}
-        account={account}
-        purchase={purchase}
-        waitlistState={waitlistState}
-      />
-    </>
+    <RacePanel
+      session={session}
+      view={view}
+      sale={sale}
+      logins={logins}
+      account={account}
+      purchase={purchase}
+      waitlistState={waitlistState}
+    />
   );
 }
 
@@ -107,9 +102,7 @@ function Loading({ refusal, onRetry }: { refusal: Refusal | null; onRetry: () =>
       <button onClick={onRetry}>{t.retry}</button>
     </div>
   ) : (
-    <p class="empty" role="status">
-      {t.loading}
-    </p>
+    <StillLoading />
   );
 }
 

@@ -1,4 +1,5 @@
 import type { Refusal, Reservation, Schemas } from '@floodgate/client';
+import { tabStorage } from '@floodgate/pages';
 
 /** The events that the element sends to the page around it. Their names are `floodgate-` and one of these words. */
 export interface SaleSteps {
@@ -28,9 +29,9 @@ export function emitStates(reservations: readonly Reservation[], emit: EmitStep)
   for (const reservation of reservations) {
     const { id, state } = reservation;
     const key = `floodgate state ${id}`;
-    const before = sessionStorage.getItem(key);
+    const before = tabStorage.getItem(key);
     if (before === state) continue;
-    sessionStorage.setItem(key, state);
+    tabStorage.setItem(key, state);
     // Without an earlier state, the reservation was made in another tab or session, which has sent the event.
     if (before !== null && state !== 'QUEUED') emit(stepOf[state], reservation);
   }
@@ -38,4 +39,4 @@ export function emitStates(reservations: readonly Reservation[], emit: EmitStep)
 
 /** Remembers a reservation that was just made in this tab, so that its events are sent here. */
 export const beginSteps = (reservationId: string): void =>
-  sessionStorage.setItem(`floodgate state ${reservationId}`, 'QUEUED');
+  tabStorage.setItem(`floodgate state ${reservationId}`, 'QUEUED');

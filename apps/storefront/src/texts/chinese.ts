@@ -1,8 +1,6 @@
 import { formatCount } from '@floodgate/client';
 import type { TextTable } from './english.js';
 
-export { chineseTexts } from '@floodgate/client';
-
 export const chinese: TextTable = {
   language: '语言',
   sales: '抢购活动',
@@ -12,7 +10,8 @@ export const chinese: TextTable = {
   more: '显示更多',
   retry: '重试',
   outdated: '内容可能不是最新：',
-  notLoaded: '商品已为您保留，但页面未能加载。',
+  notLoaded: '页面部分内容未能加载，正在重试。',
+  reload: '刷新',
 
   imprint: '商家信息',
   returns: '退换货',
@@ -44,17 +43,8 @@ export const chinese: TextTable = {
   },
 
   remind: '添加到日历',
-  pausedHint: '活动已暂停，稍后继续，无需刷新页面。',
-  endedHint: '活动已结束，感谢您的参与。',
-  endedToPay: '活动已结束。您的商品仍然保留，可以继续付款。',
   withdrawn: '商家取消了本场活动。已付款但尚未交付的订单将退款；已收到的商品仍归您所有，不予退款。',
-  allTaken: '商品暂时已被抢完。',
-  allSold: '商品已全部售出。',
-  mayReturn: (count) => `还有 ${count} 件尚未付款。如果超时未付，会重新在这里放出，先到先得。`,
-  nothingReturns: '所有商品均已付款，不会再放出。',
   moreAt: (time) => `${time} 继续放出`,
-  moreHint: (time) => `${time} 继续放出，届时页面会自动更新，无需刷新。`,
-  mayGoToList: (count) => `还有 ${count} 件尚未付款。如果超时未付，会按顺序留给候补名单上的用户。`,
   oneSession: '每位顾客只能在其中一场购买',
   perAccount: (limit) => `每人限购 ${limit} 件`,
   payWithin: (duration) => `抢到后请在 ${duration}内付款`,
@@ -104,10 +94,14 @@ export const chinese: TextTable = {
   atLimit: (limit) => `您已有 ${limit} 件，达到每人限购数量。`,
 
   repeated: '该商品已为您保留。如需更多，请选择其他数量，或先付款。',
-  membersOnly: '本场活动仅限会员，您的账号不在名单中。',
 
   choose: (item) => `将 ${item} 加入已选`,
   reserveLater: { opening: '开抢时自动抢购', turn: '轮到我时抢购' },
+  reserveIfBack: '有货时自动抢购',
+  requested: '已预约',
+  selected: '已选',
+  changeTo: (variant) => `改为 ${variant}`,
+  chooseAnother: '换一个',
   remove: '移除',
 
   wish: '加入候补',
@@ -140,6 +134,7 @@ export const chinese: TextTable = {
   logInEarly: '请在开始前登录，以免耽误时间。',
   logInToSee: '登录后可查看您的订单。',
   logInToReserve: '登录后，我们会立即为您抢购。',
+  logInAsBefore: '请使用之前的账号登录。',
   logInAgain: '登录已过期，请重新登录后付款。',
   logInToPay: '已抢到商品？登录后查看。',
 };

@@ -1,12 +1,9 @@
 import { formatCount } from '@floodgate/client';
 
-export { englishTexts } from '@floodgate/client';
-
 const many =
   (word: string) =>
   (count: number): string =>
     `${formatCount(count)} ${word}${count === 1 ? '' : 's'}`;
-const units = many('unit');
 
 /** The words of the pages. Those for refusals and states of orders come with the client. */
 export const english = {
@@ -18,7 +15,8 @@ export const english = {
   more: 'Show more',
   retry: 'Try again',
   outdated: 'This may be out of date:',
-  notLoaded: 'You have a reservation, but this page could not load it.',
+  notLoaded: 'A part of this page has not loaded yet. We keep trying.',
+  reload: 'Reload',
 
   /** Links of the shop. */
   imprint: 'Legal notice',
@@ -50,23 +48,10 @@ export const english = {
   units: { hours: many('hour'), minutes: many('minute'), seconds: many('second') },
 
   remind: 'Add to calendar',
-  pausedHint: 'The sale is paused and will continue soon. There is no need to reload the page.',
-  endedHint: 'This sale has ended. Thank you for coming.',
-  /** For a buyer who still has to pay. */
-  endedToPay: 'This sale has ended. Your reservation is safe: you can still pay for it.',
   withdrawn:
     'The shop called this sale off. Paid orders that were not delivered yet are refunded. What you have received stays yours, without a refund.',
-  allTaken: 'Everything is taken for now.',
-  allSold: 'Everything is sold.',
-  mayReturn: (count: number) =>
-    `${units(count)} ${count === 1 ? 'is' : 'are'} not paid yet. If the time to pay runs out, ${count === 1 ? 'it comes' : 'they come'} back here, first come, first served.`,
-  nothingReturns: 'All of it is paid, so nothing will come back this time.',
   /** Instead of "sold out", if the sale releases more units. */
   moreAt: (time: string) => `More at ${time}`,
-  moreHint: (time: string) => `There will be more at ${time}. This page then continues by itself.`,
-  /** In a sale that gives units that come back to a list. */
-  mayGoToList: (count: number) =>
-    `${units(count)} ${count === 1 ? 'is' : 'are'} not paid yet. If the time to pay runs out, ${count === 1 ? 'it goes' : 'they go'} to the people on the list.`,
   /** In an activity with several sessions. */
   oneSession: 'You can buy in one of the sessions',
   perAccount: (limit: number) => `Up to ${limit} per customer`,
@@ -121,11 +106,16 @@ export const english = {
     limit === 1 ? 'You have yours: one per customer.' : `You have your ${limit}: that is the most per customer.`,
 
   repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
-  membersOnly: 'Members only. Your account is not on the list for this sale.',
 
   choose: (item: string) => `Select ${item}`,
   /** On the button that asks the page to reserve later. */
   reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
+  reserveIfBack: 'Reserve if it comes back',
+  /** On the button of an item that the buyer has asked for, and that a guest has. */
+  requested: 'Requested',
+  selected: 'Selected',
+  changeTo: (variant: string) => `Change to ${variant}`,
+  chooseAnother: 'Choose another',
   remove: 'Remove',
 
   /** On the button of a sold-out item, in a sale with a list for units that come back. */
@@ -164,6 +154,7 @@ export const english = {
   logInToSee: 'Log in to see your orders.',
   /** For a buyer who has pressed the button without a login. */
   logInToReserve: 'Log in, and we reserve it for you right away.',
+  logInAsBefore: 'Use the same account as before.',
   logInAgain: 'Your login has expired. Log in again to pay.',
   /** After the end of a sale. */
   logInToPay: 'Have you reserved something here? Log in to see it.',

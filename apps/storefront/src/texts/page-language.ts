@@ -1,13 +1,12 @@
 import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
 import { deviceStorage, languageKey } from '@floodgate/pages';
 import { useState } from 'preact/hooks';
-import { loadTexts } from './load-texts.js';
 
 let shown: BuyerLanguage = 'en';
 let onShown: ((language: BuyerLanguage) => void) | undefined;
 
-/** Loads the language that `?lang=` names, or that was chosen here before, or the browser's. vite-languages.mjs preloads the same. */
-export function startLanguage(): Promise<void> {
+/** Shows the language that `?lang=` names, or that was chosen here before, or the browser's. */
+export function startLanguage(): void {
   const url = new URL(location.href);
   const asked = url.searchParams.get('lang');
   if (!asked) return show();
@@ -17,7 +16,7 @@ export function startLanguage(): Promise<void> {
   return chooseLanguage(buyerLanguage([asked, wanted()]));
 }
 
-export function chooseLanguage(language: string): Promise<void> {
+export function chooseLanguage(language: string): void {
   deviceStorage.setItem(languageKey, language);
   return show();
 }
@@ -32,11 +31,7 @@ export function usePageLanguage(): BuyerLanguage {
 
 const wanted = (): BuyerLanguage => buyerLanguage([deviceStorage.getItem(languageKey) ?? '', ...navigator.languages]);
 
-async function show(): Promise<void> {
-  const language = wanted();
-  const loaded = await loadTexts(language);
-  // The buyer has chosen another language meanwhile.
-  if (language !== wanted()) return show();
-  document.documentElement.lang = shown = loaded;
-  onShown?.(loaded);
+function show(): void {
+  document.documentElement.lang = shown = wanted();
+  onShown?.(shown);
 }

@@ -1,11 +1,10 @@
-import { formatTime, splitTextTable, type BuyerLanguage, type Language } from '@floodgate/client';
+import { formatTime, textTable, type BuyerLanguage } from '@floodgate/client';
 import { LanguageContext } from '@floodgate/pages';
 import { useContext } from 'preact/hooks';
-import type { TextTable } from './english.js';
+import { chinese } from './chinese.js';
+import { english, type TextTable } from './english.js';
 
-/** `loadTexts` fills this, before anything is shown. */
-export const tables: Partial<Record<Language, TextTable>> = {};
-export const pageTexts = splitTextTable('storefront', tables);
+export const pageTexts = textTable('storefront', { en: english, 'zh-CN': chinese });
 
 export interface Words {
   language: BuyerLanguage;

@@ -191,6 +191,55 @@ export const order = {
   kept: 'Der Shop hat diese Aktion nach der Lieferung abgesagt. Sie behalten Ihre Bestellung; sie wird nicht automatisch erstattet. Gilt sie für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
 };
 
+export const buyerState = {
+  sentences: {
+    loading: 'Die Aktion wird geladen.',
+    raffle: 'Das Los entscheidet, wer kaufen kann.',
+    upcoming: 'Die Aktion hat noch nicht begonnen.',
+    open: 'Die Aktion läuft.',
+    'your-turn': 'Sie sind an der Reihe.',
+    paused: 'In Kürze geht es hier automatisch weiter.',
+    'limit-reached': 'In dieser Aktion können Sie nichts mehr reservieren.',
+    'sold-out': 'Im Moment ist alles vergeben.',
+    lost: 'Alles ist verkauft, Sie brauchen nicht zu warten.',
+    ended: 'Diese Aktion ist beendet. Danke für Ihren Besuch.',
+    withdrawn: 'Der Shop hat diese Aktion abgesagt.',
+    'login-needed': 'Melden Sie sich an, und wir reservieren bei Ihrem Aufruf.',
+    'price-changed': 'Der Preis hat sich geändert.',
+    'on-waitlist': 'Sie stehen auf der Warteliste.',
+    returned: 'Wenn Sie bezahlt haben, wird Ihre Zahlung jetzt bestätigt.',
+  },
+  willReserve: (variant: string | null) =>
+    `Wir reservieren ${variant ?? 'für Sie'} bei Ihrem Aufruf. Lassen Sie diese Seite geöffnet.`,
+  gone: (item: string) => `${item} ist ausverkauft.`,
+  goneButKept: (item: string) =>
+    `${item} ist ausverkauft. Lassen Sie diese Seite geöffnet: Wird etwas frei, reservieren wir bei Ihrem Aufruf.`,
+  fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
+  ahead: (count: number) => `${peopleAhead(count)}.`,
+  joining: 'Lassen Sie diese Seite geöffnet, um Ihren Platz zu erhalten.',
+  membersOnly: 'Nur für Mitglieder. Ihr Konto steht nicht auf der Liste dieser Aktion.',
+  loginExpired: {
+    reservation: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
+    request: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich erneut an, damit wir für Sie reservieren können.',
+  },
+
+  moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
+  returns: {
+    page: 'Was nicht rechtzeitig bezahlt wird, ist hier wieder erhältlich.',
+    line: 'Was nicht rechtzeitig bezahlt wird, geht der Reihe nach an die Wartenden.',
+    list: 'Was nicht rechtzeitig bezahlt wird, geht an die Warteliste.',
+  },
+  wished: (items: string) => `Wird ${items} wieder frei, reservieren wir für Sie und benachrichtigen Sie.`,
+  logInToSee: (orderNumber: string) =>
+    `Melden Sie sich an, um Ihre Bestellung ${orderNumber} zu sehen oder die Zahlung abzuschließen.`,
+  refunds:
+    'Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
+  draw: 'Sie nehmen an der Verlosung der Plätze in der Warteschlange teil. Wer früher kommt, zieht keine bessere Nummer.',
+  crowded: 'Gerade stellen sich sehr viele an.',
+  linePaused: 'Die Warteschlange steht kurz still. Ihr Platz bleibt erhalten.',
+  turnIn: (ms: number) => `In etwa ${roughly(ms, seconds, minutes)} sind Sie an der Reihe.`,
+};
+
 export const storefront = {
   language: 'Sprache',
   sales: 'Aktionen',
@@ -200,7 +249,8 @@ export const storefront = {
   more: 'Mehr anzeigen',
   retry: 'Erneut versuchen',
   outdated: 'Möglicherweise nicht aktuell:',
-  notLoaded: 'Sie haben eine Reservierung, aber diese Seite konnte sie nicht laden.',
+  notLoaded: 'Ein Teil dieser Seite fehlt noch. Wir versuchen es weiter.',
+  reload: 'Neu laden',
 
   imprint: 'Impressum',
   returns: 'Widerruf und Rückgabe',
@@ -228,19 +278,9 @@ export const storefront = {
   units: { hours: counted('Stunde', 'Stunden'), minutes, seconds },
 
   remind: 'In den Kalender',
-  pausedHint: 'Die Aktion ist unterbrochen und geht in Kürze weiter. Sie brauchen die Seite nicht neu zu laden.',
-  endedHint: 'Diese Aktion ist beendet. Vielen Dank für Ihren Besuch.',
-  endedToPay: 'Diese Aktion ist beendet. Ihre Reservierung bleibt bestehen: Sie können sie noch bezahlen.',
   withdrawn:
     'Der Shop hat diese Aktion abgesagt. Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
-  allTaken: 'Im Moment ist alles vergeben.',
-  allSold: 'Alles ist verkauft.',
-  mayReturn: (count: number) =>
-    `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, ist hier wieder erhältlich, solange der Vorrat reicht.`,
-  nothingReturns: 'Alles ist bezahlt. Diesmal wird nichts mehr frei.',
   moreAt: (time: string) => `Wieder ab ${time} Uhr`,
-  moreHint: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
-  mayGoToList: (count: number) => `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, geht an die Warteliste.`,
   oneSession: 'Sie können zu einem der Termine kaufen',
   perAccount: (limit: number) => `Max. ${limit} pro Person`,
   payWithin: (duration: string) => `Zahlbar in ${duration}`,
@@ -286,7 +326,6 @@ export const storefront = {
   buyItem: (item: string) => `${item} kaufen`,
   buying: 'Wird reserviert …',
   notYet: 'Demnächst',
-  membersOnly: 'Nur für Mitglieder. Ihr Konto steht nicht auf der Liste dieser Aktion.',
   limitReached: 'Limit erreicht',
   atLimit: (limit: number) => `Sie haben bereits ${limit} Stück. Mehr gibt es pro Person nicht.`,
 
@@ -294,6 +333,11 @@ export const storefront = {
 
   choose: (item: string) => `${item} auswählen`,
   reserveLater: { opening: 'Zum Start reservieren', turn: 'Beim Aufruf reservieren' },
+  reserveIfBack: 'Reservieren, falls wieder frei',
+  requested: 'Vorgemerkt',
+  selected: 'Ausgewählt',
+  changeTo: (variant: string) => `Auf ${variant} ändern`,
+  chooseAnother: 'Neu wählen',
   remove: 'Entfernen',
 
   wish: 'Auf die Warteliste',
@@ -327,22 +371,18 @@ export const storefront = {
   logInEarly: 'Melden Sie sich vor dem Start an, damit Sie keine Zeit verlieren.',
   logInToSee: 'Melden Sie sich an, um Ihre Bestellungen zu sehen.',
   logInToReserve: 'Melden Sie sich an, und wir reservieren sofort für Sie.',
+  logInAsBefore: 'Bitte verwenden Sie dasselbe Konto wie zuvor.',
   logInAgain: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
   logInToPay: 'Haben Sie hier etwas reserviert? Melden Sie sich an, um es zu sehen.',
 };
 
-export const lineCard = {
+export const stateDetails = {
   yourPlace: 'Ihr Platz',
   joinedElsewhere: 'Haben Sie schon einen Platz auf einem anderen Gerät?',
   recallPlace: 'Hier anzeigen',
   chooseNow: 'Wählen Sie jetzt einen Artikel. Wir reservieren ihn, sobald Sie an der Reihe sind.',
   sound: 'Ton bei meinem Aufruf',
-};
-
-export const wishCard = {
   placeOnList: 'Ihr Platz auf der Warteliste',
-  wished: (items: string, payWithin: string) =>
-    `Wird ${items} wieder frei, reservieren wir ein Stück für Sie und benachrichtigen Sie. Zum Bezahlen haben Sie dann ${payWithin} Zeit.`,
   farBehind: 'Vor Ihnen warten sehr viele Personen.',
   wishRemoved:
     'Sie stehen nicht mehr auf der Warteliste. Das passiert, wenn Sie sie verlassen oder ein Limit dieser Aktion erreichen.',
@@ -353,13 +393,8 @@ export const choiceBar = {
   reserveAll: 'Alle reservieren',
   clear: 'Leeren',
   reserveOne: 'Reservieren',
-  willReserve: 'Wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
-  reserveIfBack:
-    'Wir reservieren für Sie, wenn wieder etwas frei wird und Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
-  goneOf: (item: string) => `${item} ist ausverkauft.`,
-  fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
+  cancelRequest: 'Vormerkung aufheben',
   take: (count: number) => `Auf ${count} ändern`,
-  chooseAnother: 'Neu wählen',
 };
 
 export const codeForm = {
@@ -370,7 +405,8 @@ export const codeForm = {
 };
 
 export const reservationList = {
-  yours: 'Ihre Reservierungen',
+  reservations: (count: number) => plural(count, 'Ihre Reservierung', 'Ihre Reservierungen'),
+  orders: (count: number) => plural(count, 'Ihre Bestellung', 'Ihre Bestellungen'),
   earlier: (count: number) => `Frühere Reservierungen (${count})`,
 };
 
@@ -385,6 +421,7 @@ export const priceChange = {
 };
 
 export const reservationCard = {
+  again: 'Erneut reservieren',
   cancelSure: 'Ja, stornieren',
   cancelHint: 'Die Artikel werden dann für andere frei.',
   ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
@@ -680,6 +717,7 @@ export const pay = {
 };
 
 export const providers = {
+  openInTab: 'Zahlung in einem neuen Tab öffnen',
   means: (names: string) => `Zahlungsarten: ${names}`,
   atPickup: 'Sie bezahlen bei der Abholung.',
   names: {

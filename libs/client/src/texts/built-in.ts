@@ -8,7 +8,7 @@ import * as states from './state-texts.js';
 import * as texts from './texts.js';
 
 /** Adds the texts at the first use and not at the import, so that bundlers leave them out of pages that show none. */
-function withBuiltIn(language: BuyerLanguage): BuyerLanguage {
+export function withBuiltIn(language: BuyerLanguage): BuyerLanguage {
   texts.addTexts({ en: english, 'zh-CN': chinese });
   return language;
 }

@@ -14,6 +14,13 @@ const translations = new Map<string, Partial<Record<string, unknown>>>();
 export const addTranslation = (language: string, sections: object): void =>
   void translations.set(language, { ...translations.get(language), ...sections });
 
+/** Adds one section in several languages, and returns its name. The storefront's build writes this call into each table. */
+/* @__NO_SIDE_EFFECTS__ */
+export function addSection(section: string, byLanguage: Record<string, object>): string {
+  for (const [language, texts] of Object.entries(byLanguage)) addTranslation(language, { [section]: texts });
+  return section;
+}
+
 /** A table of texts for buyers. It does not compile if the file of a language has an unknown key or wrong parameters in this section. */
 /* @__NO_SIDE_EFFECTS__ */
 export function textTable<Section extends string, Texts extends object>(

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useLater } from '../look/use-later.js';
+import { MailLogin } from './mail-login.js';
 import type { LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
 import type { LoginOffer } from './login.js';
@@ -39,7 +39,6 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
     }
   };
   const isByMail = !!(logins.area ? offer?.staffMail : offer?.mail);
-  const mail = useLater(isByMail, () => import('./mail-login.js'));
   const form = (
     <>
       {offer?.kind === 'none' && children}
@@ -59,11 +58,10 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
     <div class="login card">
       <p>{offer?.kind === 'none' && !isByMail && !children ? t.noLogin : reason}</p>
       {isByMail
-        ? mail &&
-          offer && (
-            <mail.MailLogin logins={logins} kind={offer.kind} hasFocus={hasFocus}>
+        ? offer && (
+            <MailLogin logins={logins} kind={offer.kind} hasFocus={hasFocus}>
               {form}
-            </mail.MailLogin>
+            </MailLogin>
           )
         : form}
       {failed && (

@@ -1,18 +1,15 @@
-import { formatMoney, type Sale } from '@floodgate/client';
+import { formatMoney, type PriceChange, type Sale } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../look/styles.js';
+import { useSettled } from '../../look/use-settled.js';
 import { isBinding } from '../../terms/binding.js';
-import { TermsNote } from '../../terms/terms-note.js';
+import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
 import { usePriceChangeTexts } from './price-change-texts.js';
 import css from './price-change.css?inline';
-import type { PriceChange } from './price-change.js';
 
 addStyles(css);
-
-/** Buyers in a rush tap several times, and the new button may appear under their finger. */
-const readingMs = 700;
 
 interface Props {
   sale: Sale;
@@ -32,15 +29,13 @@ export function PriceChangeCard({ sale, change, hasPlace, bindingLabel, onAccept
   const total = formatMoney(change.total, language);
   const binds = isBinding(sale, change.total.amount);
   const heading = useRef<HTMLHeadingElement>(null);
-  const [seenTotal, setSeenTotal] = useState('');
+  const isSeen = useSettled(total);
   const lines = change.items.map((line) => ({ ...line, item: sale.items.find(({ id }) => id === line.itemId) }));
   const isShipped = !!sale.shipping && lines.some(({ item }) => item?.kind === 'goods');
   // The heading gets the focus and not the button, so that a second press of Enter accepts nothing.
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
     heading.current?.parentElement?.scrollIntoView({ block: 'center' });
-    const timer = setTimeout(setSeenTotal, readingMs, total);
-    return () => clearTimeout(timer);
   }, [total]);
   return (
     <div class="price-change card" role="alert">
@@ -66,11 +61,11 @@ export function PriceChangeCard({ sale, change, hasPlace, bindingLabel, onAccept
         {isShipped && own.withShipping} {own.nothingOrdered} {hasPlace && own.keepsPlace}
       </p>
       {onAccept && (
-        <button class="primary" aria-disabled={seenTotal !== total} onClick={() => seenTotal === total && onAccept()}>
+        <button class="primary" aria-disabled={!isSeen} onClick={() => isSeen && onAccept()}>
           {binds ? (bindingLabel ?? t.orderToPay) : own.accept(total)}
         </button>
       )}
-      {onAccept && binds && <TermsNote shop={sale.shop} />}
+      {onAccept && binds && <TermsLinks shop={sale.shop} />}
     </div>
   );
 }

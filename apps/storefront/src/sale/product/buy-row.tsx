@@ -1,13 +1,16 @@
-import type { Sale, SaleItem, SaleView } from '@floodgate/client';
+import type { Refusal, Sale, SaleItem, SaleView } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { allowanceOf } from '../limits.js';
+import { showAtOnce } from '../../look/show-at-once.js';
+import { quantitiesOf } from '../limits.js';
 import { refusalIn } from '../refusal-in.js';
-import { selection, type Purchase } from '../use-purchase.js';
-import type { WaitlistState } from '../waitlist-follower.js';
+import type { WaitlistState } from '../state/use-waitlist.js';
+import type { Purchase } from '../request/use-purchase.js';
+import { selection } from '../request/use-reserving.js';
 import { isBinding } from '../../terms/binding.js';
-import { TermsNote } from '../../terms/terms-note.js';
-import { useWords, type Words } from '../../texts/words.js';
+import { TermsLinks } from '../../terms/terms-links.js';
+import { useWords } from '../../texts/words.js';
+import { mainButton, type ButtonFacts, type MainButton } from './main-button.js';
 
 /** The sale, and what this buyer can do in it. */
 export interface Buying {
@@ -27,29 +30,24 @@ export interface Offer {
   askForOption: (() => void) | undefined;
 }
 
-interface Props extends Buying, Offer {
-  /** Whether the item can be selected, to be reserved together with other products. */
-  hasOthers: boolean;
-}
+type Props = Buying & Offer & ButtonFacts;
 
 /** The quantity, the button, and why the last press failed. */
 export function BuyRow(props: Props): JSX.Element {
-  const { item, view, sale, purchase, waitlistState, hasOthers, askForOption } = props;
+  const { item, view, sale, purchase, hasOthers, askForOption } = props;
   const words = useWords();
   const { t } = words;
   const [wanted, setWanted] = useState(1);
   const { id = '', title = '' } = item ?? {};
-  const { left, reached } = item ? allowanceOf(item, sale, view.reservations) : { left: 0, reached: null };
+  const { left, reached } = item ? quantitiesOf(item, view) : { left: 0, reached: null };
   const chosen = purchase.chosen.find(({ itemId }) => itemId === id)?.quantity ?? 0;
   const quantity = Math.max(1, Math.min(chosen || wanted, left));
   const toggle = (): void => purchase.choose(id, chosen ? 0 : quantity);
-  const usual: MainButton = item
-    ? mainButton(item, props, { left, chosen, quantity, toggle }, words)
-    : { text: t.unavailable };
-  const binds = !!item && !!usual.press && isBinding(sale, item.price.amount);
-  const main: MainButton =
-    binds && item.price.amount > 0 && !usual.isOn ? { ...usual, text: t.orderToPay, name: undefined } : usual;
-  const refusal = purchase.refusalOf(id) ?? (waitlistState?.refusal?.itemId === id ? waitlistState.refusal.why : null);
+  const usual: MainButton = item ? mainButton(item, props, { left, chosen, quantity }, words) : { text: t.unavailable };
+  const binds = !!item && !!usual.press && usual.press !== props.askForAnother && isBinding(sale, item.price.amount);
+  const main: MainButton = binds && item.price.amount > 0 ? { ...usual, text: t.orderToPay, name: undefined } : usual;
+  const press = view.busy ? undefined : main.press && (askForOption ?? main.press);
+  const refusal = refusalBelow(id, props);
   return (
     <div class="row buy">
       {main.reserves && hasOthers && !purchase.later && (
@@ -76,21 +74,20 @@ export function BuyRow(props: Props): JSX.Element {
       {/* One element in all states, and never `disabled`: it would lose the keyboard's focus, and buyers wait on it for the opening. */}
       <button
         key="main"
-        class={`main ${main.reserves && main.press && !main.isOn ? 'primary' : ''}`}
-        aria-disabled={!main.press}
-        aria-pressed={main.isOn}
+        class={`main ${main.isPrimary ? 'primary' : ''} ${main.isDone ? 'done' : ''}`}
+        aria-disabled={!press}
         aria-label={main.name ?? `${main.text}${title && `: ${title}`}`}
-        onClick={main.press && (askForOption ?? main.press)}
+        onClick={press}
       >
         {main.text}
       </button>
       {binds && (
-        <TermsNote shop={sale.shop} lead={main.text === usual.text || usual.text === t.buy ? undefined : usual.text} />
+        <TermsLinks shop={sale.shop} lead={main.text === usual.text || usual.text === t.buy ? undefined : usual.text} />
       )}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
       {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
-      {refusal && refusal.code !== 'PRICE_CHANGED' && (
-        <p class="fault" role="alert">
+      {refusal && (
+        <p class="fault" role="alert" ref={showAtOnce}>
           {refusalIn(sale, refusal, words)}
         </p>
       )}
@@ -98,55 +95,10 @@ export function BuyRow(props: Props): JSX.Element {
   );
 }
 
-interface Amount {
-  /** How many units this buyer can still reserve, has selected, and gets with a press. */
-  left: number;
-  chosen: number;
-  quantity: number;
-  /** Selects the item, or takes that back. */
-  toggle: () => void;
-}
-
-interface MainButton {
-  text: string;
-  /** For screen readers. Default: the text and the item's title. */
-  name?: string | undefined;
-  /** Without it, the text says why the buyer can do nothing. */
-  press?: () => void;
-  /** Whether the button reserves, now or later. */
-  reserves?: boolean;
-  /** Only for a button that selects the item. */
-  isOn?: boolean;
-}
-
-/** What the one button of an item says and does now. */
-function mainButton(
-  { id, title, soldOut, nextUnitsAt }: SaleItem,
-  { view: { phase, canReserve, busy }, purchase, waitlistState, hasOthers }: Props,
-  { left, chosen, quantity, toggle }: Amount,
-  { t, time }: Words,
-): MainButton {
-  const { later } = purchase;
-  // Units may come back until the buyer's turn.
-  const isGone = soldOut && later !== 'turn';
-  if (isGone && nextUnitsAt) return { text: t.moreAt(time(nextUnitsAt)) };
-  if (isGone && (!waitlistState || phase === 'paused' || left === 0)) return { text: t.soldOut };
-  if (isGone && waitlistState) {
-    if (waitlistState.waiting?.items.some(({ itemId }) => itemId === id)) return { text: t.onList };
-    return waitlistState.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => waitlistState.wish(id) };
-  }
-  if (left === 0 || purchase.isBarred) return { text: t.limitReached };
-  const isPressed = purchase.press?.of === id || (purchase.press?.of === selection && chosen > 0 && !hasOthers);
-  if (busy === 'reserving' && isPressed) return { text: t.buying, reserves: true };
-  if (later) {
-    const text = t.reserveLater[later];
-    // Beside other products, a press only selects, and the bar of the selection has the next step. Otherwise it also opens the login.
-    const isOn = chosen > 0 && (hasOthers || (purchase.isAsked && purchase.isLoggedIn));
-    const ask = (): void => purchase.buy(selection, [{ itemId: id, quantity }]);
-    const press = isOn || hasOthers ? toggle : ask;
-    return { text: isOn ? `✓ ${text}` : text, name: `${text}: ${title}`, press, reserves: true, isOn };
-  }
-  if (canReserve === null) return { text: phase === 'paused' ? t.phases.paused : t.notYet };
-  const press = (): void => purchase.buy(id, [{ itemId: id, quantity }]);
-  return { text: t.buy, name: t.buyItem(title), press, reserves: true };
+/** Why the last press on this button has failed, unless the buyer's state says it in another place. */
+function refusalBelow(itemId: string, { purchase, waitlistState, hasOthers }: Props): Refusal | null {
+  if (!hasOthers && ['size-gone', 'sold-out', 'lost'].includes(purchase.state.name)) return null;
+  const ofWaitlist = waitlistState?.refusal?.itemId === itemId ? waitlistState.refusal.why : null;
+  const refusal = purchase.refusalOf(itemId) ?? ofWaitlist ?? (hasOthers ? null : purchase.refusalOf(selection));
+  return refusal?.code === 'PRICE_CHANGED' ? null : refusal;
 }

@@ -1,7 +1,7 @@
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { Picture } from '../../look/picture.js';
+import { isUpright, Picture } from '../../look/picture.js';
+import { useSecondScript } from '../../scripts/scripts.js';
 import { useWords } from '../../texts/words.js';
 import { Pictures, type PicturesProps } from './pictures.js';
 
@@ -12,7 +12,7 @@ export function Gallery(props: PicturesProps): JSX.Element {
   const stage = useRef<HTMLDivElement>(null);
   const [current, setCurrent] = useState(0);
   const [large, setLarge] = useState<number | null>(null);
-  const zoom = useLater(large !== null, () => import('./zoom.js'));
+  const second = useSecondScript();
   const row = (): Element => stage.current!.firstElementChild!;
   // On a phone, pictures have their own widths. The row snaps to the nearest one.
   const step = (): number => (row().scrollWidth - row().clientWidth) / (urls.length - 1) || 1;
@@ -26,6 +26,7 @@ export function Gallery(props: PicturesProps): JSX.Element {
         ref={stage}
         class="stage"
         onScrollCapture={() => setCurrent(Math.round(row().scrollLeft / step()))}
+        onLoadCapture={fitToPhoto}
         onClick={enlarge}
       >
         <Pictures {...props} sizes="(min-width: 700px) 45vw, 100vw" />
@@ -51,9 +52,17 @@ export function Gallery(props: PicturesProps): JSX.Element {
           ))}
         </div>
       )}
-      {large !== null && zoom && (
-        <zoom.Zoom urls={urls} title={title} base={base} first={large} onClose={() => setLarge(null)} />
+      {large !== null && second && (
+        <second.Zoom urls={urls} title={title} base={base} first={large} onClose={() => setLarge(null)} />
       )}
     </div>
   );
+}
+
+/** Gives the stage the shape of its first photo, and that photo as a backdrop, so that an upright one gets no white bars. */
+function fitToPhoto({ target, currentTarget }: Event): void {
+  if (!(target instanceof HTMLImageElement) || target.previousElementSibling) return;
+  const { style } = currentTarget as HTMLElement;
+  style.setProperty('--shape', String(isUpright(target) ? target.naturalWidth / target.naturalHeight : 1));
+  style.setProperty('--photo', `url(${JSON.stringify(target.currentSrc)})`);
 }

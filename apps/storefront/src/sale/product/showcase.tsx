@@ -49,8 +49,10 @@ function ProductPage({ band, notes, offers, facts, children, ...buying }: Props)
   const { title, pictureUrls, head, picker, about } = useProduct({ ...buying, variants }, true);
   return (
     <div class="product-page" style={{ '--options': String(optionsOf(variants).size) }}>
-      <Gallery urls={pictureUrls} title={title} base={buying.pictureBase} isFirst />
-      {band}
+      <div class="hero">
+        <Gallery urls={pictureUrls} title={title} base={buying.pictureBase} isFirst />
+        {band}
+      </div>
       <div class="item" data-items={variants.map(({ id }) => id).join(' ')}>
         <div class="item-text">{head}</div>
         {picker}

@@ -1,12 +1,20 @@
 import type { JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LinkedText } from '../../look/linked-text.js';
-import { allowanceOf } from '../limits.js';
 import { BuyRow, type Buying } from './buy-row.js';
 import { Options } from './options.js';
 import { Price, Stock } from './price.js';
-import { nameOf, pictured, picturesOf, summaryOf, variantsWith, type Values, type Variants } from './products.js';
-import { useVariant } from './use-variant.js';
+import {
+  nameOf,
+  pictured,
+  picturesOf,
+  sizeOptionOf,
+  summaryOf,
+  swatchOptionOf,
+  type Values,
+  type Variants,
+} from './products.js';
+import { noValue, useVariant } from './use-variant.js';
 
 export interface ProductProps extends Buying {
   variants: Variants;
@@ -27,8 +35,11 @@ export interface ProductParts {
 
 /** @param isPage whether it is the only product of the sale */
 export function useProduct({ variants, pictureBase, ...buying }: ProductProps, isPage: boolean): ProductParts {
-  const { view, sale, purchase, rows } = buying;
-  const { values, missing, matches, show } = useVariant(variants, purchase.chosen);
+  const { view, sale, purchase, rows, waitlistState } = buying;
+  const { values, missing, matches, show } = useVariant(variants, [
+    ...purchase.chosen,
+    ...(waitlistState?.waiting?.items ?? []),
+  ]);
   const [isAsking, setAsking] = useState(false);
   const options = useRef<HTMLDivElement>(null);
   const model = pictured(variants, values);
@@ -43,7 +54,15 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
   const offer = { item, askForOption: missing ? askForOption : undefined };
   const onPick = (next: Values): void => {
     show(next);
-    followPick(variants, next, buying);
+    // Looking at another variant leaves a request as it is. It only ends the message about a failed one.
+    if (isPage && !rows && !purchase.isAsked) purchase.clear();
+  };
+  const shownId = isPage && !rows ? item?.id : undefined;
+  useLayoutEffect(() => void (isPage && purchase.setShownItem(shownId || undefined)), [shownId]);
+  const askForAnother = (): void => {
+    onPick(new Map(values).set(sizeOptionOf(variants) ?? swatchOptionOf(variants) ?? '', noValue));
+    setAsking(true);
+    options.current?.querySelector<HTMLElement>('.option:last-child label:not(.out, .absent) input')?.focus();
   };
   // Merchants often describe only one of the variants.
   const description = priced.description ?? variants.find((one) => one.description)?.description;
@@ -70,18 +89,11 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
             sizeGuideUrl={sale.sizeGuideUrl}
           />
         </div>
-        {rows ? rows.buy(offer) : !isOver && <BuyRow {...buying} {...offer} hasOthers={!isPage} />}
+        {rows
+          ? rows.buy(offer)
+          : !isOver && <BuyRow {...buying} {...offer} askForAnother={askForAnother} hasOthers={!isPage} />}
       </>
     ),
     about: [...texts].flatMap((text) => (text ? <LinkedText text={text} /> : [])),
   };
-}
-
-/** What a buyer has asked for follows the picked size, so that the turn reserves the size that the page shows. */
-function followPick(variants: Variants, values: Values, { view, sale, purchase, rows }: Buying): void {
-  const asked = purchase.chosen.find(({ itemId }) => variants.some(({ id }) => id === itemId));
-  const [next, other] = variantsWith(variants, values);
-  if (rows || !asked || !purchase.isAsked || !purchase.later || !next || other || next.soldOut) return;
-  const { left } = allowanceOf(next, sale, view.reservations);
-  if (left > 0) purchase.choose(next.id, Math.min(asked.quantity, left));
 }

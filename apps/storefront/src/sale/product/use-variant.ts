@@ -3,6 +3,9 @@ import { useStoredState } from '@floodgate/pages';
 import { useRef, useState } from 'preact/hooks';
 import { optionsOf, swatchOptionOf, valuesOf, variantsWith, type Values, type Variants } from './products.js';
 
+/** The value of an option whose pick the buyer has taken back. */
+export const noValue = '';
+
 export interface ShownVariant {
   values: Values;
   /** The first option for which the buyer has picked no value yet. */
@@ -23,11 +26,12 @@ export function useVariant(variants: Variants, chosen: readonly ReservationItem[
   selected.current = variants.find(({ id }) => chosen.some(({ itemId }) => itemId === id)) ?? selected.current;
   const [picked, setPicked] = useStoredState<[string, string][]>(`floodgate variant ${variants[0].id}`, []);
   const values = new Map([...(selected.current ? valuesOf(selected.current) : first), ...picked]);
+  for (const [name, value] of picked) if (value === noValue) values.delete(name);
   return {
     values,
     missing: [...optionsOf(variants).keys()].find((name) => !values.has(name)),
     matches: variantsWith(variants, values),
-    show: (next) => setPicked([...next]),
+    show: (next) => setPicked([...new Map([...picked, ...next])]),
   };
 }
 

@@ -1,10 +1,10 @@
 import { formatMoney, totalOf, type Raffle, type Sale, type SaleItem } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { isBinding } from '../../terms/binding.js';
-import { TermsNote } from '../../terms/terms-note.js';
+import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
 import type { Offer } from '../product/buy-row.js';
+import { useSecondScript } from '../../scripts/scripts.js';
 import { RaffleRefusal } from './raffle-refusal.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import { itemOf, unitsOf, type Stage } from './stage.js';
@@ -65,10 +65,10 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
     sale.collectBy &&
     t.collect(formatMoney(item.price, language), time(sale.collectBy), pickupPlaceOf(item, sale));
   const refusal = own?.refusal;
-  const price = useLater(refusal?.code === 'PRICE_CHANGED', () => import('../price-change/price-change-card.js'));
-  if (item && price && refusal?.code === 'PRICE_CHANGED')
+  const second = useSecondScript();
+  if (item && second && refusal?.code === 'PRICE_CHANGED')
     return (
-      <price.PriceChangeCard
+      <second.PriceChangeCard
         sale={sale}
         change={{ ...refusal, items }}
         bindingLabel={entry ? t.changeToOrder : t.enterToOrder}
@@ -93,7 +93,7 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
           </span>
         )}
       </button>
-      {binds && <TermsNote shop={sale.shop} />}
+      {binds && <TermsLinks shop={sale.shop} />}
       {refusal && <RaffleRefusal sale={sale} refusal={refusal} />}
     </div>
   );

@@ -1,5 +1,4 @@
 import type { Sale, SaleSession, SaleView } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Logins } from '../../login/logins.js';
@@ -10,11 +9,12 @@ import { Reminders } from '../../remind/reminders.js';
 import { useWords } from '../../texts/words.js';
 import { Dock } from '../dock.js';
 import { OutdatedBanner } from '../outdated-banner.js';
-import { OwnReservations } from '../own-reservations.js';
+import { isLoginCard, OwnReservations } from '../reservation/own-reservations.js';
 import { Showcase } from '../product/showcase.js';
 import { SaleLogin } from '../sale-login.js';
 import type { EmitStep } from '../sale-steps.js';
-import type { Purchase } from '../use-purchase.js';
+import type { Purchase } from '../request/use-purchase.js';
+import { useSecondScript } from '../../scripts/scripts.js';
 import { Chances, EnterRow } from './enter-row.js';
 import { RaffleEntryCard } from './raffle-entry-card.js';
 import { hasNoBeacon } from './outcome.js';
@@ -72,9 +72,9 @@ export function RafflePanel(props: Props): JSX.Element {
   return (
     <>
       <OutdatedBanner refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
-      <section class="sale raffle" data-stage={stage}>
+      <section class="sale raffle" data-stage={stage} data-state={purchase.state.name}>
         {isCardFirst && card}
-        <OwnReservations sale={sale} client={client} view={view} purchase={purchase} />
+        <OwnReservations sale={sale} logins={logins} view={view} purchase={purchase} />
         <RaffleShowcase {...props} raffle={raffle} stage={stage} entering={entering} card={!isCardFirst && card} />
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>
@@ -102,7 +102,7 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
     () => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: unitsOf(raffle, item) === 0 })) }),
     [sale, raffle],
   );
-  const login = <RaffleLogin {...props} />;
+  const login = !isLoginCard(purchase.state) && <RaffleLogin {...props} />;
   const isLoginFirst = !takesEntries(stage) || sale.acceptsCodes === true;
   return (
     <Showcase
@@ -171,10 +171,10 @@ function Invitation(props: Props & { stage: Stage; entering: Entering }): JSX.El
   const { entry, press, enter } = entering;
   const isRefused = press?.refusal?.code === 'NOT_ELIGIBLE';
   const isOffered = takesEntries(stage) && sale.acceptsCodes === true && (isRefused || entry === null);
-  const code = useLater(isOffered, () => import('../code-form.js'));
-  if (!code || !isOffered || !account) return null;
+  const second = useSecondScript();
+  if (!second || !isOffered || !account) return null;
   return (
-    <code.CodeForm
+    <second.CodeForm
       key={account}
       session={session}
       account={account}

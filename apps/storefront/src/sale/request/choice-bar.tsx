@@ -1,0 +1,180 @@
+import { describeState, formatMoney, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import { chargesOf, priceOf } from '@floodgate/contracts/charges';
+import type { JSX } from 'preact';
+import css from '../../look/sale/choice.css?inline';
+import dockCss from '../../look/sale/dock.css?inline';
+import { addStyles } from '../../look/styles.js';
+import { useSettled } from '../../look/use-settled.js';
+import { IncludedCharges } from '../../money/money-lines.js';
+import { isBinding } from '../../terms/binding.js';
+import { TermsLinks } from '../../terms/terms-links.js';
+import { useWords } from '../../texts/words.js';
+import { InclTax } from '../incl-tax.js';
+import { isOneProduct } from '../product/products.js';
+import { refusalIn } from '../refusal-in.js';
+import { sentencePlaces } from '../state/sentence-places.js';
+import type { Purchase } from './use-purchase.js';
+import { selection } from './use-reserving.js';
+import { useChoiceBarTexts } from './choice-bar-texts.js';
+
+addStyles(dockCss);
+addStyles(css);
+
+interface Props {
+  sale: Sale;
+  view: SaleView;
+  purchase: Purchase;
+}
+
+/**
+ * The selected items and their price. In a list, it also has the sentence about them and their button. On a product page, the band and
+ * the product have those.
+ */
+export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
+  const words = useWords();
+  const { t, language } = words;
+  const own = useChoiceBarTexts();
+  const { chosen, later, isAsked, isLoggedIn } = purchase;
+  const lines = chosen.flatMap(({ itemId, quantity }) =>
+    sale.items.filter(({ id }) => id === itemId).map((item) => ({ item, quantity })),
+  );
+  const priced = lines.map(({ item, quantity }) => ({ kind: item.kind, price: item.price.amount, quantity }));
+  const { amount, ...amounts } = priceOf(sale, priced);
+  const charges = chargesOf(amounts);
+  const currency = sale.items[0]?.price.currency ?? '';
+  const short = later === 'opening' ? undefined : lines.find(({ item, quantity }) => item.remaining < quantity)?.item;
+  const isWaiting = isAsked && isLoggedIn;
+  const binds = isBinding(sale, amount);
+  const isPage = isOneProduct(sale.items);
+  const isSettled = useSettled(String(isWaiting)) || !isWaiting;
+  return (
+    <div class={`choice ${isPage ? 'card' : ''}`}>
+      {!isPage && <Sentence sale={sale} purchase={purchase} short={short} />}
+      {short && (!isPage || short.remaining > 0) && <ShortItem item={short} purchase={purchase} />}
+      <ChosenLines lines={lines} purchase={purchase} />
+      <div class="dock-row">
+        <p class="sum" role="status">
+          <b>{formatMoney({ amount, currency }, language)}</b> <InclTax items={lines.map(({ item }) => item)} />{' '}
+          <IncludedCharges charges={charges} currency={currency} />
+        </p>
+        <button class="link" aria-disabled={!isSettled} onClick={() => isSettled && purchase.clear()}>
+          {isWaiting ? own.cancelRequest : own.clear}
+        </button>
+        {!isWaiting && !isPage && (
+          <MainButton view={view} purchase={purchase} isShort={!!short} mustPay={binds && amount > 0} />
+        )}
+        {binds && !isPage && (
+          <TermsLinks shop={sale.shop} lead={later && !isWaiting ? t.reserveLater[later] : undefined} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** What happens to the selected items. A buyer whose state is about an earlier order must also learn why they cannot be reserved. */
+function Sentence({ sale, purchase, short }: Omit<Props, 'view'> & { short: SaleItem | undefined }): JSX.Element {
+  const words = useWords();
+  const { state } = purchase;
+  const ofShort = short && ({ ...state, name: 'size-gone', item: short, isKept: purchase.isAsked } as const);
+  const about = sentencePlaces[state.name] === 'choice' ? state : ofShort;
+  const refusal = purchase.refusalOf(selection);
+  if (about || !refusal || refusal.code === 'PRICE_CHANGED')
+    return (
+      <p class="promise" role="status">
+        {about && describeState(about, words.language).sentence}
+      </p>
+    );
+  const refused = refusal.code === 'SOLD_OUT' && sale.items.find(({ id }) => id === refusal.itemId);
+  return (
+    <p class="fault" role="alert">
+      {refused && <bdi>{refused.title}: </bdi>}
+      {refusalIn(sale, refusal, words)}
+    </p>
+  );
+}
+
+interface LinesProps {
+  lines: readonly { item: SaleItem; quantity: number }[];
+  purchase: Purchase;
+}
+
+function ChosenLines({ lines, purchase }: LinesProps): JSX.Element {
+  const { t } = useWords();
+  return (
+    <ul class="chosen">
+      {lines.map(({ item: { id, title }, quantity }) => (
+        <li key={id}>
+          <span>
+            {quantity} × <bdi>{title}</bdi>
+          </span>
+          {lines.length > 1 && (
+            <button
+              class="link"
+              aria-label={`${t.remove}: ${title}`}
+              onClick={({ currentTarget }) => remove(id, purchase, currentTarget, false)}
+            >
+              ✕
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** @param mustPay the press places an order that the buyer has to pay */
+function MainButton({
+  view,
+  purchase,
+  isShort,
+  mustPay,
+}: Omit<Props, 'sale'> & { isShort: boolean; mustPay: boolean }): JSX.Element {
+  const { t } = useWords();
+  const own = useChoiceBarTexts();
+  const { chosen, press, later, isAsked, isLoggedIn } = purchase;
+  if (isAsked && !isLoggedIn)
+    return (
+      <button class="primary" onClick={() => purchase.buy(selection, chosen)}>
+        {t.logIn}
+      </button>
+    );
+  const isReserving = view.busy === 'reserving' && press?.of === selection;
+  const isReady = !view.busy && (later !== null || (view.canReserve !== null && !isShort));
+  const now = view.phase === 'paused' ? t.phases.paused : chosen.length > 1 ? own.reserveAll : own.reserveOne;
+  return (
+    <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
+      {isReserving ? t.buying : mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now}
+    </button>
+  );
+}
+
+/** What the buyer can do about a selected item of which too few units are left. */
+function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): JSX.Element {
+  const { t } = useWords();
+  const own = useChoiceBarTexts();
+  const { id, title, remaining } = item;
+  return (
+    <div class="short" role="group" aria-label={title}>
+      {remaining > 0 ? (
+        <button onClick={() => purchase.choose(id, remaining)}>{own.take(remaining)}</button>
+      ) : (
+        <button onClick={({ currentTarget }) => remove(id, purchase, currentTarget, true)}>{t.chooseAnother}</button>
+      )}
+      <button class="link" onClick={({ currentTarget }) => remove(id, purchase, currentTarget, false)}>
+        {t.remove}
+      </button>
+    </div>
+  );
+}
+
+/** Takes an item out of the choice. Its button disappears, so the focus goes to the rest of the choice, or to what can still be bought. */
+function remove(id: string, purchase: Purchase, button: HTMLElement, isForAnother: boolean): void {
+  const sale = button.closest('.sale');
+  purchase.choose(id, 0);
+  const free = 'button:not([aria-disabled="true"], :disabled)';
+  const places = [`[data-items~="${id}"] :is(input:not(:disabled), ${free})`, `.item ${free}`];
+  if (!isForAnother && purchase.chosen.length > 1) places.unshift('.choice .dock-row button:last-of-type');
+  const next = places.map((place) => sale?.querySelector<HTMLElement>(place)).find(Boolean);
+  next?.focus({ preventScroll: true });
+  if (isForAnother) next?.scrollIntoView({ block: 'center' });
+}

@@ -1,0 +1,36 @@
+import type { Client, Sale, SaleView } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { PriceChangeCard } from '../price-change/price-change-card.js';
+import { ReservationCard } from './reservation-card.js';
+import { ReservationList } from './reservation-list.js';
+import type { Purchase } from '../request/use-purchase.js';
+
+export interface ReservationsProps {
+  sale: Sale;
+  client: Client;
+  view: SaleView;
+  purchase: Purchase;
+}
+
+export function ReservationCards(props: ReservationsProps): JSX.Element {
+  const { sale, client, view, purchase } = props;
+  const nowMs = client.clock.now();
+  const { state } = purchase;
+  // A reservation that was refused for its price has never been an order.
+  const reservations = view.reservations.filter(({ priceChanged }) => !priceChanged);
+  return (
+    <>
+      {state.name === 'price-changed' && (
+        <PriceChangeCard
+          sale={sale}
+          change={state.change}
+          hasPlace={view.place?.state === 'waiting' || view.place?.state === 'called'}
+          onAccept={state.action && purchase.acceptPrice}
+        />
+      )}
+      <ReservationList reservations={reservations} nowMs={nowMs}>
+        {(reservation) => <ReservationCard key={reservation.id} {...props} reservation={reservation} />}
+      </ReservationList>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import type { BuyerState } from '@floodgate/client';
+
+/**
+ * Where the page says each state. Each has one place, so no two parts can contradict each other.
+ * - `phase`: the band's word for the sale's phase says it all.
+ * - `band`: a sentence in the band.
+ * - `choice`: in the band of a product page, or above the selected items of a list.
+ * - `button`: below the button that the buyer has pressed.
+ * - `card`: the heading of a card above the sale, which also has the main action.
+ */
+export const sentencePlaces: Record<BuyerState['name'], 'phase' | 'band' | 'choice' | 'button' | 'card'> = {
+  loading: 'phase',
+  raffle: 'phase',
+  upcoming: 'phase',
+  open: 'phase',
+  waiting: 'band',
+  'your-turn': 'band',
+  paused: 'band',
+  'on-waitlist': 'band',
+  'limit-reached': 'band',
+  'sold-out': 'band',
+  lost: 'band',
+  ended: 'band',
+  withdrawn: 'band',
+  'login-needed': 'choice',
+  'will-reserve': 'choice',
+  'size-gone': 'choice',
+  refused: 'button',
+  'price-changed': 'card',
+  reserving: 'card',
+  'to-pay': 'card',
+  confirming: 'card',
+  'to-collect': 'card',
+  paid: 'card',
+  released: 'card',
+  returned: 'card',
+  'login-expired': 'card',
+};

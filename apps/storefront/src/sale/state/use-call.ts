@@ -1,0 +1,31 @@
+import type { BuyerState } from '@floodgate/client';
+import { useEffect } from 'preact/hooks';
+import { useWords } from '../../texts/words.js';
+import { chime } from './chime.js';
+
+/** Calls a buyer who looks at another tab, by this tab's title and by a sound. */
+export function useCall(state: BuyerState): void {
+  const { t, time } = useWords();
+  const { name, place } = state;
+  function title(): string | null {
+    if (state.name === 'to-pay' && state.reservation.payBy) return t.payBy(time(state.reservation.payBy));
+    if (name === 'your-turn') return `● ${t.yourTurn}`;
+    return place?.number && place.ahead > 0 ? t.tabAhead(place.ahead) : null;
+  }
+  useTabTitle(title());
+  const mustAct =
+    ['your-turn', 'to-pay', 'to-collect', 'price-changed'].includes(name) || (name === 'size-gone' && !place);
+  useEffect(() => void (mustAct && chime()), [mustAct]);
+}
+
+/** Shows a text as the tab's title as long as it matters. */
+function useTabTitle(text: string | null): void {
+  useEffect(() => {
+    if (text === null) return undefined;
+    const before = document.title;
+    document.title = text;
+    return () => {
+      if (document.title === text) document.title = before;
+    };
+  }, [text]);
+}

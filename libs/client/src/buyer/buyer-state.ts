@@ -1,0 +1,205 @@
+import type { Refusal } from '../http/refusal.js';
+import { totalOf } from '../reserve/total.js';
+import { isRaffle, nextUnitsAt, type SaleView } from '../session/sale-view.js';
+import type { Money, MyReservation, ReservationItem, Sale, SaleItem, Wish } from '../types.js';
+import { isAhead, type Place } from '../waiting-line/place.js';
+import { allowanceOf } from './allowance.js';
+
+/** What only the page knows about its buyer. Leave out what your page does not have. */
+export interface BuyerFacts {
+  /** The platform's time: `client.clock.now()`. */
+  nowMs: number;
+  /** Default: `view.wanted`, as a request. */
+  choice?: BuyerChoice | null;
+  /** Why the last attempt to get the chosen items has failed. Default: `view.refusal`. */
+  refusal?: Refusal | null;
+  /** The buyer's entry on the waitlist. */
+  wish?: Wish | null;
+  /** Whether the limit of unpaid reservations allows no further one. */
+  isBarred?: boolean;
+  /** The number of the order for which a payment provider has sent the buyer to this page. */
+  returnedOrder?: string | null;
+  /** What the buyer had when the login ended. */
+  beforeLogout?: 'reservation' | 'request' | null;
+}
+
+/** The items that a buyer has selected. They are reserved together. */
+export interface BuyerChoice {
+  items: readonly ReservationItem[];
+  /** Whether it is a request: the buyer has asked the page to reserve the items at the turn. */
+  isAsked?: boolean;
+  /** The total that the page showed when the buyer asked. The order costs no more. */
+  maxTotal?: Money | null | undefined;
+}
+
+/** An order of these items costs `total`, but the buyer has accepted only `maxTotal`. */
+export interface PriceChange {
+  items: readonly ReservationItem[];
+  total: Money;
+  maxTotal: Money;
+}
+
+type Situation =
+  | { name: 'loading' | 'raffle' | 'upcoming' | 'waiting' | 'your-turn' | 'open' | 'paused' }
+  | { name: 'limit-reached' | 'sold-out' | 'lost' | 'ended' | 'withdrawn' }
+  | { name: 'login-needed' | 'will-reserve' }
+  | { name: 'size-gone'; item: SaleItem; isKept: boolean }
+  | { name: 'price-changed'; change: PriceChange }
+  | { name: 'refused'; refusal: Refusal }
+  | { name: 'on-waitlist'; wish: Wish }
+  | { name: 'reserving' | 'to-pay' | 'confirming' | 'to-collect' | 'paid' | 'released'; reservation: MyReservation }
+  | { name: 'returned'; orderNumber: string }
+  | { name: 'login-expired'; had: 'reservation' | 'request' };
+
+export type BuyerAction =
+  | 'reserve'
+  | 'request'
+  | 'log-in'
+  | 'choose-another'
+  | 'accept-price'
+  | 'join-waitlist'
+  | 'pay';
+
+/** Where a buyer stands in a sale. `docs/build/client.md` explains each name. */
+export type BuyerState = Situation & {
+  /** The one thing that the buyer should do next. Null: nothing. */
+  action: BuyerAction | null;
+  /** The place in the waiting line, while the buyer still waits in it for something. */
+  place: Place | null;
+  sale: Sale | null;
+  /** The selected items. */
+  chosen: readonly SaleItem[];
+};
+
+type Known = SaleView & Omit<BuyerFacts, 'refusal'> & { sale: Sale };
+
+/** After this time, the end of a reservation is no news to its buyer. */
+const newsMs = 10 * 60_000;
+
+/** The buyer's one state in a sale. What the buyer must do comes first, then what the buyer waits for or has, and last the sale's phase. */
+export function buyerState(view: SaleView, facts: BuyerFacts): BuyerState {
+  const { sale, wanted } = view;
+  if (!sale || view.phase === 'loading') return { name: 'loading', action: null, place: null, sale, chosen: [] };
+  const known: Known = { ...view, choice: wanted && { items: wanted, isAsked: true }, ...facts, sale };
+  const situation =
+    ofGuest(known) ?? ofPrice(known) ?? ofOpenOrder(known) ?? ofRequest(known) ?? ofPurchase(known) ?? ofSale(known);
+  const chosen = (known.choice?.items ?? []).flatMap(({ itemId }) => sale.items.find(({ id }) => id === itemId) ?? []);
+  return { ...situation, action: actionIn(situation, known), place: placeIn(situation, known), sale, chosen };
+}
+
+/** A guest's view has no reservations, so the page must say where they are. */
+function ofGuest({ isLoggedIn, returnedOrder, beforeLogout, phase }: Known): Situation | null {
+  if (isLoggedIn) return null;
+  if (returnedOrder) return { name: 'returned', orderNumber: returnedOrder };
+  if (!beforeLogout || (beforeLogout === 'request' && phase === 'ended')) return null;
+  return { name: 'login-expired', had: beforeLogout };
+}
+
+/** The gateway, the page or the order service may be the first to notice a higher price. */
+function ofPrice(known: Known): Situation | null {
+  const { sale, choice, refusal, reservations, busy, phase } = known;
+  if (busy === 'reserving' || phase === 'ended') return null;
+  const name = 'price-changed';
+  const { items = [], maxTotal } = choice ?? {};
+  if (refusal?.code === 'PRICE_CHANGED')
+    return { name, change: { items, total: refusal.total, maxTotal: refusal.maxTotal } };
+  const total = totalOf(sale, items);
+  if (total && maxTotal && total.amount > maxTotal.amount) return { name, change: { items, total, maxTotal } };
+  const [newest] = reservations;
+  if (!newest?.priceChanged || choice?.isAsked || !isNews(newest, known)) return null;
+  return { name, change: { items: newest.items, ...newest.priceChanged } };
+}
+
+function ofOpenOrder({ toPay, reservations }: Known): Situation | null {
+  if (toPay) return { name: 'to-pay', reservation: toPay };
+  const reservation = reservations.find(({ state, payment }) => state === 'QUEUED' || payment === 'confirming');
+  return reservation ? { name: reservation.state === 'QUEUED' ? 'reserving' : 'confirming', reservation } : null;
+}
+
+/** What the buyer has asked for and waits for, or why that has failed. */
+function ofRequest(known: Known): Situation | null {
+  const { choice, refusal, wish, phase, place, isLoggedIn } = known;
+  if (phase === 'ended') return null;
+  const item = shortItem(known);
+  if (choice?.isAsked && place?.state !== 'over') {
+    if (!isLoggedIn) return { name: 'login-needed' };
+    return item ? { name: 'size-gone', item, isKept: item.remaining === 0 } : { name: 'will-reserve' };
+  }
+  // Once the stock agrees with the refusal, the states that follow from the stock say more.
+  const isInStock = refusal?.code === 'SOLD_OUT' && (item || phase === 'sold-out');
+  if (refusal && !isInStock) return { name: 'refused', refusal };
+  return wish?.state === 'WAITING' ? { name: 'on-waitlist', wish } : null;
+}
+
+function ofPurchase({ reservations }: Known): Situation | null {
+  const reservation = reservations.find(({ state }) => state !== 'RELEASED');
+  return reservation ? { name: reservation.state === 'ORDERED' ? 'to-collect' : 'paid', reservation } : null;
+}
+
+function ofSale(known: Known): Situation {
+  const { sale, phase, place, reservations } = known;
+  if (isRaffle(sale)) return { name: 'raffle' };
+  if (phase === 'ended') return { name: sale.state === 'WITHDRAWN' ? 'withdrawn' : 'ended' };
+  if (phase === 'upcoming' || phase === 'paused') return { name: phase };
+  if (!mayBuyMore(known)) return { name: 'limit-reached' };
+  if (phase === 'sold-out') return { name: mayReturn(known) ? 'sold-out' : 'lost' };
+  const item = shortItem(known);
+  if (item) return { name: 'size-gone', item, isKept: false };
+  if (isAhead(place)) return { name: 'waiting' };
+  const [newest] = reservations;
+  if (newest && newest.reason !== 'cancelled-by-buyer' && isNews(newest, known))
+    return { name: 'released', reservation: newest };
+  return { name: place?.state === 'called' ? 'your-turn' : 'open' };
+}
+
+function actionIn(situation: Situation, { sale, phase, canReserve }: Known): BuyerAction | null {
+  const press = phase === 'upcoming' || canReserve === 'at-turn' ? 'request' : canReserve && 'reserve';
+  switch (situation.name) {
+    case 'to-pay':
+      return 'pay';
+    case 'returned':
+    case 'login-expired':
+    case 'login-needed':
+      return 'log-in';
+    case 'price-changed':
+      return press || sale.returns === 'list' ? 'accept-price' : null;
+    case 'size-gone':
+      return phase === 'open' && sale.items.some(({ soldOut }) => !soldOut) ? 'choose-another' : null;
+    case 'sold-out':
+      return press ?? (sale.returns === 'list' && !nextUnitsAt(sale) ? 'join-waitlist' : null);
+    case 'upcoming':
+    case 'waiting':
+    case 'your-turn':
+    case 'open':
+    case 'paused':
+    case 'refused':
+    case 'released':
+      return press;
+    default:
+      return null;
+  }
+}
+
+function placeIn({ name }: Situation, known: Known): Place | null {
+  const isWaiting = isAhead(known.place) && known.phase !== 'ended' && name !== 'on-waitlist' && mayBuyMore(known);
+  return isWaiting ? known.place : null;
+}
+
+/** The first selected item of which too few units are left. Units that return while the line is sold out go to the buyers ahead. */
+function shortItem({ sale, choice, phase }: Known): SaleItem | undefined {
+  if (phase === 'upcoming') return undefined;
+  for (const { itemId, quantity } of choice?.items ?? []) {
+    const item = sale.items.find(({ id }) => id === itemId);
+    if (item && phase === 'sold-out') return { ...item, remaining: 0, soldOut: true };
+    if (item && item.remaining < quantity) return item;
+  }
+  return undefined;
+}
+
+const mayBuyMore = (known: Known): boolean =>
+  !known.isBarred && known.sale.items.some((item) => allowanceOf(known, item) > 0);
+
+const mayReturn = ({ sale, place }: Known): boolean =>
+  place?.state !== 'over' && (isAhead(place) || nextUnitsAt(sale) !== null || sale.items.some(({ unpaid }) => unpaid));
+
+const isNews = ({ updatedAt }: MyReservation, { nowMs }: Known): boolean => nowMs - Date.parse(updatedAt) < newsMs;
