@@ -18,7 +18,7 @@ import {
 } from './manifests.js';
 import { monitoringPolicies } from './monitoring-policies.js';
 import { admits, mayReach } from './network.js';
-import { provideProgram, type Program } from './programs.js';
+import { provideProgram, type Program } from '../../tools/local-platform/src/infra/conda-programs.js';
 import { scrapingPolicies } from './scraping-policies.js';
 
 function run(program: Program, ...args: string[]): { status: number | null; output: string } {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { provideProgram, type Program } from './programs.js';
+import { provideProgram, type Program } from '../../tools/local-platform/src/infra/conda-programs.js';
 
 export const root = path.resolve(import.meta.dirname, '../..');
 export const overlays = ['dev', 'small', 'small-mail', 'staging', 'restored', 'prod', 'managed', 'cells'] as const;

@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { install } from '../../../tools/local-platform/src/infra/apt.js';
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
-import { provideProgram } from '../../deploy/programs.js';
+import { provideProgram } from '../../../tools/local-platform/src/infra/conda-programs.js';
 import { Containers } from '../../support/servers/containers.js';
 import { eventually } from '../../support/eventually.js';
 import type { Machine } from './fake-docker.js';

@@ -12,6 +12,7 @@ const packages = {
   helm: 'kubernetes-helm=4.2',
   'kube-apiserver': 'kubernetes-server=1.34',
   kubectl: 'kubernetes-client=1.34',
+  nginx: 'nginx=1.30',
 };
 export type Program = keyof typeof packages;
 
