@@ -57,6 +57,10 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ['no X-Forwarded-For', 'into X-Forwarded-For', () => (at.proxy.settings.addsClientAddress = false)],
   ],
   streams: [['a buffer', 'Turn off buffering', () => (at.proxy.settings.buffers = true)]],
+  cache: [
+    ['a copy of a private response', 'minimum TTL of 0', () => (at.proxy.settings.repeats = { '/v1/time': 1 })],
+    ['a copy that stays', 'obey max-age=1', () => (at.proxy.settings.repeats = { '/v1/sales': Infinity })],
+  ],
   uploads: [['a limit of 1 MB', 'client_max_body_size', () => (at.proxy.settings.bodyBytesMax = 1_048_576)]],
   'mail-server': [
     ['a wrong password', 'password in SMTP_URL', () => (at.mailConfig.SMTP_URL = at.mail.url.replace('the-', 'a-'))],
@@ -139,6 +143,15 @@ describe('floodgate doctor', () => {
     expect(new RegExp(`^failed +${check} .*\n +To do: .*`, 'm').exec(out)?.[0]).toContain(says);
     expect(out).not.toMatch(/\w-password/);
     expect(exit).toBe(1);
+  });
+
+  it.each([
+    ['No cache answers', { repeats: {} }],
+    ['for 14400 s instead of 1 s', { cachedHeaders: { 'cache-control': 'public, max-age=14400' } }],
+  ])('warns about the cache: %s', async (says, settings) => {
+    Object.assign(at.proxy.settings, settings);
+    const { exit, out } = await at.doctor();
+    expect([exit, /^warning +cache .*/m.exec(out)?.[0]]).toEqual([0, expect.stringContaining(says)]);
   });
 
   it('sends no token to a PUBLIC_URL that is not this installation, or not for staff', async () => {

@@ -173,6 +173,9 @@ export class FakeInstallation {
       LOGIN_CLIENT_ID: 'shop',
     });
     this.gateway = await startGateway(this.client, this.config);
+    this.gateway.clock.see(Date.now());
+    this.client.on('list-published', () => ({ sales: [], next: null }));
+    await this.gateway.catalogue.refresh();
     await this.gateway.app.listen(0, '127.0.0.1');
     this.gatewayUrl = await this.gateway.app.getUrl();
     // Set after the start, so that the tokens of this test need no audience.

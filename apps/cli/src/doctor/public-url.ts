@@ -2,6 +2,7 @@ import { findingsOf, type Finding, type View } from '@floodgate/contracts';
 import { requestOf } from '@floodgate/contracts/api';
 import { isLoopback } from '../gateway/connection.js';
 import type { Gateway } from '../gateway/gateway.client.js';
+import { examineCache } from './cache.js';
 import { examineClientAddress } from './client-address.js';
 import { readProbe, type ProbeResponse } from './read-probe.js';
 import { examineMerchantUpload, examineUpload } from './uploads.js';
@@ -39,6 +40,7 @@ export async function examinePublicUrl(
     // The gateway has no TLS of its own.
     examineClientAddress(probe, { localAddress, hasProxy: url.protocol === 'https:', isOnServer }),
     examineStream(response),
+    await examineCache(url, stop),
     await examineUpload(isForStaff ? gateway.at(url) : gateway),
     ...(merchantHost === null ? [] : [await examineMerchantUpload(url, merchantHost, stop)]),
   ];
