@@ -383,7 +383,8 @@ describe("the element in a shop's page", () => {
 
   it('tells developers which origin CORS_ORIGINS lacks', async () => {
     await start(scene(), shopPage(''));
-    await context.route('**/v1/**', (route) =>
+    // Every origin may read the sale itself.
+    await context.route(/\/v1\/(?!sales\/\w+\/(?:description|stock))/, (route) =>
       route.fulfill({ headers: { 'access-control-allow-origin': 'https://other.example' }, json: {} }),
     );
     const page = await open(shopUrl);

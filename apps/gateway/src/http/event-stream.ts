@@ -1,5 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply } from 'fastify';
+import { neverCached } from './caching.js';
 
 export const streaming = {
   heartbeatMs: 15_000,
@@ -39,7 +40,7 @@ export abstract class EventStream {
       ...(reply.getHeaders() as Record<string, string>),
       'content-type': 'text/event-stream; charset=utf-8',
       // Otherwise proxies that buffer or compress would hold the events back.
-      'cache-control': 'no-store, no-transform',
+      'cache-control': `${neverCached['cache-control']}, no-transform`,
       'x-accel-buffering': 'no',
     });
     response.flushHeaders();

@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { exposedHeaders, neverCached } from './caching.js';
 
 /**
  * Sent with every response: browsers must not guess its type, show it in a frame, run scripts in it or cache it. Does not
@@ -10,14 +11,13 @@ export const fixedHeaders = {
   'x-frame-options': 'DENY',
   'referrer-policy': 'no-referrer',
   'cross-origin-resource-policy': 'same-origin',
-  'cache-control': 'no-store',
+  ...neverCached,
 } as const;
 /** One year. Only in production, where TLS is certain. */
 const strictTransport = { 'strict-transport-security': 'max-age=31536000' };
 
 const allowedMethods = 'GET, POST, PUT, PATCH, DELETE';
 const allowedHeaders = 'authorization, content-type, idempotency-key, if-none-match, last-event-id, x-request-id';
-const exposedHeaders = 'etag, idempotency-replayed, retry-after, x-request-id';
 /**
  * How long a browser caches a preflight. Each browser shortens this day to its own maximum: Chromium 2 h, Safari 10
  * min.
@@ -50,7 +50,7 @@ export class BrowserHeaders {
       ...(origins.length > 0 ? { vary: 'origin' } : {}),
     };
     this.others = headerSet(headers);
-    // Never `*`, never with cookies, and never an origin that is not configured.
+    // Never with cookies, and never an origin that is not configured. Only `cachedFor` allows all origins.
     this.allowed = new Map(
       origins.map((origin) => [
         origin,

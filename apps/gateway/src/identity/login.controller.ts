@@ -1,4 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
+import { cachedFor } from '../http/caching.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
@@ -18,7 +19,7 @@ export class LoginController {
 
   @Operation('getLogin')
   getLogin(call: Call<'getLogin'>): typeof writtenByHandler {
-    return sendTagged(call, this.offer, { 'cache-control': 'public, max-age=300' });
+    return sendTagged(call, this.offer, cachedFor(300));
   }
 }
 

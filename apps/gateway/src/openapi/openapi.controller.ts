@@ -1,6 +1,7 @@
 import { Controller, Get, Res } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import type { FastifyReply } from 'fastify';
+import { cachedFor } from '../http/caching.js';
 import { renderApiPage, type ApiPage } from './api-page.js';
 import { servedDocument } from './served-document.js';
 import { ServedRoutes } from './served-routes.js';
@@ -37,8 +38,7 @@ export class OpenApiController {
       .headers({
         'content-type': 'text/javascript; charset=utf-8',
         'content-encoding': 'gzip',
-        'cache-control': 'max-age=3600',
-        vary: 'origin',
+        ...cachedFor(3_600),
       })
       .send(script);
   }

@@ -1,10 +1,11 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from '@jest/globals';
 import { fastify } from 'fastify';
+import { cachedFor } from '../http/caching.js';
 import { sendTagged, tagged } from './tagged-response.js';
 
 const long = tagged({ titles: Array.from({ length: 100 }, (_, at) => `Winter lights ${at}`) });
-const forAll = { 'cache-control': 'public, max-age=1' };
+const forAll = cachedFor(1);
 
 async function get(response: typeof long, cached: Record<string, string>, headers: Record<string, string>) {
   const server = fastify();
@@ -15,8 +16,8 @@ async function get(response: typeof long, cached: Record<string, string>, header
 }
 
 it('a long answer for everybody is compressed if the client accepts gzip', async () => {
-  const got = await get(long, { ...forAll, vary: 'authorization, origin' }, { 'accept-encoding': 'br, gzip' });
-  expect(got.headers).toMatchObject({ 'content-encoding': 'gzip', vary: 'accept-encoding, authorization, origin' });
+  const got = await get(long, forAll, { 'accept-encoding': 'br, gzip' });
+  expect(got.headers).toMatchObject({ 'content-encoding': 'gzip', vary: 'accept-encoding' });
   expect(got.rawPayload.length).toBeLessThan(long.text.length / 3);
   expect(gunzipSync(got.rawPayload).toString()).toBe(long.text);
   const kept = await get(long, forAll, { 'accept-encoding': 'gzip', 'if-none-match': long.etag });

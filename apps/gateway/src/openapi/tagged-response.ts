@@ -19,17 +19,11 @@ export function tagged(value: unknown): Tagged {
 const compressedMin = 1_400;
 const knownBodies = new WeakMap<Tagged, readonly Body[]>();
 
-/** @param cached the header `cache-control`, and `vary` if more than the origin matters */
+/** @param cached `cachedFor(…)` or `neverCached` */
 export function preparedJson(json: Tagged, cached: Readonly<Record<string, string>>): PreparedResponse {
   // Responses to one buyer are not compressed, because that would take time for each.
   const isCompressed = json.text.length >= compressedMin && (cached['cache-control'] ?? '').startsWith('public');
-  // Caches that keep the response must not give one origin's headers to another.
-  const vary = cached['vary'] ?? 'origin';
-  const headers = {
-    ...cached,
-    'content-type': 'application/json; charset=utf-8',
-    vary: isCompressed ? `accept-encoding, ${vary}` : vary,
-  };
+  const headers = { ...cached, 'content-type': 'application/json; charset=utf-8' };
   return new PreparedResponse(headers, isCompressed ? compressedBodies(json) : [plainBody(json)]);
 }
 

@@ -1,5 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, type ResponseOf as OperationResponse, type Refusal } from '@floodgate/contracts';
+import { cachedFor } from '../http/caching.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
@@ -29,7 +30,7 @@ export class PaymentProvidersController {
     const sale = await this.catalogue.find(path.saleId);
     if (isRefusal(sale)) return sale;
     const response = sale.collectByMs === undefined ? await this.providersFor(sale.currency) : { providers: [] };
-    return isRefusal(response) ? response : { ...accept(response), headers: { 'cache-control': 'public, max-age=60' } };
+    return isRefusal(response) ? response : { ...accept(response), headers: cachedFor(60) };
   }
 
   private async providersFor(currency: string): Cached['response'] {

@@ -104,7 +104,7 @@ describe('the files of storefront and console', () => {
       );
       const kept = ['content-length', 'content-type', 'content-encoding', 'etag', 'cache-control', 'vary'];
       expect(kept.map((name) => head!.headers[name])).toEqual(kept.map((name) => whole!.headers[name]));
-      expect([head!.body, head!.headers['vary']]).toEqual(['', 'accept-encoding, origin']);
+      expect([head!.body, head!.headers['vary']]).toEqual(['', 'accept-encoding']);
     }
   });
 
@@ -131,7 +131,7 @@ describe('the files of storefront and console', () => {
       ...browser,
       'if-none-match': `${home.headers.etag}`,
     });
-    expect([statusCode, body, headers['cache-control']]).toEqual([404, home.body, 'no-store']);
+    expect([statusCode, body, headers['cache-control']]).toEqual([404, home.body, 'private, no-store']);
     expect(headers['content-security-policy']).toBe(home.headers['content-security-policy']);
     const others = await Promise.all([
       get('/shoes/red'),
@@ -145,7 +145,7 @@ describe('the files of storefront and console', () => {
     'do not include %s',
     async (url) => {
       const response = await get(url);
-      expect([response.statusCode, response.headers['cache-control']]).toEqual([404, 'no-store']);
+      expect([response.statusCode, response.headers['cache-control']]).toEqual([404, 'private, no-store']);
     },
   );
 });

@@ -5,6 +5,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import type { SaleDocument } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { cachedFor, cachedForever, neverCached } from '../http/caching.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { PreparedResponse } from '../http/prepared-response.js';
@@ -19,12 +20,8 @@ const types: Record<string, string> = {
   '.svg': 'image/svg+xml',
 };
 
-/**
- * Files with a hash in their names never change. The other files refer to them, and are cached only shortly, so that a
- * new version is visible soon.
- */
-const cacheForever = 'public, max-age=31536000, immutable';
-const cacheShortly = 'public, max-age=30, stale-while-revalidate=3600, stale-if-error=86400';
+/** For files without a hash in their names, so that a new version is visible soon. */
+const cachedShortly = cachedFor(30, 'stale-while-revalidate=3600', 'stale-if-error=86400');
 
 const inOwnFrames = { 'x-frame-options': 'SAMEORIGIN' };
 
@@ -106,7 +103,7 @@ export class PageFiles {
       server.get<{ Params: { saleId: string } }>(url, { config: { outside: '/sale/*' } }, (request, reply) =>
         pageFor(this.catalogue.get(/^[\w~-]*/.exec(request.params.saleId)![0])).send(reply),
       );
-    this.missingPage = plain.withHeaders({ 'cache-control': 'no-store' });
+    this.missingPage = plain.withHeaders(neverCached);
   }
 }
 
@@ -135,7 +132,7 @@ function serveFolder(server: FastifyInstance, folder: string, base: string): Map
     const type = types[path.extname(name)];
     if (type === undefined || name === 'index.html' || name === previewFile) continue;
     const url = base + name.split(path.sep).join('/');
-    const headers = { 'content-type': type, 'cache-control': url.includes('/assets/') ? cacheForever : cacheShortly };
+    const headers = { 'content-type': type, ...(url.includes('/assets/') ? cachedForever : cachedShortly) };
     const file = storedFile(headers, builtBodies(path.join(folder, name)));
     const outside = url.replace(/^(\/[^/]+\/).*/, '$1*'); // The contract names folders, not each of their files.
     server.get(url, { config: { outside } }, (_request, reply) => file.send(reply));
@@ -159,7 +156,7 @@ function builtBodies(file: string): Bodies {
 }
 
 function pageOf(html: string, policy: string): PreparedResponse {
-  const headers = { 'content-type': htmlType, 'cache-control': cacheShortly, 'content-security-policy': policy };
+  const headers = { 'content-type': htmlType, ...cachedShortly, 'content-security-policy': policy };
   const bodies = { br: brotliCompressSync(html), gzip: gzipSync(html), identity: Buffer.from(html) };
   return storedFile(headers, Object.entries(bodies));
 }
@@ -169,9 +166,7 @@ function storedFile(headers: Record<string, string>, bodies: Bodies): PreparedRe
   return new PreparedResponse(
     {
       ...headers,
-      vary: 'accept-encoding, origin',
       // Pages of shops load the element `<floodgate-sale>` from this gateway. These files are the same for everybody.
-      'access-control-allow-origin': '*',
       'cross-origin-resource-policy': 'cross-origin',
     },
     bodies.map(([coding, bytes]) => ({ coding, bytes, etag: etagOf(bytes) })),

@@ -72,7 +72,7 @@ describe('an uploaded picture', () => {
     const file = jpeg('update');
     client.on('find-pictures', ({ names }) => ({ pictures: names.map((name) => ({ name, bytes: file.length })) }));
     client.on('read-picture', () => accept(file.toString('base64')));
-    const served = { rawPayload: file, headers: { 'cache-control': 'no-store' } };
+    const served = { rawPayload: file, headers: { 'cache-control': 'private, no-store' } };
     expect([await get(file), await get(file)]).toMatchObject([served, served]);
     expect(client.count('read-picture')).toBe(2);
   });
@@ -125,10 +125,10 @@ describe('an uploaded picture', () => {
 
   it('is served at once after a 404 or an outage, which no cache may keep', async () => {
     const file = jpeg('later');
-    expect(await get(file)).toMatchObject({ statusCode: 404, headers: { 'cache-control': 'no-store' } });
+    expect(await get(file)).toMatchObject({ statusCode: 404, headers: { 'cache-control': 'private, no-store' } });
     store(file);
     client.fail('read-picture-size', 'TIMEOUT');
-    expect(await get(file)).toMatchObject({ statusCode: 503, headers: { 'cache-control': 'no-store' } });
+    expect(await get(file)).toMatchObject({ statusCode: 503, headers: { 'cache-control': 'private, no-store' } });
     client.on('read-picture-size', () => accept(partOf(file, 0)));
     expect((await get(file)).statusCode).toBe(200);
   });

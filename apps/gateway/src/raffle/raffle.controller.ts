@@ -2,6 +2,7 @@ import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { Controller } from '@nestjs/common';
 import { hasRight, refuse, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
+import { cachedFor } from '../http/caching.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { codingsOf } from '../http/codings.js';
 import { Operation, writtenByHandler, type OperationResult, type Call } from '../openapi/operation.decorator.js';
@@ -34,8 +35,7 @@ export class RaffleController {
     if (!page.ok) return page;
     reply.headers({
       'content-type': 'application/json; charset=utf-8',
-      'cache-control': `public, max-age=${pageKeptMs / 1_000}, immutable`,
-      vary: 'accept-encoding, origin',
+      ...cachedFor(pageKeptMs / 1_000, 'immutable'),
     });
     if (codingsOf(request.headers['accept-encoding']).has('gzip'))
       reply.header('content-encoding', 'gzip').send(page.value);
@@ -87,7 +87,7 @@ const sendShared = (
   call: Parameters<typeof sendTagged>[0],
   response: Outcome<Tagged>,
 ): OperationResult | typeof writtenByHandler =>
-  response.ok ? sendTagged(call, response.value, { 'cache-control': 'public, max-age=1' }) : response;
+  response.ok ? sendTagged(call, response.value, cachedFor(1)) : response;
 
 /** Operations for staff have one code for all that is not found. */
 const forStaff = (response: OperationResult): OperationResult =>

@@ -7,6 +7,7 @@ import {
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
+import { cachedFor } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
@@ -34,7 +35,7 @@ export class ReminderController {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const available = this.refusalOf(document) === null && (await this.sendsReminders());
-    return { ...accept({ available }), headers: { 'cache-control': 'public, max-age=30' } };
+    return { ...accept({ available }), headers: cachedFor(30) };
   }
 
   @Operation('setReminder')

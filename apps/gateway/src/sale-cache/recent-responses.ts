@@ -1,4 +1,5 @@
 import { accept, refuse, type Outcome, type SaleDocument } from '@floodgate/contracts';
+import { cachedFor } from '../http/caching.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import type { RecentLanes } from './recent-lanes.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
@@ -11,7 +12,7 @@ import { preparedJson, tagged } from '../openapi/tagged-response.js';
 const reusedMs = 100;
 /** With the time of reuse, the stock in a response is at most a second old. */
 export const stockAgeMaxMs = 1_000 - reusedMs;
-export const cachedForASecond = { 'cache-control': 'public, max-age=1' };
+export const cachedForASecond = cachedFor(1);
 
 export type Recent = Outcome<PreparedResponse>;
 /** @returns null if the platform's time is not known yet */

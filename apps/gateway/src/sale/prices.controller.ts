@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { isRaffle, skuSchema, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
+import { cachedFor } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
 import { sendTagged, tagged } from '../openapi/tagged-response.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
@@ -26,7 +27,7 @@ export class PricesController {
       (sale) => sale.merchantId === merchantId && !sale.audience && !isRaffle(sale) && this.sales.sellsForSure(sale),
     );
     const items = skuIds.map((skuId) => ({ skuId, offer: this.offerOf(skuSchema.parse(skuId), open) }));
-    return sendTagged(call, tagged({ items }), { 'cache-control': 'public, max-age=1' });
+    return sendTagged(call, tagged({ items }), cachedFor(1));
   }
 
   /** The lowest price, if several sales sell the product. */

@@ -1,5 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { refuse, refuseField, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { cachedFor, neverCached } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
 import { Audiences } from '../entry/audience/audiences.js';
 import { sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
@@ -14,6 +15,8 @@ import { SaleSearch } from './sale-search.js';
 const reusedMs = 200;
 /** Callers can invent parameters. With more different answers than this, the older ones are dropped. */
 const responsesMax = 1_000;
+/** Short, because a pause must be visible within a second. A member of an audience gets another list. */
+const publicList = { ...cachedFor(1), vary: 'accept-encoding, authorization' };
 
 /** The public list of sales. */
 @Controller()
@@ -40,11 +43,7 @@ export class SaleListController {
     const request = { merchantId, activityId, found, own, ...pageQuery(query) };
     const response = own.size > 0 ? this.responseTo(request) : this.sharedResponse(request, query.q ?? null);
     if (isRefusal(response)) return response;
-    // Short, because a pause must be visible within a second. Private if the list has sales with an audience.
-    return sendTagged(call, response, {
-      vary: 'authorization, origin',
-      'cache-control': own.size > 0 ? 'private, no-store' : 'public, max-age=1',
-    });
+    return sendTagged(call, response, own.size > 0 ? neverCached : publicList);
   }
 
   private ownSales(accountId: string): ReadonlySet<SaleDocument> {

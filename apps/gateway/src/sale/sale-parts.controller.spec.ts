@@ -64,7 +64,7 @@ it('the description may be cached, and keeps its ETag while units are sold', asy
   const cachedFor = async (query: string) => (await get('getSaleDescription', { query })).headers['cache-control'];
   expect([await cachedFor(`?revision=${revision}`), await cachedFor('?revision=newer')]).toEqual([
     expect.stringContaining('max-age=60'),
-    'no-store',
+    'private, no-store',
   ]);
 });
 

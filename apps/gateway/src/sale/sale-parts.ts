@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { accept, refuse, type SaleDocument } from '@floodgate/contracts';
+import { cachedFor, neverCached } from '../http/caching.js';
 import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { RecentLanes } from '../sale-cache/recent-lanes.js';
@@ -11,7 +12,7 @@ import { preparedJson, tagged } from '../openapi/tagged-response.js';
 import { descriptionOf, saleStockOf } from './public-sale.js';
 
 /** After a failure of the platform, caches may still show what was on offer. */
-const cachedForAMinute = { 'cache-control': 'public, max-age=60, stale-while-revalidate=600, stale-if-error=86400' };
+const cachedForAMinute = cachedFor(60, 'stale-while-revalidate=600', 'stale-if-error=86400');
 
 interface Description {
   /** A digest of the content. */
@@ -64,7 +65,7 @@ export class SaleParts {
       const revision = tagged(content).etag.slice(3, -1);
       const json = tagged({ ...content, revision });
       const cached = preparedJson(json, cachedForAMinute);
-      description = { revision, cached, uncached: cached.withHeaders({ 'cache-control': 'no-store' }) };
+      description = { revision, cached, uncached: cached.withHeaders(neverCached) };
       this.descriptions.set(document, description);
     }
     return description;

@@ -123,7 +123,7 @@ describe('the stream of a reservation', () => {
       stream.response.headers['content-type'],
       stream.response.headers['cache-control'],
       stream.response.headers['x-request-id'],
-    ]).toEqual([200, 'text/event-stream; charset=utf-8', 'no-store, no-transform', expect.any(String)]);
+    ]).toEqual([200, 'text/event-stream; charset=utf-8', 'private, no-store, no-transform', expect.any(String)]);
     await eventually(() => expect(stream.ids()).toEqual([0]));
     move(view(1));
     await eventually(() => expect(stream.ids()).toEqual([0, 1]));

@@ -12,7 +12,6 @@ export async function blockedOrigin(client: Client, refusal: Refusal & { code: '
 
 /** To a script, a blocked origin looks like a failed network. But the gateway gives the element's script to every origin. */
 async function isBlocked(client: Client): Promise<boolean> {
-  if (typeof location === 'undefined' || new URL(client.url, location.href).origin === location.origin) return false;
   const script = await client.request('/floodgate-sale.js', { method: 'HEAD', anonymous: true });
   return !script.ok && script.status === 200 && !(await client.request('/v1/time', { anonymous: true })).ok;
 }

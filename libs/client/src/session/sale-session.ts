@@ -11,7 +11,7 @@ import { totalOf, type TotalOptions } from '../reserve/total.js';
 import { enterCode, getSale } from '../sales.js';
 import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
 import { isShown, onWake } from '../browser/wake.js';
-import { failedLoad } from './first-load.js';
+import { failedLoad, firstLoad } from './first-load.js';
 import { MyReservations, queued } from './my-reservations.js';
 import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
 import { nextStockLookMs } from './stock-pace.js';
@@ -266,7 +266,7 @@ class Session implements SaleSession {
 
   /** Loads the sale now, and regularly from then on. */
   private async look(): Promise<void> {
-    const response = await getSale(this.client, this.saleId);
+    const response = await (this.view.sale ? getSale : firstLoad)(this.client, this.saleId);
     if (this.subscribers.size === 0) return;
     if (!response.ok && !this.view.sale) return this.notLoaded(response);
     this.report('sale', response.ok ? null : response);

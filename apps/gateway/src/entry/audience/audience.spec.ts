@@ -107,13 +107,13 @@ describe('a sale with an audience', () => {
       const got = await callOperation(gateway.app, 'listSales', { headers });
       return [got.json.items.map(({ id }: { id: string }) => id), got.headers['cache-control'], got.headers['vary']];
     };
-    const publicList = [[open.saleId], 'public, max-age=1', 'authorization, origin'];
+    const publicList = [[open.saleId], 'public, max-age=1', 'accept-encoding, authorization'];
     expect(await list({})).toEqual(publicList);
     expect(await list(bearer('stranger', 'buyer'))).toEqual(publicList);
     expect(await list(bearer('member', 'buyer'))).toEqual([
       expect.arrayContaining([open.saleId, sale.saleId]),
       'private, no-store',
-      'authorization, origin',
+      undefined,
     ]);
   });
 

@@ -37,7 +37,7 @@ const create = (body: object) =>
 it('shows a new key once, and sends only its hash to promotion', async () => {
   gateway.client.on('create-api-key', () => accept(view));
   const { json, headers } = await create({ name: 'Till', rights: ['ship'], expiresAt: '2031-01-01T01:00:00+01:00' });
-  expect(headers['cache-control']).toBe('no-store');
+  expect(headers['cache-control']).toBe('private, no-store');
   expect(gateway.client.bodies('create-api-key')).toMatchObject([
     { hash: hashOf(json.secret), expiresAtMs: Date.UTC(2031, 0, 1) },
   ]);

@@ -29,7 +29,7 @@ export class ApiKeyController {
       ending: secret.slice(-4),
     });
     if (!created.ok) return created;
-    return { ok: true, value: { ...created.value, secret }, headers: { 'cache-control': 'no-store' } };
+    return { ok: true, value: { ...created.value, secret } };
   }
 
   @Operation('revokeApiKey')
