@@ -61,6 +61,7 @@ COPY LICENSE NOTICE deploy/health.mjs deploy/image/check-urls.mjs ./
 # `floodgate setup` writes the installation for one server from these.
 COPY deploy/make-secrets.mjs deploy/
 COPY deploy/server deploy/server
+COPY deploy/nginx deploy/nginx
 COPY deploy/alertmanager deploy/alertmanager
 COPY deploy/prometheus/prometheus.yaml deploy/prometheus/
 COPY deploy/prometheus/rules deploy/prometheus/rules

@@ -38,25 +38,45 @@ x-healthy: &healthy { condition: service_healthy }
 services:
   proxy:
     <<: *locked
-    image: caddy:2.11.2-alpine
-    command: [caddy, run, --config, /etc/caddy/Caddyfile]
-    mem_limit: 256m
-    cap_add: [NET_BIND_SERVICE]
-    tmpfs: [/tmp, /config]
+    image: nginx:1.30.4-alpine
+    entrypoint: [sh, /etc/proxy/start.sh]
+    # The number of connections follows from this limit.
+    mem_limit: 512m
+    # Its first process reads the key as root, and starts the workers as another user.
+    cap_add: [NET_BIND_SERVICE, CHOWN, SETUID, SETGID, KILL]
     networks: [front, public]
     # IPv4 only: Docker would hide all clients with IPv6 behind one address, and they would share its rate limit.
     ports: ['0.0.0.0:80:80', '0.0.0.0:443:443']
-    volumes: ['./config/proxy:/etc/caddy:ro', 'certificates:/data', 'backup-metrics:/metrics:ro']
+    volumes:
+      - ./config/proxy:/etc/proxy:ro
+      - certificates:/data:ro
+      - proxy-cache:/var/cache/nginx
+      - backup-metrics:/metrics:ro
+    environment:
+      SHOP_HOST: ${SHOP_HOST}
+    healthcheck: { <<: *check, test: [CMD, wget, -q, -O, '-', 'http://127.0.0.1:9180/ready'] }
+
+  certificates:
+    <<: *locked
+    image: caddy:2.11.2-alpine
+    command: [caddy, run, --config, /etc/caddy/Caddyfile]
+    mem_limit: 48m
+    # The image's program has this capability, and does not start without it.
+    cap_add: [NET_BIND_SERVICE]
+    tmpfs: [/tmp, /config]
+    networks: [public]
+    volumes: ['./config/certificates:/etc/caddy:ro', 'certificates:/data']
     environment:
       SHOP_HOST: ${SHOP_HOST}
       OWNER_MAIL: ${OWNER_MAIL}
-      GOMEMLIMIT: 200MiB
-    healthcheck: { <<: *check, test: [CMD, wget, -q, -O, '-', 'http://127.0.0.1:9180/ready'] }
+      GOMEMLIMIT: 32MiB
+    # The authority's challenge comes through the proxy.
+    depends_on: { proxy: *healthy }
 
   gateway:
     <<: *app
     command: [gateway]
-    mem_limit: 448m
+    mem_limit: 384m
     networks: [inside, front, outside]
     secrets: [AMQP_URL, JWT_SECRET, ENTRY_TOKEN_SECRET, RECEIPT_SECRET, MAIL_LOGIN_SECRET]
     environment:
@@ -64,6 +84,7 @@ services:
       HOST: 0.0.0.0
       PORT: '8080'
       PUBLIC_URL: https://${SHOP_HOST}
+      PICTURE_MEMORY_MB: ${PICTURE_MEMORY_MB:-64}
       STAFF_OPERATORS: ${OWNER_MAIL}
       # Docker chooses its networks from these. The proxy replaces the X-Forwarded-For of clients.
       TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
@@ -78,7 +99,7 @@ services:
     <<: *app
     command: [promotion]
     # Room for the process that decodes a picture. That process reads strangers' files, so it gets no way to the internet.
-    mem_limit: 640m
+    mem_limit: 608m
     networks: [inside]
     secrets: [AMQP_URL, DATABASE_URL]
     environment: { <<: *with-broker, DATABASE_URL_FILE: /run/secrets/DATABASE_URL }
@@ -87,7 +108,7 @@ services:
   seckill:
     <<: *app
     command: [seckill]
-    mem_limit: 256m
+    mem_limit: 224m
     secrets: [AMQP_URL, REDIS_URL]
     environment: { <<: *with-broker, REDIS_URL_FILE: /run/secrets/REDIS_URL }
     depends_on: { rabbitmq: *healthy, redis: *healthy }
@@ -111,7 +132,7 @@ services:
   fulfilment:
     <<: *app
     command: [fulfilment]
-    mem_limit: 224m
+    mem_limit: 192m
     secrets: [AMQP_URL, DATABASE_URL, RECIPIENT_KEYS]
     environment:
       <<: *with-broker
@@ -122,7 +143,7 @@ services:
   notification:
     <<: *app
     command: [notification]
-    mem_limit: 256m
+    mem_limit: 192m
     secrets: [AMQP_URL, DATABASE_URL, ALERTS_SECRET, SMTP_URL]
     environment:
       <<: *with-broker
@@ -234,7 +255,7 @@ services:
   prometheus:
     <<: *locked
     image: prom/prometheus:v3.5.0
-    mem_limit: 192m
+    mem_limit: 160m
     networks: [inside, front]
     command:
       - --config.file=/etc/prometheus/prometheus.yaml
@@ -250,7 +271,7 @@ services:
   alertmanager:
     <<: *locked
     image: prom/alertmanager:v0.28.1
-    mem_limit: 64m
+    mem_limit: 48m
     networks: [inside, outside]
     command:
       [--config.file=/etc/alertmanager/alertmanager.yaml, --storage.path=/alertmanager, --cluster.listen-address=]
@@ -265,10 +286,10 @@ networks:
   front: { internal: true }
   # The way to the payment provider, the mail server, webhooks, beacon and witness.
   outside: {}
-  # The proxy's ports, and its way to the certificate authority.
+  # The proxy's ports, and the way to the certificate authority.
   public: {}
 
-volumes: { certificates: {}, backup-metrics: {}, prometheus: {}, alertmanager: {}, sandbox: {} }
+volumes: { certificates: {}, proxy-cache: {}, backup-metrics: {}, prometheus: {}, alertmanager: {}, sandbox: {} }
 
 secrets:
   AMQP_URL: { file: ./secrets/AMQP_URL }

@@ -46,7 +46,10 @@ function configOf(name: string): Record<string, unknown> {
   const given = Object.entries<string>({ ...parseEnv(files.map(read).join('\n')), ...environment });
   const outside = (value: string): string =>
     value
-      .replaceAll(/\$\{(\w+)[^}]*\}/g, (_whole, variable: string) => settings[variable]!)
+      .replaceAll(
+        /\$\{(\w+)(?::-(\w+))?\}/g,
+        (_whole, variable: string, fallback: string) => settings[variable] ?? fallback,
+      )
       .replace(/^\/run\/payments\//, inside('secrets/payments/'))
       .replace(/^\/run\/secrets\/(.*)/, (whole, secret: string) =>
         mounted.includes(secret) ? inside(compose.secrets[secret].file) : whole,

@@ -1,5 +1,5 @@
 /**
- * @seconds 590
+ * @seconds 720
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -24,7 +24,7 @@ const codes = ['code-one', 'code-two', 'code-three'];
 const withCode = { state: 'FULFILLED', codes: [expect.stringMatching(/^code-/)] };
 /** The drill has no DNS, beacon or witness, so the doctor's other checks cannot pass. */
 const checksOfTheInstallation =
-  'services postgres redis broker public-url certificate client-address streams uploads mail-server alerts backup'.split(
+  'services postgres redis broker public-url certificate client-address streams cache uploads mail-server alerts backup'.split(
     ' ',
   );
 /** For a command that starts all containers, once or twice. */
@@ -150,7 +150,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
     const memory = await server.memory();
     writeFileSync(path.join(floodgateDir(), 'one-server-memory.json'), JSON.stringify(memory));
     // Nothing restarts a container here, so one that had passed its limit would be missing.
-    expect(Object.keys(memory)).toHaveLength(13);
+    expect(Object.keys(memory)).toHaveLength(14);
   }, 600_000);
 
   it(
@@ -247,6 +247,27 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       expect(seen).toContain(lineOfSecondVersion.trim());
       await eventually(() => shop.buy(buyer, sale));
       await eventually(async () => expect(await audit()).toMatchObject({ verdict: 'clean', items: [{ sold: 3 }] }));
+    },
+    startMs,
+  );
+
+  it(
+    'it goes back to the proxy of 1.0, and updates from there, with the same certificate',
+    async () => {
+      const file = path.join(
+        server.folder,
+        `volumes/certificates/caddy/certificates/local/${shopHost}/${shopHost}.crt`,
+      );
+      const certificate = readFileSync(file, 'utf8');
+      for (const [version, proxy] of [
+        [versions.released, 'Caddy'],
+        [versions.second, 'nginx'],
+      ] as const) {
+        await server.command(`update ${version} --force`);
+        const { status, headers } = await eventually(() => shop.call('GET', '/v1/sales'));
+        expect([status, headers.get('via') ?? headers.get('server')]).toEqual([200, expect.stringContaining(proxy)]);
+      }
+      expect(readFileSync(file, 'utf8')).toBe(certificate);
     },
     startMs,
   );

@@ -24,6 +24,7 @@ newest() {
 # Writes the metrics, which the proxy serves to Prometheus. $1: 1 if the last attempt has failed.
 report() {
   printf 'floodgate_backup_failed %s\nfloodgate_backup_timestamp_seconds %s\n' "$1" "$(newest)" > /metrics/backup.new
+  chmod 644 /metrics/backup.new
   mv /metrics/backup.new /metrics/backup.txt
 }
 

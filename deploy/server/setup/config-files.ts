@@ -26,9 +26,10 @@ export function configFiles(answers: Answers): Record<string, string> {
     'config/alertmanager/alertmanager.yaml': alertmanagerConfig(answers),
     'config/owner-channel': lines(`mailto:${answers['OWNER_MAIL']!}`),
     'config/payments.env': paymentSettings(answers),
-    'config/proxy/routes.caddy': lines(
+    'config/proxy/floodgate.conf.template': read('nginx/floodgate.conf.template'),
+    'config/proxy/floodgate/routes.conf': lines(
       '# Paths that do not lead to the gateway.',
-      ...(hasSandbox ? ['reverse_proxy /checkout/* sandbox-payment:8081'] : []),
+      ...(hasSandbox ? ['location /checkout/ { set $sandbox sandbox-payment:8081; proxy_pass http://$sandbox; }'] : []),
     ),
   };
 }

@@ -3,6 +3,14 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 /** Personal data reaches only those who may see it, and an erasure removes all of it. */
 export const personalDataMutants: readonly Mutant[] = [
   {
+    name: 'cdn-shares-orders',
+    guard: "a CDN that ignores `no-store` does not keep a buyer's responses",
+    file: 'apps/gateway/src/http/caching.ts',
+    find: "'private, no-store'",
+    replace: "'no-store'",
+    test: { path: 'test/e2e/caches.e2e-spec.ts', name: "no buyer sees another buyer's response" },
+  },
+  {
     name: 'phone-search-finds-strangers',
     guard: 'a phone number is compared as a whole, not only by its end',
     file: 'apps/fulfilment/src/recipient/recipient-finder.ts',

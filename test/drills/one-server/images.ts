@@ -1,4 +1,5 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
@@ -16,8 +17,16 @@ export interface Image {
   readonly options: readonly string[];
 }
 
-/** Versions of our image. The second has another file for the server, and in the third the order service does not start. */
-export const versions = { first: 'floodgate:first', second: 'floodgate:second', broken: 'floodgate:broken' } as const;
+/**
+ * Versions of our image. The second has another file for the server, and in the third the order service does not start.
+ * The last has the setup, the script and the proxy of the release 1.0, with today's services.
+ */
+export const versions = {
+  first: 'floodgate:first',
+  second: 'floodgate:second',
+  broken: 'floodgate:broken',
+  released: 'floodgate:released',
+} as const;
 export const lineOfSecondVersion = '# A line of the second version.\n';
 
 /** Like the official images, these begin as root, take over their folder, and go on as the server's user. */
@@ -42,7 +51,7 @@ const redis = `${asUser('redis', '/data')}; exec $as "$@"`;
  */
 export function prepareImages(
   folder: string,
-  { caddy, authorities }: { caddy: string; authorities: string },
+  { caddy, nginx, authorities }: { caddy: string; nginx: string; authorities: string },
 ): { images: Record<string, Image>; remove: () => void } {
   const ours = follow('deploy/image/Dockerfile', {}, builtStages(folder));
   const postgresVersion = Math.max(...readdirSync('/usr/lib/postgresql').map(Number));
@@ -69,6 +78,7 @@ export function prepareImages(
     return mount(path.join(folder, path.basename(file)), `/app/${file}`);
   };
   const limits = 'deploy/server/config/rabbitmq.conf';
+  const nginxFolder = path.resolve(realpathSync(nginx), '../..');
   const nobody = 65_534;
   const images = {
     [versions.first]: floodgate(),
@@ -76,6 +86,16 @@ export function prepareImages(
       ...replaced(limits, readFileSync(path.join(root, limits), 'utf8') + lineOfSecondVersion),
     ),
     [versions.broken]: floodgate(...replaced('dist/order/main.js', "throw new Error('this version is broken');")),
+    [versions.released]: floodgate(...mount(releasedServerFiles(folder), '/app/deploy/server')),
+    nginx: image(
+      0,
+      [],
+      ...mount(nginxFolder, nginxFolder),
+      '--env',
+      `PATH=${nginxFolder}/bin:/usr/bin:/bin`,
+      '--stop-signal',
+      'SIGQUIT',
+    ),
     caddy: image(
       0,
       [],
@@ -95,6 +115,12 @@ export function prepareImages(
 }
 
 const mount = (from: string, to: string): string[] => ['--volume', `${from}:${to}:ro`];
+
+function releasedServerFiles(folder: string): string {
+  const input = execFileSync('git', ['archive', '--prefix=released/', 'b19db84e:deploy/server'], { cwd: root });
+  execFileSync('tar', ['-x', '-C', folder], { input });
+  return path.join(folder, 'released');
+}
 
 /** The results of the Dockerfile's earlier stages, from the build of this clone. `node deploy/follow.mjs APP --one-image` runs those. */
 function builtStages(folder: string): Record<string, string> {

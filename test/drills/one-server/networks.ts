@@ -1,7 +1,9 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, type ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+
+import { spawnOwned } from '../../../tools/local-platform/src/process/owned-process.js';
 
 /** The part of a Compose file that describes its networks. */
 export interface NetworkPlan {
@@ -25,6 +27,7 @@ export class Networks {
   readonly server = `198.51.100.${this.link + 2}`;
   private readonly prefix = `fg${process.pid}`;
   private readonly namespaces: string[] = [];
+  private readonly nameServers: ChildProcess[] = [];
 
   constructor(
     private readonly plan: NetworkPlan,
@@ -43,7 +46,18 @@ export class Networks {
     return Object.fromEntries(services.map((service) => [service, this.connect(service, names)]));
   }
 
+  /** Plays Docker's name server for a service that does not read /etc/hosts. It knows only the names of that file. */
+  serveNames(service: string): void {
+    const hosts = `--addn-hosts=${path.join(this.folder, `${service}.hosts`)}`;
+    const server =
+      'dnsmasq --no-daemon --conf-file=/dev/null --no-resolv --no-hosts --bind-interfaces --listen-address=127.0.0.11';
+    const args = ['netns', 'exec', `${this.prefix}-${service}`, ...server.split(' '), hosts];
+    const logFile = path.join(this.folder, 'dnsmasq.log');
+    this.nameServers.push(spawnOwned({ command: 'ip', args, env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' }, logFile }));
+  }
+
   remove(): void {
+    for (const server of this.nameServers.splice(0)) server.kill();
     for (const name of this.namespaces.splice(0)) command(`ip netns delete ${name}`);
   }
 

@@ -26,6 +26,7 @@ export interface Ending {
 }
 
 const debianPackages = {
+  dnsmasq: 'dnsmasq-base',
   ip: 'iproute2',
   iptables: 'iptables',
   wget: 'wget',
@@ -66,7 +67,7 @@ export class OneServer {
     const authorities = this.inside('authorities.pem');
     writeFileSync(authorities, internet.certificate.cert);
     const caddy = provideProgram('caddy');
-    const { images, remove } = prepareImages(this.folder, { caddy, authorities });
+    const { images, remove } = prepareImages(this.folder, { caddy, nginx: provideProgram('nginx'), authorities });
     this.removeImages = remove;
     const fakes = Object.values(Internet.hosts).map((host) => [host, networks.internet]);
     const machine: Machine = {
@@ -76,6 +77,7 @@ export class OneServer {
       networks: networks.create({ ...Object.fromEntries(fakes), [shopHost]: networks.server }),
     };
     writeFileSync(this.inside('machine.json'), JSON.stringify(machine));
+    networks.serveNames('proxy');
     for (const name of ['bin', 'floodgate']) mkdirSync(this.inside(name));
     const program = `#!/bin/sh\nexec '${process.execPath}' '${path.join(import.meta.dirname, 'fake-docker.ts')}' "$@"\n`;
     writeFileSync(this.inside('bin/docker'), program, { mode: 0o755 });
@@ -106,13 +108,15 @@ export class OneServer {
     return output;
   }
 
-  /** Lets this test and new containers trust the authority that the proxy has made for itself. */
+  /** Lets this test and new containers trust the authority that Caddy has made for itself. */
   async trustProxy(): Promise<void> {
     const file = this.inside('volumes/certificates/caddy/pki/authorities/local/root.crt');
     const authority = await eventually(() => readFileSync(file));
     appendFileSync(this.inside('authorities.pem'), authority);
     await this.agent.destroy();
     this.agent = this.agentFor([authority]);
+    // The proxy needs a moment to find the new certificate.
+    await eventually(() => this.fetch(`https://${shopHost}/`, { method: 'HEAD' }));
   }
 
   /** Requests from the internet. Each goes to the server's public address, and checks the certificate. */

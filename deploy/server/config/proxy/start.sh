@@ -1,0 +1,58 @@
+#!/bin/sh
+# Starts nginx with as many connections as its memory allows, and gives it each new certificate.
+set -eu
+config=$(dirname "$0")
+generated=/tmp
+
+# Measured with TLS and HTTP/2. A connection includes its socket, and the reserve is for requests and handshakes under way.
+connection_kb=40
+reserve_kb=131072
+workers=2
+
+write_size() {
+  limit=$(cat /sys/fs/cgroup/memory.max 2> /dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes 2> /dev/null || echo max)
+  # Without a limit, the kernel says `max`, or a number with 19 digits.
+  if [ "$limit" = max ] || [ ${#limit} -gt 15 ]; then limit=$((512 * 1024 * 1024)); fi
+  connections=$(((limit / 1024 - reserve_kb) / connection_kb / workers))
+  if [ "$connections" -lt 50 ]; then
+    echo "the proxy needs a mem_limit well above $((reserve_kb / 1024))m" >&2
+    exit 1
+  fi
+  files=$(ulimit -H -n)
+  # A request may also have a file of the cache open.
+  if [ "$connections" -gt $((files / 2)) ]; then connections=$((files / 2)); fi
+  echo "worker_processes $workers; worker_rlimit_nofile $files; events { worker_connections $connections; }" > "$generated/size.conf"
+  echo "the proxy has room for $((connections * workers)) connections"
+}
+
+# Each authority has a folder, so the newest certificate counts. A renewal keeps the names, and changes only the checksum.
+certificate_settings() {
+  file=$(ls -t /data/caddy/certificates/*/"$SHOP_HOST/$SHOP_HOST.crt" 2> /dev/null | head -n 1)
+  key=${file%.crt}.key
+  echo "server_name $SHOP_HOST;"
+  if [ -s "$file" ] && [ -s "$key" ]; then
+    echo "ssl_certificate $file; ssl_certificate_key $key; # $(cat "$file" "$key" | cksum)"
+  else
+    echo 'ssl_reject_handshake on;'
+  fi
+}
+
+follow_certificate() {
+  while sleep 3 && kill -0 $$ 2> /dev/null; do
+    newest=$(certificate_settings)
+    [ "$newest" != "$settings" ] || continue
+    settings=$newest
+    echo "$settings" > "$generated/host.conf"
+    echo 'the proxy loads a new certificate'
+    kill -HUP $$
+  done
+}
+
+write_size
+# With `resolve`, nginx starts without the gateway, and follows it to a new address.
+sed -e 's|${GATEWAY}|gateway:8080 resolve max_fails=0|' -e 's|${PORT}|443 ssl|' -e 's|${CACHE_DIR}|/var/cache/nginx/public|' \
+  "$config/floodgate.conf.template" > "$generated/floodgate.conf"
+settings=$(certificate_settings)
+echo "$settings" > "$generated/host.conf"
+follow_certificate &
+exec nginx -e stderr -c "$config/nginx.conf"
