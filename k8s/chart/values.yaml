@@ -90,6 +90,14 @@ test:
   # `helm test` also calls https:// and the host. Turn it off if pods cannot reach the cluster's own public address.
   publicUrl: true
 
+cache:
+  # Puts nginx into each gateway's pod. It answers pages and polls, which are most of a crowd's requests. Not needed behind a CDN.
+  enabled: false
+  image: nginx:1.30.4-alpine
+  resources:
+    requests: { cpu: 250m, memory: 384Mi }
+    limits: { memory: 384Mi }
+
 # The policies apply only to the chart's pods, and refuse every connection that is not listed here.
 networkPolicy:
   enabled: true

@@ -135,6 +135,7 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
       .strictObject({ type: z.enum(['ClusterIP', 'NodePort', 'LoadBalancer']), annotations: texts })
       .partial()
       .optional(),
+    cache: z.strictObject({ enabled: z.boolean(), image: text.min(1), resources: kubernetesObject }).optional(),
     test: z.strictObject({ publicUrl: z.boolean() }).optional(),
     podSecurityContext: kubernetesObject.optional(),
     securityContext: kubernetesObject.optional(),

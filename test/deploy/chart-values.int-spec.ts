@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
@@ -141,6 +141,42 @@ describe('the values of the chart', () => {
     expect(mayReach(manifests, { labels: labelsOf('order') }, { namespace: 'data' }, 5432)).toBe(true);
     expect(mayReach(manifests, { labels: labelsOf('gateway') }, { namespace: 'data' }, 5432)).toBe(false);
     expect(admits(manifests, labelsOf('gateway'), { namespace: 'data' }, 8080)).toBe(false);
+  });
+});
+
+describe('the cache of the chart', () => {
+  let manifests: Manifest[];
+  beforeAll(() => void (manifests = minimalWith('cache.enabled=true', 'networkPolicy.ingressNamespace=ingress')));
+
+  it('gets the requests of the ingress controller, and the gateway trusts it', () => {
+    const { metadata, spec } = named(manifests, 'Deployment/gateway').spec.template;
+    const [{ targetPort }] = named(manifests, 'Service/gateway').spec.ports;
+    const targets = spec.containers.filter(({ ports }: Manifest) => ports[0].name === targetPort);
+    expect(targets).toMatchObject([{ name: 'cache', securityContext: spec.containers[0].securityContext }]);
+    const [{ containerPort }] = targets[0].ports;
+    expect(named(manifests, 'ConfigMap/cache').data['nginx.conf']).toContain(`listen ${containerPort};`);
+    expect(admits(manifests, metadata.labels, { namespace: 'ingress' }, containerPort)).toBe(true);
+    expect(settingsOf(manifests, 'gateway')['TRUSTED_PROXIES']).toMatch(/,127\.0\.0\.1$/);
+    expect(readFileSync(path.join(root, 'deploy/server/compose.yaml'), 'utf8')).toContain(
+      `image: ${targets[0].image}\n`,
+    );
+  });
+
+  it('has a configuration that nginx accepts', () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-chart-'));
+    const config: string = named(manifests, 'ConfigMap/cache').data['nginx.conf'];
+    try {
+      writeFileSync(
+        `${folder}/nginx.conf`,
+        config.replaceAll('/tmp', folder).replace('listen 8081', `listen unix:${folder}/socket`),
+      );
+      expect(run('nginx', '-t', '-g', 'user nobody nogroup;', '-e', 'stderr', '-c', `${folder}/nginx.conf`)).toEqual({
+        status: 0,
+        output: expect.stringContaining('successful'),
+      });
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
   });
 });
 

@@ -10,7 +10,7 @@ PORT: 8080
 FALLBACK_URLS: promotion=http://promotion:9464,seckill=http://seckill:9464,order=http://order:9464,fulfilment=http://fulfilment:9464,notification=http://notification:9464
 PUBLIC_URL: {{ $url | quote }}
 ORDER_LINK: {{ printf "%s/#/orders" $url | quote }}
-TRUSTED_PROXIES: {{ join "," .Values.trustedProxies | quote }}
+TRUSTED_PROXIES: "{{ join "," .Values.trustedProxies }}{{ if (.Values.cache).enabled }},127.0.0.1{{ end }}"
 MERCHANT_HOST: {{ .Values.host | quote }}
 {{- if .Values.ingress.enabled }}
 REDIRECT_HTTP: "true"

@@ -1,6 +1,7 @@
 {{- range $name, $service := .Values.services }}
 {{- $component := dict "root" $ "name" $name }}
 {{- $secrets := include "floodgate.secrets" $component | fromJson }}
+{{- $hasCache := and (eq $name "gateway") ($.Values.cache).enabled }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -43,7 +44,7 @@ spec:
           args: [{{ $name }}]
           ports:
             {{- if eq $name "gateway" }}
-            - { name: http, containerPort: 8080 }
+            - { name: {{ ternary "behind-cache" "http" $hasCache }}, containerPort: 8080 }
             {{- end }}
             - { name: internal, containerPort: 9464 }
           env:
@@ -77,6 +78,9 @@ spec:
           volumeMounts:
             - { name: secrets, mountPath: /run/secrets/floodgate, readOnly: true }
             {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraVolumeMounts") | indent 12 }}
+        {{- if $hasCache }}
+        {{- include "floodgate.cacheContainer" $ | nindent 8 }}
+        {{- end }}
       volumes:
         - name: secrets
           projected:
@@ -90,4 +94,7 @@ spec:
               - secret: { name: {{ quote $.Values.extraCa.name }}, items: [{ key: {{ quote $.Values.extraCa.key }}, path: ca.crt }] }
               {{- end }}
         {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraVolumes") | indent 8 }}
+        {{- if $hasCache }}
+        {{- include "floodgate.cacheVolumes" $ | nindent 8 }}
+        {{- end }}
 {{- end }}

@@ -25,9 +25,9 @@ spec:
     - from: {{ include "floodgate.peers" (dict "namespaces" (list $policy.monitoringNamespace) "pods" (list "floodgate-test")) }}
       ports: [{ protocol: TCP, port: 9464 }]
     {{- if eq $name "gateway" }}
-    # The ingress controller and `helm test`.
+    # The ingress controller and `helm test`. The cache's port is always open, so that turning it off loses no request.
     - from: {{ include "floodgate.peers" (dict "networks" $policy.ingressNetworks "namespaces" (list $policy.ingressNamespace) "pods" (list "floodgate-test")) }}
-      ports: [{ protocol: TCP, port: 8080 }]
+      ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 8081 }]
     {{- else }}
     # The HTTP fallback, while the broker is away.
     - from: {{ include "floodgate.peers" (dict "pods" $services) }}
@@ -76,7 +76,7 @@ spec:
   egress:
     {{- include "floodgate.dnsRule" . | nindent 4 }}
     - to: {{ include "floodgate.peers" (dict "pods" $services) }}
-      ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 9464 }]
+      ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 8081 }, { protocol: TCP, port: 9464 }]
     {{- if (.Values.test).publicUrl }}
     # The shop's public address, which may be in a private network.
     - to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [169.254.0.0/16] } }]
