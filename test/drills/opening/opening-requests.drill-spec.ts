@@ -56,7 +56,7 @@ describe("promise: the bench's visitors make the requests of the real storefront
         }),
       );
     } finally {
-      opening.close();
+      await opening.close();
       await chromium.close();
       await platform.stop();
     }

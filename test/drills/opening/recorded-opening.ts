@@ -4,6 +4,7 @@ import { Browser, type SentRequest } from '../../../tools/bench/src/opening/brow
 import { makeOpeningSale } from '../../../tools/bench/src/opening/opening-sale.js';
 import type { Storefront } from '../../../tools/bench/src/opening/storefront.js';
 import { recipient, Visitor, type Scene } from '../../../tools/bench/src/opening/visitor.js';
+import { InstalledEdge } from '../../../tools/local-platform/src/edge/installed-edge.js';
 import type { RunFile } from '../../../tools/local-platform/src/supervisor/run-file.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
@@ -34,6 +35,7 @@ export class RecordedOpening {
   private readonly api: Api;
   private readonly visitors: Visitor[] = [];
   private scene!: Scene;
+  private edge: InstalledEdge | undefined;
   private payments = 0;
 
   constructor(
@@ -47,6 +49,7 @@ export class RecordedOpening {
   /** Resolves when the winners are back from paying, and the losers know that they have lost. */
   async play(): Promise<void> {
     const { api, run, storefront, recordings } = this;
+    this.edge = await InstalledEdge.start({ gatewayUrl: run.gatewayUrl });
     expectStatus(200, await api.admin('operator', 'PUT', '/switches/line.reservations-per-second', { value: 2 }));
     const { sale, stage } = await makeOpeningSale(run, { units: 2, opensAtMs: Date.now() + opensInMs, drawSeconds });
     await stage.close();
@@ -76,12 +79,13 @@ export class RecordedOpening {
     );
   }
 
-  close(): void {
+  async close(): Promise<void> {
     for (const visitor of this.visitors) visitor.leave();
+    await this.edge?.stop();
   }
 
   private visit(recording: Recording): Promise<unknown> {
-    const browser = new Browser(this.scene.origin, this.visitors.length, {
+    const browser = new Browser(this.edge!, this.visitors.length, {
       sent: (request) => recording.requests.push(request),
       received: ({ path }, _status, text) => (recording.isOver ||= isLineOver(path, text)),
     });

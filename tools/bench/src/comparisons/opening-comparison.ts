@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 
+import { InstalledEdge } from '@floodgate/local-platform/edge/installed-edge.js';
 import type { Measurement } from '../measurement.js';
 import { count, percent, playOpening, type OpeningResult, type OpeningShape } from '../opening/play-opening.js';
 import { boundsOf, nextCrowd } from '../opening/search.js';
@@ -10,22 +11,29 @@ import { atLeast, times, type Comparison, type RoundOptions } from './comparison
 
 /** Real visitors arrive over minutes, and pay more slowly. So this opening is harder than a real one with as many visitors. */
 export const openingShape: OpeningShape = {
-  // With many more, the winners alone would fill a slow core, and the result would say nothing about the crowd.
-  units: 100,
+  units: 500,
+  sizes: 8,
   arrivalSeconds: 30,
   drawSeconds: 5,
   thinkMs: { least: 2_000, most: 6_000 },
 };
-const warmUp = { visitors: 400, units: 200, arrivalSeconds: 3, drawSeconds: 1, thinkMs: { least: 0, most: 1_000 } };
+const warmUp = {
+  visitors: 400,
+  units: 200,
+  sizes: 8,
+  arrivalSeconds: 3,
+  drawSeconds: 1,
+  thinkMs: { least: 0, most: 1_000 },
+};
 const firstCrowd = 3_000;
 /** No step begins after this time, so that two versions are measured within ten minutes. */
 const searchMs = 200_000;
-/** Files for other things than the visitors' connections: an event stream for each winner, the provider, logs. */
+/** Files for other things than the visitors' connections: the provider, logs. */
 const otherFiles = 1_000;
 /** Above this share of its core, the load generator delays requests and responses. */
 const generatorLoadMax = 0.9;
 
-/** Finds the largest crowd that the platform holds on one core, without a cache in front of it. */
+/** Finds the largest crowd that the platform and the proxy of one server hold together on one core. */
 export const opening: Comparison = {
   name: 'opening',
   title: `Opening: the largest crowd that buys all ${openingShape.units} units, with 99 % of all responses within a second`,
@@ -41,19 +49,30 @@ export const opening: Comparison = {
       { must: 1, stretch: 3 },
     ),
   ],
-  measure: ({ floodgate }, _name, options) =>
-    pinned(floodgate.roots, () => search(floodgate, options), [floodgate.providerPid]),
+  measure: async ({ floodgate }, _name, options) => {
+    const edge = await InstalledEdge.start({ gatewayUrl: floodgate.run.gatewayUrl });
+    try {
+      const roots = { ...floodgate.roots, proxy: edge.pid };
+      return await pinned(roots, () => search(floodgate, edge, options), [floodgate.providerPid]);
+    } finally {
+      await edge.stop();
+    }
+  },
 };
 
-async function search(subject: FloodgateSubject, { visitors, signal, note }: RoundOptions): Promise<Measurement> {
+async function search(
+  subject: FloodgateSubject,
+  edge: InstalledEdge,
+  { visitors, signal, note }: RoundOptions,
+): Promise<Measurement> {
   const untilMs = performance.now() + searchMs;
-  const filesMax = Math.min(openFilesMaxOf(process.pid), openFilesMaxOf(subject.roots['gateway']!));
+  const filesMax = openFilesMaxOf(process.pid);
   const limits = { least: 2 * openingShape.units, most: filesMax - otherFiles };
   if (visitors !== null && (visitors < limits.least || visitors > limits.most))
     throw new Error(
       `--visitors must be from ${limits.least} to ${limits.most}, with ${filesMax} open files (ulimit -n)`,
     );
-  const common = { storefront: await loadStorefront(subject.checkout), signal, note };
+  const common = { edge, storefront: await loadStorefront(subject.checkout), signal, note };
   note(`opening · warming up ${subject.checkout}`);
   const { audit } = await playOpening(subject, { ...common, ...warmUp });
   if (audit !== 'clean') throw new Error(`after the warm-up, the audit is ${audit}`);
@@ -114,6 +133,7 @@ function lineOf(result: OpeningResult): string {
     `${count(held.count)} waited for lower numbers, p99 ${count(Math.round(held.ms.p99))} ms`,
     ...[...failures].map(([status, all]) => `${count(all)} × ${status === 0 ? 'no response' : status}`),
     `platform ${percent(load.platformPeak)}, generator ${percent(load.generatorPeak)}`,
+    `proxy ${Math.round(result.memoryBytes['proxy']! / 2 ** 20)} MiB`,
     `audit ${audit}`,
   ].join(' · ');
 }

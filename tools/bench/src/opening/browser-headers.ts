@@ -3,7 +3,6 @@ export type Destination = 'document' | 'script' | 'image' | 'empty';
 
 /** The headers that Chrome on a phone adds to every request. The gateway has to read them all. */
 const always = [
-  'Connection: keep-alive',
   'sec-ch-ua-platform: "Android"',
   'User-Agent: Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/156.0.0.0 Mobile Safari/537.36',
   'sec-ch-ua: "Chromium";v="156", "Google Chrome";v="156", "Not-A.Brand";v="99"',
@@ -30,13 +29,24 @@ const own: Readonly<Record<Destination, readonly string[]>> = {
   empty: ['Sec-Fetch-Site: same-origin', 'Sec-Fetch-Mode: cors'],
 };
 
-const lines = Object.fromEntries(
-  Object.entries(own).map(([destination, headers]) => [
-    destination,
-    [...always, ...headers, `Sec-Fetch-Dest: ${destination}`, ''].join('\r\n'),
-  ]),
-);
+const linesOf = (destination: Destination): string[] => [
+  ...always,
+  ...own[destination],
+  `Sec-Fetch-Dest: ${destination}`,
+];
 
-/** A browser's header lines for a request, each with its line break. */
+/** A browser's header lines for a request with HTTP/1.1, each with its line break. */
 export const browserHeaders = (host: string, destination: Destination): string =>
-  `Host: ${host}\r\n${lines[destination]}`;
+  [`Host: ${host}`, 'Connection: keep-alive', ...linesOf(destination), ''].join('\r\n');
+
+function byName(destination: Destination): Record<string, string> {
+  const pairs = linesOf(destination).map((line) => line.split(': '));
+  return Object.fromEntries(pairs.map(([name, value]) => [name!.toLowerCase(), value!]));
+}
+
+export const http2Headers: Readonly<Record<Destination, Record<string, string>>> = {
+  document: byName('document'),
+  script: byName('script'),
+  image: byName('image'),
+  empty: byName('empty'),
+};

@@ -17,6 +17,8 @@ const openForMs = 3_600_000;
 
 export interface OpeningTerms {
   readonly units: number;
+  /** The units are spread evenly over them. Default: 1, for a product without a choice. */
+  readonly sizes?: number;
   readonly opensAtMs: number;
   /** The places are drawn this long before the opening. */
   readonly drawSeconds: number;
@@ -42,7 +44,7 @@ export async function makeOpeningSale(run: RunFile, terms: OpeningTerms): Promis
   };
 }
 
-const saleInput = ({ units, opensAtMs }: OpeningTerms): InputOf<'createSale'>['body'] => ({
+const saleInput = ({ units, sizes = 1, opensAtMs }: OpeningTerms): InputOf<'createSale'>['body'] => ({
   title: 'The new lamp',
   merchantId,
   mode: 'race',
@@ -53,16 +55,16 @@ const saleInput = ({ units, opensAtMs }: OpeningTerms): InputOf<'createSale'>['b
   challenge: 'none',
   recipient: 'address',
   shipping: { fee: { amount: 490, currency }, countries: ['GB'] },
-  items: [
-    {
-      // Each sale has a new SKU, because warehouse stock outlives a sale.
-      skuId: `LAMP.${opensAtMs.toString(36)}`,
-      title: 'Lamp',
-      description: 'A lantern of brass and glass for the table or the garden. It burns for eight hours.',
-      imageUrl: '/pictures/lantern.svg',
-      kind: 'goods',
-      price: { amount: price, currency },
-      quota: units,
-    },
-  ],
+  items: Array.from({ length: sizes }, (_, nth) => ({
+    // Each sale has a new SKU, because warehouse stock outlives a sale.
+    skuId: `LAMP-${nth}.${opensAtMs.toString(36)}`,
+    ...(sizes === 1
+      ? { title: 'Lamp' }
+      : { product: 'Lamp', options: [{ name: 'Size', value: `${20 + 5 * nth} cm` }] }),
+    description: 'A lantern of brass and glass for the table or the garden. It burns for eight hours.',
+    imageUrl: '/pictures/lantern.svg',
+    kind: 'goods',
+    price: { amount: price, currency },
+    quota: Math.floor((units + nth) / sizes),
+  })),
 });

@@ -57,7 +57,7 @@ describe('the response times of a crowd', () => {
 it('the line that a crowd sees shows who was overtaken, and who was late', () => {
   const line = new SeenLine();
   for (const [at, status] of [409, null, 202, 409].entries()) {
-    const observer = line.observer(() => at + 1, new ResponseTimes());
+    const observer = line.observer(() => at + 1, 'item', new ResponseTimes());
     observer.received({ method: 'GET', path: '/line', headers: {} }, 200, '{"counter":9}', 1);
     if (status === null) continue;
     observer.sent(reservation);

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+import type { InstalledEdge } from '@floodgate/local-platform/edge/installed-edge.js';
 import type { Latency } from '@floodgate/platform/load';
 import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import { startMeter, totalUs, type Measurement } from '../measurement.js';
@@ -16,6 +17,7 @@ import { Visitor, type Scene } from './visitor.js';
 /** Everything about an opening but the size of its crowd. */
 export interface OpeningShape {
   readonly units: number;
+  readonly sizes: number;
   /** The visitors arrive evenly during this time before the opening. */
   readonly arrivalSeconds: number;
   readonly drawSeconds: number;
@@ -25,6 +27,7 @@ export interface OpeningShape {
 
 export interface OpeningPlan extends OpeningShape {
   readonly visitors: number;
+  readonly edge: InstalledEdge;
   readonly storefront: Storefront;
   readonly signal: AbortSignal;
   readonly note: (line: string) => void;
@@ -32,7 +35,7 @@ export interface OpeningPlan extends OpeningShape {
 
 export interface OpeningResult extends Pick<Measurement, 'seconds' | 'cpuUs' | 'memoryBytes' | 'audit'> {
   readonly visitors: number;
-  /** Whether all units were paid, 99 % of the responses took less than a second, and the audit is clean. */
+  /** Whether all units were paid, 99 % of the responses took less than a second, the proxy fits its memory, and the audit is clean. */
   readonly isHeld: boolean;
   readonly paid: number;
   readonly requests: number;
@@ -67,13 +70,14 @@ const sampleMs = 5_000;
 export async function playOpening(subject: FloodgateSubject, plan: OpeningPlan): Promise<OpeningResult> {
   const opensAtMs = Date.now() + preparationMs + plan.arrivalSeconds * 1_000;
   const { sale, stage, audit, closeSale } = await makeOpeningSale(subject.run, { ...plan, opensAtMs });
-  const opening = new Opening(subject, plan, { id: sale.id, itemId: sale.items[0]!.id, opensAtMs });
+  const opening = new Opening(subject, plan, { id: sale.id, itemIds: sale.items.map(({ id }) => id), opensAtMs });
   try {
     const played = await opening.play().finally(() => opening.close());
     plan.signal.throwIfAborted();
     const verdict = await audit();
     await closeSale();
-    const isHeld = played.paid === plan.units && played.slowShare <= slowShareMax && verdict === 'clean';
+    const fits = played.memoryBytes['proxy']! <= plan.edge.memoryBytes;
+    const isHeld = fits && played.paid === plan.units && played.slowShare <= slowShareMax && verdict === 'clean';
     return { ...played, audit: verdict, isHeld };
   } finally {
     await stage.close();
@@ -85,7 +89,7 @@ class Opening {
   private readonly visitors: Visitor[] = [];
   private readonly line = new SeenLine();
   private readonly provider: Browsers;
-  private readonly scene: Scene;
+  private readonly scene: Omit<Scene, 'itemId'>;
   private paid = 0;
   private failure: Error | null = null;
   private isClosed = false;
@@ -93,7 +97,7 @@ class Opening {
   constructor(
     private readonly subject: FloodgateSubject,
     private readonly plan: OpeningPlan,
-    private readonly sale: { readonly id: string; readonly itemId: string; readonly opensAtMs: number },
+    private readonly sale: { readonly id: string; readonly itemIds: readonly string[]; readonly opensAtMs: number },
   ) {
     const { least, most } = plan.thinkMs;
     const think = (): Promise<void> => pause(least + Math.random() * (most - least));
@@ -102,7 +106,6 @@ class Opening {
       storefront: plan.storefront,
       origin: subject.origin,
       saleId: sale.id,
-      itemId: sale.itemId,
       typeAddress: think,
       payAt: async (redirectUrl) => {
         await think();
@@ -117,8 +120,9 @@ class Opening {
     const { opensAtMs } = this.sale;
     await pause(Math.max(0, opensAtMs - plan.arrivalSeconds * 1_000 - Date.now()));
     const startedAtMs = Date.now();
-    const used = startMeter(this.subject.roots);
-    const sample = startSampling(this.subject.roots);
+    const roots = { ...this.subject.roots, proxy: plan.edge.pid };
+    const used = startMeter(roots);
+    const sample = startSampling(roots);
     const samples: (Sample & { readonly atMs: number })[] = [];
     let endsAtMs = opensAtMs + soldWithinMs;
     for (let nowMs = startedAtMs; nowMs < endsAtMs && !plan.signal.aborted; nowMs = Date.now()) {
@@ -130,7 +134,9 @@ class Opening {
       if (nowMs >= startedAtMs + (samples.length + 1) * sampleMs) {
         samples.push({ ...sample(), atMs: nowMs });
         this.showProgress(samples.at(-1)!);
-        if (times.slow > Math.max(plan.visitors, hopelessCount) && times.slow > times.requests * hopelessShare) break;
+        // A sale cannot be closed before it has opened.
+        const isHopeless = times.slow > Math.max(plan.visitors, hopelessCount, times.requests * hopelessShare);
+        if (isHopeless && nowMs > opensAtMs + sampleMs) break;
       }
       await pause(tickMs);
     }
@@ -163,8 +169,9 @@ class Opening {
   private arrive(): void {
     const nth = this.visitors.length;
     const token = signToken(this.subject.run.jwtSecret, `${this.sale.id}-${nth}`, ['buyer']);
-    const observer = this.line.observer(() => visitor.number, this.times);
-    const visitor: Visitor = new Visitor(this.scene, new Browser(this.scene.origin, nth, observer), token);
+    const itemId = this.sale.itemIds[nth % this.plan.sizes]!;
+    const observer = this.line.observer(() => visitor.number, itemId, this.times);
+    const visitor: Visitor = new Visitor({ ...this.scene, itemId }, new Browser(this.plan.edge, nth, observer), token);
     this.visitors.push(visitor);
     visitor.visit().then(
       (outcome) => (this.paid += Number(outcome === 'paid')),

@@ -4,25 +4,26 @@ import { isReservation, type Observer } from './browser.js';
 interface Seen {
   /** Null while the visitor has none. */
   readonly numberOf: () => number | null;
+  readonly itemId: string;
   askedAtMs: number;
   hasUnit: boolean;
 }
 
-/** What the visitors of a sale with one item see of its waiting line. */
+/** What the visitors of a sale see of its waiting line. */
 export class SeenLine {
   private readonly looks: CounterLook[] = [];
   private readonly visitors: Seen[] = [];
 
   /** How many visitors have no unit although a higher number has one. The `late` ones had not asked in time after their call. */
   get passed(): { overtaken: number; late: number } {
-    const buyers = this.visitors.map((seen) => ({ ...seen, number: seen.numberOf() ?? Infinity, itemId: '' }));
+    const buyers = this.visitors.map((seen) => ({ ...seen, number: seen.numberOf() ?? Infinity }));
     const { overtaken, late } = passedBuyers(buyers, this.looks);
     return { overtaken: overtaken.length, late: late.length };
   }
 
   /** Observes one visitor. @param next hears of all requests too */
-  observer(numberOf: Seen['numberOf'], next: Observer): Observer {
-    const seen = { numberOf, askedAtMs: Infinity, hasUnit: false };
+  observer(numberOf: Seen['numberOf'], itemId: string, next: Observer): Observer {
+    const seen = { numberOf, itemId, askedAtMs: Infinity, hasUnit: false };
     this.visitors.push(seen);
     return {
       sent: (request) => {

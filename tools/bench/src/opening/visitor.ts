@@ -2,7 +2,7 @@ import type { Client, KeyStore, SaleSession, SaleView, ServerClock } from '@floo
 import type { Browser } from './browser.js';
 import type { Moment, Storefront } from './storefront.js';
 
-/** What all visitors of an opening share. */
+/** What a visitor finds, and the item that the visitor wants. */
 export interface Scene {
   readonly storefront: Storefront;
   readonly origin: URL;
