@@ -104,6 +104,10 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
     expect(login.status).toBe(404);
   });
 
+  it('the proxy sizes itself by the memory limit of its container', async () => {
+    expect(await server.command('logs proxy')).toContain('room for 9830 connections');
+  });
+
   it('the doctor finds certificate, proxy, alerts and backup in order', async () => {
     const examine = async (): Promise<void> => {
       const { output } = await server.shell(`${commandsOf('Install')[3]!} --json`);

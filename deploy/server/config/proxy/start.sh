@@ -12,7 +12,7 @@ workers=2
 write_size() {
   limit=$(cat /sys/fs/cgroup/memory.max 2> /dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes 2> /dev/null || echo max)
   # Without a limit, the kernel says `max`, or a number with 19 digits.
-  if [ "$limit" = max ] || [ ${#limit} -gt 15 ]; then limit=$((512 * 1024 * 1024)); fi
+  if [ "$limit" = max ] || [ ${#limit} -gt 15 ]; then limit=$((384 * 1024 * 1024)); fi
   connections=$(((limit / 1024 - reserve_kb) / connection_kb / workers))
   if [ "$connections" -lt 50 ]; then
     echo "the proxy needs a mem_limit well above $((reserve_kb / 1024))m" >&2
