@@ -10,10 +10,10 @@ import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 /** Time-out for joining a line. It is long, because buyers join long before their turn. */
 const timeoutMs = 3_000;
 /**
- * Shortest time between two batches while a line calls buyers. Newcomers wait for much longer anyway, and most of a
- * batch's cost does not depend on its length.
+ * Shortest time between two batches, because most of a batch's cost does not depend on its length. While a line calls
+ * buyers, newcomers wait for much longer anyway. Before that, a long wait could make a buyer miss the draw.
  */
-const paceMs = 150;
+const paceMs = { calling: 150, calm: 40 };
 
 interface Joining {
   document: SaleDocument;
@@ -33,7 +33,7 @@ export class WaitingLineClient {
   private readonly batchers = new Batchers<[saleId: string], Joining, Place>((_, all) => this.request(all), {
     sizeMax: 500,
     batchesInFlightMax: 2,
-    paceMs: () => (this.waitingLines.areCalling ? paceMs : 0),
+    paceMs: () => (this.waitingLines.areCalling ? paceMs.calling : paceMs.calm),
   });
 
   constructor(
