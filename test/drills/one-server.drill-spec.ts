@@ -105,7 +105,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   });
 
   it('the proxy sizes itself by the memory limit of its container', async () => {
-    expect(await server.command('logs proxy')).toContain('room for 9830 connections');
+    expect(await server.command('logs proxy')).toContain('connections, with 512 MiB');
   });
 
   it('the doctor finds certificate, proxy, alerts and backup in order', async () => {

@@ -22,7 +22,7 @@ write_size() {
   # A request may also have a file of the cache open.
   if [ "$connections" -gt $((files / 2)) ]; then connections=$((files / 2)); fi
   echo "worker_processes $workers; worker_rlimit_nofile $files; events { worker_connections $connections; }" > "$generated/size.conf"
-  echo "the proxy has room for $((connections * workers)) connections"
+  echo "the proxy has room for $((connections * workers)) connections, with $((limit / 1024 / 1024)) MiB and $files open files"
 }
 
 # Each authority has a folder, so the newest certificate counts. A renewal keeps the names, and changes only the checksum.
