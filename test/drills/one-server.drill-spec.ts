@@ -256,7 +256,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   );
 
   it(
-    'it goes back to the proxy of 1.0, and updates from there, with the same certificate',
+    'the way back to the proxy of 1.0, and the update from there, keep the certificate',
     async () => {
       const file = path.join(
         server.folder,

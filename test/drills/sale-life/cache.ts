@@ -70,9 +70,9 @@ export function cacheTests(started: () => Platform): void {
     const after = nginx.counts();
     const causedBy = (words: string[]): number =>
       words.reduce((sum, word) => sum + (after[word] ?? 0) - (before[word] ?? 0), 0);
-    expect(causedBy(['HIT', 'STALE', 'UPDATING', 'MISS', 'EXPIRED'])).toBe(people * paths.length);
+    expect(causedBy(['HIT', 'MISS', '-'])).toBe(people * paths.length);
     // The cache itself refreshes each address, at most once a second.
     const ownRequests = (paths.length * (performance.now() - startedAtMs)) / 1_000;
-    expect(causedBy(['MISS', 'EXPIRED'])).toBeLessThanOrEqual(2 * people + ownRequests);
+    expect(causedBy(['MISS', '-'])).toBeLessThanOrEqual(2 * people + ownRequests);
   });
 }

@@ -12,7 +12,7 @@ import { eventually } from '../eventually.js';
 
 export interface Nginx {
   readonly url: string;
-  /** The number of requests for each result of the cache: `HIT`, `MISS`, … Only `MISS` and `EXPIRED` waited for the gateway. */
+  /** The number of requests for each result of the cache: `HIT`, `MISS`, or `-` for a path that is never cached. */
   counts(): Record<string, number>;
   stop(): Promise<void>;
 }
