@@ -82,11 +82,11 @@ describe('a request', () => {
 describe('a winner', () => {
   it('who came before the opening keeps the reservation when the tab returns without a network', async () => {
     const made = scene({ state: 'ARMED', opensIn: 60, endsIn: 90, itemCount: 1 });
-    made.stock.lookAgainMs = 1_000;
     const page = await tabs.open(fake(made), '/#/sale/S1', phone);
     await page.locator('.main').click();
-    const { sale, stock } = scene({ itemCount: 1 });
-    Object.assign(made, { sale, stock });
+    // The sale opens by the clock, so the page has never listed the reservations.
+    made.sale.opensAt = new Date(Date.now() + 2_000).toISOString();
+    await wake(page);
     await payButton(page).waitFor();
     made.offline = () => true;
     await Promise.all([page.waitForEvent('requestfailed', (one) => one.url().endsWith('/reservations')), wake(page)]);

@@ -143,8 +143,7 @@ describe("a sale's session", () => {
     session.close();
   });
 
-  it('shows within two seconds that the merchant has changed the sale, also if a cache has the old description', async () => {
-    opensAtMs = Date.now() + 60 * minute;
+  it('shows within two seconds that the merchant has changed an open sale, also if a cache has the old description', async () => {
     description = { title: 'Lamps', revision: 'a' };
     const session = open();
     await after(10_000);

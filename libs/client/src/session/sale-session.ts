@@ -4,7 +4,7 @@ import { lookAgainMsOf, recallPlace } from '../entry/newcomers.js';
 import { cancel, pay } from '../orders.js';
 import type { Refusal, Result } from '../http/refusal.js';
 import { lineWatch } from '../waiting-line/waiting-line-watch.js';
-import { spread } from '../waiting-line/pace.js';
+import { secondaryFactor, spread } from '../waiting-line/pace.js';
 import type { Place } from '../waiting-line/place.js';
 import { notWanted, reserve, type ReserveOptions } from '../reserve/reserve.js';
 import { totalOf, type TotalOptions } from '../reserve/total.js';
@@ -14,7 +14,7 @@ import { isShown, onWake } from '../browser/wake.js';
 import { failedLoad, firstLoad } from './first-load.js';
 import { MyReservations, queued } from './my-reservations.js';
 import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
-import { nextStockLookMs } from './stock-pace.js';
+import { hasPaidForAll, nextStockLookMs } from './stock-pace.js';
 import { isWaitOver, mayComeBack, returnLookMaxMs } from './unit-returns.js';
 
 export interface SessionReserveOptions extends TotalOptions {
@@ -278,7 +278,13 @@ class Session implements SaleSession {
     }
     const { sale, place } = this.view;
     const lookAgainMs = lookAgainMsOf(this.client, this.saleId);
-    const pauseMs = nextStockLookMs({ phase: this.stockPhase, place, isRaffle: isRaffle(sale), lookAgainMs });
+    const pauseMs = nextStockLookMs({
+      phase: this.stockPhase,
+      place,
+      isRaffle: isRaffle(sale),
+      isAtLimit: hasPaidForAll(this.view),
+      lookAgainMs,
+    });
     if (pauseMs !== null) this.lookIn(this.onStock ? Math.min(pauseMs, returnLookMaxMs) : pauseMs);
   }
 
@@ -307,8 +313,9 @@ class Session implements SaleSession {
     if (next !== before) {
       // The sale has sold out, or units have returned. Not at the opening, when all pages would send this request at the same time.
       if (before !== 'upcoming') void this.lookAtLine();
-      // If the gateway names no pace, the next poll is up to 45 s away.
-      else if (!lookAgainMsOf(this.client, this.saleId)) this.lookIn(1_000 * Math.random());
+      // The next poll is up to 45 s away. A buyer in the line reads the stock at the turn.
+      else if (!this.view.place)
+        this.lookIn((1_000 + secondaryFactor * lookAgainMsOf(this.client, this.saleId)) * Math.random());
     }
     this.showPhase();
     if (next === 'ended') this.stopLine?.();

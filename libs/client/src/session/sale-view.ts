@@ -4,7 +4,7 @@ import type { MyReservation, ReservationItem, Sale, Schemas } from '../types.js'
 
 /** Everything that a sale's page shows. Each change makes a new object. */
 export interface SaleView {
-  /** Null until the first response. While the gateway is calm, its units are about 2 s old, or 7 s for buyers who wait in line. */
+  /** Null until the first response. While the gateway is calm, an open sale's units are about 2 s old, or 7 s for buyers who wait in line. */
   readonly sale: Sale | null;
   /** It changes at the opening without a request. */
   readonly phase: SalePhase;

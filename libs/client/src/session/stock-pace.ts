@@ -1,6 +1,6 @@
 import { followsLine, secondaryFactor, spread } from '../waiting-line/pace.js';
 import type { Place } from '../waiting-line/place.js';
-import type { SalePhase } from './sale-view.js';
+import type { SalePhase, SaleView } from './sale-view.js';
 
 /** What decides how often a page polls the stock. */
 export interface StockPace {
@@ -8,21 +8,33 @@ export interface StockPace {
   phase: SalePhase;
   place: Place | null;
   isRaffle?: boolean;
+  /** Whether the buyer has all that the limits allow. */
+  isAtLimit?: boolean;
   /** As the stock has named it last. Older gateways name none. */
   lookAgainMs: number | undefined;
 }
 
 /** The pages of a raffle stay open for days, and show no stock. */
 const raffleLookMs = 60_000;
+/** While the buyer can get no unit, only a change by the merchant is news. An opening can be moved until this long before it. */
+const changesLookMs = 30_000;
 
 /**
  * How long a page waits before it polls the stock again: at least the gateway's `lookAgainMs`, in every phase.
  * @returns null if nothing will change
  */
-export function nextStockLookMs({ phase, place, isRaffle, lookAgainMs = 0 }: StockPace): number | null {
+export function nextStockLookMs({ phase, place, isRaffle, isAtLimit, lookAgainMs = 0 }: StockPace): number | null {
   if (phase === 'ended') return null;
   const isInLine = followsLine(place);
   const sellingMs = phase === 'open' && !isInLine ? 1_000 : 3_000;
-  const leastMs = phase === 'upcoming' ? lookAgainMs || 30_000 : sellingMs;
+  const leastMs = phase === 'upcoming' || isAtLimit ? changesLookMs : sellingMs;
   return spread(Math.max(isRaffle ? raffleLookMs : leastMs, lookAgainMs * (isInLine ? secondaryFactor : 1)));
+}
+
+/** Whether the platform says that a limit on all items is used up. An unpaid order may free it at any moment. */
+export function hasPaidForAll({ sale, listed }: SaleView): boolean {
+  if (!sale || !listed?.limitsLeft || listed.items.some(({ state }) => state === 'ORDERED')) return false;
+  const isOneProduct = new Set(sale.items.map(({ id, product = id }) => product)).size === 1;
+  const countsAll = { sale: true, product: isOneProduct, item: sale.items.length === 1 };
+  return listed.limitsLeft.some(({ scope, left }) => left === 0 && countsAll[scope]);
 }

@@ -91,3 +91,10 @@ it.each<Omit<StockPace, 'lookAgainMs'>>([
   const { least, most } = rangeOf(() => nextStockLookMs({ ...page, ...crowded }));
   expect([least >= 10 * minute, most - least > 3 * minute, most <= 15 * minute]).toEqual([true, true, true]);
 });
+
+it.each<Omit<StockPace, 'lookAgainMs'>>([
+  { phase: 'upcoming', place: null },
+  { phase: 'open', place: null, isAtLimit: true },
+])('a buyer who can get no unit polls the stock at most twice a minute, in the phase $phase', (page) => {
+  expect(rangeOf(() => nextStockLookMs({ ...page, lookAgainMs: 1_200 })).least).toBeGreaterThanOrEqual(30 * second);
+});

@@ -77,7 +77,7 @@ paths:
         consent. A `closesAt` that comes with a new `opensAt` waits for the consent too. A change that comes too late gets 409, with
         the latest possible time in `detail`. See `docs/reference/sale-changes.md`.
 
-        Open pages show a change within two seconds. It takes longer if a gateway has more than about a thousand open pages, and
+        Open pages show a change within two seconds, and before the opening within 45. It takes longer if a gateway has more than about a thousand open pages, and
         no cache answers them, because `lookAgainMs` of the stock grows with their number.
       x-roles: [merchant]
       x-rights: [manage-sales]
