@@ -144,8 +144,9 @@ function initOf({ method = 'GET', body, key, signal, accept }: Call, bearer: str
   return {
     method,
     headers,
-    // The browser must ask before it uses its copy: a CDN may have raised `max-age` from a second to hours.
-    cache: 'no-cache',
+    // The browser must ask before it uses its copy: a CDN may have raised `max-age` from a second to hours. Other requests
+    // have no copy, and this mode would repeat their CORS preflight each time.
+    ...(bearer || body !== undefined ? {} : { cache: 'no-cache' }),
     ...(body === undefined ? {} : { body: isFile ? body : JSON.stringify(body) }),
     ...(signal ? { signal } : {}),
   };
