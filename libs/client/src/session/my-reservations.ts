@@ -18,14 +18,14 @@ type Listed = Schemas['ReservationPage'] | undefined;
 
 /** Keeps the buyer's reservations in a sale up to date, in all tabs. */
 export class MyReservations {
-  private readonly shown = new Map<string, Reservation>();
-  private readonly follows = new Map<string, () => void>();
-  private readonly tabs: TabChannel;
-  private readonly payments: PaymentWatch;
-  private readonly reloads = reloadsOf(() => void this.load());
-  private account: string | null = null;
-  private listed: Listed;
-  private stopped = new AbortController();
+  readonly #shown = new Map<string, Reservation>();
+  readonly #follows = new Map<string, () => void>();
+  readonly #tabs: TabChannel;
+  readonly #payments: PaymentWatch;
+  readonly #reloads = reloadsOf(() => void this.load());
+  #account: string | null = null;
+  #listed: Listed;
+  #stopped = new AbortController();
 
   constructor(
     private readonly client: Client,
@@ -33,87 +33,86 @@ export class MyReservations {
     private readonly onChange: (reservations: readonly MyReservation[], listed: Listed) => void,
     private readonly onRefusal: (of: string, refusal: Refusal | null) => void,
   ) {
-    this.tabs = client.tabs.channel(`sale ${saleId}`, (id) => this.follow(String(id)));
-    this.payments = watchPayments(client, this.changed);
+    this.#tabs = client.tabs.channel(`sale ${saleId}`, (id) => this.#follow(String(id)));
+    this.#payments = watchPayments(client, this.#changed);
   }
 
   /** Loads the reservations of the account that is logged in. */
   async load(): Promise<void> {
     const account = await this.client.account();
-    if (account !== this.account) {
-      this.forget();
-      this.changed();
+    if (account !== this.#account) {
+      this.#forget();
+      this.#changed();
     }
-    this.account = account;
+    this.#account = account;
     if (account === null) return;
-    const { signal } = this.stopped;
+    const { signal } = this.#stopped;
     const response = await listMyReservations(this.client, this.saleId);
     if (signal.aborted) return;
     this.onRefusal('reservations', response.ok ? null : response);
-    this.reloads.after(response);
+    this.#reloads.after(response);
     if (!response.ok) return;
-    await lookAtPayments(this.payments, response.value.items);
+    await lookAtPayments(this.#payments, response.value.items);
     if (signal.aborted) return;
-    this.listed = response.value;
-    response.value.items.forEach(this.show);
+    this.#listed = response.value;
+    response.value.items.forEach(this.#show);
   }
 
   /** Adds a new reservation, also to the other tabs. */
   add(reservation: Reservation | string): void {
     const id = typeof reservation === 'string' ? reservation : reservation.id;
-    if (typeof reservation !== 'string' && !this.shown.has(id)) this.show(reservation);
-    this.follow(id);
-    this.tabs.send(id);
+    if (typeof reservation !== 'string' && !this.#shown.has(id)) this.#show(reservation);
+    this.#follow(id);
+    this.#tabs.send(id);
   }
 
   stop(): void {
-    this.forget();
-    this.tabs.close();
+    this.#forget();
+    this.#tabs.close();
   }
 
-  private readonly changed = (): void =>
-    this.onChange(withPayments([...this.shown.values()], this.payments), this.listed);
+  readonly #changed = (): void => this.onChange(withPayments([...this.#shown.values()], this.#payments), this.#listed);
 
-  private readonly show = (reservation: Reservation): void => {
+  readonly #show = (reservation: Reservation): void => {
     const { id, version, terminal, state } = reservation;
     // A slow answer may be older than what is shown.
-    if (version >= (this.shown.get(id)?.version ?? 0)) this.shown.set(id, reservation);
-    if (!terminal) this.follow(id);
-    else if (state !== 'RELEASED') this.reloads.regularly();
-    this.changed();
+    if (version >= (this.#shown.get(id)?.version ?? 0)) this.#shown.set(id, reservation);
+    if (!terminal) this.#follow(id);
+    else if (state !== 'RELEASED') this.#reloads.regularly();
+    this.#changed();
   };
 
-  private follow(id: string): void {
-    if (this.follows.has(id)) return;
+  #follow(id: string): void {
+    if (this.#follows.has(id)) return;
     // A buyer who came before the opening has a reservation before the first `load`.
-    void this.client.account().then((account) => (this.account ??= account));
-    this.follows.set(
+    void this.client.account().then((account) => (this.#account ??= account));
+    this.#follows.set(
       id,
-      follow(this.client, id, this.show, (refusal) => this.refused(id, refusal)),
+      follow(this.client, id, this.#show, (refusal) => this.#refused(id, refusal)),
     );
   }
 
-  private refused(id: string, refusal: Refusal | null): void {
-    if (refusal?.code !== 'NOT_FOUND' || this.shown.get(id)?.state !== 'QUEUED') return this.onRefusal(id, refusal);
-    this.follows.delete(id);
+  #refused(id: string, refusal: Refusal | null): void {
+    if (refusal?.code !== 'NOT_FOUND' || this.#shown.get(id)?.state !== 'QUEUED') return this.onRefusal(id, refusal);
+    this.#follows.delete(id);
     this.onRefusal(id, null);
-    this.show({ ...this.shown.get(id)!, ...lost });
+    this.#show({ ...this.#shown.get(id)!, ...lost });
   }
 
   /** Drops everything of the last account, also its failed requests. */
-  private forget(): void {
-    for (const [id, end] of this.follows) {
+  #forget(): void {
+    for (const [id, end] of this.#follows) {
       end();
       this.onRefusal(id, null);
     }
     this.onRefusal('reservations', null);
-    this.follows.clear();
-    this.shown.clear();
-    this.listed = undefined;
-    this.payments.stop();
-    this.reloads.stop();
-    this.stopped.abort();
-    this.stopped = new AbortController();
+    this.#follows.clear();
+    this.#shown.clear();
+    this.#listed = undefined;
+    this.#payments.stop();
+    this.#reloads.stop();
+    this.#stopped.abort();
+    this.#stopped = new AbortController();
   }
 }
 
