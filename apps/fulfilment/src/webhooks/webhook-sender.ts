@@ -6,7 +6,7 @@ import { WebhookSecrets, type Sealed } from './webhook-secrets.js';
 export interface Sent {
   isAccepted: boolean;
   status: number | null;
-  /** The beginning of the response, or what went wrong. */
+  /** The beginning of the response, the target of a redirect, or what went wrong. */
   answer: string;
   /** The time that the server asks for before the next attempt. */
   waitSeconds: number;
@@ -33,10 +33,11 @@ export class WebhookSender {
         body,
         isStatusEnough: true,
       });
+      const location = status >= 300 && status < 400 && response.headers['location'];
       return {
         isAccepted: status >= 200 && status < 300,
         status,
-        answer: shortened(response.body.toString('utf8')),
+        answer: shortened(location ? `Location: ${String(location)}` : response.body.toString('utf8')),
         waitSeconds: Number(response.headers['retry-after']) || 0,
       };
     } catch (error) {

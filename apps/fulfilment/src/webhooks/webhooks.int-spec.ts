@@ -266,6 +266,16 @@ describe('a webhook', () => {
     });
   });
 
+  it('that is redirected fails, and names the target', async () => {
+    const { server, url } = await receive('moved', async () => 308);
+    server.responseHeaders = { location: `${url}/` };
+    expect(valueOf(await at.client.request('testWebhook', callOf(one('moved'))))).toEqual({
+      accepted: false,
+      status: 308,
+      answer: `Location: ${url}/`,
+    });
+  });
+
   it('is one of at most ten', async () => {
     for (let index = 0; index < 10; index++) await receive(`n-${index}`);
     await expect(receive('n-10')).rejects.toThrow('at most 10');

@@ -11,6 +11,7 @@ export class CallbackReceiver extends LocalServer {
   readonly received: Callback[] = [];
   /** The body of each response. */
   text = '{}';
+  responseHeaders: Record<string, string> = {};
 
   constructor(public answer: (callback: Callback) => Promise<number | 'nothing'> = async () => 200) {
     super();
@@ -32,6 +33,6 @@ export class CallbackReceiver extends LocalServer {
     this.received.push(callback);
     const status = await this.answer(callback);
     if (status === 'nothing') socket.destroy();
-    else response.writeHead(status).end(this.text);
+    else response.writeHead(status, this.responseHeaders).end(this.text);
   }
 }

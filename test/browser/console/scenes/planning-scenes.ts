@@ -91,6 +91,14 @@ const connections = {
     'GET /v1/admin/webhooks/warehouse/failures': {
       items: [
         { ...failure, number: 88, state: 'WAITING', nextAttemptAt: inMinutes(9) },
+        {
+          ...failure,
+          number: 40,
+          state: 'SKIPPED',
+          status: 301,
+          answer: 'Location: https://www.shop.example/events/',
+          nextAttemptAt: null,
+        },
         { ...failure, number: 12, state: 'SKIPPED', status: null, nextAttemptAt: null },
       ],
     },

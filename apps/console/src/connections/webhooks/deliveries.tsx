@@ -12,7 +12,7 @@ import { isoOf, localTime } from '../../parts/local-time.js';
 import { say } from '../../parts/toast.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { targetOf } from '../connection.js';
-import { Technical } from '../../parts/technical.js';
+import { ServerAnswer } from './server-answer.js';
 import { useWebhookTexts } from './webhooks-texts.js';
 
 interface Props {
@@ -52,7 +52,7 @@ export function Failures({ webhook, onClose }: Props): JSX.Element {
               {t.attempts(attempts, timeText(failedAt, language))}{' '}
               {nextAttemptAt && t.next(timeText(nextAttemptAt, language))}
             </small>
-            {answer && <Technical text={answer} />}
+            <ServerAnswer status={status} answer={answer} />
           </li>
         ))}
       </ol>

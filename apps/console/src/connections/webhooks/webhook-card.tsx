@@ -11,7 +11,7 @@ import { Time } from '../../parts/values.js';
 import type { CardProps } from '../connection-list.js';
 import { targetOf } from '../connection.js';
 import { useConnectionTexts } from '../connections-texts.js';
-import { Technical } from '../../parts/technical.js';
+import { ServerAnswer } from './server-answer.js';
 import { Failures, SendAgain } from './deliveries.js';
 import { useWebhookTexts } from './webhooks-texts.js';
 
@@ -43,7 +43,7 @@ export function WebhookCard({ row, isOwn, onEdit, onSecret }: CardProps<Webhook>
       {tested?.url === url && (
         <div class={tested.accepted ? 'notice' : 'notice fault'} role="status">
           <p>{tested.accepted ? t.testAccepted : t.answered(tested.status)}</p>
-          {!tested.accepted && tested.answer && <Technical text={tested.answer} />}
+          {!tested.accepted && <ServerAnswer status={tested.status} answer={tested.answer} />}
         </div>
       )}
       <ErrorMessage error={action.error} />

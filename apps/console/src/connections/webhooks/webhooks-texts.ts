@@ -47,6 +47,8 @@ export const useWebhookTexts = textsOf({
     testAccepted: 'Your server accepted the test event.',
     answered: (status: number | null): string =>
       status === null ? 'Your server did not respond.' : `Your server responded with status ${status}.`,
+    redirected: (target: string) =>
+      `It redirects to “${target}”. Events do not follow redirects, so enter the final address.`,
     removeHint: 'Your server gets no more events, including those that are waiting for a retry.',
     failures: 'View failures',
     failuresOf: (name: string) => `Failures of ${name}`,
@@ -105,6 +107,7 @@ export const useWebhookTexts = textsOf({
     test: '发送测试',
     testAccepted: '您的服务器已接收测试事件。',
     answered: (status) => (status === null ? '您的服务器没有响应。' : `您的服务器返回了状态码 ${status}。`),
+    redirected: (target) => `请求被重定向到“${target}”。事件推送不会跟随重定向，请填写最终地址。`,
     removeHint: '您的服务器将不再收到事件，包括等待重试的事件。',
     failures: '失败记录',
     failuresOf: (name) => `${name} 的失败记录`,

@@ -193,7 +193,11 @@ components:
       properties:
         accepted: { type: boolean }
         status: { type: [integer, 'null'], description: 'Null: the server did not answer.' }
-        answer: { type: string, description: 'The first 200 characters, or what went wrong.' }
+        answer:
+          {
+            type: string,
+            description: 'The first 200 characters, or what went wrong. For a redirect, `Location: ` and its target.',
+          }
     WebhookSecret:
       type: object
       required: [secret, untilAt]
