@@ -30,6 +30,8 @@ const obstacleSentences: Partial<Record<string, (count: number, item: string) =>
     `${item} ran out of codes, so ${some(count, 'paid order')} had to be refunded. Import a code for every unit before the sale opens.`,
   'entries-not-reached': (count, item) =>
     `${item} has units left, although ${entries(count)} still waited. End the raffle later, or give winners less time to pay.`,
+  'restock-unsold': (count, item) =>
+    `${item} sold out at first. After more were added, ${some(count, 'unit')} did not sell. Offer all units from the start, or tell buyers about a restock.`,
 };
 
 const raffleSentences: Partial<typeof sentences> = {

@@ -74,6 +74,10 @@ const obstaclesEnglish: ObstacleTexts = {
     `${item} has units left, although ${count === 1 ? '1 entry was' : `${n(count)} entries were`} still waiting.`,
     'End the raffle later, or give winners less time to pay.',
   ],
+  'restock-unsold': ({ item, count }) => [
+    `${item} sold out at first. After more were added, ${some(count, 'unit')} did not sell.`,
+    'Offer all units from the start, or tell buyers about a restock.',
+  ],
 };
 const obstaclesChinese: ObstacleTexts = {
   'codes-missing': ({ item, count }) => [
@@ -83,6 +87,10 @@ const obstaclesChinese: ObstacleTexts = {
   'entries-not-reached': ({ item, count }) => [
     `“${item}”仍有剩余，但还有 ${n(count)} 位报名者在等待。`,
     '可以推迟抽签的结束时间，或缩短中签者的付款时限。',
+  ],
+  'restock-unsold': ({ item, count }) => [
+    `“${item}”曾经售罄，补货后有 ${n(count)} 件未售出。`,
+    '可以在开售时投放全部库存，或在补货时通知买家。',
   ],
 };
 

@@ -145,8 +145,8 @@ components:
         soldOutAfterMs:
           type: [integer, 'null']
           description: |-
-            From the opening until no unit was free for the first time after the last wave. Null if that never happened, or if more than a
-            tenth of the units went to a later session.
+            From the opening until no unit was free for the first time after the last wave or restock. Null if that never happened, or if
+            more than a tenth of the units went to a later session.
         missed:
           type: integer
           description: |-
@@ -161,7 +161,8 @@ components:
           type: string
           description: |-
             `codes-missing`: `count` paid orders were refunded because no code was left. `entries-not-reached`: a raffle has units left,
-            although `count` entries wait for one. More can come.
+            although `count` entries wait for one. `restock-unsold`: the item sold out and got more units, and `count` units are left.
+            More can come.
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
         count: { type: integer }
     ResultAdvice:

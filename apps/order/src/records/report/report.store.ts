@@ -8,6 +8,13 @@ import { moneyOfSale } from './sale-money.js';
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */
 const secondsMax = 600;
 
+interface SellOut {
+  itemId: string;
+  firstAt: Date | null;
+  /** The first time after the last restock. Without a restock, it is `firstAt`. */
+  withAllUnitsAt: Date | null;
+}
+
 /** The course of a sale, from its orders and ledger. */
 @Injectable()
 export class ReportStore {
@@ -81,24 +88,32 @@ export class ReportStore {
     return counts;
   }
 
-  /**
-   * When each item first had no free unit after its last wave, not counting transfers between lanes. An item has not sold out if more than
-   * a tenth of its units went to a later session.
-   */
+  /** When each item first sold out. */
   async soldOut(saleId: string): Promise<ReportView['items']> {
-    const rows = await this.database.query<{ itemId: string; at: Date | null }>(
+    const items = await this.sellOuts(saleId);
+    return items.map(({ itemId, firstAt }) => ({ itemId, soldOutAt: firstAt && isoTime(firstAt.getTime()) }));
+  }
+
+  /**
+   * When each item had no free unit after its last wave, not counting transfers between lanes, in the sale's sequence. An item has not sold
+   * out if more than a tenth of its units went to a later session.
+   */
+  async sellOuts(saleId: string): Promise<SellOut[]> {
+    return this.database.query<SellOut>(
       `WITH moved AS (
          SELECT item_id, entry, at, sum(CASE WHEN entry IN ('STOCK_IN', 'RELEASE') THEN quantity
            WHEN entry IN ('STOCK_OUT', 'HOLD') THEN -quantity ELSE 0 END)
-           OVER (PARTITION BY item_id ORDER BY seq) AS free FROM ledger WHERE sale_id = $1)
-       SELECT i.item_id AS "itemId", min(m.at) AS at FROM (SELECT * FROM sale_item WHERE sale_id = $1 AND quota + passed_on > 0) AS i
+           OVER (PARTITION BY item_id ORDER BY seq) AS free,
+           seq > max(seq) FILTER (WHERE entry = 'STOCK_IN') OVER (PARTITION BY item_id) AS has_all_units
+         FROM ledger WHERE sale_id = $1)
+       SELECT i.item_id AS "itemId", min(m.at) AS "firstAt", min(m.at) FILTER (WHERE m.has_all_units) AS "withAllUnitsAt"
+       FROM (SELECT * FROM sale_item WHERE sale_id = $1 AND quota + passed_on > 0) AS i
          LEFT JOIN moved m ON m.item_id = i.item_id AND m.entry = 'HOLD' AND m.free = 0
            AND i.later_units = 0 AND extract(epoch FROM m.at) * 1000 >= ALL (i.waves_added_at_ms)
            AND i.passed_on * 10::bigint <= i.quota + i.passed_out
-       GROUP BY i.item_id ORDER BY i.item_id`,
+       GROUP BY i.item_id, i.item_no ORDER BY i.item_no`,
       [saleId],
     );
-    return rows.map(({ itemId, at }) => ({ itemId, soldOutAt: at ? isoTime(at.getTime()) : null }));
   }
 
   async perSecond(saleId: string): Promise<Pick<ReportView, 'startedAt' | 'perSecond'>> {

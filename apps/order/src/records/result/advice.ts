@@ -59,10 +59,9 @@ const buyersHaveAll = ({ units, sold, held }: ItemResult): boolean => units - so
 function obstaclesOf(item: ItemResult, ordersWithoutCodes: number): Obstacle[] {
   const { itemId, missed, units } = item;
   if (ordersWithoutCodes > 0) return [{ kind: 'codes-missing', itemId, count: ordersWithoutCodes }];
-  const wanted = Math.min(missed, unsoldUnits(item));
-  return isRaffled(item) && wanted > units * notableShare
-    ? [{ kind: 'entries-not-reached', itemId, count: missed }]
-    : [];
+  const count = unsoldUnits(item);
+  if (!isRaffled(item)) return item.hasUnsoldRestock && count > 0 ? [{ kind: 'restock-unsold', itemId, count }] : [];
+  return Math.min(missed, count) > units * notableShare ? [{ kind: 'entries-not-reached', itemId, count: missed }] : [];
 }
 
 function soldOut(items: readonly ItemResult[], refused: number): Advice[] {

@@ -6,20 +6,22 @@ import { ReportStore } from '../report/report.store.js';
 import { AttemptTallyStore } from './attempt-tally.store.js';
 import { readItemUnits, type ItemUnits } from './item-units.js';
 
-export type ItemResult = View.Schema<'ResultItem'> & ItemUnits;
+/** `hasUnsoldRestock`: the item sold out, got more units, and did not sell out again. */
+export type ItemResult = View.Schema<'ResultItem'> & ItemUnits & { hasUnsoldRestock?: boolean };
 type Attempts = View.Schema<'ResultAttempts'> | null;
 type Demand = Pick<ItemResult, 'missed' | 'entries'>;
 
 /** The units of each item, when it sold out, and the demand that found no unit. */
 export async function readItemResults(from: Database, sale: SaleCopy, attempts: Attempts): Promise<ItemResult[]> {
   const { saleId, opensAtMs } = sale;
-  const [items, soldOut] = await Promise.all([readItemUnits(from, saleId), new ReportStore(from).soldOut(saleId)]);
+  const [items, sellOuts] = await Promise.all([readItemUnits(from, saleId), new ReportStore(from).sellOuts(saleId)]);
   const demand = await (!isRaffle(sale) ? missedAttempts(from, saleId, attempts) : entries(from, saleId));
-  const times = new Map(soldOut.map(({ itemId, soldOutAt }) => [itemId, soldOutAt]));
+  const times = new Map(sellOuts.map((sellOut) => [sellOut.itemId, sellOut]));
   return items.map((item) => {
-    const at = times.get(item.itemId);
-    const soldOutAfterMs = at ? Math.max(0, Date.parse(at) - opensAtMs) : null;
-    return { ...item, soldOutAfterMs, missed: 0, ...demand.get(item.itemId) };
+    const { firstAt, withAllUnitsAt } = times.get(item.itemId) ?? {};
+    const soldOutAfterMs = withAllUnitsAt ? Math.max(0, withAllUnitsAt.getTime() - opensAtMs) : null;
+    const hasUnsoldRestock = Boolean(firstAt) && !withAllUnitsAt;
+    return { ...item, soldOutAfterMs, hasUnsoldRestock, missed: 0, ...demand.get(item.itemId) };
   });
 }
 

@@ -30,7 +30,8 @@ export async function readResult(from: Database, sale: SaleCopy): Promise<Result
     .filter((row) => row.reserved + row.paid > 0)
     .map((row) => ({ second: row.second, reserved: row.reserved, paid: row.paid }));
   const { advice, obstacles } = adviceFor({ orders, attempts, items, withoutCodes });
-  return { saleId, money, orders, waited, attempts, items, curve, advice, obstacles };
+  const shown = items.map(({ hasUnsoldRestock: _, ...item }) => item);
+  return { saleId, money, orders, waited, attempts, items: shown, curve, advice, obstacles };
 }
 
 async function moneyOf(from: Database, { saleId, currency }: SaleCopy): Promise<Result['money']> {

@@ -242,6 +242,37 @@ describe('the units of a result', () => {
     expect(await soldOutAfterMs()).toBeGreaterThanOrEqual(beforeMs - sale.opensAtMs);
   });
 
+  it('are sold out only after the last restock, whose rest is not blamed on the price', async () => {
+    const { at } = harness;
+    const sale = await saleOf({});
+    const { saleId } = sale;
+    const { itemId } = sale.items[0]!;
+    await orderOf(sale, 10);
+    await at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [saleId]);
+    const restock = { actor: operator, saleId, itemId, delta: 5, reason: 'delivery', key: 'k', nowMs: Date.now() };
+    accepted(await at.service.client.request('change-stock', restock));
+    expect(await resultOf(sale)).toMatchObject({
+      items: [{ soldOutAfterMs: null }],
+      advice: [],
+      obstacles: [{ kind: 'restock-unsold', itemId, count: 5 }],
+    });
+    const beforeMs = Date.now();
+    await orderOf(sale, 5);
+    const { advice, obstacles } = await resultOf(sale);
+    expect(advice[0]!.afterMs).toBeGreaterThanOrEqual(beforeMs - sale.opensAtMs);
+    expect(obstacles).toEqual([]);
+  });
+
+  it("are listed in the sale's sequence, also in the report", async () => {
+    const [mug] = (await saleOf({})).items;
+    const saleId = newId();
+    const items = [2, 11, 1, 10].map((n) => ({ ...mug!, itemId: `${saleId}-${n}`, skuId: `${saleId}-${n}` }));
+    const sale = await harness.at.sale({ saleId, items });
+    const report = accepted(await harness.at.service.client.request('get-sale-report', { actor: operator, saleId }));
+    const expected = { items: items.map(({ itemId }) => ({ itemId })) };
+    expect([report, await resultOf(sale)]).toMatchObject([expected, expected]);
+  });
+
   it('are not blamed on the price if codes were missing', async () => {
     const sale = await harness.sale([]);
     const placed = await harness.paid(sale);
