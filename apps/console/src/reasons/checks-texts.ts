@@ -54,6 +54,14 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     '没有可售商品，请至少为一种商品设置数量。',
   ],
   'skus-repeated': (items) => joined(['Remove the SKUs that are used twice:', '请删除重复的 SKU：'], named(items)),
+  'names-similar': (items) =>
+    joined(
+      [
+        'These names differ only in capitals or spaces, so buyers see them twice:',
+        '以下名称仅大小写或空格不同，买家会看到重复的选项：',
+      ],
+      named(items, ({ name, other }) => [`“${name}” and “${other}”`, `“${name}”与“${other}”`]),
+    ),
   'prices-above-list': (items, f) =>
     joined(
       ['These prices are higher than their old price:', '以下售价高于原价：'],
@@ -165,7 +173,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `No one could win: the raffle ends before its draw on ${f.time(drawAt)}. Choose a later end.`,
     `活动在开奖（${f.time(drawAt)}）前就会结束，无人能中签。请推迟结束时间。`,
   ],
-  'raffle-doubtful': ({ unprovable, endsEarly }) =>
+  'raffle-doubtful': ({ unprovable, endsEarly, collectsLate }) =>
     joined(
       unprovable === 'no-witness'
         ? [
@@ -180,6 +188,11 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
       endsEarly && [
         'The raffle ends too early for unpaid units to go to the next numbers.',
         '结束时间过早，未付款的商品无法顺延。',
+      ],
+      // An earlier release does not send it.
+      Boolean(collectsLate) && [
+        'Pickup does not end before the raffle does, so uncollected units cannot go to the next numbers. End the pickup earlier, or the raffle later.',
+        '取货截止时间不早于抽签结束时间，未取货的商品无法顺延。请提前取货截止时间，或推迟结束时间。',
       ],
     ),
 

@@ -97,6 +97,12 @@ describe('the form of a raffle', () => {
     expect(typed(usual, { mode: 'race' }).closesAt).toBe(hours(1));
   });
 
+  it('ends a pickup in time for the next numbers', () => {
+    const usual = typed({ kind: 'pickup', mode: 'lottery' }, { opensAt: hours(0) });
+    expect(usual).toMatchObject({ collectBy: hours(240), closesAt: hours(276) });
+    expect([roundsOf(usual), roundsOf({ ...usual, collectBy: hours(400) })]).toEqual([4, 1]);
+  });
+
   it('keeps the times that somebody has chosen', () => {
     const chosen = { entriesCloseAt: hours(5), closesAt: hours(6) };
     expect(

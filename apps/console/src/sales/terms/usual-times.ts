@@ -19,9 +19,14 @@ function later(local: string, hours: number): string {
 /** Most races are short, so an hour is a good beginning. */
 const usual = {
   entriesCloseAt: ({ mode, opensAt }: FormValues) => (isRaffle({ mode }) ? later(opensAt, entryHours) : ''),
-  closesAt: ({ mode, opensAt, entriesCloseAt, paymentHours }: FormValues) =>
-    isRaffle({ mode }) ? later(entriesCloseAt, usualRounds * Number(paymentHours)) : later(opensAt, 1),
-  collectBy: ({ kind, closesAt }: FormValues) => (kind === 'pickup' ? later(closesAt, collectHours) : ''),
+  closesAt: ({ mode, kind, opensAt, entriesCloseAt, paymentHours }: FormValues) => {
+    if (!isRaffle({ mode })) return later(opensAt, 1);
+    const firstRound = kind === 'pickup' ? collectHours : Number(paymentHours);
+    return later(entriesCloseAt, firstRound + (usualRounds - 1) * Number(paymentHours));
+  },
+  // A raffle must still run when its pickup ends, so that uncollected units go to the next numbers.
+  collectBy: ({ mode, kind, entriesCloseAt, closesAt }: FormValues) =>
+    kind === 'pickup' ? later(isRaffle({ mode }) ? entriesCloseAt : closesAt, collectHours) : '',
 };
 
 /** Fills in the times that follow from other fields. They keep following these until somebody chooses another time. */
@@ -37,5 +42,9 @@ export function withUsualTimes(before: FormValues, after: FormValues): FormValue
 }
 
 /** How often a unit of a raffle can go to a winner, if no winner pays. Not a number while a field is empty. */
-export const roundsOf = ({ entriesCloseAt, closesAt, paymentHours }: FormValues): number =>
-  Math.ceil((msOf(closesAt) - msOf(entriesCloseAt)) / ((Number(paymentHours) || NaN) * hourMs));
+export function roundsOf({ kind, entriesCloseAt, closesAt, collectBy, paymentHours }: FormValues): number {
+  const roundMs = (Number(paymentHours) || NaN) * hourMs;
+  if (msOf(closesAt) <= msOf(entriesCloseAt)) return 0;
+  const firstEndsMs = Math.max(msOf(entriesCloseAt) + roundMs, kind === 'pickup' ? msOf(collectBy) : 0);
+  return 1 + Math.max(0, Math.ceil((msOf(closesAt) - firstEndsMs) / roundMs));
+}

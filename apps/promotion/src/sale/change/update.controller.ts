@@ -14,8 +14,10 @@ import { notAMerchant } from '../draft/draft.controller.js';
 import { editSale, ifSeen, notFound } from '../draft/edit-sale.js';
 import { LostData } from '../draft/lost-data.js';
 import { pictureWarnings } from '../pictures.js';
+import { warningOf } from '../preflight/check-rows.js';
 import { unpayable } from '../preflight/payable-prices.js';
 import { PreflightFacts } from '../preflight/preflight-facts.js';
+import { similarNames } from '../preflight/similar-names.js';
 import type { Sale } from '../sale.js';
 import { lanesMaxToken, withLanes } from '../sale-lanes.js';
 import { SaleStore } from '../sale.store.js';
@@ -83,7 +85,12 @@ export class UpdateController {
     const error = (await this.sales.decide(sale, changes)) ?? (await this.priceError(sale, proposal));
     if (error) return error;
     const changed = { ...sale, ...changes };
-    const warnings = [...(await this.lostData.warnings(sale, changed)), ...pictureWarnings(changed)];
+    const similar = similarNames(changed);
+    const warnings = [
+      ...(await this.lostData.warnings(sale, changed)),
+      ...pictureWarnings(changed),
+      ...(similar ? [warningOf('distinct-skus', similar)] : []),
+    ];
     return accept({ ...saleView(changed, request.nowMs), warnings });
   }
 

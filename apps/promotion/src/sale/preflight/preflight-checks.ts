@@ -16,6 +16,7 @@ import { named } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
 import { modeNote, raffleError, raffleWarning } from './raffle-check.js';
+import { similarNames } from './similar-names.js';
 import { unlikelyDate } from './unlikely-date.js';
 
 export interface Check {
@@ -70,6 +71,7 @@ export const checks: readonly Check[] = [
     when: 'before',
     error: (sale) => about('skus-repeated', sale, repeated(sale.items)),
     fine: ({ items }) => `${items.length} different SKUs.`,
+    warning: similarNames,
   },
   {
     check: 'prices',

@@ -67,6 +67,32 @@ describe('the checklist before arming', () => {
     );
   });
 
+  it('points out products and variants that differ only in capitals or spaces, each spelling once', () => {
+    const names = [
+      ['Court One', 'EU 42'],
+      ['Court One', 'eu42'],
+      ['court  one', '43'],
+      ['court  one', '44'],
+      ['Sock', 'Eu 42'],
+    ] as const;
+    const items = names.map(([product, value], at) => ({
+      ...draftSale().items[0]!,
+      number: at + 1,
+      skuId: `sku-${at}`,
+      product,
+      options: [{ name: 'Size', value }],
+    }));
+    const sale = draftSale({ items });
+    expect(
+      warnings(sale, soundFacts(sale), beforeMs).find(({ reason }) => reason === 'names-similar')?.params,
+    ).toMatchObject({
+      items: [
+        { row: 2, name: 'eu42', other: 'EU 42' },
+        { row: 3, name: 'court  one', other: 'Court One' },
+      ],
+    });
+  });
+
   it('says how many codes are missing, and blocks the sale only if it needs all codes', () => {
     const codesRow = (codes: Sale['codes'], count: number) => {
       const sale = draftSale({ codes, items: [{ ...draftSale().items[0]!, kind: 'voucher' }] });

@@ -31,7 +31,10 @@ export function raffleWarning(sale: Sale, { redis, draw }: Facts): Why | null {
   const terms = termsOf(sale, draw);
   const unprovable = whyUnprovable(terms, { redis, draw });
   const endsEarly = sale.closesAtMs - drawTimeOf(terms, sale.entriesCloseAtMs!) <= sale.paymentWindowSeconds * 1_000;
-  return unprovable || endsEarly ? because('raffle-doubtful', { unprovable, endsEarly }) : null;
+  const collectsLate = sale.collectByMs !== null && sale.collectByMs >= sale.closesAtMs;
+  return unprovable || endsEarly || collectsLate
+    ? because('raffle-doubtful', { unprovable, endsEarly, collectsLate })
+    : null;
 }
 
 function whyUnprovable(

@@ -70,6 +70,11 @@ describe('the preflight of a raffle', () => {
     expect([rowOf(raffle(), true)?.warning, rowOf(draftSale(), false)?.warning]).toEqual([undefined, undefined]);
   });
 
+  it('warns if the pickup ends too late for the next numbers', () => {
+    expect(rowOf(raffle({ collectByMs: closesAtMs }), true)?.warning).toMatch(/uncollected units/);
+    expect(rowOf(raffle({ collectByMs: closesAtMs - 10 * minuteMs }), true)?.warning).toBeUndefined();
+  });
+
   it('says what keeps the draw from being proven, and fails if the sale closes before the round', () => {
     const rowWith = (terms: DrawTerms, hasWitness: boolean) =>
       preflight(raffle(), soundFacts(raffle(), { draw: { terms, hasWitness } }), nowMs).rows.find(

@@ -19,6 +19,13 @@ const sampleRange = { provider: 'wallet', min: euros(50), max: euros(1_000), ste
 /** What the checks of a sale have found. */
 export const checkReasons = {
   'skus-repeated': withParams(sampleItems({}), (named) => itemSentence(named, 'offered twice')),
+  'names-similar': withParams(sampleItems({ name: 'navy', other: 'Navy' }), (named) =>
+    itemSentence(
+      named,
+      'with a name that differs from another only in capitals or spaces',
+      ({ name, other }) => `"${name}" and "${other}"`,
+    ),
+  ),
   'prices-above-list': withParams(
     sampleItems({ price: sampleMoney, listPrice: { ...sampleMoney, amount: 990 } }),
     (named) =>
@@ -69,7 +76,10 @@ export const checkReasons = {
         )
         .join(' '),
   ),
-  'raffle-doubtful': withParams<RaffleDoubts>({ unprovable: 'no-witness', endsEarly: true }, raffleText),
+  'raffle-doubtful': withParams<RaffleDoubts>(
+    { unprovable: 'no-witness', endsEarly: true, collectsLate: true },
+    raffleText,
+  ),
   'tax-rates-doubtful': withParams<TaxDoubts>(
     { shared: [{ rate: 19, countries: ['DE', 'AT'], hasExceptions: false }], unused: [7] },
     taxText,
