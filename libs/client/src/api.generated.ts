@@ -1399,6 +1399,8 @@ export interface components {
             createdAt?: components["schemas"]["SetByPlatform"];
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
+            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+            endedAt?: components["schemas"]["Timestamp"];
             pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
             warnings?: components["schemas"]["SetByPlatform"];
@@ -1453,6 +1455,8 @@ export interface components {
             createdAt?: components["schemas"]["SetByPlatform"];
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
+            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+            endedAt?: components["schemas"]["Timestamp"];
             pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
             warnings?: components["schemas"]["SetByPlatform"];
@@ -1559,6 +1563,8 @@ export interface components {
             updatedAt: components["schemas"]["Timestamp"];
             /** @description The reason why an approved sale is not armed. */
             armError: string | null;
+            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+            endedAt?: components["schemas"]["Timestamp"];
             /**
              * @description Only while the sale is paused.
              * @enum {string}
@@ -1663,6 +1669,8 @@ export interface components {
             updatedAt: components["schemas"]["Timestamp"];
             /** @description The reason why an approved sale is not armed. */
             armError: string | null;
+            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+            endedAt?: components["schemas"]["Timestamp"];
             /**
              * @description Only while the sale is paused.
              * @enum {string}
@@ -2088,7 +2096,7 @@ export interface components {
             accepted: boolean;
             /** @description Null: the server did not answer. */
             status: number | null;
-            /** @description The first 200 characters, or what went wrong. */
+            /** @description The first 200 characters, or what went wrong. For a redirect, `Location: ` and its target. */
             answer: string;
         };
         WebhookSecret: {
@@ -2897,8 +2905,8 @@ export interface components {
             /** @description Units that went to a later session. */
             passedOn?: number;
             /**
-             * @description From the opening until no unit was free for the first time after the last wave. Null if that never happened, or if more than a
-             *     tenth of the units went to a later session.
+             * @description From the opening until no unit was free for the first time after the last wave or restock. Null if that never happened, or if
+             *     more than a tenth of the units went to a later session.
              */
             soldOutAfterMs: number | null;
             /**
@@ -2912,7 +2920,8 @@ export interface components {
         ResultObstacle: {
             /**
              * @description `codes-missing`: `count` paid orders were refunded because no code was left. `entries-not-reached`: a raffle has units left,
-             *     although `count` entries wait for one. More can come.
+             *     although `count` entries wait for one. `restock-unsold`: the item sold out and got more units, and `count` units are left.
+             *     More can come.
              */
             kind: string;
             itemId: components["schemas"]["Id"];

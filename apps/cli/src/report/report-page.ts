@@ -44,7 +44,7 @@ export function reportPage({ sale, report, result, audit, raffle, responses = nu
   const count = (name: string): number => report.funnel[name] ?? 0;
   return `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escapeHtml(sale.title)}</title><style>${style}</style></head><body>
-<header><h1>${escapeHtml(sale.title)}</h1><p>${escapeHtml(sale.id)} · ${escapeHtml(sale.state)} · ${clock(sale.opensAt)} to ${clock(sale.closesAt)} UTC</p></header>
+<header><h1>${escapeHtml(sale.title)}</h1><p>${escapeHtml(sale.id)} · ${escapeHtml(sale.state)} · ${clock(sale.opensAt)} to ${clock(sale.endedAt ?? sale.closesAt)} UTC</p></header>
 <section class="tiles"><div class="tile verdict ${audit.verdict}"><b data-figure="verdict">${audit.verdict}</b><span>audit</span></div>
 ${tile('sold', sum(audit, 'sold'), 'units sold')}${tile('available', sum(audit, 'available'), 'units left')}${tile('paid', count('paid'), 'orders paid')}<div class="tile"><b data-figure="amount">${escapeHtml(moneyText(result.money.kept))}</b><span>kept after refunds</span></div></section>
 ${resultCards(sale, report, result, raffle)}

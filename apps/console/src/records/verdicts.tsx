@@ -38,7 +38,7 @@ function LastSales({ place }: PageProps): JSX.Element {
         linkOf={({ id }) => place.link(['verdicts', id])}
         columns={[
           { title: t.sale, show: ({ title }) => title },
-          { title: t.ended, show: ({ closesAt }) => <Time iso={closesAt} /> },
+          { title: t.ended, show: ({ endedAt, closesAt }) => <Time iso={endedAt ?? closesAt} /> },
           { title: t.verdict, show: ({ id }) => <VerdictChip verdict={verdicts.get(id)} /> },
         ]}
       />

@@ -80,10 +80,10 @@ function Day({ day, place, sales, look }: DayProps): JSX.Element {
       <time dateTime={day.toDateString()}>
         <span>{day.toLocaleDateString(language, { weekday: 'short' })}</span> {day.getDate()}
       </time>
-      {sales.map(({ id, title, state, opensAt, closesAt }) => (
+      {sales.map(({ id, title, state, opensAt, closesAt, endedAt }) => (
         <a key={id} class={`event state-${state.toLowerCase()}`} href={place.link([id], { view: null, month: null })}>
           <b>
-            {time(opensAt)}–{time(closesAt)}
+            {time(opensAt)}–{time(endedAt && endedAt > opensAt ? endedAt : closesAt)}
           </b>
           {title}
           <small>{t.states[state]}</small>

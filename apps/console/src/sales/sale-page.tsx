@@ -115,6 +115,7 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
     .flatMap((name): FactRow[] => {
       const { fact } = formFields[name];
       if (!isTime(name)) return fact ? [fact(sale, facts, language)] : [];
+      if (name === 'closesAt' && sale.endedAt) return [[t.endedEarly, <Time key={name} iso={sale.endedAt} />]];
       return [[names[name], sale[name] && <Time key={name} iso={sale[name]} />]];
     });
   return <Facts rows={rows} />;

@@ -54,7 +54,7 @@ function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
         current={sale.id}
         columns={[
           { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
-          { title: t.closes, show: ({ closesAt }) => <Time iso={closesAt} /> },
+          { title: t.closes, show: ({ endedAt, closesAt }) => <Time iso={endedAt ?? closesAt} /> },
           { title: t.units, isNumber: true, show: ({ units }) => formatCount(units) },
           { title: t.state, show: ({ state }) => <StateChip state={state} /> },
         ]}

@@ -70,8 +70,8 @@ function useDetail(task: Task): string {
   if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
   if (task.kind === 'codes-missing') return consequence;
   if (task.kind === 'draw-waits') return noRandomness;
-  const { opensAt, closesAt, rejectionReason, proposal } = task.sale;
-  if (task.kind === 'ended') return t.ended(timeText(closesAt, language));
+  const { opensAt, closesAt, endedAt, rejectionReason, proposal } = task.sale;
+  if (task.kind === 'ended') return t.ended(timeText(endedAt ?? closesAt, language));
   const opens = t.opens(timeText(opensAt, language));
   if (task.kind === 'change-to-approve') {
     const moved = proposal?.changes.find(({ field }) => field === 'opensAt')?.to;

@@ -16,10 +16,12 @@ import { currencyOf, idOfItem, type Sale, type SaleContent } from './sale.js';
 /** The sale as staff see it (schema `Sale` of the public API). Its state is the one at the time `nowMs`. */
 export function saleView(sale: Sale, nowMs: number): SaleView {
   const state = saleStateAt(sale, nowMs);
+  const { endedAtMs = Infinity } = sale;
   return {
     id: sale.id,
     state,
     ...(state === 'PAUSED' ? { pausedBy: sale.pausedByMerchant ? 'merchant' : 'operator' } : {}),
+    ...(endedAtMs < sale.closesAtMs ? { endedAt: isoTime(endedAtMs) } : {}),
     version: sale.version,
     ...termsOf(sale),
     ...(sale.activity ? { activityId: sale.activity.id, activityTitle: sale.activity.title } : {}),

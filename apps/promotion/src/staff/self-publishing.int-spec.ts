@@ -68,7 +68,8 @@ describe('a merchant who publishes alone', () => {
     const { id } = await at.armed();
     valueOf(await at.move(id, 'pause', operator));
     expect(await at.move(id, 'resume', merchant)).toMatchObject({ code: 'FORBIDDEN' });
-    expect(valueOf(await at.move(id, 'close', merchant)).state).toBe('ENDED');
+    const ended = valueOf(await at.move(id, 'close', merchant));
+    expect(ended).toMatchObject({ state: 'ENDED', endedAt: ended.updatedAt });
     expect(await actionsAbout(id)).toContain(`${merchantId} close-alone`);
   });
 

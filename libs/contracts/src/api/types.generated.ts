@@ -1396,6 +1396,8 @@ export interface Schemas {
         createdAt?: Schemas["SetByPlatform"];
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
+        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+        endedAt?: Schemas["Timestamp"];
         pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
         warnings?: Schemas["SetByPlatform"];
@@ -1450,6 +1452,8 @@ export interface Schemas {
         createdAt?: Schemas["SetByPlatform"];
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
+        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+        endedAt?: Schemas["Timestamp"];
         pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
         warnings?: Schemas["SetByPlatform"];
@@ -1556,6 +1560,8 @@ export interface Schemas {
         updatedAt: Schemas["Timestamp"];
         /** @description The reason why an approved sale is not armed. */
         armError: string | null;
+        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+        endedAt?: Schemas["Timestamp"];
         /**
          * @description Only while the sale is paused.
          * @enum {string}
@@ -1660,6 +1666,8 @@ export interface Schemas {
         updatedAt: Schemas["Timestamp"];
         /** @description The reason why an approved sale is not armed. */
         armError: string | null;
+        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+        endedAt?: Schemas["Timestamp"];
         /**
          * @description Only while the sale is paused.
          * @enum {string}
@@ -2085,7 +2093,7 @@ export interface Schemas {
         accepted: boolean;
         /** @description Null: the server did not answer. */
         status: number | null;
-        /** @description The first 200 characters, or what went wrong. */
+        /** @description The first 200 characters, or what went wrong. For a redirect, `Location: ` and its target. */
         answer: string;
     };
     WebhookSecret: {
@@ -2894,8 +2902,8 @@ export interface Schemas {
         /** @description Units that went to a later session. */
         passedOn?: number;
         /**
-         * @description From the opening until no unit was free for the first time after the last wave. Null if that never happened, or if more than a
-         *     tenth of the units went to a later session.
+         * @description From the opening until no unit was free for the first time after the last wave or restock. Null if that never happened, or if
+         *     more than a tenth of the units went to a later session.
          */
         soldOutAfterMs: number | null;
         /**
@@ -2909,7 +2917,8 @@ export interface Schemas {
     ResultObstacle: {
         /**
          * @description `codes-missing`: `count` paid orders were refunded because no code was left. `entries-not-reached`: a raffle has units left,
-         *     although `count` entries wait for one. More can come.
+         *     although `count` entries wait for one. `restock-unsold`: the item sold out and got more units, and `count` units are left.
+         *     More can come.
          */
         kind: string;
         itemId: Schemas["Id"];

@@ -5,6 +5,7 @@ import { isAccount } from '../../spreadsheet/lists/accounts.js';
 import { accountLines, field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
 import type { Sale, SaleKind } from './form-field.js';
 import { lengthText } from './length-text.js';
+import { limitText } from './limit-text.js';
 import { shippingField } from './shipping-field.js';
 
 const linesOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
@@ -64,7 +65,7 @@ const rows = {
   perAccount: field({
     ...limit('perAccount'),
     only: { mode: 'race', otherwise: '' },
-    fact: ({ limits }, t) => [t.perAccount, limits.perAccount ?? t.noLimit],
+    fact: (sale, t) => [t.perAccount, limitText(sale, t)],
   }),
   paymentMinutes: field<string>({
     input: 'count',

@@ -308,6 +308,9 @@ components:
         createdAt: { $ref: '#/components/schemas/SetByPlatform' }
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
+        endedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
         pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
         warnings: { $ref: '#/components/schemas/SetByPlatform' }
@@ -371,6 +374,9 @@ components:
         createdAt: { $ref: '#/components/schemas/SetByPlatform' }
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
+        endedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
         pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
         warnings: { $ref: '#/components/schemas/SetByPlatform' }
@@ -541,6 +547,9 @@ components:
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         armError: { type: [string, 'null'], description: The reason why an approved sale is not armed. }
+        endedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
         pausedBy: { type: string, enum: [merchant, operator], description: Only while the sale is paused. }
         rejectionReason:
           type: [string, 'null']
@@ -669,6 +678,9 @@ components:
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         armError: { type: [string, 'null'], description: The reason why an approved sale is not armed. }
+        endedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
         pausedBy: { type: string, enum: [merchant, operator], description: Only while the sale is paused. }
         proposal:
           $ref: '#/components/schemas/SaleProposal'
