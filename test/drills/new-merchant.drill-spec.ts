@@ -202,6 +202,8 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await page.locator('a[href$="/edit"]').click();
     await page.getByLabel('Price (EUR)').first().fill('79.90');
     await press(page, 'Save');
+    await page.getByRole('dialog').getByText('€79.90').waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
     await page.getByText('Buyers can buy now.').waitFor();
     const { items } = await asMerchant(`/sales/${saleId}`);
     expect(items).toMatchObject(Object.keys(units).map(() => ({ price: { amount: 7_990 }, productLimit: 1 })));

@@ -21,6 +21,7 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'start-payment': 10_000,
   'change-stock': 10_000,
   'move-sale': 5_000,
+  'copy-sale': 10_000,
   'update-sale': 10_000,
   'preview-sale-update': 10_000,
   'create-activity': 10_000,

@@ -1399,8 +1399,8 @@ export interface components {
             createdAt?: components["schemas"]["SetByPlatform"];
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
-            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
-            endedAt?: components["schemas"]["Timestamp"];
+            endedAt?: components["schemas"]["SetByPlatform"];
+            preview?: components["schemas"]["SetByPlatform"];
             pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
             warnings?: components["schemas"]["SetByPlatform"];
@@ -1419,6 +1419,12 @@ export interface components {
             entriesCloseAt?: components["schemas"]["TimestampInput"];
             /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
             collectBy?: components["schemas"]["TimestampInput"];
+            /**
+             * @description The figure of `getSaleUnits` that becomes each item's quota. Absent: `planned`. With `left`, an item loses its waves unless all
+             *     their units are left, and a purged sale is refused.
+             * @enum {string}
+             */
+            units?: "planned" | "left";
         };
         /** @description Each given field replaces the old one completely. */
         SalePatch: {
@@ -1455,8 +1461,8 @@ export interface components {
             createdAt?: components["schemas"]["SetByPlatform"];
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
-            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
-            endedAt?: components["schemas"]["Timestamp"];
+            endedAt?: components["schemas"]["SetByPlatform"];
+            preview?: components["schemas"]["SetByPlatform"];
             pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
             warnings?: components["schemas"]["SetByPlatform"];
@@ -1576,6 +1582,13 @@ export interface components {
             /** @description Only for a sale whose records were deleted. Their last export proves it. */
             purgedAt?: components["schemas"]["Timestamp"];
             proposal?: components["schemas"]["SaleProposal"];
+            /** @description Only with `dryRun`. What would apply at once, without the part that would wait in `proposal`. */
+            preview?: {
+                /** @description At most 1,000, the large ones first. Texts have at most 300 characters. */
+                changes: components["schemas"]["FieldChange"][];
+                /** @description How many further changes there are. */
+                more: number;
+            };
             /** @description Only in the answers to a change and to the submission, and to the creation if there are any. */
             warnings?: components["schemas"]["SaleWarning"][];
         };
@@ -1587,15 +1600,18 @@ export interface components {
         SaleProposal: {
             proposedBy: components["schemas"]["Account"];
             proposedAt: components["schemas"]["Timestamp"];
-            changes: {
-                /** @description A field of the sale, or of the item with this SKU. */
-                field: string;
-                skuId?: components["schemas"]["Sku"];
-                /** @description The present value. Absent or null if there is none. */
-                from?: unknown;
-                /** @description The proposed value. */
-                to?: unknown;
-            }[];
+            changes: components["schemas"]["FieldChange"][];
+        };
+        FieldChange: {
+            /** @description A field of the sale, or of the item with this SKU. */
+            field: string;
+            skuId?: components["schemas"]["Sku"];
+            /** @description The value before the change. Absent or null if there is none. */
+            from?: unknown;
+            /** @description The value after the change. */
+            to?: unknown;
+            /** @description True for a price that changes by more than half, which may be a typing error. */
+            isLarge?: boolean;
         };
         SaleWarning: {
             /** @description A check of the preflight, `pictures` or `lost-data`. */
@@ -1700,6 +1716,8 @@ export interface components {
             saleTitle: string;
             /** @description Its items in that sale. A product without options has one. */
             variants: components["schemas"]["SaleItem"][];
+            /** @description For each of the `variants`, its `left` of `getSaleUnits`. Absent if the sale is purged, or the units cannot be counted now. */
+            left?: number[];
         };
         /**
          * @description The percentage of tax that the price includes, with at most three decimals.
@@ -1777,6 +1795,8 @@ export interface components {
             state: components["schemas"]["SaleState"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+            endedAt?: components["schemas"]["Timestamp"];
             itemCount: number;
             /** @description The sum of all quotas. */
             units: number;
@@ -1793,16 +1813,8 @@ export interface components {
                 /** @description Why the version was rejected. */
                 reason?: string;
             } | null;
-            /** @description At most 1,000. Texts have at most 300 characters. */
-            changes: {
-                /** @description A field of the sale, or of the item with this SKU. */
-                field: string;
-                skuId?: components["schemas"]["Sku"];
-                /** @description The earlier value. Absent or null if there was none. */
-                from?: unknown;
-                /** @description The present value. */
-                to?: unknown;
-            }[];
+            /** @description At most 1,000, the large ones first. Texts have at most 300 characters. */
+            changes: components["schemas"]["FieldChange"][];
             /** @description How many further changes there are. */
             more: number;
         };
@@ -1841,6 +1853,37 @@ export interface components {
             refused: string[];
             /** @description A change of these waits for a second person. */
             consent: string[];
+        };
+        SaleUnits: {
+            items: {
+                itemId: components["schemas"]["Id"];
+                /** @description The sum of its waves, or its quota before units passed between sessions. */
+                planned: number;
+                sold: number;
+                /** @description Units of unpaid orders. */
+                held: number;
+                /** @description Free units, and those of waves that have not come. */
+                left: number;
+            }[];
+        };
+        WithdrawalPreview: {
+            /** @description Unpaid orders. */
+            cancelled: components["schemas"]["AffectedOrders"];
+            /** @description Paid orders that end. Their buyers have received nothing. */
+            refunded: components["schemas"]["AffectedOrders"];
+            /** @description Their buyers keep the goods and codes that they have. The other goods and an unused shipping fee are refunded. */
+            partlyRefunded: components["schemas"]["AffectedOrders"];
+            /** @description Their goods have left or their codes are issued, so they stay as they are. */
+            kept: components["schemas"]["AffectedOrders"];
+            /** @description The part of all refunds that the shop or a sales partner has taken, and must return itself. */
+            refundByShop: components["schemas"]["Money"];
+        };
+        AffectedOrders: {
+            count: number;
+            /** @description At most 20 of them. */
+            orderIds: string[];
+            /** @description What goes back, without earlier refunds. */
+            refund: components["schemas"]["Money"];
         };
         RehearsalRequest: {
             /** @description How many virtual buyers will come. */

@@ -176,4 +176,15 @@ export const pricesMutants: readonly Mutant[] = [
     replace: '!shipping',
     test: { path: 'apps/order/src/payment/closing/refund/shipping.int-spec.ts', name: 'is charged once' },
   },
+  {
+    name: 'mistyped-price-not-marked',
+    guard: 'a price that falls by more than half gets a second look',
+    file: 'apps/promotion/src/sale/change/proposal-view.ts',
+    find: 'Math.abs(to.amount - from.amount)',
+    replace: '(to.amount - from.amount)',
+    test: {
+      path: 'apps/promotion/src/staff/self-publishing.int-spec.ts',
+      name: 'which prices change by more than half',
+    },
+  },
 ];

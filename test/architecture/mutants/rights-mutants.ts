@@ -396,4 +396,26 @@ export const rightsMutants: readonly Mutant[] = [
     replace: 'if (true)',
     test: { path: 'apps/promotion/src/picture/picture.int-spec.ts', name: 'by an operator blocks the file' },
   },
+  {
+    name: 'withdrawal-preview-for-anybody',
+    guard: 'merchants preview only the withdrawals of their own sales',
+    file: 'apps/order/src/payment/closing/sale-withdrawal/withdrawal-preview.controller.ts',
+    find: 'find(path.id, actor)',
+    replace: 'find(path.id)',
+    test: {
+      path: 'apps/order/src/payment/closing/sale-withdrawal/withdraw-sale.int-spec.ts',
+      name: 'has no preview for another merchant',
+    },
+  },
+  {
+    name: 'units-left-for-anybody',
+    guard: 'merchants see only the units of their own sales',
+    file: 'apps/promotion/src/sale/units/sale-units.controller.ts',
+    find: ' || !maySee(sale, actor)',
+    replace: '',
+    test: {
+      path: 'apps/promotion/src/sale/draft/new-draft.int-spec.ts',
+      name: 'has units that other merchants cannot read',
+    },
+  },
 ];

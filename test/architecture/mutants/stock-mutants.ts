@@ -468,4 +468,12 @@ export const stockMutants: readonly Mutant[] = [
       name: 'a command without a reply has failed, and is not sent again',
     },
   },
+  {
+    name: 'sold-units-offered-again',
+    guard: 'a product of an earlier sale comes with the units that were left',
+    file: 'apps/console/src/sales/products/used-again.ts',
+    find: "quota: String(left?.[at] ?? ''),",
+    replace: '',
+    test: { path: 'apps/console/src/sales/editor/sale-start.spec.ts', name: 'has the units that were left' },
+  },
 ];

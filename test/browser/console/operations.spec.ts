@@ -39,9 +39,10 @@ const elsewhere: Record<string, string> = {
 
 /** The operations that source code calls. Asking whether somebody may call one does not count. */
 const calledIn = (sources: readonly SourceFile[]): string[] =>
-  findAll(sources, /(?:\b(?:call|run|open|requestOf|useQuery|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g).map(
-    ({ found }) => found,
-  );
+  findAll(
+    sources,
+    /(?:\b(?:call|run|open|requestOf|useQuery|useFreshQuery|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g,
+  ).map(({ found }) => found);
 
 const staff = [...operations.values()].filter(({ path }) => path.startsWith('/v1/admin/'));
 

@@ -87,6 +87,8 @@ const written: Record<string, Row> = {
   getSaleReminders: sale(),
   getAdminRaffle: on(({ raffleId }) => raffleId)(),
   getWithdrawal: sale(),
+  previewWithdrawal: sale(),
+  getSaleUnits: sale(),
   auditSale: sale(),
   streamLiveSale: { aim: ({ sale }) => ({ query: { saleId: sale.id } }) },
   createSale: { aim: (theirs) => ({ body: theirs.saleInput() }), strangers: 400 },

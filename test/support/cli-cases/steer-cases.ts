@@ -48,7 +48,7 @@ export const steerCases = (
   'sale withdraw': async () => {
     const { api, ended } = stage();
     const { id } = await api.armedSale([{}]);
-    expect((await ended(2, `sale withdraw ${id}`)).err).toContain('refund all buyers');
+    expect((await ended(2, `sale withdraw ${id}`)).err).toContain('refund all that buyers have not received');
     for (let n = 0; n < 2; n++)
       expect((await ended(0, `sale withdraw ${id} --yes`)).out).toMatch(
         new RegExp(`^${id} is WITHDRAWN\norders: 0 open`),

@@ -57,10 +57,14 @@ export const saleCommands: readonly Command[] = [
       { flags: '--opens <time>', about: 'such as 2026-11-27T10:00:00+01:00', required: true },
       { flags: '--closes <time>', about: 'in the same form', required: true },
       { flags: '--entries-close <time>', about: 'of a raffle; without it, this time moves with the opening' },
+      { flags: '--units-left', about: 'start from the units that the sale has left, not from the planned ones' },
     ],
     async run({ gateway, options, args: [id] }) {
       const body = { opensAt: options.opens, closesAt: options.closes, entriesCloseAt: options.entriesClose };
-      const sale = await gateway.call('copySale', { path: { id }, body });
+      const sale = await gateway.call('copySale', {
+        path: { id },
+        body: options.unitsLeft ? { ...body, units: 'left' } : body,
+      });
       const warnings = (sale.warnings ?? []).map(({ detail }) => detail);
       return { value: sale, lines: [`${sale.id} is a draft that opens at ${sale.opensAt}`, ...warnings] };
     },

@@ -69,11 +69,12 @@ export const steerCommands: readonly Command[] = [
   }),
   command({
     name: 'sale withdraw',
-    about: 'cancel a sale: its orders end, and paid ones are refunded. Repeat the command to see how far this is',
+    about:
+      'cancel a sale: unpaid orders end, and what buyers have not received is refunded. Repeat the command to see how far this is',
     operation: 'withdrawSale',
     roleNote: 'A merchant must be allowed to publish alone.',
     parameters: [saleId],
-    confirm: ([id]) => `Withdraw the sale ${id}, and refund all buyers?`,
+    confirm: ([id]) => `Withdraw the sale ${id}, and refund all that buyers have not received?`,
     // Shows the progress of a sale that is withdrawn already.
     async run({ gateway, args: [id] }) {
       const path = { id };

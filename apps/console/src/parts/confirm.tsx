@@ -47,7 +47,7 @@ interface ConfirmProps {
   onConfirm: (run: Action['run']) => Promise<Result<unknown>>;
   /** The toast after a success. */
   done?: string;
-  /** The consequence, in present numbers. It is rendered when the dialog opens. */
+  /** The consequence, in present numbers. It is rendered when the dialog opens. Its inputs must be valid. */
   children: ComponentChildren;
 }
 
@@ -58,13 +58,15 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<Refusal | null>(null);
+  const consequence = useRef<HTMLDivElement>(null);
   const style = isDangerous ? 'danger' : isPrimary ? 'primary' : '';
   const close = (): void => {
     setOpen(false);
     setError(null);
   };
   const confirm = async (): Promise<void> => {
-    if (isBusy) return;
+    const fields = consequence.current?.querySelectorAll('input') ?? [];
+    if (isBusy || ![...fields].every((field) => field.reportValidity())) return;
     setBusy(true);
     const result = await dialog.onConfirm(run);
     setBusy(false);
@@ -79,7 +81,9 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
       </button>
       {isOpen && (
         <Dialog title={title} onClose={close}>
-          <div class="consequence">{dialog.children}</div>
+          <div class="consequence" ref={consequence}>
+            {dialog.children}
+          </div>
           <Submit
             action={action}
             isDangerous={isDangerous}

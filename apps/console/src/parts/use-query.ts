@@ -48,6 +48,12 @@ export function useQuery<N extends OperationName>(
   return useLoaded(url, (signal) => client.request<Output<N>>(url ?? '', { signal }), options);
 }
 
+/** As {@link useQuery}, but never with an earlier answer, because somebody decides by it. */
+export function useFreshQuery<N extends OperationName>(name: N, input: Wanted<N>): QueryResult<Output<N>> {
+  const result = useQuery(name, input);
+  return result.isLoading || result.error ? { ...result, value: null } : result;
+}
+
 /** Loads a value, and again after each action of this page. @param key names the value; null: nothing is needed yet */
 export function useLoaded<T>(
   key: string | null,

@@ -173,7 +173,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `No one could win: the raffle ends before its draw on ${f.time(drawAt)}. Choose a later end.`,
     `活动在开奖（${f.time(drawAt)}）前就会结束，无人能中签。请推迟结束时间。`,
   ],
-  'raffle-doubtful': ({ unprovable, endsEarly, collectsLate }) =>
+  'raffle-doubtful': ({ unprovable, endsEarly, collectsLate = false }) =>
     joined(
       unprovable === 'no-witness'
         ? [
@@ -189,8 +189,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
         'The raffle ends too early for unpaid units to go to the next numbers.',
         '结束时间过早，未付款的商品无法顺延。',
       ],
-      // An earlier release does not send it.
-      Boolean(collectsLate) && [
+      collectsLate && [
         'Pickup does not end before the raffle does, so uncollected units cannot go to the next numbers. End the pickup earlier, or the raffle later.',
         '取货截止时间不早于抽签结束时间，未取货的商品无法顺延。请提前取货截止时间，或推迟结束时间。',
       ],

@@ -4,8 +4,13 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
+import { Select } from '../parts/field.js';
 import { Submit } from '../parts/form.js';
 import { say } from '../parts/toast.js';
+import { useFreshQuery, type QueryResult } from '../parts/use-query.js';
+import { useConsequenceTexts } from './consequences/consequences-texts.js';
+import { Counting } from './consequences/counting.js';
+import { totalOf } from './consequences/units-left.js';
 import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
 import { Times } from './terms/sale-fields.js';
@@ -14,14 +19,31 @@ import { paymentHoursOf } from './terms/terms.js';
 import { withUsualTimes } from './terms/usual-times.js';
 
 interface Props extends Pick<PageProps, 'place'> {
-  sale: Pick<Schemas['Sale'], 'id' | 'title' | 'mode' | 'paymentWindowSeconds'>;
+  sale: Pick<Schemas['Sale'], 'id' | 'title' | 'state' | 'mode' | 'paymentWindowSeconds'>;
 }
 
-/** Makes a new draft of an earlier sale. It asks only for the new times. */
-export function CopySale({ sale, place }: Props): JSX.Element {
+const choices = ['left', 'planned'] as const;
+type Choice = (typeof choices)[number];
+
+/** Makes a new draft of an earlier sale. It asks for the new times, and starts from the units that are left. */
+export function CopySale(props: Props): JSX.Element {
+  const t = useSalesTexts();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button onClick={() => setOpen(true)}>{t.copy}</button>
+      {isOpen && <CopyDialog {...props} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): JSX.Element {
   const t = useSalesTexts();
   const { run, isBusy, error } = useAction();
-  const [isOpen, setOpen] = useState(false);
+  const { unknownLeft, stillRuns } = useConsequenceTexts();
+  const counted = useFreshQuery('getSaleUnits', { path: { id: sale.id } });
+  const isPurged = counted.error?.reason === 'units-purged';
+  const [choice, setChoice] = useState<Choice>('left');
   const [times, setTimes] = useState({
     ...emptyForm,
     title: sale.title,
@@ -34,27 +56,49 @@ export function CopySale({ sale, place }: Props): JSX.Element {
     setTried(true);
     if (Object.keys(errors).length > 0) return;
     const { opensAt, entriesCloseAt, closesAt } = fieldsOf(times);
-    const body = { opensAt, closesAt, ...(entriesCloseAt && { entriesCloseAt }) };
+    const body = { opensAt, closesAt, units: isPurged ? 'planned' : choice, ...(entriesCloseAt && { entriesCloseAt }) };
     const response = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
     if (!response.ok) return;
-    setOpen(false);
+    onClose();
     say(t.copied);
     place.go([response.value.id]);
   };
   return (
-    <>
-      <button onClick={() => setOpen(true)}>{t.copy}</button>
-      {isOpen && (
-        <Dialog title={t.copyTitle(sale.title)} onClose={() => setOpen(false)}>
-          <p>{t.copyHint}</p>
-          <Times
-            values={times}
-            errors={wasTried ? errors : {}}
-            onChange={(next) => setTimes(withUsualTimes(times, next))}
-          />
-          <Submit action={t.copy} onClick={copy} isBusy={isBusy} error={error} />
-        </Dialog>
+    <Dialog title={t.copyTitle(sale.title)} onClose={onClose}>
+      <p>{t.copyHint}</p>
+      <Times
+        values={times}
+        errors={wasTried ? errors : {}}
+        onChange={(next) => setTimes(withUsualTimes(times, next))}
+      />
+      {isPurged ? (
+        <p class="notice warn">{unknownLeft}</p>
+      ) : (
+        <UnitsChoice counted={counted} choice={choice} onChoose={setChoice} />
       )}
-    </>
+      {['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(sale.state) && <p class="notice warn">{stillRuns}</p>}
+      <Submit action={t.copy} onClick={copy} isBusy={isBusy} error={error} />
+    </Dialog>
+  );
+}
+
+interface ChoiceProps {
+  counted: QueryResult<Schemas['SaleUnits']>;
+  choice: Choice;
+  onChoose: (choice: Choice) => void;
+}
+
+function UnitsChoice({ counted: { value, ...query }, choice, onChoose }: ChoiceProps): JSX.Element | null {
+  const t = useConsequenceTexts();
+  if (!value) return <Counting {...query} />;
+  if (value.items.every(({ left, planned }) => left === planned)) return null;
+  return (
+    <Select
+      label={t.copyUnits}
+      hint={`${t.taken(totalOf(value, 'sold'), totalOf(value, 'held'))} ${choice === 'left' ? t.noWaves : ''}`}
+      options={choices.map((one) => [one, t.choices[one](totalOf(value, one))])}
+      value={choice}
+      onChoose={onChoose}
+    />
   );
 }

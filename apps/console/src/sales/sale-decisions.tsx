@@ -7,6 +7,7 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Field } from '../parts/field.js';
 import { timeText, useLanguage } from '../parts/values.js';
+import { SecondLook } from './consequences/second-look.js';
 import { Approvers } from './publish/approvers.js';
 import { useRaffleTexts } from './raffle/raffle-texts.js';
 import { CheckWarnings } from './sale-checks.js';
@@ -86,6 +87,8 @@ export function Proposal({ sale, me }: Props): JSX.Element | null {
             onConfirm={(run) => run('approveProposal', { path, body: { proposedAt: proposal.proposedAt } })}
           >
             <p>{t.approveChangeHint}</p>
+            <ChangeTable changes={proposal.changes} items={sale.items} />
+            <SecondLook changes={proposal.changes} />
           </Confirm>
         )}
         {may(me, 'rejectProposal', sale) && (

@@ -1,4 +1,4 @@
-import { formatMoney, isRaffle, type Schemas } from '@floodgate/client';
+import { isRaffle, type Schemas } from '@floodgate/client';
 import { productCountOf } from '@floodgate/contracts/products';
 import type { JSX } from 'preact';
 import { SaleAudience } from '../audience/sale-audience.js';
@@ -25,6 +25,7 @@ import { useFollowing } from './publish/use-following.js';
 import { useRaffleTexts } from './raffle/raffle-texts.js';
 import { SaleRaffle } from './raffle/sale-raffle.js';
 import { isOver, needsCodes, useShortage } from './code-shortage.js';
+import { WithdrawalPreview } from './consequences/withdrawal-preview.js';
 import { CopySale } from './copy-sale.js';
 import { MissingCodes } from './sale-alerts.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
@@ -121,23 +122,6 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
   return <Facts rows={rows} />;
 }
 
-/** What a withdrawal would do now. */
-function SaleWithdrawal({ saleId }: { saleId: string }): JSX.Element {
-  const t = useSalesTexts();
-  const language = useLanguage();
-  const { value } = useQuery('getSaleReport', { path: { id: saleId } });
-  return (
-    <>
-      <p>{t.withdrawHint}</p>
-      {value?.amount && (
-        <p>
-          <b>{t.givesBack(value.funnel?.['paid'] ?? 0, formatMoney(value.amount, language))}</b>
-        </p>
-      )}
-    </>
-  );
-}
-
 /** What this person can do with the sale in its present state. */
 function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: boolean }): JSX.Element {
   const t = useSalesTexts();
@@ -192,7 +176,8 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           onConfirm={(run) => run('withdrawSale', { path })}
           done={t.withdrawn}
         >
-          <SaleWithdrawal saleId={sale.id} />
+          <p>{t.withdrawHint}</p>
+          <WithdrawalPreview saleId={sale.id} />
         </Confirm>
       )}
     </div>

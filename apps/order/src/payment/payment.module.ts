@@ -28,6 +28,7 @@ import { Sweeper } from './closing/sweeper/sweeper.js';
 import { WithdrawOrders } from './closing/sale-withdrawal/withdraw-orders.js';
 import { WithdrawSaleJob } from './closing/sale-withdrawal/withdraw-sale.job.js';
 import { SaleWithdrawalController } from './closing/sale-withdrawal/sale-withdrawal.controller.js';
+import { WithdrawalPreviewController } from './closing/sale-withdrawal/withdrawal-preview.controller.js';
 import { SaleWithdrawalStore } from './closing/sale-withdrawal/sale-withdrawal.store.js';
 import { LateMoneyRecords } from './late-money/late-money-records.js';
 import { LateMoney } from './late-money/late-money.js';
@@ -95,6 +96,7 @@ const exported = [
     RefundOrderController,
     SettleBuyerWithdrawalController,
     SaleWithdrawalController,
+    WithdrawalPreviewController,
     ReportMoneyController,
     PaymentPage,
     CheckStockController,

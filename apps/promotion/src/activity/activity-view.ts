@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { accept, refuse, saleStateAt, type ActivityView, type Outcome, type Refusal } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale/sale.js';
+import { earlyEndOf } from '../sale/sale-view.js';
 
 export const noSuchActivity = (): Refusal => refuse('NOT_FOUND', 'activity-not-found');
 
@@ -20,6 +21,7 @@ export function activityView(sales: readonly Sale[], nowMs: number): Outcome<Act
       state: saleStateAt(sale, nowMs),
       opensAt: isoTime(sale.opensAtMs),
       closesAt: isoTime(sale.closesAtMs),
+      ...earlyEndOf(sale),
       itemCount: sale.items.length,
       units: sale.items.reduce((sum, { quota }) => sum + quota, 0),
       rejectionReason: sale.rejectionReason,

@@ -16,12 +16,11 @@ import { currencyOf, idOfItem, type Sale, type SaleContent } from './sale.js';
 /** The sale as staff see it (schema `Sale` of the public API). Its state is the one at the time `nowMs`. */
 export function saleView(sale: Sale, nowMs: number): SaleView {
   const state = saleStateAt(sale, nowMs);
-  const { endedAtMs = Infinity } = sale;
   return {
     id: sale.id,
     state,
     ...(state === 'PAUSED' ? { pausedBy: sale.pausedByMerchant ? 'merchant' : 'operator' } : {}),
-    ...(endedAtMs < sale.closesAtMs ? { endedAt: isoTime(endedAtMs) } : {}),
+    ...earlyEndOf(sale),
     version: sale.version,
     ...termsOf(sale),
     ...(sale.activity ? { activityId: sale.activity.id, activityTitle: sale.activity.title } : {}),
@@ -40,6 +39,9 @@ export function saleView(sale: Sale, nowMs: number): SaleView {
     ...(sale.purgedAtMs === undefined ? {} : { purgedAt: isoTime(sale.purgedAtMs) }),
   };
 }
+
+export const earlyEndOf = ({ endedAtMs = Infinity, closesAtMs }: Sale): Pick<SaleView, 'endedAt'> =>
+  endedAtMs < closesAtMs ? { endedAt: isoTime(endedAtMs) } : {};
 
 /** The fields that a merchant sets, except items. They are the same in requests and answers. */
 export const termsOf = (sale: SaleContent) => ({

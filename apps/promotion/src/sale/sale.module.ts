@@ -28,6 +28,8 @@ import { SaleWords } from './search/sale-words.store.js';
 import { SearchController } from './search/search.controller.js';
 import { SelfPublisherStore } from './self-publisher.store.js';
 import { StockConsumer } from './stock.consumer.js';
+import { SaleUnitsController } from './units/sale-units.controller.js';
+import { SaleUnits } from './units/sale-units.js';
 
 /** A sale from its draft to its archive: changes, approval, checklist, arming and search. */
 @Module({
@@ -43,6 +45,7 @@ import { StockConsumer } from './stock.consumer.js';
     WaitingLineController,
     ProposalController,
     SaleController,
+    SaleUnitsController,
     SearchController,
     StockConsumer,
     UpdateController,
@@ -54,6 +57,7 @@ import { StockConsumer } from './stock.consumer.js';
     DraftCodes,
     LostData,
     PreflightFacts,
+    SaleUnits,
     SaleUpdates,
     SaleStore,
     SaleWords,

@@ -73,6 +73,30 @@ describe('a merchant who publishes alone', () => {
     expect(await actionsAbout(id)).toContain(`${merchantId} close-alone`);
   });
 
+  it('learns from a dry run which prices change by more than half, and sees those first', async () => {
+    const amounts = [50, 150, 49, 151];
+    const itemsAt = (prices: number[]) =>
+      prices.map((amount, n) => ({
+        skuId: `sku-${n}`,
+        title: `Mug ${n}`,
+        kind: 'goods' as const,
+        quota: 1,
+        price: { amount, currency: 'GBP' },
+      }));
+    const { id } = await at.approved({ ...later(), items: itemsAt(amounts.map(() => 100)) });
+    const request = { saleId: id, patch: { items: itemsAt(amounts) }, nowMs: Date.now() };
+    const changesFor = async (actor: Actor) =>
+      valueOf(await at.client.request('preview-sale-update', { ...request, actor })).preview!.changes;
+    expect((await changesFor(merchant)).map(({ skuId, isLarge = false }) => `${skuId} ${isLarge}`)).toEqual([
+      'sku-2 true',
+      'sku-3 true',
+      'sku-0 false',
+      'sku-1 false',
+    ]);
+    // The prices of an API key wait for a person.
+    expect(await changesFor(key)).toEqual([]);
+  });
+
   it('publishes all sessions of an activity, also rejected and submitted ones', async () => {
     const saleIds = [(await at.draft(later())).id, (await at.draft(later())).id, (await at.draft(later())).id];
     const input = { title: 'Hours', saleIds };

@@ -1396,8 +1396,8 @@ export interface Schemas {
         createdAt?: Schemas["SetByPlatform"];
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
-        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
-        endedAt?: Schemas["Timestamp"];
+        endedAt?: Schemas["SetByPlatform"];
+        preview?: Schemas["SetByPlatform"];
         pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
         warnings?: Schemas["SetByPlatform"];
@@ -1416,6 +1416,12 @@ export interface Schemas {
         entriesCloseAt?: Schemas["TimestampInput"];
         /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
         collectBy?: Schemas["TimestampInput"];
+        /**
+         * @description The figure of `getSaleUnits` that becomes each item's quota. Absent: `planned`. With `left`, an item loses its waves unless all
+         *     their units are left, and a purged sale is refused.
+         * @enum {string}
+         */
+        units?: "planned" | "left";
     };
     /** @description Each given field replaces the old one completely. */
     SalePatch: {
@@ -1452,8 +1458,8 @@ export interface Schemas {
         createdAt?: Schemas["SetByPlatform"];
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
-        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
-        endedAt?: Schemas["Timestamp"];
+        endedAt?: Schemas["SetByPlatform"];
+        preview?: Schemas["SetByPlatform"];
         pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
         warnings?: Schemas["SetByPlatform"];
@@ -1573,6 +1579,13 @@ export interface Schemas {
         /** @description Only for a sale whose records were deleted. Their last export proves it. */
         purgedAt?: Schemas["Timestamp"];
         proposal?: Schemas["SaleProposal"];
+        /** @description Only with `dryRun`. What would apply at once, without the part that would wait in `proposal`. */
+        preview?: {
+            /** @description At most 1,000, the large ones first. Texts have at most 300 characters. */
+            changes: Schemas["FieldChange"][];
+            /** @description How many further changes there are. */
+            more: number;
+        };
         /** @description Only in the answers to a change and to the submission, and to the creation if there are any. */
         warnings?: Schemas["SaleWarning"][];
     };
@@ -1584,15 +1597,18 @@ export interface Schemas {
     SaleProposal: {
         proposedBy: Schemas["Account"];
         proposedAt: Schemas["Timestamp"];
-        changes: {
-            /** @description A field of the sale, or of the item with this SKU. */
-            field: string;
-            skuId?: Schemas["Sku"];
-            /** @description The present value. Absent or null if there is none. */
-            from?: unknown;
-            /** @description The proposed value. */
-            to?: unknown;
-        }[];
+        changes: Schemas["FieldChange"][];
+    };
+    FieldChange: {
+        /** @description A field of the sale, or of the item with this SKU. */
+        field: string;
+        skuId?: Schemas["Sku"];
+        /** @description The value before the change. Absent or null if there is none. */
+        from?: unknown;
+        /** @description The value after the change. */
+        to?: unknown;
+        /** @description True for a price that changes by more than half, which may be a typing error. */
+        isLarge?: boolean;
     };
     SaleWarning: {
         /** @description A check of the preflight, `pictures` or `lost-data`. */
@@ -1697,6 +1713,8 @@ export interface Schemas {
         saleTitle: string;
         /** @description Its items in that sale. A product without options has one. */
         variants: Schemas["SaleItem"][];
+        /** @description For each of the `variants`, its `left` of `getSaleUnits`. Absent if the sale is purged, or the units cannot be counted now. */
+        left?: number[];
     };
     /**
      * @description The percentage of tax that the price includes, with at most three decimals.
@@ -1774,6 +1792,8 @@ export interface Schemas {
         state: Schemas["SaleState"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a sale that staff have ended or withdrawn before `closesAt`. */
+        endedAt?: Schemas["Timestamp"];
         itemCount: number;
         /** @description The sum of all quotas. */
         units: number;
@@ -1790,16 +1810,8 @@ export interface Schemas {
             /** @description Why the version was rejected. */
             reason?: string;
         } | null;
-        /** @description At most 1,000. Texts have at most 300 characters. */
-        changes: {
-            /** @description A field of the sale, or of the item with this SKU. */
-            field: string;
-            skuId?: Schemas["Sku"];
-            /** @description The earlier value. Absent or null if there was none. */
-            from?: unknown;
-            /** @description The present value. */
-            to?: unknown;
-        }[];
+        /** @description At most 1,000, the large ones first. Texts have at most 300 characters. */
+        changes: Schemas["FieldChange"][];
         /** @description How many further changes there are. */
         more: number;
     };
@@ -1838,6 +1850,37 @@ export interface Schemas {
         refused: string[];
         /** @description A change of these waits for a second person. */
         consent: string[];
+    };
+    SaleUnits: {
+        items: {
+            itemId: Schemas["Id"];
+            /** @description The sum of its waves, or its quota before units passed between sessions. */
+            planned: number;
+            sold: number;
+            /** @description Units of unpaid orders. */
+            held: number;
+            /** @description Free units, and those of waves that have not come. */
+            left: number;
+        }[];
+    };
+    WithdrawalPreview: {
+        /** @description Unpaid orders. */
+        cancelled: Schemas["AffectedOrders"];
+        /** @description Paid orders that end. Their buyers have received nothing. */
+        refunded: Schemas["AffectedOrders"];
+        /** @description Their buyers keep the goods and codes that they have. The other goods and an unused shipping fee are refunded. */
+        partlyRefunded: Schemas["AffectedOrders"];
+        /** @description Their goods have left or their codes are issued, so they stay as they are. */
+        kept: Schemas["AffectedOrders"];
+        /** @description The part of all refunds that the shop or a sales partner has taken, and must return itself. */
+        refundByShop: Schemas["Money"];
+    };
+    AffectedOrders: {
+        count: number;
+        /** @description At most 20 of them. */
+        orderIds: string[];
+        /** @description What goes back, without earlier refunds. */
+        refund: Schemas["Money"];
     };
     RehearsalRequest: {
         /** @description How many virtual buyers will come. */
@@ -4745,6 +4788,26 @@ export interface Operations {
         answer: Schemas["ChangeRules"];
         /** @constant */
         answerName: "ChangeRules";
+    };
+    getSaleUnits: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SaleUnits"];
+        /** @constant */
+        answerName: "SaleUnits";
+    };
+    previewWithdrawal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["WithdrawalPreview"];
+        /** @constant */
+        answerName: "WithdrawalPreview";
     };
     startRehearsal: {
         input: {

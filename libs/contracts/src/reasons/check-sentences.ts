@@ -22,14 +22,16 @@ const unprovable = {
   'no-beacon': 'No beacon is configured (BEACON_URLS), so the draw will wait for an operator, and cannot be proven.',
   'no-witness': 'No witness is configured (WITNESS_URLS), so the draw cannot be proven.',
 };
-export type RaffleDoubts = { unprovable: keyof typeof unprovable | null; endsEarly: boolean; collectsLate: boolean };
+/** Earlier releases send no `collectsLate`. */
+export type RaffleDoubts = { unprovable: keyof typeof unprovable | null; endsEarly: boolean; collectsLate?: boolean };
 
 export const raffleText = (doubts: RaffleDoubts): string =>
   sentences(
     doubts.unprovable && unprovable[doubts.unprovable],
     doubts.endsEarly &&
       'The sale closes before the first winners must pay, so unpaid units cannot go to the next numbers.',
-    doubts.collectsLate && '`collectBy` is not before the closing, so uncollected units cannot go to the next numbers.',
+    doubts.collectsLate === true &&
+      '`collectBy` is not before the closing, so uncollected units cannot go to the next numbers.',
   );
 
 /**

@@ -4,7 +4,7 @@ import { toOrder } from './row.js';
 
 const count = z.int().min(0);
 
-/** What the order service is told about the results of sales. */
+/** What the order service is told and asked about the results of sales. */
 export const resultRequests = {
   /**
    * A gateway's counts of one sale since it began this tally. They are totals, so the request with most attempts replaces the others.
@@ -17,4 +17,8 @@ export const resultRequests = {
     refused: z.record(z.string(), count),
     missed: z.record(itemId, count),
   }).outcome<null>(),
+  /** `left` includes the waves that have not come. No items: the order service has no copy of the sale. */
+  'count-units': toOrder({ saleId }).response<{
+    items: { itemId: string; sold: number; held: number; left: number }[];
+  }>(),
 };

@@ -26,7 +26,7 @@ export const saleRequests = {
   /** A present or earlier `termsText`, by the `textId` in the terms of an order. */
   'find-terms-text': toPromotion({ textId: z.string() }).response<{ text: string | null }>(),
   'create-sale': toPromotion({ actor, input: z.unknown(), key: idempotencyKey }).outcome<CreatedSale>(),
-  /** Makes a draft that differs from a sale only in its times. */
+  /** Makes a draft that differs from a sale only in its times, and in its units if it starts from those that are left. */
   'copy-sale': toPromotion({
     actor,
     saleId,
@@ -35,6 +35,7 @@ export const saleRequests = {
     /** Absent: it moves with the opening. */
     collectBy: z.string().optional(),
     entriesCloseAt: z.string().optional(),
+    units: z.enum(['planned', 'left']).optional(),
     key: idempotencyKey,
   }).outcome<CreatedSale>(),
   'update-sale': toPromotion({ actor, saleId, patch: z.unknown(), seenVersion, nowMs }).outcome<View.SaleView>(),

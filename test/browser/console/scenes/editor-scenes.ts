@@ -30,6 +30,7 @@ const earlier = [shoe, [item(2)]].map((variants, at) => ({
   saleId: 'last',
   saleTitle: 'Summer drop',
   variants,
+  left: variants.map(({ quota }) => quota),
 }));
 const responses = {
   ...ofSale({ items: shoe, shipping }),

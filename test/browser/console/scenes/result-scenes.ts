@@ -95,7 +95,10 @@ export const scenes: Scenes = {
         result.items[1],
       ],
       advice: result.advice.slice(0, 2),
-      obstacles: [{ kind: 'codes-missing', itemId: 'drop-0', count: 7 }],
+      obstacles: [
+        { kind: 'codes-missing', itemId: 'drop-0', count: 7 },
+        { kind: 'restock-unsold', itemId: 'drop-1', count: 5 },
+      ],
     }),
     shows: '.sale-result:has(.result-advice li:nth-child(3)) .result-items tbody tr > :nth-child(8):last-child',
   },

@@ -115,6 +115,7 @@ export const ofSale = (change: object = {}) => ({
   ...sales,
   'GET /v1/admin/sales/autumn': { ...sale, ...change },
   'GET /v1/admin/sales/autumn/preflight': preflight,
+  'GET /v1/admin/sales/autumn/units': { items: [{ itemId: 'autumn-1', planned: 400, sold: 3, held: 1, left: 396 }] },
   'GET /v1/admin/sales/autumn/changes': changes,
   'GET /v1/admin/sales/autumn/reminders': {
     available: true,

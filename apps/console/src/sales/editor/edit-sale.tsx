@@ -4,14 +4,12 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { useQuery } from '../../parts/use-query.js';
-import { Dialog } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { useFirstError } from '../../parts/first-error.js';
-import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
-import { ReasonText } from '../../reasons/reason.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { blocks } from '../../spreadsheet/products/check.js';
+import { ChangeReview } from '../consequences/change-review.js';
 import { cardsAtOnce, ProductCards } from '../products/product-cards.js';
 import { useProductTexts } from '../products/products-texts.js';
 import { productsOf } from '../products/variant-rows.js';
@@ -27,7 +25,7 @@ import type { Step } from './page-of.js';
 import { Steps } from './steps.js';
 import { useChecked } from './use-checked.js';
 import { useNewest } from './use-newest.js';
-import { useSaving, type Saving } from './use-saving.js';
+import { useSaving } from './use-saving.js';
 
 type Sale = Schemas['Sale'];
 
@@ -75,7 +73,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
   const t = useEditorTexts();
   const { opened, form, assortment } = edit;
   const { rows, checked } = useChecked(assortment);
-  const saving = useSaving(edit, [...checked.products.values()]);
+  const { review, ...saving } = useSaving(edit, [...checked.products.values()]);
   const [tries, setTries] = useState(0);
   const step = steps.find((one) => one === place.parts[2]) ?? 'products';
   useFirstError(`${step} ${tries}`);
@@ -134,7 +132,9 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
       <ErrorMessage error={saving.error} />
       {wasTried && !isReady && <p class="fault">{t.notReady}</p>}
       <Save isUnchanged={!isChanged && isReady} isBusy={saving.isBusy} onClick={() => void save(opened)} />
-      <Losses {...saving} onAgree={() => void save(opened, true)} />
+      {review && (
+        <ChangeReview tried={review.tried} onAgree={() => void save(review.newest, true)} onClose={saving.forget} />
+      )}
     </>
   );
 }
@@ -172,26 +172,6 @@ function Products({ wasTried, ...list }: Parameters<typeof ProductCards>[0]): JS
       </p>
       {isTable ? <CheckStep {...list} /> : <ProductCards {...list} wasTried={wasTried} />}
     </>
-  );
-}
-
-/** Names the data that a change removes, such as imported codes. */
-function Losses({
-  losses,
-  forget,
-  onAgree,
-}: Pick<Saving, 'losses' | 'forget'> & { onAgree: () => void }): JSX.Element | null {
-  const t = useEditorTexts();
-  if (losses.length === 0) return null;
-  return (
-    <Dialog title={t.loses} onClose={forget}>
-      {losses.map((loss) => (
-        <div key={loss.detail}>
-          <ReasonText of={loss} english={loss.detail} />
-        </div>
-      ))}
-      <Submit action={t.saveAnyway} isDangerous onClick={onAgree} />
-    </Dialog>
   );
 }
 

@@ -79,16 +79,22 @@ describe('a product of an earlier sale', () => {
     imageUrl: '/a.jpg',
   });
   const shoe = ['41', '42'].map(variant);
-  const used = withEarlierProduct(completed(firstProducts(defaults, null)), shoe);
+  const used = withEarlierProduct(completed(firstProducts(defaults, null)), shoe, [2, 0]);
 
   it('replaces the empty product, and keeps its variants, pictures, prices and tax rate', () => {
     expect(used.rows).toHaveLength(2);
-    expect(productsOf(used)).toMatchObject(shoe.map(({ id: _id, kind: _kind, ...item }) => item));
+    expect(productsOf(used)).toMatchObject(shoe.map(({ id: _id, kind: _kind, quota: _quota, ...item }) => item));
+  });
+
+  it('has the units that were left, and asks for them if they are not known', () => {
+    expect(productsOf(used)).toMatchObject([{ quota: 2 }, { quota: 0 }]);
+    const unknown = withEarlierProduct(completed(firstProducts(defaults, null)), shoe.slice(1));
+    expect(check(rowsOf(unknown), unknown.rules).errors).toMatchObject([{ field: 'quota', kind: 'missing' }]);
   });
 
   it('loses its price if the sale has another currency', () => {
     const cap: SaleItem = { id: 'old-1', skuId: 'cap', title: 'Cap', kind: 'goods', quota: 1, price: eur(900) };
-    const both = withEarlierProduct(used, [cap]);
+    const both = withEarlierProduct(used, [cap], [1]);
     expect(check(rowsOf(both), both.rules).errors).toMatchObject([{ field: 'price', kind: 'missing' }]);
   });
 });

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { call } from '../../frame/api.js';
 import { useAction } from '../../parts/action.js';
 import type { Product } from '../../spreadsheet/products/check.js';
+import { needsReview } from '../consequences/change-review.js';
 import { keepWarnings } from '../sale-warnings.js';
 import { conflictOf, isNewer, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
 
@@ -12,8 +13,8 @@ export interface Saving {
   isBusy: boolean;
   error: Refusal | null;
   conflict: Conflict | null;
-  /** Data that the change would remove, such as imported codes. Somebody must agree first. */
-  losses: readonly Schemas['SaleWarning'][];
+  /** A change to which somebody must agree first: the answer to its dry run, and the version that it was tried on. */
+  review: { tried: Sale; newest: Sale } | null;
   /** @param newest the version to which the change is applied. @returns the saved sale, or null if something is in the way */
   save: (newest: Sale, isSure?: boolean) => Promise<Sale | null>;
   forget: () => void;
@@ -23,18 +24,19 @@ export interface Saving {
 export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving {
   const { run, isBusy, error, forget } = useAction();
   const [conflict, setConflict] = useState<Conflict | null>(null);
-  const [losses, setLosses] = useState<Saving['losses']>([]);
+  const [review, setReview] = useState<Saving['review']>(null);
   const path = { id: edit.opened.id };
   const save: Saving['save'] = async (newest, isSure = false) => {
     setConflict(null);
-    setLosses([]);
+    setReview(null);
     const patch = patchOf(edit, products, newest);
     const send = (dryRun?: true) =>
       run('updateSale', { path, query: { dryRun, version: newest.version }, body: patch });
-    const tried = isSure || !patch.items ? null : await send(true);
-    const lost = tried?.ok ? (tried.value.warnings ?? []).filter(({ check }) => check === 'lost-data') : [];
-    if (lost.length > 0) setLosses(lost);
-    if (lost.length > 0) return null;
+    const tried = isSure ? null : await send(true);
+    if (tried?.ok && needsReview(tried.value)) {
+      setReview({ tried: tried.value, newest });
+      return null;
+    }
     const response = tried && !tried.ok ? tried : keepWarnings(await send());
     if (response.ok) return response.value;
     if (response.status !== 409) return null;
@@ -47,5 +49,5 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
     setConflict(found);
     return null;
   };
-  return { isBusy, error, conflict, losses, save, forget: () => setLosses([]) };
+  return { isBusy, error, conflict, review, save, forget: () => setReview(null) };
 }

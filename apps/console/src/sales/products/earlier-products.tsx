@@ -21,7 +21,7 @@ const offeredAtFirst = 3;
 /** The search starts when somebody pauses this long. */
 const pauseMs = 250;
 
-/** Finds products of earlier sales, and adds them with their pictures, variants and prices. A new shop sees nothing of it. */
+/** Finds products of earlier sales, and adds them with their pictures, variants, prices and the units that were left. A new shop sees nothing of it. */
 export function EarlierProducts({ kind, assortment, onChange }: Props): JSX.Element | null {
   const t = useProductTexts();
   const [typed, setTyped] = useState<string | null>(null);
@@ -54,7 +54,7 @@ export function EarlierProducts({ kind, assortment, onChange }: Props): JSX.Elem
             key={product.name}
             product={product}
             isAdded={hasProduct(assortment, product.name)}
-            onAdd={() => onChange(withEarlierProduct(assortment, product.variants))}
+            onAdd={() => onChange(withEarlierProduct(assortment, product.variants, product.left))}
           />
         ))}
       </ul>
@@ -68,10 +68,15 @@ interface FoundProps {
   onAdd: () => void;
 }
 
-function Found({ product: { name, saleTitle, variants }, isAdded, onAdd }: FoundProps): JSX.Element {
+function Found({ product: { name, saleTitle, variants, left }, isAdded, onAdd }: FoundProps): JSX.Element {
   const t = useProductTexts();
   const { imageUrl, price } = variants[0]!;
-  const facts = [formatMoney(price, useLanguage()), variants.length > 1 && t.variantCount(variants.length), saleTitle];
+  const facts = [
+    formatMoney(price, useLanguage()),
+    variants.length > 1 && t.variantCount(variants.length),
+    left && t.unitsLeft(left.reduce((sum, units) => sum + units, 0)),
+    saleTitle,
+  ];
   return (
     <li>
       {imageUrl && <Thumbnail url={imageUrl} alt="" />}

@@ -10,8 +10,13 @@ export const hasProduct = (assortment: Assortment, name: string): boolean =>
 /**
  * Adds a product of an earlier sale, in the place of the products into which nothing was typed. The first product brings its currency.
  * A later one in another currency comes without its prices.
+ * @param left the units that each item had left. Absent: they are not known, so the merchant must enter them
  */
-export function withEarlierProduct(assortment: Assortment, items: readonly SaleItem[]): Assortment {
+export function withEarlierProduct(
+  assortment: Assortment,
+  items: readonly SaleItem[],
+  left?: readonly number[],
+): Assortment {
   const { rules } = assortment;
   const rows = typedRows(assortment).filter((row) => !isBlank(row));
   const own = items[0]!.price.currency;
@@ -20,6 +25,7 @@ export function withEarlierProduct(assortment: Assortment, items: readonly SaleI
     const { taxRate } = items[at]!;
     const values = {
       ...row.values,
+      quota: String(left?.[at] ?? ''),
       taxRate: taxRate === readTaxRate(rules.taxRate) ? '' : taxRateText(taxRate),
       ...(currency !== own && { price: '', listPrice: '' }),
     };

@@ -9,6 +9,7 @@ import { Input, Select } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
+import { UnitsAfter } from '../consequences/units-left.js';
 import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import './steering.css';
 import { useSteeringTexts } from './steering-texts.js';
@@ -94,6 +95,7 @@ function UnitsForm({
         {isNumber && <b>{t.total(item.quota, item.quota + delta, formatMoney(item.price, language))}</b>}{' '}
         {isRaffle({ mode }) ? raffle.addedUnits : t.final}
       </p>
+      {isNumber && <UnitsAfter saleId={id} itemId={item.id} delta={delta} />}
       <Submit action={t.add} isBusy={isBusy} error={available === null ? error : null} other={[t.cancel, onClose]} />
     </Form>
   );

@@ -6,6 +6,7 @@ import { useAction } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { say } from '../../parts/toast.js';
+import { UnitsLeft } from '../consequences/units-left.js';
 import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import { AddUnits } from './add-units.js';
 import { useSteeringTexts } from './steering-texts.js';
@@ -33,6 +34,7 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
           done={t.paused}
         >
           <p>{isRaffle(sale) ? raffle.pauseHint : t.pauseHint}</p>
+          {!isRaffle(sale) && <UnitsLeft saleId={id} />}
         </Confirm>
       )}
       {state === 'PAUSED' && maySteer && <Resume sale={sale} me={me} />}
@@ -47,6 +49,7 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
         >
           <p>{t.endHint}</p>
           {isRaffle(sale) && <p>{raffle.endHint}</p>}
+          <UnitsLeft saleId={id} />
         </Confirm>
       )}
     </>

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { List } from '../../parts/list.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { useOutlookTexts } from '../outlook-texts.js';
+import { useProductTexts } from '../products/products-texts.js';
 import { Pictures } from '../sale-content.js';
 import { useSalesTexts } from '../sales-texts.js';
 import { lengthText } from './length-text.js';
@@ -10,7 +11,7 @@ import { shippingText } from './shipping-field.js';
 import { shownAs } from './terms.js';
 import { useTermTexts, wordFor, type TermTexts } from './terms-texts.js';
 
-type Change = Schemas['SaleChanges']['changes'][number];
+type Change = Schemas['FieldChange'];
 
 const pictureFields = ['imageUrls', 'imageUrl', 'moreImageUrls'];
 
@@ -43,11 +44,18 @@ function valueText(field: string, value: unknown, words: TermTexts, language: La
   return kind === 'text' ? text : wordFor(words.values, text);
 }
 
+interface Props {
+  changes: readonly Change[];
+  /** With them, the table names titles instead of SKUs. */
+  items?: Schemas['Sale']['items'];
+}
+
 /** Changed fields with their values before and after. */
-export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.Element {
+export function ChangeTable({ changes, items = [] }: Props): JSX.Element {
   const t = useSalesTexts();
   const words = useTermTexts();
   const language = useLanguage();
+  const { variantCount } = useProductTexts();
   const shown = ({ field }: Change, value: unknown, isAfter: boolean): string | JSX.Element => {
     const urls = pictureFields.includes(field) ? [value].flat().filter((url) => typeof url === 'string') : [];
     if (urls.length > 0) return <Pictures urls={urls} />;
@@ -58,14 +66,14 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
   return (
     <List
       title={t.changes}
-      rows={changes}
+      rows={rowsOf(changes, items, variantCount)}
       idOf={({ field, skuId }) => `${skuId ?? ''} ${field}`}
       columns={[
         {
           title: t.field,
           show: (change) => (
             <>
-              <b>{wordFor(words.fields, change.field)}</b> {change.skuId && <small>{change.skuId}</small>}
+              <b>{wordFor(words.fields, change.field)}</b> {change.skuId && <small>{change.name}</small>}
             </>
           ),
         },
@@ -75,12 +83,31 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
           show: (change) => (
             <div>
               {shown(change, change.to, true)} <MovedBy change={change} />
+              {change.isLarge && <Percent from={change.from as Money} to={change.to as Money} />}
             </div>
           ),
         },
       ]}
     />
   );
+}
+
+/** Variants of one product that change alike share a row. */
+function rowsOf(
+  changes: readonly Change[],
+  items: Schemas['Sale']['items'],
+  variantCount: (count: number) => string,
+): (Change & { name: string })[] {
+  const bySku = new Map(items.map((item) => [item.skuId, item]));
+  const rows = new Map<string, Change & { name: string; count: number }>();
+  for (const change of changes) {
+    const { field, from, to, skuId = '' } = change;
+    const { product, title = skuId } = bySku.get(skuId) ?? {};
+    const key = JSON.stringify([field, from, to, product ?? [skuId]]);
+    const count = (rows.get(key)?.count ?? 0) + 1;
+    rows.set(key, { ...change, count, name: count > 1 ? `${product} · ${variantCount(count)}` : title });
+  }
+  return [...rows.values()];
 }
 
 /** How far a time moves, because two dates are easy to mistake for each other. */
@@ -91,4 +118,13 @@ function MovedBy({ change: { field, from, to } }: { change: Change }): JSX.Eleme
   const movedMs = Date.parse(to) - Date.parse(from);
   const length = lengthText(Math.abs(movedMs), language);
   return length ? <b class="moved-by">{movedMs > 0 ? t.later(length) : t.earlier(length)}</b> : null;
+}
+
+function Percent({ from, to }: { from: Money; to: Money }): JSX.Element | null {
+  const format = new Intl.NumberFormat(useLanguage(), {
+    style: 'percent',
+    signDisplay: 'always',
+    roundingMode: 'trunc',
+  });
+  return from.amount > 0 ? <b class="moved-by">{format.format((to.amount - from.amount) / from.amount)}</b> : null;
 }

@@ -200,6 +200,9 @@ components:
         state: { $ref: 'common.yaml#/components/schemas/SaleState' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        endedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
         itemCount: { type: integer }
         units: { type: integer, description: The sum of all quotas. }
         rejectionReason: { type: [string, 'null'] }

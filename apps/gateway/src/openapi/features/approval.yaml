@@ -128,15 +128,8 @@ components:
           description: The version or sale that the sale is compared with. Null if there is none.
         changes:
           type: array
-          items:
-            type: object
-            required: [field]
-            properties:
-              field: { type: string, description: 'A field of the sale, or of the item with this SKU.' }
-              skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
-              from: { description: The earlier value. Absent or null if there was none. }
-              to: { description: The present value. }
-          description: At most 1,000. Texts have at most 300 characters.
+          items: { $ref: 'sales.yaml#/components/schemas/FieldChange' }
+          description: At most 1,000, the large ones first. Texts have at most 300 characters.
         more: { type: integer, description: How many further changes there are. }
     Preflight:
       type: object

@@ -6,7 +6,7 @@ paths:
   /v1/admin/products:
     get:
       operationId: listEarlierProducts
-      x-forward: { to: promotion }
+      x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: Find products of the caller's earlier sales, to use them again
       description: |-
         Returns up to 10 products, each as its newest sale has it. Drafts count too. The search reads the merchant's newest 500 sales,
@@ -50,3 +50,7 @@ components:
           type: array
           description: Its items in that sale. A product without options has one.
           items: { $ref: 'sales.yaml#/components/schemas/SaleItem' }
+        left:
+          type: array
+          description: For each of the `variants`, its `left` of `getSaleUnits`. Absent if the sale is purged, or the units cannot be counted now.
+          items: { type: integer }

@@ -566,6 +566,7 @@ components:
         undo-too-late: [state]
         units-available: []
         units-not-free: []
+        units-purged: []
         units-shipped: []
         units-were-not-free: []
         unknown-field: []

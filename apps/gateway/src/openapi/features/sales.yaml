@@ -308,9 +308,8 @@ components:
         createdAt: { $ref: '#/components/schemas/SetByPlatform' }
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
-        endedAt:
-          $ref: 'common.yaml#/components/schemas/Timestamp'
-          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
+        endedAt: { $ref: '#/components/schemas/SetByPlatform' }
+        preview: { $ref: '#/components/schemas/SetByPlatform' }
         pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
         warnings: { $ref: '#/components/schemas/SetByPlatform' }
@@ -334,6 +333,12 @@ components:
         collectBy:
           $ref: 'common.yaml#/components/schemas/TimestampInput'
           description: 'Only for `payment: at-pickup`. Absent: it moves by as much as the opening.'
+        units:
+          type: string
+          enum: [planned, left]
+          description: |-
+            The figure of `getSaleUnits` that becomes each item's quota. Absent: `planned`. With `left`, an item loses its waves unless all
+            their units are left, and a purged sale is refused.
       additionalProperties: false
     SalePatch:
       type: object
@@ -374,9 +379,8 @@ components:
         createdAt: { $ref: '#/components/schemas/SetByPlatform' }
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
-        endedAt:
-          $ref: 'common.yaml#/components/schemas/Timestamp'
-          description: Only for a sale that staff have ended or withdrawn before `closesAt`.
+        endedAt: { $ref: '#/components/schemas/SetByPlatform' }
+        preview: { $ref: '#/components/schemas/SetByPlatform' }
         pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
         warnings: { $ref: '#/components/schemas/SetByPlatform' }
@@ -559,6 +563,16 @@ components:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: Only for a sale whose records were deleted. Their last export proves it.
         proposal: { $ref: '#/components/schemas/SaleProposal' }
+        preview:
+          type: object
+          description: Only with `dryRun`. What would apply at once, without the part that would wait in `proposal`.
+          required: [changes, more]
+          properties:
+            changes:
+              type: array
+              items: { $ref: '#/components/schemas/FieldChange' }
+              description: At most 1,000, the large ones first. Texts have at most 300 characters.
+            more: { type: integer, description: How many further changes there are. }
         warnings:
           type: array
           items: { $ref: '#/components/schemas/SaleWarning' }
@@ -576,17 +590,21 @@ components:
       properties:
         proposedBy: { $ref: 'common.yaml#/components/schemas/Account' }
         proposedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
-        changes:
-          type: array
-          items:
-            type: object
-            required: [field]
-            properties:
-              field: { type: string, description: 'A field of the sale, or of the item with this SKU.' }
-              skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
-              from: { description: The present value. Absent or null if there is none. }
-              to: { description: The proposed value. }
+        changes: { type: array, items: { $ref: '#/components/schemas/FieldChange' } }
       description: A change after the approval that waits for a second person. Until then, the sale continues unchanged.
+    FieldChange:
+      type: object
+      required: [field]
+      properties:
+        field: { type: string, description: 'A field of the sale, or of the item with this SKU.' }
+        skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+        from: { description: The value before the change. Absent or null if there is none. }
+        to: { description: The value after the change. }
+        isLarge:
+          {
+            type: boolean,
+            description: 'True for a price that changes by more than half, which may be a typing error.',
+          }
     SaleWarning:
       type: object
       required: [check, detail]

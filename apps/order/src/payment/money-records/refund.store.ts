@@ -84,16 +84,6 @@ export class RefundStore {
     return new Set(rows.map((row) => row.paymentId));
   }
 
-  /** The units of an order for which money was refunded, and whether its shipping fee was. */
-  async namedIn(tx: Transaction, { saleId, rid }: OrderRef): Promise<{ items: ItemQuantity[]; hasShipping: boolean }> {
-    const rows = await tx.query<{ items: ItemQuantity[] | null; hasShipping: boolean }>(
-      `SELECT r.items, r.shipping IS NOT NULL AS "hasShipping" FROM payment p JOIN refund r USING (payment_id)
-       WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays`,
-      [saleId, rid],
-    );
-    return { items: rows.flatMap(({ items }) => items ?? []), hasShipping: rows.some((row) => row.hasShipping) };
-  }
-
   /**
    * Requests a refund of a part of a payment. Call it under the lane's lock.
    * @param part.isLast nothing is left afterwards, so the caller ends the order

@@ -1,14 +1,16 @@
 import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
 import { AttemptTallyStore } from './attempt-tally.store.js';
+import { readUnitsLeft } from './item-units.js';
 import { readResult } from './read-result.js';
 import { SaleTotals } from './sale-totals.js';
 
 @Controller()
 export class ResultController {
   constructor(
+    private readonly database: Database,
     private readonly sales: SaleStore,
     private readonly tallies: AttemptTallyStore,
     private readonly totals: SaleTotals,
@@ -32,6 +34,11 @@ export class ResultController {
         ({ money }) => money.kept.amount,
       ),
     );
+  }
+
+  @Answers('count-units')
+  async countUnits({ saleId }: RequestOf<'count-units'>): Promise<ResponseOf<'count-units'>> {
+    return { items: await readUnitsLeft(this.database, saleId) };
   }
 
   @Answers('listSaleTotals')

@@ -1,4 +1,4 @@
-import { allTerms, apiName, type SaleProposalView } from '@floodgate/contracts';
+import { allTerms, apiName, type Money, type SaleProposalView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { FieldChange, Proposal, Sale } from '../sale.js';
 import { applied, changedFields } from './changed-fields.js';
@@ -20,7 +20,10 @@ export const differences = (before: Sale, after: Sale): SaleProposalView['change
     ...(skuId === undefined ? {} : { skuId }),
     from: shown(change, from, before),
     to: shown(change, to, after),
+    ...(change.field === 'items.price' && differsByOverHalf(from as Money, to as Money) && { isLarge: true }),
   }));
+
+const differsByOverHalf = (from: Money, to: Money): boolean => Math.abs(to.amount - from.amount) * 2 > from.amount;
 
 const shown = ({ field }: FieldChange, value: unknown, sale: Sale): unknown =>
   value === undefined || value === null ? null : allTerms[field].show(value, sale);

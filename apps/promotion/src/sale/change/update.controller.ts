@@ -6,6 +6,7 @@ import {
   type RequestOf,
   type Outcome,
   type Refusal,
+  type SaleWarning,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
@@ -24,6 +25,7 @@ import { SaleStore } from '../sale.store.js';
 import { saleView } from '../sale-view.js';
 import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { approveProposal } from './change-sale.js';
+import { changeList, counted } from './change-list.js';
 import { applied } from './changed-fields.js';
 
 type Request = RequestOf<'update-sale'> & { actor: CheckedActor };
@@ -66,16 +68,20 @@ export class UpdateController {
       if (update.value.isAlone) change.action = 'change-alone';
       return accept(update.value.changes);
     });
-    return outcome.ok ? accept({ ...saleView(outcome.value, nowMs), warnings: preview.value.warnings ?? [] }) : outcome;
+    return outcome.ok ? accept({ ...saleView(outcome.value, nowMs), warnings: preview.value.warnings }) : outcome;
   }
 
-  /** Returns what `update` would return, but changes nothing. */
+  /** Returns what `update` would return, with the old and new values, but changes nothing. */
   @Answers('preview-sale-update')
   async previewUpdate(request: RequestOf<'preview-sale-update'>): Promise<ResponseOf<'preview-sale-update'>> {
-    return this.preview({ ...request, actor: await this.publishers.check(request.actor) });
+    const tried = await this.preview({ ...request, actor: await this.publishers.check(request.actor) });
+    if (!tried.ok) return tried;
+    const { sale, changed, warnings } = tried.value;
+    const preview = changeList(counted(sale), counted(changed));
+    return accept({ ...saleView(changed, request.nowMs), warnings, preview });
   }
 
-  private async preview(request: Request): Promise<ResponseOf<'preview-sale-update'>> {
+  private async preview(request: Request): Promise<Outcome<{ sale: Sale; changed: Sale; warnings: SaleWarning[] }>> {
     if (!hasRight(request.actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(request.saleId);
     if (!sale) return notFound();
@@ -91,7 +97,7 @@ export class UpdateController {
       ...pictureWarnings(changed),
       ...(similar ? [warningOf('distinct-skus', similar)] : []),
     ];
-    return accept({ ...saleView(changed, request.nowMs), warnings });
+    return accept({ sale, changed, warnings });
   }
 
   /** A merchant who needs no second person approves the proposal of this patch at once, by the same rules as an approver. */

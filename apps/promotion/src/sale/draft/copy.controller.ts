@@ -1,9 +1,10 @@
-import { accept, hasRight, type ResponseOf, type RequestOf } from '@floodgate/contracts';
+import { accept, hasRight, refuseField, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
 import { isOwner } from '../sale-transitions.js';
+import { SaleUnits } from '../units/sale-units.js';
 import { notAMerchant } from './draft.controller.js';
 import { notFound } from './edit-sale.js';
 import { LostData } from './lost-data.js';
@@ -15,6 +16,7 @@ export class CopyController {
   constructor(
     private readonly sales: SaleStore,
     private readonly lostData: LostData,
+    private readonly units: SaleUnits,
   ) {}
 
   /**
@@ -29,6 +31,7 @@ export class CopyController {
     closesAt,
     collectBy,
     entriesCloseAt,
+    units,
     key,
   }: RequestOf<'copy-sale'>): Promise<ResponseOf<'copy-sale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
@@ -40,9 +43,16 @@ export class CopyController {
       ...(collectBy === undefined ? {} : { collectBy }),
       ...(entriesCloseAt && { entriesCloseAt }),
     };
-    const content = copiedContent(original, times);
+    const counted = units === 'left' ? await this.units.of(original) : undefined;
+    if (counted === null) return refuseField('/units', 'units-purged');
+    const content = copiedContent(
+      original,
+      times,
+      counted?.map(({ left }) => left),
+    );
     if (!content.ok) return content;
-    const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], Object.values(times));
+    const choices = [...Object.values(times), ...(counted ? ['left'] : [])];
+    const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], choices);
     const stored = await this.sales.insert(newDraft(content.value, actor, original), request);
     if (!stored.ok) return stored;
     const view = createdView(stored.value);

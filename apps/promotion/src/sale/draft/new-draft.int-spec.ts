@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ResponseOf } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
+import { callOf } from '@floodgate/platform/testing';
 import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
 import { saleInput } from '../../support/sale-samples.js';
 
@@ -72,6 +73,23 @@ describe('a copy of a sale', () => {
     expect(made.ok && own({ ...made.value, items: made.value.items.map((item) => ({ ...item, id: '' })) })).toEqual(
       own({ ...original, ...times, items: original.items.map((item) => ({ ...item, id: '' })) }),
     );
+  });
+
+  it('cannot start from what was left once the records are purged', async () => {
+    const { id } = await at.draft();
+    expect(await copy(id, merchant, { units: 'left' })).toMatchObject({ ok: true });
+    await at.service.get(Database).query('UPDATE sale SET purged_at = now() WHERE id = $1', [id]);
+    expect(await copy(id, merchant, { units: 'left' })).toMatchObject({
+      code: 'INVALID_REQUEST',
+      reason: 'units-purged',
+    });
+  });
+
+  it('has units that other merchants cannot read', async () => {
+    const path = { id: idOf(await copy((await at.draft()).id)) };
+    expect(await at.client.request('getSaleUnits', callOf({ actor: stranger, path }))).toMatchObject({
+      code: 'NOT_FOUND',
+    });
   });
 
   it('warns about uploaded accounts, which it does not have', async () => {

@@ -12,6 +12,7 @@ import { pictureWarnings } from '../pictures.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { newSaleId } from '../sale-id.js';
 import { saleView } from '../sale-view.js';
+import { plannedUnits } from '../units/sale-units.js';
 import { numberItems } from './item-numbers.js';
 import { inputOf, readSalePatch } from './sale-input.js';
 
@@ -39,21 +40,20 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
   };
 }
 
-/** The content of a copy: everything that the merchant has set in the sale, but with new times. Refuses like `create-sale`. */
+/**
+ * The content of a copy: everything that the merchant has set in the sale, but with new times. Refuses like `create-sale`.
+ * @param quotas for each item, instead of the planned ones. Waves that no longer add up to the quota are dropped
+ */
 export function copiedContent(
   original: Sale,
   times: { opensAt: string; closesAt: string; collectBy?: string | undefined; entriesCloseAt?: string | undefined },
+  quotas?: readonly number[],
 ): Outcome<SaleContent> {
   const input = inputOf(original);
-  // The copy has the units that the merchant has planned: as before any passed between sessions, and with all waves, also if staff have
-  // changed the quota since.
   const items = input.items.map((item, at) => {
-    const { quota, received = 0, passedOn = 0 } = original.items[at]!;
-    return {
-      ...item,
-      ...notCopied(itemTerms),
-      quota: item.waves ? undefined : Math.max(0, quota - received + passedOn),
-    };
+    const planned = plannedUnits(original.items[at]!);
+    const quota = quotas?.[at] ?? planned;
+    return { ...item, ...notCopied(itemTerms), quota, ...(quota !== planned && { waves: undefined }) };
   });
   return readSalePatch({ ...input, items }, { ...notCopied(saleTerms), ...times }, original.merchantId);
 }

@@ -38,6 +38,8 @@ const ignoredInSale = {
   updatedAt: ignored,
   armError: ignored,
   rejectionReason: ignored,
+  endedAt: ignored,
+  preview: ignored,
   pausedBy: ignored,
   warnings: ignored,
   purgedAt: ignored,

@@ -67,6 +67,7 @@ export const requestReasons = {
     { action: 'replay' },
     ({ action }) => `A ${action} of these dead letters is under way.`,
   ),
+  'units-purged': 'The records of this sale were purged, so it is not known how many units it had left.',
   'sale-not-withdrawn': 'This sale is not withdrawn.',
   'order-is-free': 'This order costs nothing.',
   'payment-reported-otherwise': withParams({ reported: '19.90 EUR' }, ({ reported }) => [

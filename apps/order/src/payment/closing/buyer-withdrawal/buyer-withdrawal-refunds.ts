@@ -19,6 +19,7 @@ import { minus } from '../../../purchase/order/refunded-units.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
 import { SaleStore } from '../../../stock/sale/sale.store.js';
 import type { OtherRefund, RefundCredits } from '../../money-records/refund-credits.js';
+import { readRefundBasis } from '../refund/refund-basis.js';
 import { itemsShare, shippingShare } from '../refund/refund-shares.js';
 import { StartRefund, type StartedRefund } from '../refund/start-refund.js';
 import { assignUnits } from './assign-units.js';
@@ -51,10 +52,10 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
   ) {}
 
   async dueOf(tx: Transaction, order: OrderRow, withdrawal: Declared): Promise<Due> {
-    const kept = unrefundedUnits((await readOrderLinesOf(tx, order)).lines);
+    const basis = await readRefundBasis(tx, order);
+    const { payment, lines } = basis;
+    const kept = unrefundedUnits(lines);
     const items = among(unrefundedOf(withdrawal), kept);
-    const payment = (await readPayingPayments(tx, [order])).get(order.rid);
-    const basis = await this.refunds.basisOf(tx, order, payment);
     const share = itemsShare(basis, items);
     if (typeof share !== 'number') throw new Error(share.detail);
     const rest = payment ? keptOf(payment) : 0;

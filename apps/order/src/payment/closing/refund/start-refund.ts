@@ -24,10 +24,9 @@ import type { OrderRow } from '../../../purchase/order/order-row.js';
 import { publicState } from '../../../purchase/order/order-transitions.js';
 import { quantityOf } from '../../../purchase/order/refunded-units.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
-import { orderView } from '../../../purchase/view/order-views.js';
-import { readOffer } from '../../../stock/offer/read-offers.js';
 import { RefundStore, type RefundedPart } from '../../money-records/refund.store.js';
 import { PaymentProviders } from '../../provider/payment-providers.js';
+import { readRefundBasis, type StoredRefundBasis } from './refund-basis.js';
 import { itemsShare, shippingShare, type RefundBasis } from './refund-shares.js';
 
 type RefundRequest = Pick<
@@ -106,44 +105,28 @@ export class StartRefund {
     return { refund: { ...refund, ...ending }, after: { state: 'REFUNDING', ...ending }, refundId };
   }
 
-  /**
-   * Refunds the goods that a locked order of a withdrawn sale still owes, and the shipping fee if no goods have left. Its buyer keeps
-   * the rest. Returns these goods, and the id of the refund if money goes back.
-   */
-  async ofOwedGoods(tx: Transaction, order: OrderRow): Promise<{ refundId: string | null; items: ItemQuantity[] }> {
-    const { lines } = await readOrderLinesOf(tx, order);
-    const items = owedGoods(lines);
-    const isFeeUnused = Boolean(order.shipping) && !hasGoodsOut(lines);
-    if (items.length === 0 && !isFeeUnused) return { refundId: null, items };
-    const payment = await paymentOf(tx, order);
-    const basis = await this.basisOf(tx, order, payment);
-    const part = sharesOf(basis, items, isFeeUnused && !basis.earlier.hasShipping);
-    if ('ok' in part) throw new Error(part.detail);
-    const rest = payment ? keptOf(payment) : 0;
-    if (!payment || part.amount === 0 || rest === 0) {
+  /** Refunds the {@link owedPartOf} a locked order of a withdrawn sale. Returns its goods, and the id of the refund if money goes back. */
+  async ofOwedGoods(
+    tx: Transaction,
+    order: OrderRow,
+  ): Promise<{ refundId: string | null; items: readonly ItemQuantity[] }> {
+    const basis = await readRefundBasis(tx, order);
+    const part = owedPartOf(basis);
+    const items = part?.items ?? [];
+    if (!part) return { refundId: null, items };
+    if (!basis.payment || part.amount === 0) {
       await this.units.refund(tx, order.rid, { items, cause: 'withdrawal' });
       return { refundId: null, items };
     }
-    const amount = Math.min(part.amount, rest);
-    const shipping = part.shipping && Math.min(part.shipping, amount);
     const key = await this.refunds.requestPart(
       tx,
-      payment.paymentId,
-      { ...part, amount, shipping, isLast: false },
+      basis.payment.paymentId,
+      { ...part, isLast: false },
       'sale-withdrawn',
     );
     const refundId = refundIdOf(key);
     await this.units.refund(tx, order.rid, { items, cause: 'refund', causeId: refundId });
     return { refundId, items };
-  }
-
-  /** What the shares of a refund are calculated from. The lines also know the units that were refunded without money. */
-  async basisOf(tx: Transaction, row: OrderRow, payment?: PayingPayment): Promise<RefundBasis> {
-    const order = orderView(row, await readOffer(tx, row));
-    const { lines } = await readOrderLinesOf(tx, row);
-    const items = lines.map(({ itemId, refunded = 0 }) => ({ itemId, quantity: refunded }));
-    const { hasShipping } = await this.refunds.namedIn(tx, row);
-    return { order, payment, earlier: { items, hasShipping } };
   }
 
   /** The units stay sold until the money is back. */
@@ -178,7 +161,7 @@ export class StartRefund {
       return amount.currency === order.currency
         ? { amount: amount.amount, items: null }
         : refuseField('/amount/currency', because('refund-currency-differs', { currency: order.currency }));
-    const part = sharesOf(await this.basisOf(tx, order, await paymentOf(tx, order)), items, shipping);
+    const part = sharesOf(await readRefundBasis(tx, order), items, shipping);
     const isEmpty = !('ok' in part) && part.amount === 0 && part.items === null;
     return isEmpty ? refuseField('', 'shipping-was-free') : part;
   }
@@ -200,6 +183,21 @@ export class StartRefund {
     const cause = because('refund-not-in-steps', { provider, step: { amount: step, currency } });
     return refuseField('/amount/amount', cause);
   }
+}
+
+/**
+ * What a withdrawn sale refunds of an order whose buyer keeps something: the goods that it still owes, and the shipping fee if no goods
+ * have left. Null if it owes neither.
+ */
+export function owedPartOf(basis: StoredRefundBasis): RefundedPart | null {
+  const { order, payment, lines, earlier } = basis;
+  const items = owedGoods(lines);
+  const isFeeUnused = Boolean(order.shipping?.amount) && !hasGoodsOut(lines);
+  if (items.length === 0 && !isFeeUnused) return null;
+  const part = sharesOf(basis, items, isFeeUnused && !earlier.hasShipping);
+  if ('ok' in part) throw new Error(part.detail);
+  const amount = Math.min(part.amount, payment ? keptOf(payment) : 0);
+  return { ...part, amount, shipping: part.shipping && Math.min(part.shipping, amount) };
 }
 
 /** What the buyer has paid for these units, and for shipping if `withFee`. */

@@ -1,13 +1,16 @@
 import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { moneySql } from '../../../purchase/money/payment-money.js';
+import { moneySql, payingPaymentSql } from '../../../purchase/money/payment-money.js';
 import { liveSql } from '../../../purchase/money/payment-states.js';
 import { isRefundedByItemSql, orderLinesSql } from '../../../purchase/order/order-lines-sql.js';
 import { orderColumns, type OrderRow } from '../../../purchase/order/order-row.js';
 
 /** States that a withdrawal has to change: unpaid orders are closed, paid ones refunded. */
 const openStates = ['PENDING', 'STUCK', 'CLOSING', 'PAID', 'FULFILLED'] as const;
+
+/** The statement reads the lines and the money of every order of a sale. */
+const fatesTimeoutMs = 30_000;
 
 export interface WithdrawnSale {
   saleId: string;
@@ -21,6 +24,16 @@ export interface OpenOrder {
   state: (typeof openStates)[number];
   /** A payment is open at the provider and must be closed there first. */
   paying: boolean;
+}
+
+/** The orders that a withdrawal treats alike. */
+export interface OrdersWithFate {
+  fate: 'cancelled' | 'refunded' | 'partlyRefunded' | 'kept';
+  count: number;
+  rids: string[];
+  /** The money that is not refunded yet, and the part of it that the shop has taken itself. */
+  rest: number;
+  restAtShop: number;
 }
 
 /**
@@ -78,6 +91,25 @@ export class SaleWithdrawalStore {
       [saleId, rids],
     );
     return new Set(rows.map(({ rid }) => rid));
+  }
+
+  /**
+   * Groups the orders by the conditions of `open` and `keeping`.
+   * @param ridsMax does not apply to partly refunded orders, because each of them needs its own calculation
+   */
+  async fates(tx: Transaction, saleId: string, ridsMax: number): Promise<OrdersWithFate[]> {
+    return tx.queryLong<OrdersWithFate>(
+      `SELECT fate, count(*)::int AS count,
+         (array_agg(rid ORDER BY rid))[1:CASE fate WHEN 'partlyRefunded' THEN count(*)::int ELSE $3 END] AS rids,
+         coalesce(sum(rest), 0)::bigint AS rest, coalesce(sum(rest) FILTER (WHERE provider = 'outside'), 0)::bigint AS "restAtShop"
+       FROM (SELECT o.rid, p.provider, m.taken - m.returned - m.waiting AS rest,
+           CASE WHEN o.state NOT IN ('PAID', 'FULFILLED') THEN 'cancelled' WHEN ${isKeptSql} THEN 'kept'
+             WHEN k.keeps THEN 'partlyRefunded' ELSE 'refunded' END AS fate
+         FROM orders o ${keptSql} LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}
+         WHERE o.sale_id = $1 AND o.state = ANY($2)) AS mine GROUP BY fate`,
+      [saleId, openStates, ridsMax],
+      fatesTimeoutMs,
+    );
   }
 
   /** The lines of an order have changed, so the withdrawal must look at the sale again. */

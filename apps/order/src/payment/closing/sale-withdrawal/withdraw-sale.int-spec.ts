@@ -1,4 +1,4 @@
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../../support/order-harness.js';
 import { pageMax } from './withdraw-sale.job.js';
@@ -111,6 +111,14 @@ describe('withdrawing a sale', () => {
     );
     expect(await at.units(sale)).toEqual({ held: 0, sold: 0, free: count });
   }, 120_000);
+
+  it('has no preview for another merchant', async () => {
+    const call = {
+      actor: { accountId: 'another-merchant', roles: ['merchant'] },
+      path: { id: (await at.sale()).saleId },
+    };
+    expect(await at.service.client.request('previewWithdrawal', callOf(call))).toMatchObject({ code: 'NOT_FOUND' });
+  });
 
   it('is visible only to the merchant of the sale and to operators', async () => {
     const sale = await at.sale();

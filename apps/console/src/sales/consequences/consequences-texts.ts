@@ -1,0 +1,75 @@
+import { formatCount } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+import { counted } from '../../parts/words.js';
+
+export const useConsequenceTexts = textsOf({
+  en: {
+    counting: 'Counting…',
+    reviewTitle: 'Save these changes?',
+    atOnce: 'Buyers see them within seconds. Existing orders keep their prices.',
+    large: (count: number) =>
+      `${counted(count, 'price changes', 'prices change')} by more than half. I have checked that this is no typing error.`,
+    noOrders: 'No order is affected.',
+    fates: {
+      refunded: (count: number, amount: string) =>
+        `${counted(count, 'paid order is', 'paid orders are')} refunded: ${amount}`,
+      partlyRefunded: (count: number, amount: string) =>
+        `${counted(count, 'order is', 'orders are')} refunded in part: ${amount}`,
+      kept: (count: number) => `${counted(count, 'order is', 'orders are')} not refunded`,
+      cancelled: (count: number) => `${counted(count, 'unpaid order is', 'unpaid orders are')} cancelled`,
+    },
+    reasons: {
+      refunded: 'The buyers have received nothing yet.',
+      partlyRefunded: 'The buyers keep the goods and codes that they have.',
+      kept: 'The goods were shipped or collected, or the codes were sent.',
+      cancelled: 'A payment that still arrives is refunded.',
+    },
+    byShop: (amount: string) =>
+      `The shop or a sales partner has taken ${amount} of these refunds, and must return this itself.`,
+    asOfNow: 'An order that is paid or shipped before you confirm is treated by its new status.',
+    left: (count: number) => `${counted(count, 'unit remains', 'units remain')} unsold.`,
+    taken: (sold: number, held: number) =>
+      `Sold: ${formatCount(sold)}. Reserved and not paid yet: ${formatCount(held)}.`,
+    leftAfter: (before: number, after: number) => `Units left: ${formatCount(before)} now, then ${formatCount(after)}.`,
+    copyUnits: 'Units of the copy',
+    choices: {
+      left: (count: number) => `What is left: ${counted(count, 'unit')}`,
+      planned: (count: number) => `As planned before: ${counted(count, 'unit')}`,
+    },
+    noWaves: 'Waves are copied only where all their units are left.',
+    stillRuns: 'This sale is not over, so it can still sell the same units.',
+    unknownLeft: 'The records of this sale were deleted, so the copy gets all planned units. Check them.',
+  },
+  'zh-CN': {
+    counting: '正在统计…',
+    reviewTitle: '保存以下修改？',
+    atOnce: '买家几秒内即可看到。已有订单的价格不变。',
+    large: (count) => `${formatCount(count)} 个价格的变动超过一半。我已核对，输入无误。`,
+    noOrders: '没有订单受到影响。',
+    fates: {
+      refunded: (count, amount) => `${formatCount(count)} 个已付款订单将退款：${amount}`,
+      partlyRefunded: (count, amount) => `${formatCount(count)} 个订单将部分退款：${amount}`,
+      kept: (count) => `${formatCount(count)} 个订单不退款`,
+      cancelled: (count) => `${formatCount(count)} 个未付款订单将取消`,
+    },
+    reasons: {
+      refunded: '买家尚未收到任何商品。',
+      partlyRefunded: '买家保留已收到的商品和券码。',
+      kept: '商品已发货或已取货，或券码已发放。',
+      cancelled: '之后到账的款项会退回。',
+    },
+    byShop: (amount) => `其中 ${amount} 由店铺或销售渠道收取，须由其自行退还。`,
+    asOfNow: '确认前付款或发货的订单，将按其最新状态处理。',
+    left: (count) => `剩余 ${formatCount(count)} 件未售出。`,
+    taken: (sold, held) => `已售 ${formatCount(sold)} 件，待付款 ${formatCount(held)} 件。`,
+    leftAfter: (before, after) => `剩余件数将从 ${formatCount(before)} 变为 ${formatCount(after)}。`,
+    copyUnits: '副本的库存',
+    choices: {
+      left: (count) => `剩余库存：${formatCount(count)} 件`,
+      planned: (count) => `原计划库存：${formatCount(count)} 件`,
+    },
+    noWaves: '只有库存全部剩余的商品才会复制分批放量计划。',
+    stillRuns: '此活动尚未结束，仍可能售出这些库存。',
+    unknownLeft: '此活动的记录已删除，副本将使用原计划库存，请核对。',
+  },
+});
