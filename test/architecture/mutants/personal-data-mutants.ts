@@ -155,4 +155,12 @@ export const personalDataMutants: readonly Mutant[] = [
     replace: '',
     test: { path: 'libs/platform/src/telemetry/logger.spec.ts', name: 'a line has no mail address' },
   },
+  {
+    name: 'return-address-has-order-id',
+    guard: "the address after a payment does not give a shop's analytics the id that collects a pickup",
+    file: 'apps/storefront/src/checkout/return-address.ts',
+    find: '${orderNumber(orderId)}',
+    replace: '${orderId}',
+    test: { path: 'apps/storefront/src/checkout/return-address.spec.ts', name: 'has a valid return address' },
+  },
 ];

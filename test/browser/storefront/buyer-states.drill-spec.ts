@@ -63,6 +63,7 @@ describe.each([looks[0], german, { ...looks[2], colorScheme: 'dark' } as const])
         }
       }
       expect(errors).toEqual([]);
+      expect(await page.locator('.sale').getAttribute('data-state')).toBe(name);
     });
   },
 );

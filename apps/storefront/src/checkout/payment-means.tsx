@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useSecondScript } from '../scripts/scripts.js';
 
 /**
- * How buyers can pay. German law wants this before the order begins (§ 312j BGB). It loads when it comes into view, so the crowd at an
+ * How buyers can pay. German law wants this before the order begins (§ 312j BGB). It asks when it comes into view, so the crowd at an
  * opening sends no request for it.
  */
 export function PaymentMeans({ sale, client }: { sale: Sale; client: Client }): JSX.Element {

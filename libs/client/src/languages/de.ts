@@ -386,6 +386,7 @@ export const stateDetails = {
   farBehind: 'Vor Ihnen warten sehr viele Personen.',
   wishRemoved:
     'Sie stehen nicht mehr auf der Warteliste. Das passiert, wenn Sie sie verlassen oder ein Limit dieser Aktion erreichen.',
+  timeToPay: (duration: string) => `Zum Bezahlen haben Sie dann ${duration} Zeit.`,
   unwish: 'Warteliste verlassen',
 };
 

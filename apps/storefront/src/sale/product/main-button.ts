@@ -75,6 +75,7 @@ function ofOfferedItem(
   if (left === 0 || purchase.isBarred) return { text: t.limitReached };
   const isPressed = purchase.press?.of === id || (purchase.press?.of === selection && chosen > 0 && !hasOthers);
   if (busy === 'reserving' && isPressed) return { text: t.buying, reserves: true };
+  if (isAsked && chosen > 0 && purchase.state.name === 'price-changed') return { text: t.selected };
   if (isAsked && chosen > 0 && (hasOthers || isLoggedIn))
     return { text: isLoggedIn ? t.requested : t.selected, reserves: true, isDone: true };
   if (later) {

@@ -12,6 +12,7 @@ export const useDetailTexts = buyerTextsOf('stateDetails', {
     /** More than a thousand people are ahead. */
     farBehind: 'Very many people are ahead of you.',
     wishRemoved: 'You are no longer on the list. This happens if you leave it, or reach a limit of this sale.',
+    timeToPay: (duration: string) => `You then have ${duration} to pay.`,
     unwish: 'Take me off the list',
   },
   'zh-CN': {
@@ -23,6 +24,7 @@ export const useDetailTexts = buyerTextsOf('stateDetails', {
     placeOnList: '您的候补顺序',
     farBehind: '您前面的人非常多。',
     wishRemoved: '您已不在候补名单中。退出候补或达到本场活动的限购后，候补会被取消。',
+    timeToPay: (duration) => `届时请在 ${duration}内付款。`,
     unwish: '退出候补',
   },
 });

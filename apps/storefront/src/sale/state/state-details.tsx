@@ -16,7 +16,7 @@ interface Props {
 
 /** What the sentence of a state leaves out: the buyer's number, the waiting time, and what becomes of unpaid units. */
 export function StateDetails({ state, sale, waitlist, onRecall }: Props): JSX.Element | null {
-  const { t, language, duration } = useWords();
+  const { language, duration } = useWords();
   const own = useDetailTexts();
   const { name, place, action } = state;
   const wish = waitlist?.waiting;
@@ -29,7 +29,7 @@ export function StateDetails({ state, sale, waitlist, onRecall }: Props): JSX.El
           {details} {wish.place === null && own.farBehind}
         </p>
         <p class="terms">
-          {t.payWithin(duration(sale.paymentWindowSeconds))} ·{' '}
+          {own.timeToPay(duration(sale.paymentWindowSeconds))}{' '}
           <button class="link" onClick={waitlist.remove}>
             {own.unwish}
           </button>
