@@ -5,5 +5,5 @@ import { logins } from './frame/login.js';
 
 await finishReturnedLogin(logins);
 const app = document.getElementById('app')!;
-if (isOpenedByLoginLink()) await showLoginLink(logins, app, chosenLanguage());
+if (isOpenedByLoginLink()) await showLoginLink(logins, app, chosenLanguage(), null);
 render(<Console />, app);
