@@ -36,3 +36,19 @@ export async function listOnly(context: BrowserContext, merchantId: string): Pro
     },
   );
 }
+
+/** Scripts that make a browser act as if it blocked all cookies, or had no space in `localStorage`. */
+export const brokenStorages = {
+  blocked: `{
+    const refuse = () => { throw new DOMException('Access is denied', 'SecurityError'); };
+    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: refuse });
+    if (navigator.locks) navigator.locks.request = async () => refuse();
+  }`,
+  full: `{
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (name, value) {
+      if (this === localStorage) throw new DOMException('No space', 'QuotaExceededError');
+      setItem.call(this, name, value);
+    };
+  }`,
+};

@@ -25,6 +25,7 @@ const secondsOf = {
   'counts.e2e': 60,
   'cli.e2e': 55,
   'operators.e2e': 45,
+  'page-walk.e2e': 40,
   'console.e2e': 40,
   'waiting-line-pages.e2e': 30,
 };

@@ -1,10 +1,13 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+
 import { readOptions, text } from './arguments.js';
 
 import type { CommandContext } from './command.js';
 import { jestReport } from './jest-run.js';
 import { serversAtHand, withServers } from './with-servers.js';
 
-const usage = 'npm run walk -- [--seeds COUNT] [--seed FIRST] [--kills] [--shrink MINUTES]';
+const usage = 'npm run walk -- [--seeds COUNT] [--seed FIRST] [--kills] [--shrink MINUTES] [--page] [--build FOLDER]';
 const seedsDefault = 50;
 const shrinkMinutesDefault = 5;
 
@@ -17,9 +20,13 @@ export interface WalkArguments {
   readonly kills: boolean;
   /** How long a failed walk may be shrunk. */
   readonly shrinkMinutes: number;
+  /** Walks through the buyer's page in Chromium, and not over the API. */
+  readonly isOfPage: boolean;
+  /** The build that the page's walks run on. Null: that of this clone. */
+  readonly distDir: string | null;
 }
 
-/** Runs the random walks of test/e2e/walk on a platform of their own. Exit code 0: all are right. */
+/** Runs the random walks of test/e2e/walk or test/browser/page-walk on a platform of their own. Exit code 0: all are right. */
 export async function walkCommand(context: CommandContext): Promise<number> {
   const { note, stop } = context;
   const walks = readArguments(context.args);
@@ -28,7 +35,15 @@ export async function walkCommand(context: CommandContext): Promise<number> {
     if (stop.aborted) return null;
     note('starting a platform');
     const env = { WALK: JSON.stringify(walks) };
-    return await jestReport({ projects: ['e2e-own'], patterns: ['test/e2e/walk/'], urls, workersMax: 1, stop, env });
+    const patterns = [walks.isOfPage ? 'test/browser/page-walk/' : 'test/e2e/walk/'];
+    return await jestReport({
+      projects: [walks.isOfPage ? 'e2e' : 'e2e-own'],
+      patterns,
+      urls,
+      workersMax: 1,
+      stop,
+      env,
+    });
   });
   const results = report?.testResults.flatMap((file) => file.assertionResults) ?? [];
   const isRight = results.length > 0 && results.every(({ status }) => status === 'passed');
@@ -39,13 +54,20 @@ export async function walkCommand(context: CommandContext): Promise<number> {
 
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): WalkArguments {
-  const options = { seed: text, seeds: text, shrink: text, kills: { type: 'boolean' } } as const;
-  const { seed, seeds, shrink, kills = false } = readOptions(args, usage, options);
+  const flag = { type: 'boolean' } as const;
+  const options = { seed: text, seeds: text, shrink: text, kills: flag, page: flag, build: text };
+  const { seed, seeds, shrink, kills = false, page = false, build } = readOptions(args, usage, options);
+  if (page && (kills || shrink !== undefined)) throw new Error(`--page works without --kills and --shrink: ${usage}`);
+  if (!page && build !== undefined) throw new Error(`--build needs --page: ${usage}`);
+  if (build !== undefined && !existsSync(path.join(build, 'gateway/main.js')))
+    throw new Error(`--build must be the folder dist of a built clone, not ${build || 'nothing'}: ${usage}`);
   return {
     firstSeed: wholeNumber('seed', seed, [0, 1_000_000_000]) ?? 1,
     seeds: wholeNumber('seeds', seeds, [1, 10_000]) ?? (seed === undefined ? seedsDefault : 1),
     kills,
     shrinkMinutes: wholeNumber('shrink', shrink, [0, 600]) ?? shrinkMinutesDefault,
+    isOfPage: page,
+    distDir: build === undefined ? null : path.resolve(build),
   };
 }
 

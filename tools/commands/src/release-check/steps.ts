@@ -21,6 +21,7 @@ export interface Step {
 }
 
 const walks = { count: 100, secondsEach: 6 };
+const pageWalks = { count: 200, secondsEach: 4 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
 /** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
@@ -42,7 +43,7 @@ export function releaseSteps(drills: readonly Drill[], mutants: readonly Mutant[
     sharesServers: false,
   };
   const drillSteps = drills.filter(({ file }) => !coveredByChaos.includes(file)).map(drillStep);
-  const others = [...drillSteps, ...mutantSteps(mutants), walkStep(), chaosStep()];
+  const others = [...drillSteps, ...mutantSteps(mutants), walkStep(), pageWalkStep(), chaosStep()];
   // The longest first, so that no core waits for a long step at the end.
   return [tests, ...others.sort((a, b) => +b.isAlone - +a.isAlone || b.seconds - a.seconds)];
 }
@@ -83,6 +84,16 @@ const walkStep = (): Step => ({
   // Kills come by the clock. Beside another step, the walks are slower, and so get more kills, which slow them further.
   isAlone: true,
   sharesServers: false,
+});
+
+const pageWalkStep = (): Step => ({
+  name: 'page-walks',
+  part: 'walks',
+  command: ['walk', '--page', '--seeds', `${pageWalks.count}`],
+  seconds: pageWalks.count * pageWalks.secondsEach,
+  // The five seconds of its rules stand still while the machine is busy, so another step would make them lenient.
+  isAlone: true,
+  sharesServers: true,
 });
 
 const chaosStep = (): Step => ({
