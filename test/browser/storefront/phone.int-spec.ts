@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { freeze, startBrowser } from '../../support/browser/browser.js';
-import { buttonOf, shows } from '../../support/browser/storefront.js';
+import { brokenStorages, buttonOf, shows } from '../../support/browser/storefront.js';
 import { eventually } from '../../support/eventually.js';
 import { gatewayUrl, layoutErrors, looks } from '../scene-tabs.js';
 import { fake } from './fake.js';
@@ -31,6 +31,19 @@ async function open(place = '/#/sale/S1'): Promise<Page> {
 }
 
 describe("a sale's page", () => {
+  it.each(Object.entries(brokenStorages))('lets a guest log in and buy if the storage is %s', async (_, script) => {
+    await start(scene({}, { account: null }));
+    await context.addInitScript(script);
+    const errors: string[] = [];
+    context.on('weberror', (event) => errors.push(String(event.error())));
+    const page = await open();
+    await buttonOf(page, 'Buy Stoneware mug').click();
+    await page.getByLabel('Your name').fill('Ann');
+    await page.keyboard.press('Enter');
+    await shows(page, 'Reserved for you. Please pay in time.');
+    expect(errors).toEqual([]);
+  });
+
   it('reserves with the same key while another tab is frozen in the middle of its press', async () => {
     await start(scene());
     const keys: (string | undefined)[] = [];
