@@ -6,7 +6,7 @@ import { eventually } from '../../support/eventually.js';
 import { gatewayUrl, layoutErrors, looks } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { orderStates, sceneOf } from './order-states.js';
-import { scene, type Scene } from './scenes.js';
+import { reservation, scene, type Scene } from './scenes.js';
 
 let browser: Browser;
 let context: BrowserContext;
@@ -59,6 +59,23 @@ describe("a sale's page", () => {
     await buttonOf(second, 'Buy Stoneware mug').click();
     await shows(second, 'Reserved for you. Please pay in time.');
     expect(keys).toEqual([keys[0], keys[0]]);
+  });
+
+  it('finds the order of a tab that was frozen before it got the response', async () => {
+    const made = scene();
+    await start(made);
+    await context.route('**/S1/reservations', async (route) => {
+      if (route.request().method() === 'GET') await route.fallback();
+    });
+    const first = await open();
+    await buttonOf(first, 'Buy Stoneware mug').click();
+    await shows(first, 'Reserving…');
+    await freeze(first);
+    const listed = context.waitForEvent('response', (response) => response.url().endsWith('/S1/reservations'));
+    const second = await open();
+    await listed;
+    made.reservations.push(reservation('ORDERED'));
+    await expect(shows(second, 'Reserved for you. Please pay in time.')).resolves.toBeUndefined();
   });
 
   it('offers the login after it has expired in sleep', async () => {

@@ -4,8 +4,8 @@ import { isTemporary } from '../http/retry.js';
 
 /** Paid orders change seldom, but the shop can refund a part of the money. Up to half of the pause is added at random. */
 const paidLookMs = 60_000;
-/** The pause after a failed request. A single lost one is usual on a phone. Up to as much again is added at random. */
-const loadAgainMs = { first: 500, later: 3_000 };
+/** The pauses after failed requests. The first are short, because the time to pay runs. Up to as much again is added at random. */
+const loadAgainMs = [500, 1_500, 3_000];
 
 export interface Reloads {
   /** Loads from time to time from now on. */
@@ -29,7 +29,7 @@ export function reloadsOf(load: () => void): Reloads {
       clearTimeout(again);
       failures = response.ok ? 0 : failures + 1;
       if (response.ok || !isTemporary(response)) return;
-      const pauseMs = failures === 1 && response.code === 'NO_ANSWER' ? loadAgainMs.first : loadAgainMs.later;
+      const pauseMs = loadAgainMs[failures - 1] ?? loadAgainMs.at(-1)!;
       again = setTimeout(loadIfShown, Math.max(pauseMs, response.retryAfterMs ?? 0) * (1 + Math.random()));
     },
     stop: () => {

@@ -1,29 +1,38 @@
 import type { SaleSession, SaleView } from '@floodgate/client';
-import { tabStorage } from '@floodgate/pages';
+import { deviceStorage } from '@floodgate/pages';
 import { useLayoutEffect } from 'preact/hooks';
 
-/** When the page looks again, counted from its start. */
-const looksMs = [1_000, 3_000, 8_000, 20_000];
+/** When the page looks again, counted from the moment at which it is shown. */
+const looksMs = [1_000, 3_000, 6_000, 10_000, 14_000, 20_000];
 
 /**
- * Finds a reservation that was being made while the page reloaded. The platform lists it only once it has become an order, which can be
- * later than the new page's first look.
+ * Finds a reservation that was being made while the page reloaded, or while its tab was frozen behind this one. The platform lists it only
+ * once it has become an order, which can be later than this page's first look.
  */
 export function useLostResponse(saleId: string, session: SaleSession, { busy, reservations, toPay }: SaleView): void {
   const key = `floodgate reserving ${saleId}`;
   const isReserving = busy === 'reserving' || reservations.some(({ state }) => state === 'QUEUED');
   useLayoutEffect(() => {
-    if (!tabStorage.getItem(key) || toPay) return undefined;
-    const timers = looksMs.map((ms) => setTimeout(() => void session.refresh(), ms));
-    timers.push(setTimeout(() => tabStorage.removeItem(key), looksMs.at(-1)));
+    const forget = (): void => deviceStorage.removeItem(key);
+    if (isReserving) {
+      deviceStorage.setItem(key, 'yes');
+      return forget;
+    }
+    if (toPay) return forget();
+    let timers: ReturnType<typeof setTimeout>[] = [];
+    const search = (): void => {
+      timers.forEach(clearTimeout);
+      if (document.hidden || !deviceStorage.getItem(key)) return;
+      timers = [
+        ...looksMs.map((ms) => setTimeout(() => void session.refresh(), ms)),
+        setTimeout(forget, looksMs.at(-1)),
+      ];
+    };
+    search();
+    document.addEventListener('visibilitychange', search);
     return () => {
       timers.forEach(clearTimeout);
-      tabStorage.removeItem(key);
+      document.removeEventListener('visibilitychange', search);
     };
-  }, [session, toPay !== null]);
-  useLayoutEffect(() => {
-    if (!isReserving) return undefined;
-    tabStorage.setItem(key, 'yes');
-    return () => tabStorage.removeItem(key);
-  }, [isReserving]);
+  }, [session, isReserving, toPay !== null]);
 }
