@@ -10,6 +10,7 @@ export type Moment =
   | 'email'
   | 'login'
   | 'request'
+  | 'opening'
   | 'reservation'
   | 'address'
   | 'pay'
@@ -72,6 +73,7 @@ export class Buyer {
   }
 
   private read(screen: Screen): void {
+    if (Date.now() > this.shop.opensAtMs) this.past.add('opening');
     if (words.reserved.test(screen.text)) this.past.add('reservation');
     if (words.promise.test(screen.text) && this.size === '42') {
       this.past.add('request');

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
+import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Reservation } from '@floodgate/client';
 import { shop as profile } from '../../../tools/scenario/src/plan/presentation.js';
@@ -13,7 +14,10 @@ import type { TestRun } from '../../support/platform.js';
 export const shopOrigin = 'http://localhost:5173';
 export const sizes = ['41', '42', '43'] as const;
 const unitsOfSize = 2;
-const opensInMs = { 'open sale': -1_000, 'running line': 4_000, 'before the opening': 14_000 };
+const opensInMs = { 'open sale': -1_000, 'running line': 4_000, 'before the opening': 8_000 };
+/** An opening cannot be moved to the moment at which the buyer is ready. So a busy machine, and a guest, get more time. */
+const slowness = ({ login }: Setting): number =>
+  Math.min(4, Math.max(1, loadavg()[0]! / availableParallelism() / 3)) * (login === 'earlier' ? 1 : 2);
 
 /** The shop, and the habits of its buyer. */
 export interface Setting {
@@ -23,8 +27,8 @@ export interface Setting {
   readonly storage: 'usual' | keyof typeof brokenStorages;
   /** What an advertisement has added to the link. */
   readonly query: string;
-  /** What the buyer uses of the login mail. */
-  readonly login: 'code' | 'link';
+  /** What the buyer uses of the login mail. `earlier`: the buyer is still logged in from an earlier visit. */
+  readonly login: 'code' | 'link' | 'earlier';
   readonly logsInFirst: boolean;
   /** How often the buyer taps on the button that reserves. */
   readonly taps: number;
@@ -35,14 +39,16 @@ export class Shop {
   private readonly api: Api;
   readonly hasMail: boolean;
   readonly account: string;
+  opensAtMs = 0;
   private sale!: Awaited<ReturnType<Api['armedSale']>>;
-  private isLoggedIn = false;
+  private isLoggedIn: boolean;
 
   constructor(
     private readonly run: TestRun,
     readonly setting: Setting,
   ) {
     this.api = new Api(run);
+    this.isLoggedIn = setting.login === 'earlier';
     this.hasMail = run.mailbox !== undefined;
     this.account = `ann-${randomUUID().slice(0, 8)}${this.hasMail ? '@walk.example' : ''}`;
   }
@@ -50,6 +56,17 @@ export class Shop {
   get link(): string {
     const { page, query } = this.setting;
     return (page === 'element' ? `${shopOrigin}/` : `${this.run.gatewayUrl}/sale/${this.sale.id}`) + query;
+  }
+
+  /** A script that stores the login of an earlier visit, once. */
+  get earlierLogin(): string {
+    const login = {
+      token: this.api.buyer(this.account).token,
+      name: this.account,
+      expiresAtMs: Date.now() + 3_600_000,
+    };
+    const stored = JSON.stringify({ 'floodgate login ': JSON.stringify(login), visited: 'yes' });
+    return `if (origin === '${new URL(this.run.gatewayUrl).origin}' && !localStorage.visited) Object.assign(localStorage, ${stored});`;
   }
 
   async open(): Promise<void> {
@@ -60,7 +77,8 @@ export class Shop {
       200,
       await api.call('PUT', '/v1/admin/shop', { token: api.as(merchantId, 'merchant'), body: profile }),
     );
-    const opensAtMs = Date.now() + opensInMs[arrival];
+    const opensAtMs = Date.now() + opensInMs[arrival] * (arrival === 'before the opening' ? slowness(this.setting) : 1);
+    this.opensAtMs = opensAtMs;
     const shoes = shoeSale({ merchantId, currency: 'EUR' }, opensAtMs, opensAtMs + 900_000);
     const items = shoes.items
       .filter(({ options }) => sizes.some((size) => size === options![1]!.value))

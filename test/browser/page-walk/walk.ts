@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { brokenStorages } from '../../support/browser/storefront.js';
@@ -18,8 +19,8 @@ const device = {
   hasTouch: true,
   reducedMotion: 'reduce',
 } as const;
-/** Longer than the wait for the opening and for the turns of the others. */
-const idleSecondsMax = 45;
+/** Longer than the wait for the turns of the others. */
+const idleSecondsMax = 30;
 /** A purchase takes about 15 moves, and each lost login 5 more. */
 const movesMax = 100;
 
@@ -45,7 +46,10 @@ export async function walk(browser: Browser, run: TestRun, seed: number): Promis
   });
   const errors: Error[] = [];
   context.on('weberror', (event) => errors.push(event.error()));
-  if (plan.setting.storage !== 'usual') await context.addInitScript(brokenStorages[plan.setting.storage]);
+  const { login, storage } = plan.setting;
+  await context.addInitScript(
+    (login === 'earlier' ? shop.earlierLogin : '') + (storage === 'usual' ? '' : brokenStorages[storage]),
+  );
   const phone = new Phone(context, await context.newPage(), network);
   const visit = new Visit(phone, shop, note);
   try {
@@ -82,14 +86,18 @@ async function play(visit: Visit, plan: Plan): Promise<void> {
   let [moves, idleSeconds] = [0, 0];
   while (!buyer.past.has('paid') || !visit.isDone(await phone.look())) {
     for (const one of coming) {
-      if (!buyer.past.has(one.after)) continue;
+      // Not every walk has a login or a request. Their disturbances then come after the reservation.
+      const isSkipped = ['email', 'login', 'request'].includes(one.after) && buyer.past.has('reservation');
+      if (!buyer.past.has(one.after) && !isSkipped) continue;
       coming.delete(one);
       note(one.name);
       await disturbances[one.name](visit, one.die);
     }
     await visit.checkWayToPay();
     const hasMoved = await visit.move(1_000);
-    idleSeconds = hasMoved ? 0 : idleSeconds + 1;
+    const untilOpeningMs = shop.opensAtMs - Date.now();
+    if (!hasMoved && untilOpeningMs > 0 && buyer.past.has('request')) await sleep(Math.min(untilOpeningMs, 4_000));
+    idleSeconds = hasMoved || untilOpeningMs > 0 ? 0 : idleSeconds + 1;
     if (idleSeconds > idleSecondsMax) throw new Violation('end', `the buyer has waited for ${idleSecondsMax} s`);
     if (hasMoved && ++moves > movesMax) throw new Violation('end', `the buyer has made ${movesMax} moves`);
   }
