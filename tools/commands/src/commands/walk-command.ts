@@ -54,8 +54,14 @@ export async function walkCommand(context: CommandContext): Promise<number> {
 
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): WalkArguments {
-  const flag = { type: 'boolean' } as const;
-  const options = { seed: text, seeds: text, shrink: text, kills: flag, page: flag, build: text };
+  const options = {
+    seed: text,
+    seeds: text,
+    shrink: text,
+    kills: { type: 'boolean' },
+    page: { type: 'boolean' },
+    build: text,
+  } as const;
   const { seed, seeds, shrink, kills = false, page = false, build } = readOptions(args, usage, options);
   if (page && (kills || shrink !== undefined)) throw new Error(`--page works without --kills and --shrink: ${usage}`);
   if (!page && build !== undefined) throw new Error(`--build needs --page: ${usage}`);
