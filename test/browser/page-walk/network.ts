@@ -81,7 +81,11 @@ export class Network {
     });
     passed.on('error', () => response.destroy());
     response.on('close', () => {
-      this.unanswered.delete(response);
+      // The page has given up on a slow platform.
+      if (this.unanswered.delete(response)) {
+        this.failedAtMs = Date.now();
+        this.note(`  ${request.method} ${url.pathname}: ended without a response`);
+      }
       if (!response.writableFinished) passed.destroy();
     });
     request.pipe(passed);

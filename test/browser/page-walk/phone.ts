@@ -5,6 +5,8 @@ import type { Network } from './network.js';
 import { setHidden, useScreen, type Input, type Screen } from './screen.js';
 
 const lookEveryMs = 250;
+/** A look that takes longer shows that the browser waits for the CPU. */
+const calmLookMs = 100;
 /** Ends a wait during which the platform never answers. */
 const waitMsMax = 120_000;
 
@@ -41,19 +43,22 @@ export class Phone {
   }
 
   /**
-   * Looks until `found` returns something. The time counts from the last failed request, and only while the page waits neither for the
-   * platform nor for the CPU. So a busy machine breaks no rule.
+   * Looks until `found` returns something. The time counts from the last failed request. It stands still while the page waits for the
+   * platform, and runs more slowly while the browser waits for the CPU.
    */
   async within<T>(ms: number, found: (screen: Screen) => T | Promise<T>): Promise<T | null> {
     const untilMs = performance.now() + waitMsMax;
     for (let waitedMs = 0; performance.now() < untilMs;) {
       const { failedAtMs } = this.network;
-      const result = await found(await this.look());
+      const askedAtMs = performance.now();
+      const screen = await this.look();
+      const slowness = Math.min(4, Math.max(1, (performance.now() - askedAtMs) / calmLookMs));
+      const result = await found(screen);
       if (result) return result;
       if (waitedMs >= ms) break;
       await sleep(lookEveryMs);
       if (failedAtMs !== this.network.failedAtMs) waitedMs = 0;
-      else if (!this.network.isBusy) waitedMs += lookEveryMs;
+      else if (!this.network.isBusy) waitedMs += lookEveryMs / slowness;
     }
     return null;
   }
