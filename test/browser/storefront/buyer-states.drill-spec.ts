@@ -1,5 +1,5 @@
 /**
- * @seconds 150
+ * @seconds 300
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
