@@ -78,6 +78,23 @@ describe("a sale's page", () => {
     await expect(shows(second, 'Reserved for you. Please pay in time.')).resolves.toBeUndefined();
   });
 
+  it('stops asking for the login when the buyer has logged in again in another tab', async () => {
+    await start(scene());
+    await context.route('**/S1/reservations', (route) =>
+      route.request().method() === 'GET'
+        ? route.fallback()
+        : route.fulfill({ status: 401, json: { type: 'urn', code: 'UNAUTHENTICATED' } }),
+    );
+    const page = await open();
+    await buttonOf(page, 'Buy Stoneware mug').click();
+    await shows(page, 'Please log in.');
+    const other = await open('/#/orders');
+    await other.getByLabel('Your name').fill('Ann');
+    await other.keyboard.press('Enter');
+    await buttonOf(page, 'Log out').waitFor();
+    await eventually(async () => expect(await page.getByText('Please log in.').count()).toBe(0));
+  });
+
   it('offers the login after it has expired in sleep', async () => {
     await start(scene());
     const page = await open();

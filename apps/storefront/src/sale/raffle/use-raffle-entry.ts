@@ -63,6 +63,7 @@ export function useRaffleEntry({ saleId, logins, account, emit }: Options, watch
   const [pressed, setEarly] = useStoredState<EarlyPress | null>(`floodgate enter ${saleId}`, null, deviceStorage);
   const early = pressed && Date.now() - pressed.atMs < forgottenMs ? pressed : null;
   const own = press?.account === account ? press : null;
+  useEffect(() => setPress(null), [account]);
 
   const act = async (itemId: string | null, accepted: TotalOptions = {}): Promise<void> => {
     if (!account || own?.isBusy) return;

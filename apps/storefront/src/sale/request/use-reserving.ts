@@ -97,6 +97,8 @@ export function useReserving(
   const isOver = view.phase === 'ended' || view.outdated?.code === 'SALE_NOT_FOUND';
   useEffect(() => void (isOver && kept.write(noChoice)), [isOver, kept.name]);
   useEndOfRefusal(view, () => setPress(null));
+  // "Please log in" ends with the login, also with one in another tab.
+  useEffect(() => void (account && view.refusal?.code === 'UNAUTHENTICATED' && setPress(null)), [account]);
 
   // The gateway may know of a line before the page does. Then the session waits, but only the kept choice survives a reload.
   const { items, isAsked } = kept.read();
