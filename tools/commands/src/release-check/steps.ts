@@ -21,7 +21,7 @@ export interface Step {
 }
 
 const walks = { count: 100, secondsEach: 6 };
-const pageWalks = { count: 200, secondsEach: 4 };
+const pageWalks = { count: 200, secondsEach: 6 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
 /** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
