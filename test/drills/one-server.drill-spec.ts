@@ -24,7 +24,7 @@ const codes = ['code-one', 'code-two', 'code-three'];
 const withCode = { state: 'FULFILLED', codes: [expect.stringMatching(/^code-/)] };
 /** The drill has no DNS, beacon or witness, so the doctor's other checks cannot pass. */
 const checksOfTheInstallation =
-  'services postgres redis broker public-url certificate client-address streams cache uploads mail-server alerts backup'.split(
+  'services postgres redis broker public-url certificate client-address streams uploads mail-server alerts backup'.split(
     ' ',
   );
 /** For a command that starts all containers, once or twice. */
@@ -114,6 +114,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       const { findings } = JSON.parse(output) as { findings: Finding[] };
       const good = findings.filter(({ result }) => result === 'ok').map(({ check }) => check);
       expect({ good, findings }).toMatchObject({ good: expect.arrayContaining(checksOfTheInstallation) });
+      expect(output).toContain('Public responses are cached and stay fresh.');
     };
     // The first alert needs a moment to arrive.
     await eventually(examine, { timeoutMs: 120_000 });

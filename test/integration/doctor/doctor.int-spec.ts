@@ -50,6 +50,8 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ['no setting', 'is not set', () => (at.config.PUBLIC_URL = undefined)],
     ['a closed port', 'ECONNREFUSED', () => (at.config.PUBLIC_URL = 'https://127.0.0.1:2')],
     ['another site', 'does not lead to this installation', () => (at.proxy.settings.isStranger = true)],
+    ['a copy of a private response', 'minimum TTL of 0', () => (at.proxy.settings.repeats = { '/v1/time': 1 })],
+    ['a copy that stays', 'obey max-age=1', () => (at.proxy.settings.repeats = { '/v1/sales': Infinity })],
   ],
   certificate: [['an unknown authority', 'Browsers refuse', () => (at.config.PUBLIC_URL = at.untrustedUrl)]],
   'client-address': [
@@ -57,10 +59,6 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ['no X-Forwarded-For', 'into X-Forwarded-For', () => (at.proxy.settings.addsClientAddress = false)],
   ],
   streams: [['a buffer', 'Turn off buffering', () => (at.proxy.settings.buffers = true)]],
-  cache: [
-    ['a copy of a private response', 'minimum TTL of 0', () => (at.proxy.settings.repeats = { '/v1/time': 1 })],
-    ['a copy that stays', 'obey max-age=1', () => (at.proxy.settings.repeats = { '/v1/sales': Infinity })],
-  ],
   uploads: [['a limit of 1 MB', 'client_max_body_size', () => (at.proxy.settings.bodyBytesMax = 1_048_576)]],
   'mail-server': [
     ['a wrong password', 'password in SMTP_URL', () => (at.mailConfig.SMTP_URL = at.mail.url.replace('the-', 'a-'))],
@@ -151,7 +149,7 @@ describe('floodgate doctor', () => {
   ])('warns about the cache: %s', async (says, settings) => {
     Object.assign(at.proxy.settings, settings);
     const { exit, out } = await at.doctor();
-    expect([exit, /^warning +cache .*/m.exec(out)?.[0]]).toEqual([0, expect.stringContaining(says)]);
+    expect([exit, /^warning +public-url .*/m.exec(out)?.[0]]).toEqual([0, expect.stringContaining(says)]);
   });
 
   it('sends no token to a PUBLIC_URL that is not this installation, or not for staff', async () => {

@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { findingsOf, type Finding } from '@floodgate/contracts';
 
-const { ok, warning, failed } = findingsOf('cache');
+// Released programs know only the existing names of checks.
+const { ok, warning, failed } = findingsOf('public-url');
 const manual = 'See docs/operate/edge.md.';
 /** A CDN has several servers, and a copy may expire between two requests. */
 const tries = 6;

@@ -3535,7 +3535,7 @@ export interface Schemas {
         state: "WAITING" | "DONE";
     };
     /** @enum {string} */
-    DoctorCheck: "services" | "postgres" | "redis" | "broker" | "clocks" | "public-url" | "certificate" | "client-address" | "streams" | "cache" | "uploads" | "mail-server" | "spf" | "dmarc" | "login" | "beacon" | "witness" | "payments" | "alerts" | "backup" | "test-payment";
+    DoctorCheck: "services" | "postgres" | "redis" | "broker" | "clocks" | "public-url" | "certificate" | "client-address" | "streams" | "uploads" | "mail-server" | "spf" | "dmarc" | "login" | "beacon" | "witness" | "payments" | "alerts" | "backup" | "test-payment";
     Finding: {
         check: Schemas["DoctorCheck"];
         /** @enum {string} */

@@ -133,7 +133,6 @@ components:
         - certificate
         - client-address
         - streams
-        - cache
         - uploads
         - mail-server
         - spf
