@@ -82,7 +82,7 @@ export function ReservationCard(props: Props): JSX.Element {
           items={reservation.items}
           isPaid={state === 'PAID' || state === 'FULFILLED'}
           client={client}
-          isJustMade={isNew && isJustMade(props)}
+          isJustMade={isJustMade(props)}
           isBackFromPaying={beforePaying !== null && state !== 'RELEASED'}
           onStored={setStored}
         />
@@ -146,7 +146,9 @@ function Documents(props: Props & { facts: OrderFacts; status: OrderStatus }): J
   );
 }
 
-const isJustMade = ({ reservation: { id, state, updatedAt }, client, view }: Props): boolean =>
+/** The card appears a moment before the press has its result, which names the newest reservation. */
+const isJustMade = ({ reservation: { id, state, updatedAt }, client, view, purchase }: Props): boolean =>
+  (id === purchase.newest || (state === 'QUEUED' && purchase.press?.action === 'buy')) &&
   (state === 'QUEUED' || state === 'ORDERED') &&
   view.repeated !== id &&
   client.clock.now() - Date.parse(updatedAt) < justMadeMs;
