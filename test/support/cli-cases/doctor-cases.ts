@@ -28,7 +28,9 @@ export const doctorCases = (stage: () => Stage): Record<string, () => Promise<vo
     expect(out).toMatch(/Postgres \d+.*(?:Redis|Valkey) \d+.*RabbitMQ \d+/s);
     expect(out).toMatch(/^warning +payments +SANDBOX_URL is for tests/m);
     const { report } = expectStatus(200, await api.admin('operator', 'GET', '/doctor/report'));
-    const results = Object.fromEntries(report.findings.map(({ check, result }: Finding) => [check, result]));
-    expect(results).toMatchObject({ ...Object.fromEntries(sound.map((check) => [check, 'ok'])), backup: 'failed' });
+    const results = report.findings.map(({ check, result }: Finding) => `${check} ${result}`);
+    expect(results).toEqual(expect.arrayContaining([...sound.map((check) => `${check} ok`), 'backup failed']));
+    // A check can have several findings. This platform has no proxy.
+    expect(out).toMatch(/^warning +public-url +No cache answers/m);
   },
 });
