@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { WaitingLine } from '@floodgate/contracts';
 import { nextRecalls } from './calls.js';
-import { moveCounter, newCounter, restoredCounter, type Counter, type WaitingLineFacts } from './counter.js';
+import { moveCounter, newCounter, restoredCounter, speedOf, type Counter, type WaitingLineFacts } from './counter.js';
 import { firstPace, nextPace, queuedOf, rehearsedPace, type Load, type Pace } from './pace.js';
 
 const opensAtMs = 1_000_000;
@@ -44,6 +44,17 @@ describe('the counter of a line', () => {
     expect(before.counter).toBe(240);
     expect(moveCounter(before, facts({ nowMs: opensAtMs - 1, selling: false })).counter).toBe(0);
     expect(moveCounter(before, facts()).counter).toBeCloseTo(600 * 0.65, 6);
+  });
+
+  it.each([
+    ['few units', { available: 500, last: 6_000 }, 250],
+    ['more units', { available: 400, units: 400, last: 6_000 }, 400],
+    ['a long line', { available: 500, last: 30_000 }, 500],
+    ['plenty of units', { last: 6_000 }, 600],
+  ])('is only as fast as it must be for %s, and tells the pages so', (_case, changes, speed) => {
+    const early = moveCounter(newCounter(0, 600), facts({ ...changes, nowMs: opensAtMs - 250 }));
+    expect(speedOf(early, 600)).toBe(speed);
+    expect(moveCounter(early, facts(changes)).counter - early.counter).toBeCloseTo(speed / 4, 6);
   });
 
   it('calls more buyers if a smaller share of them comes, so that the pace stays the same', () => {
@@ -186,12 +197,12 @@ describe('the pace', () => {
     return pace;
   };
 
-  it('decreases while called buyers wait too long, and stays the same when they wait for 0.2 s', () => {
-    const waits = ({ pace }: Pace) => ({ judged: Math.min(pace, 1_500), waitedMs: pace > 1_500 ? 900 : 200 });
+  it('decreases while called buyers wait too long, and stays the same when they wait for 0.35 s', () => {
+    const waits = ({ pace }: Pace) => ({ judged: Math.min(pace, 1_500), waitedMs: pace > 1_500 ? 900 : 350 });
     const pace = play({ ...firstPace(0), measured: 3_000 }, 20, waits);
     expect(pace.pace / 1_500).toBeGreaterThan(0.7);
     expect(pace.pace).toBeLessThanOrEqual(1_500);
-    expect(play(pace, 20, () => ({ judged: pace.pace, waitedMs: 200 })).pace).toBeCloseTo(pace.pace, -1);
+    expect(play(pace, 20, () => ({ judged: pace.pace, waitedMs: 350 })).pace).toBeCloseTo(pace.pace, -1);
   });
 
   it('does not decrease because of buyers who were asked to come again', () => {

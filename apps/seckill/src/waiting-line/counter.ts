@@ -10,7 +10,7 @@ const comeSeconds = 1;
  */
 const firstSeconds = 0.4;
 /** The most called buyers who are waiting or on their way, in seconds of work for the platform. */
-const underWayMax = 1.05;
+const underWayMax = 1.15;
 /**
  * The share of called buyers who come is measured over this time. At first, the counter assumes that all come. This assumption has the
  * weight of one measured second.
@@ -26,6 +26,12 @@ const silentPart = 0.2;
 /** Half of the called buyers may have left, so two numbers are called for each unit. A few more save a round if there are few units. */
 const numbersPerUnit = 2;
 const numbersMore = 8;
+/**
+ * Pages poll by the time that the counter could need to reach them, and at the platform's full pace, thousands would poll every second.
+ * Few units need no such speed. So the counter calls `perSecond` numbers, or more if it needs that to call a number for each unit
+ * within `unitsSeconds`, or the whole line within `lineSeconds`.
+ */
+const enough = { perSecond: 250, unitsSeconds: 2, lineSeconds: 60 };
 /** If the counter has not been moved for this long, the platform was away, and called buyers could not reserve. */
 const outageMs = 3_000;
 /** Gateways refuse attempts that would wait longer. */
@@ -50,6 +56,8 @@ export interface Counter extends Calls {
   share: number;
   /** The measured speed of the counter, in numbers per second. */
   perSecond: number;
+  /** The speed that is enough for the stock and the line. Null: not known yet. */
+  speedMax: number | null;
   /** Whether the units have run out, and at most a few have come since. */
   soldOut: boolean;
   /** The counter when the sale last had no units. */
@@ -95,6 +103,7 @@ export const newCounter = (nowMs: number, pace: number): Counter => ({
   onTheWay: 0,
   share: 1,
   perSecond: pace,
+  speedMax: null,
   soldOut: false,
   soldOutAt: 0,
   stillSinceMs: null,
@@ -119,7 +128,7 @@ export const restoredCounter = (waitingLine: WaitingLine, nowMs: number): Counte
 /** Moves the counter to the time `facts.nowMs`. The result depends only on the given data, not on which process calls this function. */
 export function moveCounter(now: Counter, facts: WaitingLineFacts): Counter {
   const { nowMs, selling, calling } = facts;
-  const next: Counter = { ...now, movedAtMs: nowMs, stillSinceMs: null };
+  const next: Counter = { ...now, movedAtMs: nowMs, stillSinceMs: null, speedMax: speedMaxOf(facts) };
   if (nowMs < facts.opensAtMs) return beforeOpening(next, facts);
   // During an update, a process of an earlier release may have set the counter back.
   next.counter = Math.max(now.counter, calledToOf(now));
@@ -131,21 +140,26 @@ export function moveCounter(now: Counter, facts: WaitingLineFacts): Counter {
   return { ...next, ...nextCalls(next, Math.floor(next.counter), nowMs), lagMs };
 }
 
-/** How many numbers must be called per second so that buyers come at the pace. The counter is never faster. */
-export const speedOf = ({ share }: Counter, pace: number): number => pace / share;
+/** How many numbers must be called per second so that buyers come at the pace, if the stock needs so many. The counter is never faster. */
+export const speedOf = ({ share, speedMax }: Counter, pace: number): number =>
+  Math.min(pace / share, speedMax ?? Infinity);
+
+/** While the sale does not sell, its stock may be unknown. Pages must then expect any speed. */
+const speedMaxOf = ({ selling, available, units, last }: WaitingLineFacts): number | null =>
+  selling ? Math.max(enough.perSecond, (available + units) / enough.unitsSeconds, last / enough.lineSeconds) : null;
 
 /** The first buyers are called before the opening, so that gateways know it in time. */
 function beforeOpening(next: Counter, facts: WaitingLineFacts): Counter {
   const { selling, calling, last, pace, opensAtMs } = facts;
   Object.assign(next, noCalls);
-  next.counter = selling && calling ? Math.min(last, pace * firstSeconds, neededTo(next, facts)) : 0;
+  next.counter = selling && calling ? Math.min(last, speedOf(next, pace) * firstSeconds, neededTo(next, facts)) : 0;
   if (next.counter >= 1) next.calls = [[Math.floor(next.counter), opensAtMs + callMs]];
   rest(next, facts);
   return next;
 }
 
 function rest(next: Counter, { nowMs, pace }: WaitingLineFacts): void {
-  if (next.openMs === 0) next.perSecond = pace;
+  if (next.openMs === 0) next.perSecond = speedOf(next, pace);
   next.since = { atMs: nowMs, counter: next.counter };
 }
 
@@ -192,7 +206,7 @@ function stillComing(before: number, elapsedMs: number, called = 0): number {
 
 function applyStock(next: Counter, { available, pace }: WaitingLineFacts): void {
   if (available <= 0) Object.assign(next, { soldOut: true, hasSoldOut: true, soldOutAt: Math.floor(next.counter) });
-  else if (available > 5 * speedOf(next, pace)) next.soldOut = false;
+  else if (available > (5 * pace) / next.share) next.soldOut = false;
 }
 
 const isSilent = ({ seconds }: Counter, { came }: WaitingLineFacts): boolean =>

@@ -59,8 +59,8 @@ function neededInMs({ state, number, nextUnitsAt }: Place, line: SaleLine, nowMs
       // Each buyer may draw the first number, so all pages must know theirs by the opening, whatever the pace is.
       const drawnInMs = untilMs(line.beacon?.at ?? line.drawAt) + 500;
       const leftMs = Math.abs(Date.parse(line.opensAt) - nowMs - drawnInMs);
-      // Pages hardly poll before the opening, so the pace does not show the crowd yet. One page asks each millisecond.
-      return drawnInMs + Math.random() * Math.min(Math.max(line.lookAgainMs ?? 1_000, line.joined), leftMs * 0.9);
+      // A page that came early has seen only a part of the crowd, so it allows 5 ms for each buyer.
+      return drawnInMs + Math.random() * Math.min(Math.max(line.lookAgainMs ?? 1_000, 5 * line.joined), leftMs * 0.9);
     }
     case 'drawn':
       return untilMs(line.opensAt) + 200 + turnMs;

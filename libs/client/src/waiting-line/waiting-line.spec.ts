@@ -129,7 +129,7 @@ describe('a buyer in the line', () => {
     expect(joins()).toBe(1);
     await after(minute);
     line = { ...line, state: 'drawn', draw };
-    await after(5 * second);
+    await after(line.joined * 5); // The pages of a crowd learn their numbers one after another.
     const drawn = drawnNumber(key, 'p ann', draw.joined);
     await hasNumber(session);
     expect(session.view.place).toMatchObject({ state: 'drawn', number: drawn });
