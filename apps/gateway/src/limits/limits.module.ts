@@ -5,7 +5,6 @@ import { AttemptLimits } from './attempt-limits.js';
 import { Backlog } from './backlog.js';
 import { ClientAddresses } from './client-address.js';
 import { InFlight } from './in-flight.js';
-import { PollPace } from './poll-pace.js';
 import { RequestLimits } from './request-limits.js';
 
 /** Rate limits, and the limits of work under way. */
@@ -15,7 +14,6 @@ import { RequestLimits } from './request-limits.js';
     AttemptLimits,
     Backlog,
     InFlight,
-    PollPace,
     RequestLimits,
     {
       provide: ClientAddresses,
@@ -23,6 +21,6 @@ import { RequestLimits } from './request-limits.js';
       inject: [gatewayConfigToken],
     },
   ],
-  exports: [AttemptLimits, Backlog, ClientAddresses, InFlight, PollPace, RequestLimits],
+  exports: [AttemptLimits, Backlog, ClientAddresses, InFlight, RequestLimits],
 })
 export class LimitsModule {}

@@ -9,6 +9,8 @@ import { cachedFor, cachedForever, neverCached } from '../http/caching.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { PreparedResponse } from '../http/prepared-response.js';
+import { SaleParts } from '../sale/sale-parts.js';
+import { withDescription } from './embedded-description.js';
 import { escaped, hasPreview, withPreview } from './link-preview.js';
 
 const htmlType = 'text/html; charset=utf-8';
@@ -43,6 +45,7 @@ export class PageFiles {
   constructor(
     @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
     private readonly catalogue: SaleCatalogue,
+    private readonly parts: SaleParts,
   ) {}
 
   /** Registers a route for each file; none of pages that are not built. */
@@ -88,10 +91,16 @@ export class PageFiles {
     const policy = pagePolicy(html, this.config.LOGIN_ISSUER);
     const plain = pageOf(html, policy);
     const pages = new WeakMap<SaleDocument, PreparedResponse>();
+    const htmlOf = (sale: SaleDocument): string =>
+      withDescription(
+        withPreview(html, sale, this.config.PUBLIC_URL),
+        sale.saleId,
+        this.parts.descriptionContent(sale),
+      );
     /** Drafts are not in the catalogue, so they get the plain page, like unknown ids. */
     const pageFor = (sale: SaleDocument | undefined): PreparedResponse => {
       if (!sale || !hasPreview(sale)) return plain;
-      const page = pages.get(sale) ?? pageOf(withPreview(html, sale, this.config.PUBLIC_URL), policy);
+      const page = pages.get(sale) ?? pageOf(htmlOf(sale), policy);
       pages.set(sale, page);
       return page;
     };

@@ -3,6 +3,7 @@ import { ServicesModule } from '../services.module.js';
 import { SaleCacheRefresher } from './sale-cache-refresher.js';
 import { SaleCache } from './sale-cache.js';
 import { PlatformClock } from './platform-clock.js';
+import { PollPace } from './poll-pace.js';
 import { RecentLanes } from './recent-lanes.js';
 import { SaleCatalogue } from './sale-catalogue.js';
 import { Sales } from './sales.js';
@@ -11,7 +12,7 @@ import { WaitingLines } from './waiting-lines.js';
 /** The gateway's copy of the sales, their stock and their waiting lines. */
 @Module({
   imports: [ServicesModule],
-  providers: [SaleCache, SaleCacheRefresher, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
-  exports: [SaleCache, SaleCacheRefresher, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+  providers: [SaleCache, SaleCacheRefresher, PlatformClock, PollPace, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+  exports: [SaleCache, SaleCacheRefresher, PlatformClock, PollPace, RecentLanes, SaleCatalogue, Sales, WaitingLines],
 })
 export class SaleCacheModule {}

@@ -14,6 +14,8 @@ import {
 /** A line that seckill has not named for this long is over. */
 const keptMs = 3_600_000;
 const longSeconds = 30;
+/** A guess: this long before or after an opening, half of its buyers have their page open. */
+const halfLeaveMs = 600_000;
 
 /** The draw of a waiting line with the secrets that are published after it, so that buyers can check their numbers. */
 export interface DrawView extends Draw {
@@ -57,6 +59,19 @@ export class WaitingLines {
       if (isCalling(waitingLine) && waiting > longSeconds * waitingLine.perSecond) count += waiting;
     }
     return count;
+  }
+
+  /** Whether any line has its draw within this time. */
+  drawsWithin(ms: number): boolean {
+    return this.known.values().some(({ atMs, drawAtMs }) => atMs < drawAtMs && drawAtMs - atMs <= ms);
+  }
+
+  /** An estimate of the open pages of all buyers who have joined a line. */
+  get openPages(): number {
+    let pages = 0;
+    for (const { joined, last, atMs, opensAtMs, closesAtMs } of this.known.values())
+      if (atMs < closesAtMs) pages += Math.max(joined, last) / 2 ** (Math.abs(atMs - opensAtMs) / halfLeaveMs);
+    return pages;
   }
 
   /** Whether the sale has a line and is open. */

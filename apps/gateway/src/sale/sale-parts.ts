@@ -7,7 +7,7 @@ import { RecentLanes } from '../sale-cache/recent-lanes.js';
 import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '../sale-cache/recent-responses.js';
 import { Newcomers } from '../entry/waiting-line/newcomers.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
-import { PollPace } from '../limits/poll-pace.js';
+import { PollPace } from '../sale-cache/poll-pace.js';
 import { preparedJson, tagged } from '../openapi/tagged-response.js';
 import { descriptionOf, saleStockOf } from './public-sale.js';
 
@@ -17,6 +17,7 @@ const cachedForAMinute = cachedFor(60, 'stale-while-revalidate=600', 'stale-if-e
 interface Description {
   /** A digest of the content. */
   readonly revision: string;
+  readonly content: object;
   readonly cached: PreparedResponse;
   readonly uncached: PreparedResponse;
 }
@@ -45,6 +46,11 @@ export class SaleParts {
     return wanted === undefined || wanted === revision ? cached : uncached;
   }
 
+  /** The content of {@link description}. */
+  descriptionContent(document: SaleDocument): object {
+    return this.describe(document).content;
+  }
+
   stock(document: SaleDocument): Recent | Promise<Recent> {
     this.pace.polled();
     return this.stocks.of(document);
@@ -61,11 +67,11 @@ export class SaleParts {
   private describe(document: SaleDocument): Description {
     let description = this.descriptions.get(document);
     if (!description) {
-      const content = descriptionOf(document);
-      const revision = tagged(content).etag.slice(3, -1);
-      const json = tagged({ ...content, revision });
-      const cached = preparedJson(json, cachedForAMinute);
-      description = { revision, cached, uncached: cached.withHeaders(neverCached) };
+      const unnamed = descriptionOf(document);
+      const revision = tagged(unnamed).etag.slice(3, -1);
+      const content = { ...unnamed, revision };
+      const cached = preparedJson(tagged(content), cachedForAMinute);
+      description = { revision, content, cached, uncached: cached.withHeaders(neverCached) };
       this.descriptions.set(document, description);
     }
     return description;

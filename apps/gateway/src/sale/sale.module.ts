@@ -1,7 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { EntryModule } from '../entry/entry.module.js';
-import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
 import { PricesController } from './prices.controller.js';
 import { SaleListController } from './sale-list.controller.js';
@@ -13,7 +12,7 @@ import { SaleController } from './sale.controller.js';
 
 /** Sales as buyers see them: list, search, description, prices and stock. */
 @Module({
-  imports: [EntryModule, LimitsModule, SaleCacheModule, ServicesModule],
+  imports: [EntryModule, SaleCacheModule, ServicesModule],
   controllers: [PricesController, SaleController, SaleListController, SalePartsController],
   providers: [SaleList, SaleParts, SaleSearch],
   exports: [SaleParts],

@@ -5,7 +5,7 @@ import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { RecentLanes } from '../../sale-cache/recent-lanes.js';
 import { RecentResponses, type Recent } from '../../sale-cache/recent-responses.js';
 import { WaitingLines } from '../../sale-cache/waiting-lines.js';
-import { PollPace } from '../../limits/poll-pace.js';
+import { PollPace } from '../../sale-cache/poll-pace.js';
 import { Switches } from '../../switches/switches.js';
 import { waitingLineView } from './waiting-line-view.js';
 

@@ -1,12 +1,13 @@
 import { expect, it } from '@jest/globals';
+import type { WaitingLine } from '@floodgate/contracts';
 import { PollPace } from './poll-pace.js';
+import { WaitingLines } from './waiting-lines.js';
 
 /** Simulates pages that open within ten seconds, and poll again after the pause that they were told. */
-function play(pages: number, seconds: number, { pace = new PollPace(), load = 0 } = {}) {
+function play(pages: number, seconds: number, { pace = new PollPace(new WaitingLines()) } = {}) {
   const startMs = pace.now();
   let nowMs = startMs;
   pace.now = () => nowMs;
-  pace.readLoad = () => load;
   const pagesByTick = new Map(Array.from({ length: 100 }, (_, tick) => [tick, pages / 100]));
   const pollsBySecond = Array<number>(seconds).fill(0);
   for (let tick = 0; tick < seconds * 10; tick++) {
@@ -34,16 +35,21 @@ it.each([10_000, 30_000])('%i pages poll at most 1,000 times a second, but not f
   expect(perSecond).toBeGreaterThan(300);
 });
 
-it('pages poll less often while the gateway is busy', () => {
-  expect(play(10_000, 300, { load: 0.9 }).perSecond).toBeLessThan(300);
+it.each([
+  ['at the opening', 0, 9_600],
+  ['half an hour later', 1_800_000, 1_200],
+])('behind a cache, the length of the line sets the pause %s', (_when, atMs, pauseMs) => {
+  const lines = new WaitingLines();
+  lines.apply([{ saleId: 'S', joined: 8_000, last: 9_000, opensAtMs: 0, closesAtMs: 3_600_000, atMs } as WaitingLine]);
+  expect(play(0, 11, { pace: new PollPace(lines) }).pauseMs).toBe(pauseMs);
 });
 
 it('the pause is at most 30 s, however many polls come', () => {
-  expect(play(200_000, 60, { load: 0.9 }).pauseMs).toBe(30_000);
+  expect(play(200_000, 60).pauseMs).toBe(30_000);
 });
 
 it('pages poll often again when most of the crowd has left', () => {
-  const pace = new PollPace();
+  const pace = new PollPace(new WaitingLines());
   expect(play(10_000, 60, { pace }).pauseMs).toBeGreaterThan(10_000);
   expect(play(100, 60, { pace }).pauseMs).toBe(1_200);
 });
