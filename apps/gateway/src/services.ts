@@ -1,6 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { refuse, type ResponseOf, type RequestOf, type Refusal, type RequestName } from '@floodgate/contracts';
-import { Batcher, InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
+import { Batcher, InfrastructureError, RequestClient, RequestError, type BatcherOptions } from '@floodgate/platform';
 
 /** Requests that may take longer than the usual three seconds. Forwarded operations have their time in `x-forward`. */
 const timeoutsMs: Partial<Record<RequestName, number>> = {
@@ -40,6 +40,8 @@ const bundled = new Set<RequestName>([
   'check-payment',
   'use-payment-page',
   'get-order',
+  'list-reservations',
+  'set-recipient',
   'enter-raffle',
   'get-raffle-entry',
 ]);
@@ -47,11 +49,20 @@ const bundled = new Set<RequestName>([
 /** In a rush, payments that start within 25 ms leave in the same turn, and so in one bundle. A single one does not wait. */
 const startsTogether = { sizeMax: 128, batchesInFlightMax: Infinity, paceMs: () => 25 } as const;
 
+/** The same for pages that load their reservations. They can wait a little longer. */
+const listsTogether = { ...startsTogether, rushPaceMs: () => 100 } as const;
+
+const departuresOf = (options: BatcherOptions): Batcher<null, null> =>
+  new Batcher((waiting) => Promise.resolve(waiting), options);
+
 /** Sends requests to the other services. A missing answer becomes a refusal. */
 @Injectable()
 export class Services {
   private readonly logger = new Logger('Services');
-  private readonly departures = new Batcher<null, null>((waiting) => Promise.resolve(waiting), startsTogether);
+  private readonly departures = new Map<RequestName, Batcher<null, null>>([
+    ['start-payment', departuresOf(startsTogether)],
+    ['list-reservations', departuresOf(listsTogether)],
+  ]);
 
   constructor(private readonly client: RequestClient) {}
 
@@ -69,7 +80,8 @@ export class Services {
     body: RequestOf<N>,
     timeoutMs = timeoutsMs[name],
   ): Promise<ResponseOf<N> | Refusal> {
-    if (name === 'start-payment') await this.departures.request(null);
+    const departures = this.departures.get(name);
+    if (departures) await departures.request(null);
     try {
       return await this.client.request(name, body, { timeoutMs, isBundled: bundled.has(name) });
     } catch (error) {

@@ -50,8 +50,11 @@ export class RecipientStore {
    */
   async lockOrder(tx: Transaction, rid: string): Promise<{ isPacked: boolean; isErased: boolean }> {
     const [order] = await tx.query<{ delivery: string; isMissing: boolean; isErased: boolean }>(
-      `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing"
+      {
+        name: 'recipient-lock-order',
+        text: `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing"
        FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
+      },
       [rid],
     );
     const isPacked = order !== undefined && order.delivery !== 'open' && !order.isMissing;
@@ -62,13 +65,19 @@ export class RecipientStore {
   async put(tx: Transaction, rid: string, recipient: Recipient, isReplaceable: boolean): Promise<boolean> {
     const { keyId, sealed, hashes } = this.cipher.seal(rid, recipient);
     const rows = await tx.query(
-      `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable) VALUES ($1, $2, $3, $4, $5)
+      {
+        name: 'recipient-put',
+        text: `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable) VALUES ($1, $2, $3, $4, $5)
        ON CONFLICT (rid) DO UPDATE SET key_id = $2, sealed = $3, hashes = $4, is_replaceable = $5
        WHERE r.released_at IS NULL RETURNING rid`,
+      },
       [rid, keyId, sealed, hashes, isReplaceable],
     );
     // An export of what is new since an earlier one has this order.
-    if (rows.length > 0) await tx.query('UPDATE sold_order SET changed_at = now() WHERE rid = $1', [rid]);
+    if (rows.length > 0)
+      await tx.query({ name: 'sold-order-touch', text: 'UPDATE sold_order SET changed_at = now() WHERE rid = $1' }, [
+        rid,
+      ]);
     return rows.length > 0;
   }
 

@@ -10,8 +10,10 @@ import { StockUpdatePublisher } from './stock-update-publisher.js';
 import { LaneChanges } from './lane-changes.js';
 
 const beatMs = 1_000;
-// Changes within this time are sent in one message. So at most forty messages a second are sent, even if a lane sells very fast.
+// Changes within this time are sent in one message.
 const gatherMs = 25;
+// The time between two such messages. Each wakes Redis, the broker and all gateways, and pages read the stock only once a second.
+const paceMs = 200;
 // Redis needs milliseconds to read a lane with thousands of items. After each read, the next one waits nine times as long, so that reads
 // take at most a tenth of Redis's time.
 const pausePerRead = 9;
@@ -28,7 +30,8 @@ export class StockBroadcaster implements OnApplicationBootstrap {
   private nextBeat: NodeJS.Timeout | undefined;
   private beating: Promise<void> | null = null;
   private again = false;
-  private pauseMs = 0;
+  private pauseMs = paceMs;
+  private restsUntilMs = 0;
   private stopped = false;
 
   constructor(
@@ -50,7 +53,7 @@ export class StockBroadcaster implements OnApplicationBootstrap {
     this.wake();
   }
 
-  /** Reports a change of a lane. The gateways get it within about 25 ms. */
+  /** Reports a change of a lane. The gateways get it within about 25 ms, or 200 ms after the last change that they got. */
   touch(lane: Lane): void {
     if (this.stopped) return;
     this.changed.add(lane);
@@ -59,7 +62,7 @@ export class StockBroadcaster implements OnApplicationBootstrap {
         this.gathering = undefined;
         void this.sendChanges();
       },
-      Math.max(gatherMs, this.pauseMs),
+      Math.max(gatherMs, this.restsUntilMs - performance.now()),
     );
   }
 
@@ -93,8 +96,9 @@ export class StockBroadcaster implements OnApplicationBootstrap {
     this.changed.clear();
     try {
       const startedAtMs = performance.now();
+      this.restsUntilMs = startedAtMs + this.pauseMs;
       await this.fence.check(lanes);
-      this.pauseMs = Math.min((performance.now() - startedAtMs) * pausePerRead, beatMs);
+      this.pauseMs = Math.min(Math.max(paceMs, (performance.now() - startedAtMs) * pausePerRead), beatMs);
       this.send(lanes);
     } catch (error) {
       // The next beat sends these changes.

@@ -22,7 +22,7 @@ export class SyncStockConsumer {
    * Rows and allotments have versions, so a repeated or late message changes nothing. If Redis is down, the consumer pauses. If only one
    * server of a cluster is down, only the messages for its lanes are tried again later.
    */
-  @Consume('seckill.sync-stock', { batch: { sizeMax: 64, waitMs: 100 } })
+  @Consume('seckill.sync-stock', { batch: { sizeMax: 64, waitMs: 100, rushWaitMs: 300 } })
   async sync(deliveries: DeliveryOf<'seckill.sync-stock'>[]): Promise<Verdict[]> {
     const changes = deliveries.map(({ body }) => body);
     const verdicts = new Map<string, Promise<Verdict>>();

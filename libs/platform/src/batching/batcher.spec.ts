@@ -38,6 +38,21 @@ describe('Batcher', () => {
     expect(await responses).toEqual(['1', '2', '3', '4', '5']);
   });
 
+  it('waits longer after a batch of several questions, until one comes alone', async () => {
+    jest.useFakeTimers({ now: 0 });
+    const batcher = new Batcher(async (all: null[]) => all.map(() => Date.now()), {
+      sizeMax: 10,
+      batchesInFlightMax: 1,
+      paceMs: () => 20,
+      rushPaceMs: () => 200,
+    });
+    const sentAtMs = [0, 5, 10, 30, 225].map(
+      (atMs) => new Promise((resolve) => setTimeout(() => resolve(batcher.request(null)), atMs)),
+    );
+    await jest.advanceTimersByTimeAsync(1_000);
+    expect(await Promise.all(sentAtMs)).toEqual([0, 20, 20, 220, 240]);
+  });
+
   it('with a pace, begins a batch only after a while, or when it is full', async () => {
     jest.useFakeTimers();
     const sizes: number[] = [];

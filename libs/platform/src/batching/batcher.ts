@@ -12,6 +12,8 @@ export interface BatcherOptions {
    * @param tookMs the duration of the last batch that has ended
    */
   readonly paceMs?: (tookMs: number) => number;
+  /** A longer pace, for the time after a batch of several questions. A caller that asks one question after another never meets it. */
+  readonly rushPaceMs?: () => number;
   /** Absent: `sizeMax`. */
   readonly sizeEarly?: number;
   /** Collects the questions of one event-loop turn, instead of sending the first one alone. */
@@ -86,8 +88,8 @@ export class Batcher<A, R> {
     if (this.gathering) clearImmediate(this.gathering);
     this.gathering = null;
     if (this.waiting.length === 0 || this.inFlight >= this.options.batchesInFlightMax) return;
-    this.keepPace();
     const batch = this.waiting.splice(0, this.options.sizeMax);
+    this.keepPace(batch.length > 1);
     this.inFlight++;
     const begunAtMs = performance.now();
     void this.respond(batch).finally(() => {
@@ -97,8 +99,9 @@ export class Batcher<A, R> {
     });
   }
 
-  private keepPace(): void {
-    const paceMs = this.options.paceMs?.(this.tookMs) ?? 0;
+  private keepPace(isRush: boolean): void {
+    const rushPaceMs = isRush ? this.options.rushPaceMs?.() : 0;
+    const paceMs = Math.max(this.options.paceMs?.(this.tookMs) ?? 0, rushPaceMs ?? 0);
     if (this.pace) clearTimeout(this.pace);
     this.pace = null;
     if (paceMs <= 0) return;

@@ -1,5 +1,6 @@
 import { fallbackMessages, type MessageName } from '@floodgate/contracts';
 import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { Batcher } from '../batching/batcher.js';
 import { crashPoint } from '../crash-points.js';
 import { PublishError, errorText } from '../errors.js';
 import { Job } from '../jobs/job.decorator.js';
@@ -8,6 +9,7 @@ import { isWholeByHttp } from '../messaging/fallback/fallback.js';
 import { Publisher } from '../messaging/publish/publisher.js';
 import { Database, type Transaction } from '../postgres/database.js';
 import { outboxMessages, outboxOldest } from '../telemetry/metrics.js';
+import { aside } from '../telemetry/work.js';
 import { Outbox } from './outbox.js';
 
 const batchMax = 200;
@@ -16,6 +18,9 @@ const beatMs = 1_000;
 const confirmMs = 4_000;
 /** The rows are counted only if they wait, because a count reads them all. */
 const countedFromSeconds = 5;
+
+/** In a rush, the commits of 150 ms share a run: one transaction, and one write to the broker's disk. */
+const together = { sizeMax: 64, batchesInFlightMax: 1, paceMs: () => 50, rushPaceMs: () => 150 };
 
 const columns = 'id, message_id, name, body, occurred_at, request_id, traceparent';
 
@@ -50,7 +55,11 @@ export class OutboxRelay implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.outbox.onWake(() => this.jobs.wake('outbox-relay'));
+    const wakeUps = new Batcher<null, null>((commits) => {
+      this.jobs.wake('outbox-relay');
+      return Promise.resolve(commits);
+    }, together);
+    this.outbox.onWake(() => void aside(() => wakeUps.request(null)));
   }
 
   /** The number of messages without a confirm. */
@@ -60,7 +69,7 @@ export class OutboxRelay implements OnApplicationBootstrap {
   }
 
   /**
-   * Every commit of a message starts a run at once. The regular runs publish messages that another instance has left, for example in a
+   * A commit of a message starts a run, at once if it comes alone. The regular runs publish messages that another instance has left, for example in a
    * crash.
    */
   @Job({ name: 'outbox-relay', everyMs: beatMs, watches: ['outbox'], atStart: true, stopsLast: true })

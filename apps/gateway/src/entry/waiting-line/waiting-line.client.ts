@@ -9,11 +9,10 @@ import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** Time-out for joining a line. It is long, because buyers join long before their turn. */
 const timeoutMs = 3_000;
-/**
- * Shortest time between two batches, because most of a batch's cost does not depend on its length. While a line calls
- * buyers, newcomers wait for much longer anyway. Before that, a long wait could make a buyer miss the draw.
- */
-const paceMs = { calling: 150, calm: 40 };
+/** Shortest time between two batches, because most of a batch's cost does not depend on its length. */
+const paceMs = { calm: 40, rush: 250 };
+/** From this time before a draw, a long wait could make a buyer miss it. */
+const beforeDrawMs = 1_000;
 
 interface Joining {
   document: SaleDocument;
@@ -32,8 +31,10 @@ export class WaitingLineClient {
   private readonly letIn = new TokenBuckets(1_024);
   private readonly batchers = new Batchers<[saleId: string], Joining, Place>((_, all) => this.request(all), {
     sizeMax: 500,
+    sizeEarly: 128,
     batchesInFlightMax: 2,
-    paceMs: () => (this.waitingLines.areCalling ? paceMs.calling : paceMs.calm),
+    paceMs: () => paceMs.calm,
+    rushPaceMs: () => (this.waitingLines.drawsWithin(beforeDrawMs) ? 0 : paceMs.rush),
   });
 
   constructor(

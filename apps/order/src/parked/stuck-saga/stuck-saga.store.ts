@@ -72,10 +72,11 @@ export class StuckSagaStore {
    * attempt: staff settle them, and they have a metric of their own.
    */
   async tally(): Promise<{ kind: StuckKind; count: number; oldestSeconds: number }[]> {
-    return this.database.query(
-      `SELECT kind, count(*)::int AS count, greatest(0, extract(epoch FROM clock_timestamp() - min(since)))::float8 AS "oldestSeconds"
+    return this.database.query({
+      name: 'stuck-tally',
+      text: `SELECT kind, count(*)::int AS count, greatest(0, extract(epoch FROM clock_timestamp() - min(since)))::float8 AS "oldestSeconds"
        FROM (${stuckSql}) AS stuck WHERE NOT (kind = 'refunding' AND payment_id IS NOT NULL AND next_attempt_at IS NULL) GROUP BY kind`,
-    );
+    });
   }
 }
 

@@ -55,7 +55,7 @@ export class PlaceOrderConsumer {
 
   /** A reservation that fails does not stop the others: it is tried again as a message of its own. */
   @Consume('order.place-order', {
-    batch: { sizeMax: 64, waitMs: 100 },
+    batch: { sizeMax: 64, waitMs: 100, rushWaitMs: 250 },
     byLane: { sizeOf: ({ reservations }) => reservations.length, sizeMax: reservationsMax, join },
   })
   async place(messages: Message[]): Promise<Verdict[]> {

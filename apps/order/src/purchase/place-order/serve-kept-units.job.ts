@@ -18,9 +18,10 @@ export class ServeKeptUnitsJob {
 
   @Job({ name: 'serve-kept-units', everyMs: 1_000, watches: ['lane_item', 'sale'] })
   async run(stopping: AbortSignal): Promise<boolean> {
-    const sales = await this.database.query<{ saleId: string; itemIds: string[] | null }>(
-      `${keptSql} UNION ALL (${dueRaffleSql})`,
-    );
+    const sales = await this.database.query<{ saleId: string; itemIds: string[] | null }>({
+      name: 'kept-units',
+      text: `${keptSql} UNION ALL (${dueRaffleSql})`,
+    });
     const hasRaffle = sales.some(({ itemIds }) => itemIds === null);
     if (hasRaffle) this.jobs.wake('raffles');
     for (const { saleId, itemIds } of sales) {

@@ -14,10 +14,13 @@ export class LimitsLeftStore {
   /** The limits of which this person has used a part. */
   async ofBuyer(sale: SaleCopy, accountId: string): Promise<LimitLeft[]> {
     const rows = await this.database.query<ItemLimits & { itemId: string; quantity: number }>(
-      `SELECT item_id AS "itemId", u.units AS quantity, i.per_account AS "perAccount", i.product_no AS "productNo",
+      {
+        name: 'limits-left',
+        text: `SELECT item_id AS "itemId", u.units AS quantity, i.per_account AS "perAccount", i.product_no AS "productNo",
          i.product_limit AS "productLimit"
        FROM account_usage u LEFT JOIN sale_item i USING (sale_id, item_id)
        WHERE sale_id = $1 AND u.account_id = $2 AND u.units > 0 ORDER BY i.item_no`,
+      },
       [sale.saleId, personKeyInSale(sale, accountId)],
     );
     const byId = new Map(rows.map((row) => [row.itemId, row]));

@@ -65,9 +65,12 @@ export class OrderListStore {
     const after = page.cursor === null ? [endOfTimeMs, ''] : unpackCursor(page.cursor, 2);
     if (!after || typeof after[0] !== 'number' || !Number.isSafeInteger(after[0])) return 'invalid-cursor';
     const orders = await this.database.query<OrderRow>(
-      `SELECT ${orderColumns} FROM orders o
+      {
+        name: 'orders-of-account',
+        text: `SELECT ${orderColumns} FROM orders o
        WHERE o.account_id = $1 AND ($2::text IS NULL OR o.sale_id = $2) AND (o.created_at, o.rid) < (to_timestamp($3::float8 / 1000), $4)
        ORDER BY o.created_at DESC, o.rid DESC LIMIT $5`,
+      },
       [accountId, saleId, Math.min(after[0], endOfTimeMs), String(after[1]), page.limit + 1],
     );
     return pageOf(orders, page.limit, (order) => packCursor([order.createdAt.getTime(), order.rid]));

@@ -1,18 +1,27 @@
 import { accept, refuseCursor, type RequestOf, type ReservationView, type ResponseOf } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, Batcher } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
-import { SaleStore } from '../../stock/sale/sale.store.js';
+import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { isSold } from '../order/order-transitions.js';
 import { OrderStore } from '../order/order.store.js';
-import { LimitsLeftStore, type LimitLeft } from './limits-left.store.js';
+import { LimitsLeftStore } from './limits-left.store.js';
 import { OrderListStore } from './order-list.store.js';
 import { reservationView } from './order-views.js';
+
+type Listing = RequestOf<'list-reservations'>;
 
 /** Answers queries about reservations. A buyer gets NOT_FOUND for the reservation of another account. */
 @Controller()
 export class ReservationController {
+  /** Each buyer who returns from the provider loads the list. Those that arrive together share most of their statements. */
+  private readonly listings = new Batcher((all: Listing[]) => this.listAll(all), {
+    sizeMax: 128,
+    batchesInFlightMax: 4,
+    gathers: true,
+  });
+
   constructor(
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
@@ -34,15 +43,27 @@ export class ReservationController {
   }
 
   @Answers('list-reservations')
-  async listReservations(request: RequestOf<'list-reservations'>): Promise<ResponseOf<'list-reservations'>> {
-    const page = await this.lists.ofAccount(request.accountId, request.saleId, request);
-    if (page === 'invalid-cursor') return refuseCursor();
-    const [items, limitsLeft] = await Promise.all([
-      this.reservationViews(page.orders),
-      // Most visitors of a sale have no order, and cost no further statement.
-      page.orders.length > 0 ? this.limitsLeft(request) : null,
-    ]);
-    return accept({ items, nextCursor: page.nextCursor, ...(limitsLeft && { limitsLeft }) });
+  listReservations(request: Listing): Promise<ResponseOf<'list-reservations'>> {
+    return this.listings.request(request);
+  }
+
+  private async listAll(requests: readonly Listing[]): Promise<ResponseOf<'list-reservations'>[]> {
+    const pages = await Promise.all(requests.map((one) => this.lists.ofAccount(one.accountId, one.saleId, one)));
+    const views = await this.reservationViews(pages.flatMap((page) => (page === 'invalid-cursor' ? [] : page.orders)));
+    const viewOf = new Map(views.map((view) => [view.id, view]));
+    const sales = new Map<string, Promise<SaleCopy | null>>();
+    return Promise.all(
+      requests.map(async ({ accountId, saleId }, at) => {
+        const page = pages[at]!;
+        if (page === 'invalid-cursor') return refuseCursor();
+        const listed = { items: page.orders.map(({ rid }) => viewOf.get(rid)!), nextCursor: page.nextCursor };
+        // Most visitors of a sale have no order, and cost no further statement.
+        if (saleId === null || page.orders.length === 0) return accept(listed);
+        if (!sales.has(saleId)) sales.set(saleId, this.sales.find(saleId));
+        const sale = await sales.get(saleId);
+        return accept({ ...listed, ...(sale && { limitsLeft: await this.limits.ofBuyer(sale, accountId) }) });
+      }),
+    );
   }
 
   private async reservationViews(orders: readonly OrderRow[]): Promise<ReservationView[]> {
@@ -53,11 +74,6 @@ export class ReservationController {
         ...later.get(order.rid),
       })),
     );
-  }
-
-  private async limitsLeft({ saleId, accountId }: RequestOf<'list-reservations'>): Promise<LimitLeft[] | null> {
-    const sale = saleId === null ? null : await this.sales.find(saleId);
-    return sale && this.limits.ofBuyer(sale, accountId);
   }
 }
 

@@ -230,7 +230,9 @@ export class SaleStore {
   ): Promise<(LaneLoad & { loadedEpoch: number })[]> {
     const filter = lanes ? 'AND (l.sale_id, l.lane) IN (SELECT * FROM unnest($1::text[], $2::int[]))' : '';
     const rows = await from.query<LaneLoadRow>(
-      `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
+      {
+        name: lanes ? 'lane-loads' : 'all-lane-loads',
+        text: `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
          CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
          CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
@@ -240,6 +242,7 @@ export class SaleStore {
             FROM lane_item li CROSS JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = li.sale_id AND item_id = li.item_id OFFSET 0) AS i
             WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
        FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL ${filter} ORDER BY l.sale_id, l.lane`,
+      },
       lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
     );
     return rows.map(({ unpaidMax, productLimits, ...load }) => ({

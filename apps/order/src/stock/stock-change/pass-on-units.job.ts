@@ -53,13 +53,13 @@ export class PassOnUnitsJob {
   @Job({ name: 'pass-on-units', everyMs: 5_000 })
   async run(stopping: AbortSignal): Promise<void> {
     // Older versions write only the STOCK_IN.
-    for (const from of await this.database.query<EndedItem>(oneSidedSql, [itemsMax])) {
+    for (const from of await this.database.query<EndedItem>({ name: 'passed-on-one-sided', text: oneSidedSql })) {
       if (stopping.aborted) return;
       await unlessLocked(this.database.transaction(async (tx) => this.passOut(tx, from, await this.lock(tx, from))));
     }
     for (let isMore = true; isMore;) {
       isMore = false;
-      for (const left of await this.database.query<LeftUnits>(leftSql, [itemsMax])) {
+      for (const left of await this.database.query<LeftUnits>({ name: 'units-to-pass-on', text: leftSql })) {
         if (stopping.aborted) return;
         if ((await unlessLocked(this.passOn(left))) === codesMax) isMore = true;
       }
@@ -132,7 +132,7 @@ FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id 
 
 const oneSidedSql = `
 SELECT i.sale_id AS "saleId", i.item_id AS "itemId", s.lanes FROM sale_item i JOIN sale s USING (sale_id)
-WHERE i.passed_on > i.passed_out LIMIT $1`;
+WHERE i.passed_on > i.passed_out LIMIT ${itemsMax}`;
 
 /**
  * The changes by which later sessions have got units of an item, and that its own session lacks. The newest comes first, because its
@@ -167,4 +167,4 @@ WHERE n.activity_id IS NOT NULL AND n.armed AND NOT n.stock_freed AND n.state NO
   AND (i.kind = 'goods' OR EXISTS (SELECT FROM code c JOIN code_pool p USING (pool_id)
       WHERE p.sale_id = i.sale_id AND p.item_id = i.item_id AND c.state = 'FREE'))
   AND NOT EXISTS (SELECT FROM stock_count c WHERE c.merchant_id IN (e.merchant_id, '') AND c.sku_id = i.sku_id)
-ORDER BY i.sale_id, i.item_id, n.opens_at_ms LIMIT $1`;
+ORDER BY i.sale_id, i.item_id, n.opens_at_ms LIMIT ${itemsMax}`;

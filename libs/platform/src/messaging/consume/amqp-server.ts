@@ -154,6 +154,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
         prefetch: row.prefetch,
         sizeMax: Math.min(batch?.sizeMax ?? 1, row.prefetch),
         waitMs: batch?.waitMs ?? 0,
+        rushWaitMs: batch?.rushWaitMs ?? 0,
         concurrency: concurrency ?? (batch ? 1 : row.prefetch),
         run: runner.run,
         // Retries and dead letters need the publisher.
@@ -230,7 +231,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   private watch(): void {
     const { readiness, inspector, publisher, broker, http } = this.parts;
     this.gauge = new QueueGauge(
-      this.promises.map(({ spec }) => spec.name as QueueName),
+      new Map(this.promises.map((consumer) => [consumer.spec.name as QueueName, consumer])),
       broker.names,
       inspector,
     );

@@ -29,6 +29,8 @@ interface BatchOptions {
    * messages in a short time form batches.
    */
   waitMs: number;
+  /** A longer wait, for the time after a batch of several messages. */
+  rushWaitMs?: number;
 }
 
 /** The body of a message that belongs to one lane of a sale. */

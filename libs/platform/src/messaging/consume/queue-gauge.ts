@@ -2,9 +2,13 @@ import { queues, type QueueName } from '@floodgate/contracts';
 import { queueMessages } from '../../telemetry/metrics.js';
 import type { BrokerNames } from '../connection/topology-declaration.js';
 import type { QueueInspector } from './queue-inspector.js';
+import type { QueueConsumer } from './queue.consumer.js';
 
-/** Each queue takes six small requests to the broker. At this pace all queues together need a few requests a second. */
 const everyMs = 5_000;
+/** A queue takes up to six requests to the broker, and most queues are empty for days. These are read only in every sixth round. */
+const quietRounds = 6;
+/** These are read in every round, because they can grow by thousands within seconds. */
+const ofTheRush: readonly QueueName[] = ['order.place-order', 'seckill.sync-stock'];
 
 /** Messages by kind. */
 type Depth = Record<string, number>;
@@ -16,11 +20,14 @@ type Depth = Record<string, number>;
  */
 export class QueueGauge {
   private readonly depths = new Map<QueueName, Depth>();
+  /** The result of `settledIn` at each queue's last measurement. */
+  private readonly settled = new Map<QueueName, number>();
+  private round = 0;
   private timer: NodeJS.Timeout | undefined;
   private measuring: Promise<void> | undefined;
 
   constructor(
-    private readonly own: readonly QueueName[],
+    private readonly own: ReadonlyMap<QueueName, Pick<QueueConsumer, 'deliveries' | 'unsettled'>>,
     private readonly names: BrokerNames,
     private readonly inspector: QueueInspector,
   ) {}
@@ -36,7 +43,7 @@ export class QueueGauge {
     this.depths.clear();
   }
 
-  /** Measures all queues once. If a measurement is under way, waits for its end instead. */
+  /** Makes one round. If a measurement is under way, waits for its end instead. */
   measure(): Promise<void> {
     this.measuring ??= this.measureAll().finally(() => {
       this.measuring = undefined;
@@ -45,7 +52,10 @@ export class QueueGauge {
   }
 
   private async measureAll(): Promise<void> {
-    for (const queue of this.own.length > 0 ? (Object.keys(queues) as QueueName[]) : []) {
+    const isWhole = this.round++ % quietRounds === 0;
+    for (const queue of this.own.size > 0 ? (Object.keys(queues) as QueueName[]) : []) {
+      if (!isWhole && this.isQuiet(queue)) continue;
+      this.settled.set(queue, this.settledIn(queue));
       const depth = await this.depthOf(queue).catch(() => null); // no connection: the metric of the publisher's state shows that
       if (depth) {
         this.depths.set(queue, depth);
@@ -54,9 +64,21 @@ export class QueueGauge {
     }
   }
 
+  private isQuiet(queue: QueueName): boolean {
+    const depth = this.depths.get(queue);
+    if (!depth || ofTheRush.includes(queue) || this.settledIn(queue) !== this.settled.get(queue)) return false;
+    return Object.values(depth).every((count) => count === 0);
+  }
+
+  /** How many messages this process has settled. Each may have gone to a retry queue. */
+  private settledIn(queue: QueueName): number {
+    const consumer = this.own.get(queue);
+    return consumer ? consumer.deliveries - consumer.unsettled : 0;
+  }
+
   private async depthOf(queue: QueueName): Promise<Depth> {
     const { names, inspector } = this;
-    if (!this.own.includes(queue)) return { ready: await inspector.ready(names.queue(queue)) };
+    if (!this.own.has(queue)) return { ready: await inspector.ready(names.queue(queue)) };
     const [ready, dead, ...waiting] = await Promise.all(
       [names.queue(queue), names.dead(queue), ...names.tiers(queue)].map((name) => inspector.ready(name)),
     );
@@ -65,7 +87,7 @@ export class QueueGauge {
 
   private *read(): Generator<[{ queue: string; kind: string }, number]> {
     for (const [queue, depth] of this.depths) {
-      const unsettled = this.own.includes(queue) ? { unsettled: this.inspector.unsettled(queue) } : {};
+      const unsettled = this.own.has(queue) ? { unsettled: this.inspector.unsettled(queue) } : {};
       for (const [kind, count] of Object.entries({ ...depth, ...unsettled })) yield [{ queue, kind }, count];
     }
   }

@@ -47,6 +47,8 @@ export interface ConsumerSpec {
    * its size. On a busy machine it is up to four times as long.
    */
   waitMs: number;
+  /** A longer wait, for the time after a batch of several messages. */
+  rushWaitMs?: number;
   concurrency: number;
   run: BatchRunner;
   /** Called while paused: is the missing server back? Without it, the next message is the probe. */
@@ -75,6 +77,7 @@ export class QueueConsumer {
   private deliveredAtMs = performance.now();
   private begunAtMs = -Infinity;
   private tookMs = 0;
+  private isRush = false;
 
   constructor(
     connection: AmqpConnection,
@@ -217,11 +220,13 @@ export class QueueConsumer {
   }
 
   private get restMs(): number {
-    return pauseBetweenBatchesMs(this.spec.waitMs, this.tookMs);
+    const { waitMs, rushWaitMs = 0 } = this.spec;
+    return Math.max(pauseBetweenBatchesMs(waitMs, this.tookMs), this.isRush ? rushWaitMs : 0);
   }
 
   private async run(batch: Received[]): Promise<void> {
     this.begunAtMs = performance.now();
+    this.isRush = batch.length > 1;
     this.runningSince.set(batch, this.begunAtMs);
     this.leading.add(batch);
     const stepAside = (): void => {
