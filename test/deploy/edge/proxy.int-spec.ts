@@ -126,7 +126,7 @@ describe('the proxy', () => {
     expect(edge.log).not.toMatch(/127\.0\.0\.7|stock/);
   });
 
-  it('limits the open requests of an address and of the crowd, and keeps room for payments', async () => {
+  it('limits the open requests of an address and of the crowd, and keeps room for reservations and payments', async () => {
     const first = await start({
       changes: { 'open_of_address 1000': 'open_of_address 2', 'open_of_group 3000': 'open_of_group 3' },
     });
@@ -137,6 +137,7 @@ describe('the proxy', () => {
     await eventually(() => expect(held).toHaveLength(3));
     const third = clientAt('127.0.0.3');
     expectProblem(await third.get(stock), 'OVERLOADED');
+    expect((await third.get('/v1/sales/S1/reservations')).status).toBe(200);
     expect((await third.get('/v1/orders/O1')).status).toBe(200);
     release();
     await Promise.all([ofFirst, ofSecond]);
