@@ -1,9 +1,10 @@
 import type { Browser as Chromium, Page } from 'playwright-core';
 
 import { Browser, type SentRequest } from '../../../tools/bench/src/opening/browser.js';
+import { Connection } from '../../../tools/bench/src/opening/connection.js';
 import { makeOpeningSale } from '../../../tools/bench/src/opening/opening-sale.js';
 import type { Storefront } from '../../../tools/bench/src/opening/storefront.js';
-import { recipient, Visitor, type Scene } from '../../../tools/bench/src/opening/visitor.js';
+import { embeddedDescription, recipient, Visitor, type Scene } from '../../../tools/bench/src/opening/visitor.js';
 import { InstalledEdge } from '../../../tools/local-platform/src/edge/installed-edge.js';
 import type { RunFile } from '../../../tools/local-platform/src/supervisor/run-file.js';
 import { Api, expectStatus } from '../../support/api.js';
@@ -58,6 +59,7 @@ export class RecordedOpening {
       origin: new URL(run.gatewayUrl),
       saleId: sale.id,
       itemId: sale.items[0]!.id,
+      description: await embeddedDescription(run.gatewayUrl, sale.id),
       typeAddress: () => Promise.resolve(),
       payAt: (redirectUrl) => this.payAt(redirectUrl),
     };
@@ -85,7 +87,7 @@ export class RecordedOpening {
   }
 
   private visit(recording: Recording): Promise<unknown> {
-    const browser = new Browser(this.edge!, this.visitors.length, {
+    const browser = new Browser(new Connection(this.edge!, this.visitors.length), {
       sent: (request) => recording.requests.push(request),
       received: ({ path }, _status, text) => (recording.isOver ||= isLineOver(path, text)),
     });

@@ -14,7 +14,7 @@ import { Platform, type PlatformOptions } from '@floodgate/local-platform/superv
 import { localUrl, serviceNames, type ServiceName } from '@floodgate/local-platform/supervisor/services.js';
 import { otherFloodgate } from './comparisons/between-versions.js';
 import type { Arena } from './comparisons/comparison.js';
-import { duetNodeFlags, OtherVersion } from './other-version.js';
+import { OtherVersion, type NodeOptions } from './other-version.js';
 import { FloodgateSubject } from './subjects/floodgate-subject.js';
 import { FloorSubject } from './subjects/floor-subject.js';
 import { PeerSubject } from './subjects/peer-subject.js';
@@ -53,16 +53,17 @@ export class BenchArena implements Arena {
     private readonly stateDir: string,
     profile: Profile | null,
     otherDist: string | null,
+    node: NodeOptions,
     private readonly note: (line: string) => void,
   ) {
     const overrides = productionSettings(null);
-    this.other = otherDist === null ? null : new OtherVersion({ stateDir, distDir: otherDist, overrides, note });
+    this.other = otherDist === null ? null : new OtherVersion({ stateDir, distDir: otherDist, overrides, node, note });
     this.platform = new Platform({
       stateDir,
       logDir: path.join(stateDir, 'logs'),
       namespace: 'bench',
       mode: 'test',
-      nodeFlags: this.other ? duetNodeFlags : [],
+      ...node,
       note,
       overrides: async (urls) => {
         await this.beforeServices();

@@ -18,11 +18,14 @@ const place = 'other';
  */
 export const duetNodeFlags = ['--no-memory-reducer'] as const;
 
+export type NodeOptions = Pick<PlatformOptions, 'nodeFlags' | 'semiSpaceMb'>;
+
 export interface OtherVersionOptions extends Required<Pick<PlatformOptions, 'overrides' | 'note'>> {
   /** The arena's folder. The other version gets a subfolder. */
   readonly stateDir: string;
   /** The folder of its built services. */
   readonly distDir: string;
+  readonly node: NodeOptions;
 }
 
 /** The platform of another checkout, with its own Redis, RabbitMQ and Postgres. */
@@ -36,7 +39,7 @@ export class OtherVersion implements Arena {
   private database: Client | null = null;
   private floor!: Subject;
 
-  constructor({ stateDir, distDir, overrides, note }: OtherVersionOptions) {
+  constructor({ stateDir, distDir, overrides, node, note }: OtherVersionOptions) {
     this.checkout = path.dirname(distDir);
     this.platform = new Platform({
       stateDir: path.join(stateDir, place),
@@ -44,7 +47,7 @@ export class OtherVersion implements Arena {
       namespace: place,
       mode: 'test',
       distDir,
-      nodeFlags: duetNodeFlags,
+      ...node,
       // An earlier version may have fewer services.
       without: serviceNames.filter((name) => !existsSync(path.join(distDir, name, 'main.js'))),
       overrides: (urls) => {

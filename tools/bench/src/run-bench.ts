@@ -1,12 +1,14 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
+import { installedSemiSpaceMb } from '@floodgate/local-platform/edge/installed-edge.js';
 import { BenchArena, type Profile } from './arena.js';
 import { isDuet } from './comparisons/between-versions.js';
 import type { Comparison, RoundOptions } from './comparisons/comparison.js';
 import { measureDuets } from './duet/measure-duets.js';
 import { cpuPerOperation, perSecond, type Measurement } from './measurement.js';
 import { buildCheckout } from './other-checkout.js';
+import { duetNodeFlags, type NodeOptions } from './other-version.js';
 import { rotated } from './statistics.js';
 
 /** What the user chooses. */
@@ -46,7 +48,7 @@ const responsesMin = 2_000;
 export async function runBench(options: BenchOptions): Promise<Measured[]> {
   mkdirSync(options.stateDir, { recursive: true, mode: 0o700 });
   const otherDist = options.against === null ? null : await buildCheckout(options.against, options);
-  const arena = new BenchArena(options.stateDir, options.profile, otherDist, options.note);
+  const arena = new BenchArena(options.stateDir, options.profile, otherDist, nodeOptionsOf(options), options.note);
   options.hurry?.addEventListener('abort', () => arena.killNow(), { once: true });
   let complete = false;
   try {
@@ -65,6 +67,11 @@ export async function runBench(options: BenchOptions): Promise<Measured[]> {
         );
     for (const dir of parts) rmSync(dir, { recursive: true, force: true });
   }
+}
+
+function nodeOptionsOf({ comparisons, against }: BenchSettings): NodeOptions {
+  if (comparisons.every(({ onOneServer }) => onOneServer)) return { semiSpaceMb: installedSemiSpaceMb() };
+  return { nodeFlags: against === null ? [] : duetNodeFlags };
 }
 
 /** Measures the duets first, and then the other comparisons, whose rounds alternate. */

@@ -51,6 +51,8 @@ export interface Comparison {
   readonly versionTargets?: (subject: string, other: string) => readonly TargetRow[];
   /** True if one measurement takes minutes, so that it has only one round. */
   readonly once?: true;
+  /** True if the services should have the small heaps of the installation for one server. They get them if it is measured alone. */
+  readonly onOneServer?: true;
   /** True if it measures programs that are built from this checkout, not a platform. */
   readonly programs?: true;
   /** True if two versions can be measured at the same time: `measure` keeps in step with `options.duet`. */

@@ -7,7 +7,7 @@ import { opening } from './opening-comparison.js';
 import { overload } from './overload-comparison.js';
 import { paced } from './paced-comparison.js';
 import { poll } from './poll-comparison.js';
-import { purchase } from './purchase-comparison.js';
+import { purchase, winner } from './purchase-comparison.js';
 import { queue } from './queue-comparison.js';
 import { rebuild } from './rebuild-comparison.js';
 import { refused } from './refused-comparison.js';
@@ -19,6 +19,7 @@ import { writer } from './writer-comparison.js';
 export const comparisons: readonly Comparison[] = [
   idle,
   purchase,
+  winner,
   accepted,
   refused,
   poll,

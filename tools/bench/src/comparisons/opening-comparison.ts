@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 
+import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { InstalledEdge } from '@floodgate/local-platform/edge/installed-edge.js';
 import type { Measurement } from '../measurement.js';
+import { provideH2load } from '../opening/page-loads.js';
 import { count, percent, playOpening, type OpeningResult, type OpeningShape } from '../opening/play-opening.js';
 import { boundsOf, nextCrowd } from '../opening/search.js';
 import { loadStorefront } from '../opening/storefront.js';
@@ -25,7 +28,7 @@ const warmUp = {
   drawSeconds: 1,
   thinkMs: { least: 0, most: 1_000 },
 };
-const firstCrowd = 3_000;
+const firstCrowd = 3_200;
 /** No step begins after this time, so that two versions are measured within ten minutes. */
 const searchMs = 200_000;
 /** Files for other things than the visitors' connections: the provider, logs. */
@@ -41,6 +44,7 @@ export const opening: Comparison = {
   subjects: ['floodgate'],
   figures: 'largest crowd',
   once: true,
+  onOneServer: true,
   targets: [],
   versionTargets: (ours, others) => [
     atLeast(
@@ -72,7 +76,9 @@ async function search(
     throw new Error(
       `--visitors must be from ${limits.least} to ${limits.most}, with ${filesMax} open files (ulimit -n)`,
     );
-  const common = { edge, storefront: await loadStorefront(subject.checkout), signal, note };
+  const h2load = await provideH2load(path.join(repositoryRoot(), '.floodgate/logs/apt.log'));
+  const storefront = await loadStorefront(subject.checkout);
+  const common = { edge, h2load, storefront, isPatient: visitors !== null, signal, note };
   note(`opening · warming up ${subject.checkout}`);
   const { audit } = await playOpening(subject, { ...common, ...warmUp });
   if (audit !== 'clean') throw new Error(`after the warm-up, the audit is ${audit}`);
@@ -105,6 +111,7 @@ function measurementOf(steps: readonly OpeningResult[], visitorsMax: number): Me
       'visitors passed because they asked late': passed.late,
       'wait for lower numbers, p99 ms': waits.ms.p99,
       'requests per visitor': requests / visitors,
+      'requests of a loser without pictures, median': (held ?? failed)!.requestsOfLoser,
       'platform while they arrive, % of its core': load.arrival * 100,
       'platform at its peak, % of its core': load.platformPeak * 100,
       'load generator at its peak, % of its core': load.generatorPeak * 100,
@@ -127,6 +134,7 @@ function lineOf(result: OpeningResult): string {
   return [
     `${count(visitors)} visitors: ${isHeld ? 'held' : 'failed'}`,
     `${paid} units paid`,
+    ...(result.unpaid > 0 ? [`${count(result.unpaid)} could not pay`] : []),
     `${percent(slowShare, 2)} slow`,
     `p99 ${count(Math.round(latencyMs.p99))} ms`,
     `${count(passed.overtaken)} overtaken, ${count(passed.late)} late`,
@@ -134,6 +142,7 @@ function lineOf(result: OpeningResult): string {
     ...[...failures].map(([status, all]) => `${count(all)} × ${status === 0 ? 'no response' : status}`),
     `platform ${percent(load.platformPeak)}, generator ${percent(load.generatorPeak)}`,
     `proxy ${Math.round(result.memoryBytes['proxy']! / 2 ** 20)} MiB`,
+    ...result.tooLarge.map((name) => `${name} is above its memory limit`),
     `audit ${audit}`,
   ].join(' · ');
 }

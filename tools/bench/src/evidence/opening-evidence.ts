@@ -4,8 +4,6 @@ import { rounded, type Evidence } from './evidence.js';
 
 /** The result of the comparison `opening` that the manual shows. docs/understand/opening.json stores it. */
 export interface OpeningEvidence extends Pick<Evidence, 'commit' | 'command' | 'machine'> {
-  /** False for a result of the bench of 1.0, whose visitors called the gateway directly. */
-  readonly hasProxy: boolean;
   readonly units: number;
   readonly arrivalSeconds: number;
   readonly visitors: number;
@@ -28,7 +26,6 @@ export function openingEvidenceOf(report: BenchReport, commit: string): OpeningE
     commit,
     command: 'npm run bench -- --evidence --only opening',
     machine: { cpus, model, node },
-    hasProxy: true,
     units: openingShape.units,
     arrivalSeconds: openingShape.arrivalSeconds,
     visitors,
@@ -38,26 +35,21 @@ export function openingEvidenceOf(report: BenchReport, commit: string): OpeningE
   };
 }
 
-const routeOf = (hasProxy: boolean): string =>
-  hasProxy
-    ? 'measured through the proxy of one server on that core, with TLS and its cache'
-    : 'measured directly at the gateway, without TLS, proxy or cache';
-
 /** The generated parts of hand-written pages, by page and by the name in their markers. */
 export const openingParts: Readonly<Record<string, Record<string, (evidence: OpeningEvidence) => string[]>>> = {
   'README.md': {
-    opening: ({ visitors, units, arrivalSeconds, hasProxy }) => [
-      `**${rounded(visitors)} visitors at one opening**, with the whole platform on one core, ${routeOf(hasProxy)}. They arrive within ${arrivalSeconds} seconds and buy all ${rounded(units)} units, and 99 % of all responses take less than a second.${hasProxy ? '' : ' An installation has [a proxy](docs/operate/edge.md), and the crowd that it holds is not measured yet.'}`,
+    opening: ({ visitors, units, arrivalSeconds }) => [
+      `**${rounded(visitors)} visitors at one opening**, through TLS, with the whole platform and [its proxy](docs/operate/edge.md) on one core. They arrive within ${arrivalSeconds} seconds and buy all ${rounded(units)} units, and 99 % of all responses take less than a second.`,
     ],
   },
   'README.zh-CN.md': {
-    opening: ({ visitors, units, arrivalSeconds, hasProxy }) => [
-      `**一场开售可承载 ${rounded(visitors)} 名访客**：整个平台只用一个 CPU 核，${hasProxy ? '含单机安装的代理（TLS 和缓存）' : '直连网关测得，没有 TLS、代理和缓存；实际安装带有代理，其承载量尚未测量'}。访客在 ${arrivalSeconds} 秒内涌入，${rounded(units)} 件商品全部售出，99% 的请求在一秒内得到响应。`,
+    opening: ({ visitors, units, arrivalSeconds }) => [
+      `**一场开售可承载 ${rounded(visitors)} 名访客**：整个平台连同代理（TLS 和缓存）只用一个 CPU 核。访客在 ${arrivalSeconds} 秒内涌入，${rounded(units)} 件商品全部售出，99% 的请求在一秒内得到响应。`,
     ],
   },
   'docs/understand/evidence.md': {
-    opening: ({ command, commit, machine, visitors, requestsPerVisitor, usPerVisitor, remarks, units, hasProxy }) => [
-      `One run of \`${command}\` at commit \`${commit}\` (${machine.model}, Node ${machine.node}) held **${rounded(visitors)} visitors** with ${rounded(units)} units, ${routeOf(hasProxy)}. A visitor made ${rounded(requestsPerVisitor)} requests on average, and cost ${rounded(usPerVisitor.all)} µs of CPU time, ${rounded(usPerVisitor.gateway)} of them in the gateway. These crowds were tried; the shares of a core are those of the busiest five seconds:`,
+    opening: ({ command, commit, machine, visitors, requestsPerVisitor, usPerVisitor, remarks, units }) => [
+      `One run of \`${command}\` at commit \`${commit}\` (${machine.model}, Node ${machine.node}) held **${rounded(visitors)} visitors** with ${rounded(units)} units. A visitor made ${rounded(requestsPerVisitor)} requests on average, and cost ${rounded(usPerVisitor.all)} µs of CPU time, ${rounded(usPerVisitor.gateway)} of them in the gateway. These crowds were tried; the shares of a core are those of the busiest five seconds:`,
       '',
       ...remarks.slice(0, -1).map((remark) => `- ${remark}`),
       '',
@@ -65,8 +57,8 @@ export const openingParts: Readonly<Record<string, Record<string, (evidence: Ope
     ],
   },
   'docs/operate/capacity.md': {
-    opening: ({ visitors, hasProxy }) => [
-      `On the measured machine, one core held ${rounded(visitors)} visitors, ${routeOf(hasProxy)}. So 100,000 visitors need about ${Math.ceil(100_000 / (visitors * 0.6))} cores.`,
+    opening: ({ visitors }) => [
+      `On the measured machine, one core held ${rounded(visitors)} visitors, through the proxy of one server with TLS and its cache. So 100,000 visitors need about ${Math.ceil(100_000 / (visitors * 0.6))} cores.`,
     ],
   },
 };

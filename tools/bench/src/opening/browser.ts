@@ -1,8 +1,8 @@
-import { constants, type ClientHttp2Session, type ClientHttp2Stream, type IncomingHttpHeaders } from 'node:http2';
+import { constants, type ClientHttp2Stream, type IncomingHttpHeaders } from 'node:http2';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 
-import type { InstalledEdge } from '@floodgate/local-platform/edge/installed-edge.js';
 import { http2Headers, type Destination } from './browser-headers.js';
+import type { Connection } from './connection.js';
 
 /** A request that has reached the network. */
 export interface SentRequest {
@@ -42,25 +42,26 @@ interface Cached {
 
 const noHeaders = {};
 
-/** The network and the HTTP cache of one visitor's browser. It has one connection with TLS and HTTP/2, from an address of its own. */
+/** The network and the HTTP cache of one visitor's browser. */
 export class Browser {
-  private session: ClientHttp2Session | null = null;
   private readonly cache = new Map<string, Cached>();
-  private readonly localAddress: string;
+  private readonly elsewhere: Set<string>;
   private isClosed = false;
 
-  /** @param visitor a number from 0 */
+  /** @param loadedElsewhere the paths whose first request another program makes */
   constructor(
-    private readonly edge: InstalledEdge,
-    visitor: number,
+    private readonly connection: Connection,
     private readonly observer: Observer,
+    loadedElsewhere: readonly string[] = [],
   ) {
-    this.localAddress = `127.${1 + (visitor >> 16)}.${(visitor >> 8) & 255}.${visitor & 255}`;
+    this.elsewhere = new Set(loadedElsewhere);
   }
 
   /** Loads a page, or one of its files. */
   async load(path: string, destination: Destination): Promise<void> {
-    await this.throughCache({ method: 'GET', path, headers: noHeaders }, destination);
+    // A file with a hash in its name stays in the cache. A returning buyer requests the others again.
+    const isLoaded = path.startsWith('/assets/') ? this.elsewhere.has(path) : this.elsewhere.delete(path);
+    if (!isLoaded) await this.throughCache({ method: 'GET', path, headers: noHeaders }, destination);
   }
 
   /** As much of a page's `fetch` as the client uses. Only event streams can be aborted. */
@@ -76,7 +77,7 @@ export class Browser {
   /** Requests that are under way, and later ones, never end. */
   close(): void {
     this.isClosed = true;
-    this.session?.destroy();
+    this.connection.close();
   }
 
   private throughCache(request: SentRequest, destination: Destination, mustAsk = false): Promise<Received> | Received {
@@ -136,12 +137,9 @@ export class Browser {
     return responseOf(status, headers, { body: { cancel, getReader: () => ({ cancel, read: () => chunks.next() }) } });
   }
 
-  /** Connects again if the edge has closed the connection. */
   private open(request: SentRequest, destination: Destination, body?: string): ClientHttp2Stream {
-    if (!this.session || this.session.closed || this.session.destroyed)
-      this.session = this.edge.connect(this.localAddress);
     this.observer.sent(request);
-    const stream = this.session.request(
+    const stream = this.connection.session.request(
       {
         ':method': request.method,
         ':path': request.path,
@@ -157,7 +155,7 @@ export class Browser {
 }
 
 /** @throws like `fetch`, if there was no response */
-function responseOf(status: number, headers: IncomingHttpHeaders, content: object): Response {
+export function responseOf(status: number, headers: IncomingHttpHeaders, content: object): Response {
   if (status === 0) throw new TypeError('the connection broke');
   return {
     status,

@@ -7,6 +7,8 @@ interface Seen {
   readonly itemId: string;
   askedAtMs: number;
   hasUnit: boolean;
+  /** Requests to the API. */
+  calls: number;
 }
 
 /** What the visitors of a sale see of its waiting line. */
@@ -21,13 +23,20 @@ export class SeenLine {
     return { overtaken: overtaken.length, late: late.length };
   }
 
+  /** The median of the requests to the API, among the visitors without a unit. */
+  get callsOfLoser(): number {
+    const calls = this.visitors.filter(({ hasUnit }) => !hasUnit).map((seen) => seen.calls);
+    return calls.sort((a, b) => a - b)[calls.length >> 1] ?? 0;
+  }
+
   /** Observes one visitor. @param next hears of all requests too */
   observer(numberOf: Seen['numberOf'], itemId: string, next: Observer): Observer {
-    const seen = { numberOf, itemId, askedAtMs: Infinity, hasUnit: false };
+    const seen = { numberOf, itemId, askedAtMs: Infinity, hasUnit: false, calls: 0 };
     this.visitors.push(seen);
     return {
       sent: (request) => {
         if (isReservation(request)) seen.askedAtMs = Math.min(seen.askedAtMs, performance.now());
+        if (request.path.startsWith('/v1/')) seen.calls++;
         next.sent(request);
       },
       received: (request, status, text, ms, heldMs) => {

@@ -1,5 +1,5 @@
 import type { Client, KeyStore, SaleSession, SaleView, ServerClock } from '@floodgate/client';
-import type { Browser } from './browser.js';
+import { responseOf, type Browser } from './browser.js';
 import type { Moment, Storefront } from './storefront.js';
 
 /** What a visitor finds, and the item that the visitor wants. */
@@ -8,6 +8,8 @@ export interface Scene {
   readonly origin: URL;
   readonly saleId: string;
   readonly itemId: string;
+  /** The description in the page's HTML, if it has one. */
+  readonly description: string | undefined;
   /** Waits while a buyer types the address. */
   readonly typeAddress: () => Promise<void>;
   /** Pays on the provider's page. It resolves when the provider has sent the buyer back. */
@@ -67,11 +69,17 @@ export class Visitor {
     this.browser.close();
   }
 
+  private readonly fetch: Browser['fetch'] = async (path, init) => {
+    const { description } = this.scene;
+    if (description === undefined || !path.endsWith('/description')) return this.browser.fetch(path, init);
+    return responseOf(200, {}, { text: () => description });
+  };
+
   private async openPage(): Promise<void> {
     const { storefront, saleId } = this.scene;
     await this.browser.load(`/sale/${saleId}`, 'document');
     const token = (): string => this.token;
-    this.client = storefront.createClient({ token, fetch: this.browser.fetch, storage: this.storage });
+    this.client = storefront.createClient({ token, fetch: this.fetch, storage: this.storage });
     withoutTicks(this.client.clock);
     await this.request('loaded');
     if (this.hasLeft) return;
@@ -137,6 +145,12 @@ export class Visitor {
       method === 'PUT' ? { method, body: recipient } : { anonymous: !personal.test(path) },
     );
   }
+}
+
+/** The description that the gateway has put into the page of a sale. */
+export async function embeddedDescription(gatewayUrl: string, saleId: string): Promise<string | undefined> {
+  const html = await (await fetch(new URL(`/sale/${saleId}`, gatewayUrl))).text();
+  return /\/description">([^<]*)<\/script>/.exec(html)?.[1];
 }
 
 /** The client looks at its clock every second, because a phone may sleep. For a whole crowd that costs too much. */

@@ -153,4 +153,8 @@ export function memoryLimits(): Record<string, number> {
   );
 }
 
+/** The size of the young generation of the installation's services. */
+export const installedSemiSpaceMb = (): number =>
+  Number(/SEMI_SPACE_MB: '(\d+)'/.exec(readFileSync(inDeploy('server/compose.yaml'), 'utf8'))![1]);
+
 const inDeploy = (name: string): string => path.join(repositoryRoot(), 'deploy', name);

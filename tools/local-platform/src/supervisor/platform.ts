@@ -52,6 +52,8 @@ export interface PlatformOptions {
   readonly brokerPages?: boolean;
   /** The folder of the built services; absent: that of this clone. */
   readonly distDir?: string;
+  /** Like `SEMI_SPACE_MB` of the image. */
+  readonly semiSpaceMb?: number;
   /** More flags for the Node process of each app. */
   readonly nodeFlags?: readonly string[];
   /** Services that are not started, because a test has none of them, or an earlier version. The platform sells without fulfilment. */
@@ -299,7 +301,7 @@ export class Platform {
 function appSpec(
   name: AppName,
   context: ServiceContext,
-  { logDir, distDir = path.join(repositoryRoot(), 'dist'), nodeFlags = [] }: PlatformOptions,
+  { logDir, distDir = path.join(repositoryRoot(), 'dist'), nodeFlags = [], semiSpaceMb }: PlatformOptions,
   overrides: Readonly<Record<string, string>>,
 ): ServerSpec {
   const isSandbox = (app: AppName): app is SandboxName => app === sandboxName || app === secondSandboxName;
@@ -312,7 +314,7 @@ function appSpec(
     launch: () => {
       if (isSandbox(name))
         mkdirSync(path.dirname(databaseFile(context.stateDir, name)), { recursive: true, mode: 0o700 });
-      const args = [...nodeFlagsOf(name), ...nodeFlags, main];
+      const args = [...nodeFlagsOf(name, semiSpaceMb), ...nodeFlags, main];
       // Node writes compiled code to this folder when a service ends, and reads it at the next start. All platforms share it.
       const compiled = { NODE_COMPILE_CACHE: path.join(floodgateDir(), 'compiled') };
       return Promise.resolve({

@@ -29,19 +29,22 @@ export const stopOrder: readonly AppName[] = [
   'notification',
 ];
 
+const usualSemiSpaceMb = 64;
+
 /**
  * Node flags for the services of the rush, here and in their images. They enlarge the young generation of the garbage collector, so that it
  * holds a batch of requests until the platform has processed them. With Node's default, batches would be moved to the old generation, which
  * costs a fifth of all CPU time.
  */
-export const nodeFlags = ['--max-semi-space-size=64'] as const;
+export const nodeFlags = [`--max-semi-space-size=${usualSemiSpaceMb}`] as const;
 
 /**
  * No buyer waits for fulfilment, so it gets little memory. While it exports 100,000 orders, it has 89 MB of its own, 137 MB with Node's
  * default, and up to 270 MB with the flag of the others.
  */
-export const nodeFlagsOf = (app: AppName): readonly string[] =>
-  app === 'fulfilment' ? ['--max-semi-space-size=2'] : nodeFlags;
+export const nodeFlagsOf = (app: AppName, semiSpaceMb = usualSemiSpaceMb): readonly string[] => [
+  `--max-semi-space-size=${app === 'fulfilment' ? 2 : semiSpaceMb}`,
+];
 
 /** A setting of order for tests and the demo: the round of a raffle comes a second after its entries end, instead of ten minutes. */
 export const quickDraws = { RAFFLE_ROUND_DELAY_SECONDS: '1' } as const;
