@@ -22,6 +22,6 @@ export interface RushRoute {
   saleIdOf(raw: IncomingMessage): string | null;
   /** Null for a request that should be served soon. @param isBusy whether other requests wait */
   patienceOf(arrival: Arrival, isBusy: boolean): Patient | null;
-  /** @param waitedMs Infinity if too many others wait */
+  /** @param waitedMs Infinity if the request is late, or too many others wait */
   serve(arrival: Arrival, waitedMs: number): Served;
 }

@@ -11,6 +11,7 @@ const limits = {
   restsBelow: 1,
   waitedMaxMs: 100,
   expectedWaitMaxMs: 80,
+  firstExtraMs: 150,
   latePerServed: 2,
   waitingMax: 5,
   patient: { early: { perMs: 0.1, waitingMax: 4 } },
@@ -99,7 +100,7 @@ describe('requests that arrive in one turn of the event loop', () => {
     clock.mockReturnValue(150);
     queue.enter(6);
     await nextTurn();
-    expect([served, waited, queue.waitingCount]).toEqual([[1, 6, 2, 3], [0, 0, 150, 150], 2]);
+    expect([served, waited, queue.waitingCount]).toEqual([[1, 6, 2, 3], [0, 0, Infinity, Infinity], 2]);
     await nextTurn();
     expect([served, queue.waitingCount]).toEqual([[1, 6, 2, 3, 4, 5], 0]);
   });
@@ -138,6 +139,20 @@ describe('requests that arrive in one turn of the event loop', () => {
     queue.enter(5, { isFirst: true });
     for (let turn = 0; turn < 3; turn++) await nextTurn();
     expect(served).toEqual([1, 5, 3, 4, 2]);
+  });
+
+  it.each([
+    [200, [0, 200, Infinity]],
+    [300, [0, Infinity, Infinity]],
+  ])('are late after %i ms, but those of called buyers only after a longer time', async (passedMs, expected) => {
+    const now = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const { queue, waited } = startQueue({ perTurn: 1 });
+    queue.enter(1);
+    queue.enter(2, { isFirst: true });
+    queue.enter(3);
+    now.mockReturnValue(passedMs);
+    await nextTurn();
+    expect(waited).toEqual(expected);
   });
 
   it('are passed on with the time they waited: 0 if served at once, Infinity if the queue is full', async () => {

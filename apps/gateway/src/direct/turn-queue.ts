@@ -7,10 +7,12 @@ export interface TurnLimits<Kind extends string> {
   readonly perTurnWhileConnecting: number;
   /** The process sleeps only after a turn that has served fewer requests than this, because more are coming otherwise. */
   readonly restsBelow: number;
-  /** A request that has waited longer is late. */
+  /** A request that has waited longer is late, and is served with an infinite waiting time. */
   readonly waitedMaxMs: number;
   /** A request is late from the start if it would probably have to wait for longer than this. */
   readonly expectedWaitMaxMs: number;
+  /** Added to both times for the requests that are served first. */
+  readonly firstExtraMs: number;
   /** Late requests served with each one that is in time, if they are refused unread. */
   readonly latePerServed: number;
   /** Requests that may wait. Further ones are served at once, with an infinite waiting time. */
@@ -48,7 +50,7 @@ interface Waiting<T> {
 export class TurnQueue<T, Kind extends string> {
   private readonly first = new Denque<Waiting<T>>();
   private readonly waiting = new Denque<Waiting<T>>();
-  private readonly late = new Denque<Waiting<T>>();
+  private readonly late = new Denque<T>();
   private readonly patient = new Map<Kind, PatientLane<T>>();
   private served = 0;
   private turnedMs = 0;
@@ -98,11 +100,12 @@ export class TurnQueue<T, Kind extends string> {
   enter(item: T, { isFirst = false } = {}): void {
     this.schedule();
     const ahead = isFirst ? this.first.length : this.inTimeCount;
+    const waitMaxMs = this.limits.expectedWaitMaxMs + (isFirst ? this.limits.firstExtraMs : 0);
     if (this.served < this.limits.perTurn && ahead === 0) {
       this.served++;
       this.serve(item, 0);
     } else if (this.waitingCount >= this.limits.waitingMax) this.serve(item, Infinity);
-    else if (ahead * this.msPerRequest > this.limits.expectedWaitMaxMs) this.late.push({ item, sinceMs: -Infinity });
+    else if (ahead * this.msPerRequest > waitMaxMs) this.late.push(item);
     else (isFirst ? this.first : this.waiting).push({ item, sinceMs: performance.now() });
   }
 
@@ -122,14 +125,14 @@ export class TurnQueue<T, Kind extends string> {
     const turnMs = nowMs - this.turnedMs;
     this.turnedMs = nowMs;
     this.measure(turnMs);
-    for (const queue of [this.first, this.waiting])
-      while (nowMs - (queue.peekFront()?.sinceMs ?? nowMs) > this.limits.waitedMaxMs) this.late.push(queue.shift()!);
+    this.moveLate(this.first, nowMs - this.limits.waitedMaxMs - this.limits.firstExtraMs);
+    this.moveLate(this.waiting, nowMs - this.limits.waitedMaxMs);
     const { connecting } = this;
     this.connecting = false;
     const most = connecting ? this.limits.perTurnWhileConnecting : this.limits.perTurn;
     this.served = Math.min(this.inTimeCount, most);
     this.serveInTime(nowMs);
-    const lateServed = this.serveLate(most * this.limits.latePerServed, nowMs);
+    const lateServed = this.serveLate(most * this.limits.latePerServed);
     const isLimited = this.waitingCount > 0 || this.gatherMs() > 0;
     for (const lane of this.patient.values())
       for (let left = lane.due(turnMs, isLimited); left > 0; left--) this.serve(lane.waiting.shift()!, 0);
@@ -137,6 +140,10 @@ export class TurnQueue<T, Kind extends string> {
     if (this.served + lateServed < this.limits.restsBelow && !connecting) this.rest();
     this.isScheduled = this.served + lateServed > 0 || this.arePatientWaiting;
     if (this.isScheduled) setImmediate(() => this.next());
+  }
+
+  private moveLate(queue: Denque<Waiting<T>>, oldestMs: number): void {
+    while ((queue.peekFront()?.sinceMs ?? Infinity) < oldestMs) this.late.push(queue.shift()!.item);
   }
 
   /** Learns from the last turn how fast the queue moves, if that turn has left requests waiting. */
@@ -163,12 +170,10 @@ export class TurnQueue<T, Kind extends string> {
   }
 
   /** A late request that is read, because it may be a replay, takes the time of several refusals. @returns how many were served */
-  private serveLate(refusalsMax: number, nowMs: number): number {
+  private serveLate(refusalsMax: number): number {
     let count = 0;
-    for (let left = refusalsMax; left > 0 && this.late.length > 0; count++) {
-      const { item, sinceMs } = this.late.shift()!;
-      left -= this.serve(item, nowMs - sinceMs) ? this.limits.latePerServed : 1;
-    }
+    for (let left = refusalsMax; left > 0 && this.late.length > 0; count++)
+      left -= this.serve(this.late.shift()!, Infinity) ? this.limits.latePerServed : 1;
     return count;
   }
 }

@@ -4,7 +4,6 @@ import { AttemptCounts } from '../figures/attempt-counts.js';
 import { DirectEndpoints } from '../direct/direct-endpoints.js';
 import { DirectRequest } from '../direct/direct-request.js';
 import type { Arrival, Patient, RushRoute, Served } from '../direct/rush-route.js';
-import { turnLimits } from '../direct/turn-limits.js';
 import { EarlyRefusal } from '../entry/admission.js';
 import { rawHeader, requestId, unreadableStatus } from '../http/readable-request.js';
 import { Switches } from '../switches/switches.js';
@@ -53,7 +52,7 @@ export class ReservationRoute implements RushRoute {
 
   serve({ raw, response, saleId }: Arrival, waitedMs: number): Served {
     if (!this.switches.values['reservations.enabled'] || unreadableStatus(raw) !== null) return 'unusual';
-    const late = waitedMs > turnLimits.waitedMaxMs ? tooManyAttempts() : null;
+    const late = waitedMs === Infinity ? tooManyAttempts() : null;
     const refusal = this.early.refusalFor(saleId, rawHeader(raw.rawHeaders, 'authorization'), late);
     if (refusal) {
       this.attempts.count(saleId, refusal);

@@ -10,6 +10,7 @@ import {
   RequestClient,
   RequestError,
 } from '@floodgate/platform';
+import { turnLimits } from '../direct/turn-limits.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { attemptsWaiting, reserveSeconds } from '../metrics.js';
 
@@ -35,7 +36,7 @@ export const batching = {
   attemptsWaitingMax: 4_096,
   /**
    * Time since the request's arrival. Attempts not sent by then are refused: the contract promises a response within a
-   * second.
+   * second. Called buyers may wait longer.
    */
   waitingMaxMs: 900,
   /** Redis ignores a batch after this, so that an attempt that was given up is never admitted later. */
@@ -95,9 +96,10 @@ export class SeckillClient {
     const traffic = this.trafficOf(saleId, lane);
     if (traffic.batcher.waitingCount >= batching.attemptsWaitingMax) return Promise.resolve({ word: 'overloaded' });
     traffic.isFromLine = fromWaitingLine;
+    const countedMs = fromWaitingLine ? waitedMs - turnLimits.firstExtraMs : waitedMs;
     // Sending never rejects, so the attempt has waited too long: seckill is slow or does not answer.
     return traffic.batcher
-      .request({ attempt, requestId: currentWork()?.requestId, sinceMs: performance.now() - waitedMs }, waitedMs)
+      .request({ attempt, requestId: currentWork()?.requestId, sinceMs: performance.now() - waitedMs }, countedMs)
       .catch(() => ({ word: 'overloaded' }));
   }
 

@@ -11,7 +11,7 @@ const paceFirst = 1_000;
 const paceMin = 20;
 /**
  * If buyers wait this long for the decision about their reservation, the pace stays the same. With a shorter wait, batches would be small
- * and cost more. After 0.8 s, gateways refuse.
+ * and cost more. After 2 s, gateways refuse.
  */
 const waitMs = 350;
 /** Called buyers wait this long in any case, because gateways serve them in batches. */

@@ -40,7 +40,7 @@ paths:
           (`docs/build/waiting-room.md#machines`).
         - `OVERLOADED`: `Retry-After` is the time in which the waiting buyers are served, 1 to 10 s and a random part.
         - `UNAVAILABLE`: a required part is down, or the sale should be open but is not armed. Like `OVERLOADED`, it comes within a
-          second.
+          second, or within about two for a buyer whose number is called.
         - `OUTCOME_UNKNOWN`: units may be held. A request with the same key returns the final answer, and never takes a second unit.
 
         `SALE_NOT_FOUND`, `SALE_NOT_OPEN`, `SALE_ENDED`, `SALE_PAUSED`, `SOLD_OUT`, and `RATE_LIMITED` for a number that is not
