@@ -1,6 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { refuse, type ResponseOf, type RequestOf, type Refusal, type RequestName } from '@floodgate/contracts';
-import { Batcher, InfrastructureError, RequestClient, RequestError, type BatcherOptions } from '@floodgate/platform';
+import { Batcher, InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 
 /** Requests that may take longer than the usual three seconds. Forwarded operations have their time in `x-forward`. */
 const timeoutsMs: Partial<Record<RequestName, number>> = {
@@ -46,23 +46,25 @@ const bundled = new Set<RequestName>([
   'get-raffle-entry',
 ]);
 
-/** In a rush, payments that start within 25 ms leave in the same turn, and so in one bundle. A single one does not wait. */
-const startsTogether = { sizeMax: 128, batchesInFlightMax: Infinity, paceMs: () => 25 } as const;
-
-/** The same for pages that load their reservations. They can wait a little longer. */
-const listsTogether = { ...startsTogether, rushPaceMs: () => 100 } as const;
-
-const departuresOf = (options: BatcherOptions): Batcher<null, null> =>
-  new Batcher((waiting) => Promise.resolve(waiting), options);
+/** The steps of buyers who have a unit. In a rush they leave together, so that the broker and each service wake up once for all. */
+const ofWinners = new Set<RequestName>(['set-recipient', 'start-payment', 'check-payment', 'list-reservations']);
+/** The time between two departures. It is longer only on a busy machine, where single steps would wait longer for the CPU. */
+const departureMs = { least: 25, most: 150 };
+/** These wait for no lock and no provider, so their duration shows how busy the machine is. */
+const plainReads = new Set<RequestName>(['get-reservation', 'get-reservations', 'list-reservations']);
 
 /** Sends requests to the other services. A missing answer becomes a refusal. */
 @Injectable()
 export class Services {
   private readonly logger = new Logger('Services');
-  private readonly departures = new Map<RequestName, Batcher<null, null>>([
-    ['start-payment', departuresOf(startsTogether)],
-    ['list-reservations', departuresOf(listsTogether)],
-  ]);
+  private readonly departures = new Batcher<null, null>((waiting) => Promise.resolve(waiting), {
+    sizeMax: 128,
+    batchesInFlightMax: Infinity,
+    paceMs: () => departureMs.least,
+    rushPaceMs: () => Math.min(departureMs.most, 4 * this.readMs),
+  });
+  /** The average duration of the last plain reads. */
+  private readMs = 0;
 
   constructor(private readonly client: RequestClient) {}
 
@@ -80,10 +82,12 @@ export class Services {
     body: RequestOf<N>,
     timeoutMs = timeoutsMs[name],
   ): Promise<ResponseOf<N> | Refusal> {
-    const departures = this.departures.get(name);
-    if (departures) await departures.request(null);
+    if (ofWinners.has(name)) await this.departures.request(null);
+    const sentAtMs = performance.now();
     try {
-      return await this.client.request(name, body, { timeoutMs, isBundled: bundled.has(name) });
+      const response = await this.client.request(name, body, { timeoutMs, isBundled: bundled.has(name) });
+      if (plainReads.has(name)) this.readMs += (performance.now() - sentAtMs - this.readMs) / 4;
+      return response;
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'FAILED') this.logger.error(error.message);

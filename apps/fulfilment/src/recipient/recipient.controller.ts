@@ -1,11 +1,20 @@
-import { accept, refuse, saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
-import { Answers, Database, RequestClient } from '@floodgate/platform';
+import { accept, refuse, saleOfReservation, type Refusal, type ResponseOf, type RequestOf } from '@floodgate/contracts';
+import { Answers, Batcher, Database, RequestClient, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { RecipientStore } from './recipient.store.js';
+import { RecipientStore, type LockedOrder } from './recipient.store.js';
+
+type Change = RequestOf<'set-recipient'>;
 
 /** Answers who gets an order. The gateway has checked that the caller may know and change it. */
 @Controller()
 export class RecipientController {
+  /** Recipients that arrive together share a transaction. */
+  private readonly changes = new Batcher((all: Change[]) => this.database.transaction((tx) => this.setAll(tx, all)), {
+    sizeMax: 128,
+    batchesInFlightMax: 4,
+    gathers: true,
+  });
+
   constructor(
     private readonly database: Database,
     private readonly recipients: RecipientStore,
@@ -15,35 +24,45 @@ export class RecipientController {
   @Answers('get-recipient')
   async get({ rid }: RequestOf<'get-recipient'>): Promise<ResponseOf<'get-recipient'>> {
     const known = await this.recipients.recipientOf([rid]);
-    const { isPacked } = await this.database.transaction((tx) => this.recipients.lockOrder(tx, rid));
+    const orders = await this.database.transaction((tx) => this.recipients.lockOrders(tx, [rid]));
+    const isPacked = orders.get(rid)?.isPacked ?? false;
     const requested = await this.recipients.kindRequestedBy(saleOfReservation(rid) ?? '');
     return { recipient: known.get(rid) ?? null, isPacked, ...(requested !== null && { asked: requested }) };
   }
 
   @Answers('set-recipient')
-  set({
-    rid,
-    recipient,
-    isReplaceable,
-    isTaxedByCountry,
-  }: RequestOf<'set-recipient'>): Promise<ResponseOf<'set-recipient'>> {
+  set(change: Change): Promise<ResponseOf<'set-recipient'>> {
+    const { rid, recipient, isTaxedByCountry } = change;
+    if (!isTaxedByCountry) return this.changes.request(change);
     return this.database.transaction(async (tx) => {
-      const { isPacked, isErased } = await this.recipients.lockOrder(tx, rid);
-      // Released answers cannot get a new `state`, and `packed` is the nearest one.
-      if (isErased)
-        return refuse('INVALID_TRANSITION', 'buyer-erased', {
-          state: 'packed',
-        });
-      if (isPacked)
-        return refuse('INVALID_TRANSITION', 'order-packed', {
-          state: 'packed',
-        });
-      if (!(await this.recipients.put(tx, rid, recipient, isReplaceable)))
-        return refuse('INVALID_TRANSITION', 'order-released', { state: 'RELEASED' });
+      const [result] = await this.setAll(tx, [change]);
       // The recipient's row is locked, so the order service gets the countries in the order of their addresses. If it does not
-      // respond, the address is not stored.
-      if (isTaxedByCountry) await this.client.request('set-order-country', { rid, country: recipient.country ?? null });
-      return accept(null);
+      // respond, the address is not stored. So it shares its transaction with no other address.
+      if (result!.ok) await this.client.request('set-order-country', { rid, country: recipient.country ?? null });
+      return result!;
     });
   }
+
+  private async setAll(tx: Transaction, changes: readonly Change[]): Promise<ResponseOf<'set-recipient'>[]> {
+    const orders = await this.recipients.lockOrders(
+      tx,
+      changes.map(({ rid }) => rid),
+    );
+    const stored = await this.recipients.put(
+      tx,
+      changes.filter(({ rid }) => !refusalFor(orders.get(rid))),
+    );
+    return changes.map(({ rid }) =>
+      stored.has(rid)
+        ? accept(null)
+        : (refusalFor(orders.get(rid)) ?? refuse('INVALID_TRANSITION', 'order-released', { state: 'RELEASED' })),
+    );
+  }
+}
+
+function refusalFor(order: LockedOrder | undefined): Refusal | null {
+  // Released answers cannot get a new `state`, and `packed` is the nearest one.
+  if (order?.isErased) return refuse('INVALID_TRANSITION', 'buyer-erased', { state: 'packed' });
+  if (order?.isPacked) return refuse('INVALID_TRANSITION', 'order-packed', { state: 'packed' });
+  return null;
 }

@@ -7,6 +7,18 @@ interface SealedRow extends SealedText {
   rid: string;
 }
 
+/** `isPacked`: the recipient is fixed. A missing one can be given until the delivery. */
+export interface LockedOrder {
+  isPacked: boolean;
+  isErased: boolean;
+}
+
+export interface NewRecipient {
+  rid: string;
+  recipient: Recipient;
+  isReplaceable: boolean;
+}
+
 const sealedColumns = 'rid, key_id AS "keyId", sealed';
 
 /** A condition for rows `o` of `sold_order`: their sale asks for a recipient, and it is not given yet. */
@@ -44,41 +56,47 @@ export class RecipientStore {
     return sale?.asked ?? null;
   }
 
-  /**
-   * Until the transaction ends, the order cannot be packed. `isPacked`: the recipient is fixed. A missing one can be
-   * given until the delivery.
-   */
-  async lockOrder(tx: Transaction, rid: string): Promise<{ isPacked: boolean; isErased: boolean }> {
-    const [order] = await tx.query<{ delivery: string; isMissing: boolean; isErased: boolean }>(
-      {
-        name: 'recipient-lock-order',
-        text: `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing"
-       FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
-      },
-      [rid],
+  /** Until the transaction ends, these orders cannot be packed. Unpaid orders are missing in the result. */
+  async lockOrders(tx: Transaction, rids: readonly string[]): Promise<Map<string, LockedOrder>> {
+    const orders = await tx.query<{ rid: string; delivery: string; isMissing: boolean; isErased: boolean }>({
+      name: 'recipient-lock-orders',
+      text: `SELECT rid, delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing"
+        FROM sold_order o WHERE rid = ANY ($1::text[]) ORDER BY rid FOR NO KEY UPDATE`,
+      values: [texts(rids)],
+    });
+    return new Map(
+      orders.map(({ rid, delivery, isMissing, isErased }) => [
+        rid,
+        { isPacked: delivery !== 'open' && !isMissing, isErased },
+      ]),
     );
-    const isPacked = order !== undefined && order.delivery !== 'open' && !order.isMissing;
-    return { isPacked, isErased: order?.isErased ?? false };
   }
 
-  /** Stores the recipient of an order. Returns false, and changes nothing, if the order was released. */
-  async put(tx: Transaction, rid: string, recipient: Recipient, isReplaceable: boolean): Promise<boolean> {
-    const { keyId, sealed, hashes } = this.cipher.seal(rid, recipient);
-    const rows = await tx.query(
-      {
-        name: 'recipient-put',
-        text: `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable) VALUES ($1, $2, $3, $4, $5)
-       ON CONFLICT (rid) DO UPDATE SET key_id = $2, sealed = $3, hashes = $4, is_replaceable = $5
-       WHERE r.released_at IS NULL RETURNING rid`,
-      },
-      [rid, keyId, sealed, hashes, isReplaceable],
-    );
-    // An export of what is new since an earlier one has this order.
-    if (rows.length > 0)
-      await tx.query({ name: 'sold-order-touch', text: 'UPDATE sold_order SET changed_at = now() WHERE rid = $1' }, [
-        rid,
-      ]);
-    return rows.length > 0;
+  /** Stores recipients. Of several for one order, the last counts. @returns the orders that have got one: all that are not released */
+  async put(tx: Transaction, all: readonly NewRecipient[]): Promise<Set<string>> {
+    const last = [...new Map(all.map((one) => [one.rid, one])).values()];
+    const rows = last.map((one) => ({ ...one, ...this.cipher.seal(one.rid, one.recipient) }));
+    const stored = await tx.query<{ rid: string }>({
+      name: 'recipient-put',
+      text: `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable)
+        SELECT rid, key_id, sealed, hashes::bigint[], is_replaceable
+        FROM unnest($1::text[], $2::text[], $3::bytea[], $4::text[], $5::boolean[]) AS n (rid, key_id, sealed, hashes, is_replaceable)
+        ORDER BY rid
+        ON CONFLICT (rid) DO UPDATE SET key_id = excluded.key_id, sealed = excluded.sealed, hashes = excluded.hashes,
+          is_replaceable = excluded.is_replaceable
+        WHERE r.released_at IS NULL RETURNING rid`,
+      values: (['rid', 'keyId', 'sealed', 'hashes', 'isReplaceable'] as const).map((name) =>
+        rows.map((row) => row[name]),
+      ),
+    });
+    const rids = stored.map(({ rid }) => rid);
+    // An export of what is new since an earlier one has these orders.
+    await tx.query({
+      name: 'sold-order-touch',
+      text: 'UPDATE sold_order SET changed_at = now() WHERE rid = ANY ($1::text[])',
+      values: [texts(rids)],
+    });
+    return new Set(rids);
   }
 
   /**
@@ -103,7 +121,7 @@ export class RecipientStore {
     if (!row) return;
     // The buyer may have given the new order another recipient already.
     const [known] = await tx.query('SELECT rid FROM recipient WHERE rid = $1 AND sealed IS NOT NULL', [newRid]);
-    if (!known) await this.put(tx, newRid, this.cipher.open(rid, row), false);
+    if (!known) await this.put(tx, [{ rid: newRid, recipient: this.cipher.open(rid, row), isReplaceable: false }]);
     await tx.query('UPDATE recipient SET is_replaceable = false WHERE rid = $1', [rid]);
     await this.release(tx, [rid]);
   }

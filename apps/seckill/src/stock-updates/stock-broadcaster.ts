@@ -10,6 +10,8 @@ import { StockUpdatePublisher } from './stock-update-publisher.js';
 import { LaneChanges } from './lane-changes.js';
 
 const beatMs = 1_000;
+// For some time after a change, a crowd may poll. Gateways then always have a stock that is recent enough, and need not ask for it.
+const afterChange = { forMs: 10_000, beatMs: 500 };
 // Changes within this time are sent in one message.
 const gatherMs = 25;
 // The time between two such messages. Each wakes Redis, the broker and all gateways, and pages read the stock only once a second.
@@ -31,7 +33,7 @@ export class StockBroadcaster implements OnApplicationBootstrap {
   private beating: Promise<void> | null = null;
   private again = false;
   private pauseMs = paceMs;
-  private restsUntilMs = 0;
+  private restsUntilMs = -Infinity;
   private stopped = false;
 
   constructor(
@@ -79,7 +81,8 @@ export class StockBroadcaster implements OnApplicationBootstrap {
       .finally(() => {
         this.beating = null;
         // Waits even if another round was requested. Otherwise, rounds that always request the next one would be a busy loop.
-        const waitMs = this.again ? gatherMs : beatMs;
+        const usualMs = performance.now() - this.restsUntilMs < afterChange.forMs ? afterChange.beatMs : beatMs;
+        const waitMs = this.again ? gatherMs : usualMs;
         this.again = false;
         if (!this.stopped) this.nextBeat = setTimeout(() => this.wake(), waitMs);
       });
