@@ -17,7 +17,7 @@ export const openingShape: OpeningShape = {
   units: 500,
   sizes: 8,
   arrivalSeconds: 30,
-  drawSeconds: 5,
+  drawSeconds: 15,
   thinkMs: { least: 2_000, most: 6_000 },
 };
 const warmUp = {
@@ -121,7 +121,7 @@ function measurementOf(steps: readonly OpeningResult[], visitorsMax: number): Me
 }
 
 function limitOf(held: OpeningResult | undefined, failed: OpeningResult | undefined, visitorsMax: number): string {
-  if (failed && failed.load.generatorPeak > generatorLoadMax)
+  if (failed && failed.load.generatorPeak > Math.min(generatorLoadMax, failed.load.platformPeak))
     return 'The load generator was at its limit in the crowd that failed, so the platform may hold more.';
   if (failed) return 'The platform limits the result.';
   return held!.visitors >= visitorsMax

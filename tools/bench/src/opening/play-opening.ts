@@ -181,7 +181,7 @@ class Opening {
       await pause(tickMs);
     }
     const peakOf = (name: keyof Sample, all = samples): number => Math.max(0, ...all.map((one) => one[name]));
-    const arrival = samples.filter(({ atMs }) => atMs <= opensAtMs - plan.drawSeconds * 1_000 + sampleMs / 2);
+    const arrival = samples.filter(({ atMs }) => atMs <= opensAtMs - sampleMs / 2);
     return {
       ...used(),
       visitors: plan.visitors,

@@ -29,6 +29,8 @@ export const recipient = {
   country: 'GB',
 };
 
+/** At its first pace, a line calls so many numbers at the opening, and then one in each millisecond. */
+const calledAtOpeningMax = 400;
 /** After these refusals, a page tries again by itself. */
 const passing = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_NOT_OPEN'];
 /** A call that starts like this is about the buyer, so it has the buyer's token. */
@@ -80,7 +82,7 @@ export class Visitor {
     await this.browser.load(`/sale/${saleId}`, 'document');
     const token = (): string => this.token;
     this.client = storefront.createClient({ token, fetch: this.fetch, storage: this.storage });
-    withoutTicks(this.client.clock);
+    withoutTicks(this.client.clock, (timeMs) => this.delayAt(timeMs));
     await this.request('loaded');
     if (this.hasLeft) return;
     this.session = storefront.openSale(this.client, saleId);
@@ -88,6 +90,15 @@ export class Visitor {
       this.number ??= this.session!.view.place?.number ?? null;
       this.onChange?.();
     });
+  }
+
+  /**
+   * Thousands of pages that all notice the opening in the same millisecond would stop the load generator for a second. So they notice it
+   * in the order of their numbers, still before a line can call them.
+   */
+  private delayAt(timeMs: number): number {
+    const isOpening = timeMs === Date.parse(this.session?.view.sale?.opensAt ?? '');
+    return isOpening ? Math.max(0, (this.number ?? 0) - calledAtOpeningMax) : 0;
   }
 
   /** @returns whether the buyer has a unit */
@@ -154,13 +165,13 @@ export async function embeddedDescription(gatewayUrl: string, saleId: string): P
 }
 
 /** The client looks at its clock every second, because a phone may sleep. For a whole crowd that costs too much. */
-function withoutTicks(clock: ServerClock): void {
+function withoutTicks(clock: ServerClock, delayAt: (timeMs: number) => number): void {
   const at = clock.at.bind(clock);
   clock.at = (timeMs, callback) => {
     const idleMs = timeMs - Date.now() - 500;
     if (!clock.isKnown || idleMs <= 0) return at(timeMs, callback);
     let stop = (): void => clearTimeout(timer);
-    const timer = setTimeout(() => (stop = at(timeMs, callback)), idleMs);
+    const timer = setTimeout(() => (stop = at(timeMs + delayAt(timeMs), callback)), idleMs);
     return () => stop();
   };
 }
