@@ -47,10 +47,11 @@ describe('the counter of a line', () => {
   });
 
   it.each([
-    ['few units', { available: 500, last: 6_000 }, 250],
-    ['more units', { available: 400, units: 400, last: 6_000 }, 400],
-    ['a long line', { available: 500, last: 30_000 }, 500],
-    ['plenty of units', { last: 6_000 }, 600],
+    ['few units', { available: 100, last: 6_000 }, 60],
+    ['more units', { available: 400, units: 400, last: 6_000 }, 100],
+    ['a long line', { available: 500, last: 30_000 }, 250],
+    ['a unit for everybody', { available: 500, last: 500 }, 600],
+    ['a rehearsal', { available: 500, last: 6_000, isRehearsal: true }, 600],
   ])('is only as fast as it must be for %s, and tells the pages so', (_case, changes, speed) => {
     const early = moveCounter(newCounter(0, 600), facts({ ...changes, nowMs: opensAtMs - 250 }));
     expect(speedOf(early, 600)).toBe(speed);

@@ -27,11 +27,11 @@ const silentPart = 0.2;
 const numbersPerUnit = 2;
 const numbersMore = 8;
 /**
- * Pages poll by the time that the counter could need to reach them, and at the platform's full pace, thousands would poll every second.
- * Few units need no such speed. So the counter calls `perSecond` numbers, or more if it needs that to call a number for each unit
- * within `unitsSeconds`, or the whole line within `lineSeconds`.
+ * At the platform's full pace, all winners of a small stock would pay in the same seconds, and thousands of pages would poll every second
+ * because their turn could be near. So while units are scarce, the counter calls `perSecond` numbers. It calls more if it needs that
+ * for a number for each unit within `unitsSeconds`, or for the whole line within `lineSeconds`.
  */
-const enough = { perSecond: 250, unitsSeconds: 2, lineSeconds: 60 };
+const enough = { perSecond: 60, unitsSeconds: 8, lineSeconds: 120 };
 /** If the counter has not been moved for this long, the platform was away, and called buyers could not reserve. */
 const outageMs = 3_000;
 /** Gateways refuse attempts that would wait longer. */
@@ -56,7 +56,7 @@ export interface Counter extends Calls {
   share: number;
   /** The measured speed of the counter, in numbers per second. */
   perSecond: number;
-  /** The speed that is enough for the stock and the line. Null: not known yet. */
+  /** The speed that is enough for the stock and the line. Null: only the pace limits it. */
   speedMax: number | null;
   /** Whether the units have run out, and at most a few have come since. */
   soldOut: boolean;
@@ -81,6 +81,8 @@ export interface WaitingLineFacts {
   selling: boolean;
   /** False while an operator has stopped the lines. Called buyers can still reserve. */
   calling: boolean;
+  /** A rehearsal measures the platform, so its line is as fast as it can be. */
+  isRehearsal?: boolean;
   available: number;
   /** The part of `available` that no called buyer asks for. */
   unclaimed: number;
@@ -145,8 +147,11 @@ export const speedOf = ({ share, speedMax }: Counter, pace: number): number =>
   Math.min(pace / share, speedMax ?? Infinity);
 
 /** While the sale does not sell, its stock may be unknown. Pages must then expect any speed. */
-const speedMaxOf = ({ selling, available, units, last }: WaitingLineFacts): number | null =>
-  selling ? Math.max(enough.perSecond, (available + units) / enough.unitsSeconds, last / enough.lineSeconds) : null;
+function speedMaxOf({ selling, isRehearsal, available, units, last }: WaitingLineFacts): number | null {
+  const offered = available + units;
+  if (!selling || isRehearsal || offered >= last) return null;
+  return Math.max(enough.perSecond, offered / enough.unitsSeconds, last / enough.lineSeconds);
+}
 
 /** The first buyers are called before the opening, so that gateways know it in time. */
 function beforeOpening(next: Counter, facts: WaitingLineFacts): Counter {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { WaitingLine, Draw } from '@floodgate/contracts';
+import { isRehearsal, type WaitingLine, type Draw } from '@floodgate/contracts';
 import { createLogger, errorText, InfrastructureError, Job, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { callFields } from './calls.js';
@@ -213,6 +213,7 @@ export class WaitingLineService {
       opensAtMs: number('opensAtMs'),
       last: lastOf(fields, nowMs),
       calling: this.shared.calling,
+      isRehearsal: isRehearsal(saleId),
       ...(await this.sales.stock(saleId, nowMs)),
       pace: this.shared.pace.pace * part,
       queued: this.shared.queued,
