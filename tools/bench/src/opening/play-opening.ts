@@ -261,13 +261,12 @@ interface Sample {
  * @returns a function that reads the load since its last call
  */
 function startSampling(roots: Roots, helpers: Roots): () => Sample {
+  let helpedUs = 0;
   const read = (): Sample & { readonly us: number } => {
+    const platform = totalUs(readCpu(roots));
+    helpedUs = Math.max(helpedUs, totalUs(readRunningCpu(helpers))); // A helper may have ended.
     const { user, system } = process.cpuUsage();
-    return {
-      platform: totalUs(readCpu(roots)),
-      generator: user + system + totalUs(readRunningCpu(helpers)),
-      us: performance.now() * 1_000,
-    };
+    return { platform, generator: user + system + helpedUs, us: performance.now() * 1_000 };
   };
   let last = read();
   return () => {
