@@ -76,39 +76,36 @@ describe('attempts of one lane', () => {
   });
 
   it.each([
-    ['buyers who come when nobody waits', false, batching.paceMs, batching.paceMs],
-    ['buyers from a waiting line', true, batching.paceFromWaitingLineMs, batching.paceOfCrowdMs],
-  ])(
-    'of %s wait for a short time after a batch, and are sent together',
-    async (_, fromWaitingLine, paceMs, laterMs) => {
-      jest.useFakeTimers({ doNotFake: ['setImmediate'] });
-      try {
-        const { batches, client } = startClient();
-        const sizes = () => batches.map(({ request }) => request.attempts.length);
-        const reserve = (number: number) => void client.reserve('sale', 0, attempt(number), { fromWaitingLine });
-        reserve(0);
+    ['buyers who come when nobody waits', false, batching.paceMs],
+    ['buyers from a waiting line', true, batching.paceFromWaitingLineMs],
+  ])('of %s wait for a short time after a batch, and are sent together', async (_, fromWaitingLine, paceMs) => {
+    jest.useFakeTimers({ doNotFake: ['setImmediate'] });
+    try {
+      const { batches, client } = startClient();
+      const sizes = () => batches.map(({ request }) => request.attempts.length);
+      const reserve = (number: number) => void client.reserve('sale', 0, attempt(number), { fromWaitingLine });
+      reserve(0);
+      await settled();
+      batches[0]?.answer();
+      await settled();
+      for (const number of [1, 2]) {
+        reserve(number);
         await settled();
-        batches[0]?.answer();
-        await settled();
-        for (const number of [1, 2]) {
-          reserve(number);
-          await settled();
-        }
-        await jest.advanceTimersByTimeAsync(paceMs - 1);
-        expect(sizes()).toEqual([1]);
-        await jest.advanceTimersByTimeAsync(1);
-        await settled();
-        expect(sizes()).toEqual([1, 2]);
-        batches[1]?.answer();
-        await jest.advanceTimersByTimeAsync(laterMs);
-        reserve(3);
-        await settled();
-        expect(sizes()).toEqual([1, 2, 1]);
-      } finally {
-        jest.useRealTimers();
       }
-    },
-  );
+      await jest.advanceTimersByTimeAsync(paceMs - 1);
+      expect(sizes()).toEqual([1]);
+      await jest.advanceTimersByTimeAsync(1);
+      await settled();
+      expect(sizes()).toEqual([1, 2]);
+      batches[1]?.answer();
+      await jest.advanceTimersByTimeAsync(paceMs);
+      reserve(3);
+      await settled();
+      expect(sizes()).toEqual([1, 2, 1]);
+    } finally {
+      jest.useRealTimers();
+    }
+  });
 
   it('wait longer on a busy machine, where a batch takes long', async () => {
     jest.useFakeTimers({ doNotFake: ['setImmediate'] });

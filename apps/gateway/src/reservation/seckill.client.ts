@@ -28,8 +28,6 @@ export const batching = {
    * The same for buyers who have waited in line: they do not notice the delay, and the platform serves more of them.
    */
   paceFromWaitingLineMs: 120,
-  /** The same while several of them come together. */
-  paceOfCrowdMs: 200,
   attemptsPerEarlyBatch: 128,
   attemptsPerBatchMax: 256,
   /** More than a lane decides in 0.1 s. Further attempts would only wait to be refused. */
@@ -58,8 +56,8 @@ interface Sent {
 /** The attempts of one lane. */
 interface LaneTraffic {
   batcher: Batcher<Sent, AttemptResult>;
-  /** Whether the buyer of the latest attempt has waited in line. */
-  isFromLine: boolean;
+  /** Shortest time between two batches; the latest attempt sets it. */
+  paceMs: number;
 }
 
 /** Sends reservation attempts to seckill: the first of a lane at once, later ones in batches. */
@@ -95,7 +93,7 @@ export class SeckillClient {
   ): Promise<AttemptResult> {
     const traffic = this.trafficOf(saleId, lane);
     if (traffic.batcher.waitingCount >= batching.attemptsWaitingMax) return Promise.resolve({ word: 'overloaded' });
-    traffic.isFromLine = fromWaitingLine;
+    traffic.paceMs = fromWaitingLine ? batching.paceFromWaitingLineMs : this.paceMs;
     const countedMs = fromWaitingLine ? waitedMs - turnLimits.firstExtraMs : waitedMs;
     // Sending never rejects, so the attempt has waited too long: seckill is slow or does not answer.
     return traffic.batcher
@@ -109,7 +107,7 @@ export class SeckillClient {
     if (!traffic) {
       if (this.lanes.size >= lanesMax) this.lanes.clear(); // Attempts under way still get their results.
       const created: LaneTraffic = {
-        isFromLine: false,
+        paceMs: batching.paceMs,
         batcher: new Batcher((batch) => this.send(saleId, lane, batch), {
           sizeMax: batching.attemptsPerBatchMax,
           sizeEarly: batching.attemptsPerEarlyBatch,
@@ -117,8 +115,7 @@ export class SeckillClient {
           waitMaxMs: batching.waitingMaxMs,
           gathers: true,
           name: 'vector of attempts',
-          paceMs: () => (created.isFromLine ? batching.paceFromWaitingLineMs : this.paceMs),
-          rushPaceMs: () => (created.isFromLine ? batching.paceOfCrowdMs : 0),
+          paceMs: () => created.paceMs,
         }),
       };
       traffic = created;

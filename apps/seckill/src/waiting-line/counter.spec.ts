@@ -198,12 +198,12 @@ describe('the pace', () => {
     return pace;
   };
 
-  it('decreases while called buyers wait too long, and stays the same when they wait for 0.35 s', () => {
-    const waits = ({ pace }: Pace) => ({ judged: Math.min(pace, 1_500), waitedMs: pace > 1_500 ? 900 : 350 });
+  it('decreases while called buyers wait too long, and stays the same when they wait for 0.2 s', () => {
+    const waits = ({ pace }: Pace) => ({ judged: Math.min(pace, 1_500), waitedMs: pace > 1_500 ? 900 : 200 });
     const pace = play({ ...firstPace(0), measured: 3_000 }, 20, waits);
     expect(pace.pace / 1_500).toBeGreaterThan(0.7);
     expect(pace.pace).toBeLessThanOrEqual(1_500);
-    expect(play(pace, 20, () => ({ judged: pace.pace, waitedMs: 350 })).pace).toBeCloseTo(pace.pace, -1);
+    expect(play(pace, 20, () => ({ judged: pace.pace, waitedMs: 200 })).pace).toBeCloseTo(pace.pace, -1);
   });
 
   it('does not decrease because of buyers who were asked to come again', () => {

@@ -10,7 +10,7 @@ const comeSeconds = 1;
  */
 const firstSeconds = 0.4;
 /** The most called buyers who are waiting or on their way, in seconds of work for the platform. */
-const underWayMax = 1.15;
+const underWayMax = 1.05;
 /**
  * The share of called buyers who come is measured over this time. At first, the counter assumes that all come. This assumption has the
  * weight of one measured second.

@@ -13,7 +13,7 @@ const paceMin = 20;
  * If buyers wait this long for the decision about their reservation, the pace stays the same. With a shorter wait, batches would be small
  * and cost more. After 2 s, gateways refuse.
  */
-const waitMs = 350;
+const waitMs = 200;
 /** Called buyers wait this long in any case, because gateways serve them in batches. */
 const plannedMs = 100;
 /**
