@@ -17,8 +17,14 @@ export interface Nginx {
   stop(): Promise<void>;
 }
 
-/** Starts Debian's nginx with deploy/nginx/floodgate.conf.template. Its files are in a temporary folder. */
-export async function startNginx(gatewayUrl: string): Promise<Nginx> {
+/** Starts the cache of deploy/nginx in front of a gateway. */
+export const startNginx = (gatewayUrl: string): Promise<Nginx> =>
+  startNginxWith(readFileSync(path.join(repositoryRoot(), 'deploy/nginx/floodgate.conf.template'), 'utf8'), {
+    GATEWAY: new URL(gatewayUrl).host,
+  });
+
+/** Starts Debian's nginx. Its files are in a temporary folder. @param template its `http` part, which listens on `${PORT}` */
+export async function startNginxWith(template: string, given: Record<string, string> = {}): Promise<Nginx> {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-nginx-'));
   chmodSync(folder, 0o755);
   const inFolder = (name: string): string => path.join(folder, name);
@@ -26,11 +32,10 @@ export async function startNginx(gatewayUrl: string): Promise<Nginx> {
   const program = await provideNginx(inFolder('apt.log'));
   const port = await freePort();
   const values: Record<string, string> = {
-    GATEWAY: new URL(gatewayUrl).host,
+    ...given,
     PORT: `127.0.0.1:${port}`,
     CACHE_DIR: inFolder('cache'),
   };
-  const template = readFileSync(path.join(repositoryRoot(), 'deploy/nginx/floodgate.conf.template'), 'utf8');
   const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (name) => `${name}_temp_path ${inFolder('temp')}/${name};`,
   );
