@@ -93,6 +93,7 @@ export class SimulatedPlatform {
     this.store.lookAtPace = () => Promise.resolve(null);
     this.claims = new ClaimStore(waited);
     this.joins = this.joinClient();
+    this.joins.paceMs = { calm: 0, rush: 0 }; // Its pauses would run on the real clock.
     this.reservers = [this.reserver(), this.reserver()];
     this.senders = Array.from({ length: plan.gateways }, () => this.sender());
   }
@@ -210,10 +211,9 @@ export class SimulatedPlatform {
     const services = {
       request: async (_: string, body: RequestOf<'join-line'>) => accept(await this.store.join(body)),
     };
-    // Its pause between batches is real time. The script that joins compares the time of the draw with the real clock too.
-    const known = Object.create(this.known, { areCalling: { value: false } });
+    // The script that joins compares the time of the draw with the real clock.
     const switches = { values: { 'line.draw-seconds': -hourMs / 1_000 } };
-    return new WaitingLineClient(services as never, known, switches as never, null as never);
+    return new WaitingLineClient(services as never, this.known, switches as never, null as never);
   }
 
   private reserver(): PlaceReserver {

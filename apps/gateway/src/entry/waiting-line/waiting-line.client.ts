@@ -9,8 +9,6 @@ import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** Time-out for joining a line. It is long, because buyers join long before their turn. */
 const timeoutMs = 3_000;
-/** Shortest time between two batches, because most of a batch's cost does not depend on its length. */
-const paceMs = { calm: 40, rush: 250 };
 /** From this time before a draw, a long wait could make a buyer miss it. */
 const beforeDrawMs = 1_000;
 
@@ -28,13 +26,15 @@ interface Place {
 /** Requests numbers in the waiting lines from seckill, for many buyers at once. */
 @Injectable()
 export class WaitingLineClient {
+  /** Shortest time between two batches, because most of a batch's cost does not depend on its length. */
+  paceMs = { calm: 40, rush: 250 };
   private readonly letIn = new TokenBuckets(1_024);
   private readonly batchers = new Batchers<[saleId: string], Joining, Place>((_, all) => this.request(all), {
     sizeMax: 500,
     sizeEarly: 128,
     batchesInFlightMax: 2,
-    paceMs: () => paceMs.calm,
-    rushPaceMs: () => (this.waitingLines.drawsWithin(beforeDrawMs) ? 0 : paceMs.rush),
+    paceMs: () => this.paceMs.calm,
+    rushPaceMs: () => (this.waitingLines.drawsWithin(beforeDrawMs) ? 0 : this.paceMs.rush),
   });
 
   constructor(

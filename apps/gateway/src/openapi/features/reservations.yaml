@@ -22,7 +22,7 @@ paths:
       summary: 'Reserve items: all of them or none'
       description: |-
         A refused request holds no units, except with `OUTCOME_UNKNOWN`. The order of the checks is in
-        `docs/build/api.md#refusals-of-a-reservation`. In a sale with a waiting line, the response can take 6 s, while buyers with
+        `docs/build/api.md#refusals-of-a-reservation`. In a sale with a waiting line, the response can take 8 s, while buyers with
         lower numbers may still come for the same units. The header `Server-Timing: held;dur=MILLISECONDS` then names that wait.
 
         - `INVALID_REQUEST`: a malformed body or key, repeated items, or too many.
