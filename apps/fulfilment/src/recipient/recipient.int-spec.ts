@@ -68,6 +68,22 @@ async function sold(rid: string, delivery = 'open'): Promise<void> {
   );
 }
 
+it('each of several that arrive together goes to its own order, and gets its own result', async () => {
+  await sold('Together.2', 'packed');
+  const changes = Object.entries({ Cleo: 'Together.3', Ben: 'Together.2', An: 'Together.1', Ann: 'Together.1' });
+  const results = await Promise.all(
+    changes.map(([name, rid]) =>
+      at.client.request('set-recipient', { rid, recipient: { name }, isReplaceable: false }, { isBundled: true }),
+    ),
+  );
+  expect(results.map(({ ok }) => ok)).toEqual([true, false, true, true]);
+  expect(await Promise.all(['Together.1', 'Together.2', 'Together.3'].map(get))).toEqual([
+    { name: 'Ann' },
+    null,
+    { name: 'Cleo' },
+  ]);
+});
+
 it('is returned as it was typed, can change until the order is packed, and is stored encrypted', async () => {
   expect(await get('A.1')).toBeNull();
   expect(await set('A.1', { name: 'Ann' })).toMatchObject({ ok: true });

@@ -219,6 +219,24 @@ describe('attempts of one lane', () => {
     }
   });
 
+  it.each([
+    [false, 'overloaded'],
+    [true, undefined],
+  ])('that have waited for 1.5 s are refused, unless the buyer was called (%s)', async (fromWaitingLine, expected) => {
+    jest.useFakeTimers({ doNotFake: ['setImmediate'] });
+    try {
+      const { client } = startClient();
+      for (const number of numbers(0, 2 * batching.attemptsPerEarlyBatch))
+        void client.reserve('sale', 0, attempt(number));
+      let word: string | undefined;
+      void client.reserve('sale', 0, attempt(9_999), { fromWaitingLine }).then((result) => (word = result.word));
+      await jest.advanceTimersByTimeAsync(1_500);
+      expect(word).toBe(expected);
+    } finally {
+      jest.useRealTimers();
+    }
+  });
+
   it('are unavailable until a clock reading was received, because they need a deadline', async () => {
     const stand = new FakeClient();
     const client = new SeckillClient(stand as unknown as RequestClient, new PlatformClock());

@@ -151,7 +151,7 @@ describe('a buyer', () => {
       await orderOf(one, 'lou'),
       await orderOf(two, 'lou'),
     ].map(({ rid }) => rid);
-    await orderOf(one, 'ann');
+    const ofAnn = await orderOf(one, 'ann');
     const seen: string[] = [];
     for (let cursor: string | null = null, first = true; first || cursor !== null; first = false) {
       const response: ResponseOf<'list-orders'> = await at.service.client.request('list-orders', {
@@ -164,15 +164,21 @@ describe('a buyer', () => {
       cursor = page.nextCursor;
     }
     expect(seen).toEqual(mine.toReversed());
-    const ofOne = value(
-      await at.service.client.request('list-reservations', {
-        accountId: 'lou',
-        saleId: one.saleId,
-        limit: 20,
-        cursor: null,
-      }),
+    // Lists that arrive together share statements.
+    const lists = await Promise.all(
+      ['lou', 'nobody', 'ann'].map((accountId) =>
+        at.service.client.request(
+          'list-reservations',
+          { accountId, saleId: one.saleId, limit: 20, cursor: null },
+          { isBundled: true },
+        ),
+      ),
     );
-    expect(ofOne).toMatchObject({ items: [{ id: mine[2] }, { id: mine[0] }], nextCursor: null });
+    expect(lists.map((list) => value(list))).toMatchObject([
+      { items: [{ id: mine[2] }, { id: mine[0] }], nextCursor: null },
+      { items: [] },
+      { items: [{ id: ofAnn.rid }] },
+    ]);
   });
 
   it.each([
