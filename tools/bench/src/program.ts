@@ -10,6 +10,8 @@ import type { Roots } from './process-cpu.js';
 export interface Program {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
+  /** The time for data that it stores before it is ready. */
+  readonly preparationMs?: number;
 }
 
 /** Programs that are measured together: one sends requests, the others answer. */
@@ -20,7 +22,7 @@ export interface Programs {
   readonly servers: Roots;
 }
 
-type FromProgram = 'ready' | { operations: number; seconds: number };
+type FromProgram = 'ready' | Pick<Measurement, 'operations' | 'seconds' | 'extra'>;
 const readyWithinMs = 60_000;
 const lingerMs = 30_000;
 const endWithinMs = 15_000;
@@ -38,7 +40,7 @@ export async function measurePrograms(
       env: { NODE_ENV: 'production', ...program.env },
     });
     children.push(child);
-    if ((await nextMessage(child, program.name, readyWithinMs, signal)) !== 'ready')
+    if ((await nextMessage(child, program.name, readyWithinMs + (program.preparationMs ?? 0), signal)) !== 'ready')
       throw new Error(`${program.name} did not say that it was ready`);
     return child;
   };

@@ -1,5 +1,9 @@
 /** Messages from a program to the bench: `ready`, then the result of each measurement. */
-export type FromProgram = 'ready' | { readonly operations: number; readonly seconds: number };
+export type FromProgram =
+  | 'ready'
+  | { readonly operations: number; readonly seconds: number; readonly extra?: Record<string, number> };
+/** Returns further figures of a measurement that has ended. */
+export type ReadFigures = (operations: number) => Promise<Record<string, number>>;
 /** The message that starts a measurement. */
 export interface ToProgram {
   readonly seconds: number;
@@ -10,12 +14,14 @@ const warmUpMs = 1_500;
 /**
  * Warms up, and then measures `once` whenever the bench asks. `once` runs `atOnce` times in parallel, and resolves to its number
  * of operations.
- * @param clean as in {@link beReady}
+ * @param clean as in {@link reportReady}
+ * @param watch is called before each measurement
  */
 export async function serveMeasurements(
   atOnce: number,
   once: (nth: number) => Promise<number>,
   clean?: () => Promise<unknown>,
+  watch?: () => Promise<ReadFigures>,
 ): Promise<void> {
   let nth = 0;
   const during = async (ms: number): Promise<{ operations: number; seconds: number }> => {
@@ -31,7 +37,12 @@ export async function serveMeasurements(
     return { operations, seconds: (performance.now() - startedAtMs) / 1_000 };
   };
   await during(warmUpMs);
-  process.on('message', ({ seconds }: ToProgram) => void during(seconds * 1_000).then(send));
+  const measure = async (seconds: number): Promise<void> => {
+    const readFigures = await watch?.();
+    const done = await during(seconds * 1_000);
+    send({ ...done, ...(readFigures && { extra: await readFigures(done.operations) }) });
+  };
+  process.on('message', ({ seconds }: ToProgram) => void measure(seconds));
   reportReady(clean);
 }
 
@@ -52,6 +63,11 @@ export const settings = {
   batchSize: Number(process.env['BATCH_SIZE'] ?? 1),
   /** Whether to write the hash chain of the ledger too. */
   seals: process.env['SEALS'] === 'true',
+  lanes: Number(process.env['LANES'] ?? 1),
+  /** Orders that are stored before the measurement. */
+  earlierOrders: Number(process.env['EARLIER_ORDERS'] ?? 0),
+  /** Added to each commit. */
+  commitMs: Number(process.env['COMMIT_MS'] ?? 0),
   /** Units on sale; 0: the sale is sold out. */
   units: Number(process.env['UNITS'] ?? 0),
 };

@@ -1,6 +1,7 @@
 import { accepted } from './accepted-comparison.js';
 import type { Comparison } from './comparison.js';
 import { crowd } from './crowd-comparison.js';
+import { database } from './database-comparison.js';
 import { idle } from './idle-comparison.js';
 import { lanes } from './lanes-comparison.js';
 import { opening } from './opening-comparison.js';
@@ -26,6 +27,7 @@ export const comparisons: readonly Comparison[] = [
   paced,
   queue,
   writer,
+  database,
   lanes,
   status,
   storage,
