@@ -12,10 +12,9 @@ import { LaneChanges } from './lane-changes.js';
 const beatMs = 1_000;
 // For some time after a change, a crowd may poll. Gateways then always have a stock that is recent enough, and need not ask for it.
 const afterChange = { forMs: 10_000, beatMs: 500 };
-// Changes within this time are sent in one message.
+// Changes within this time are sent in one message. So at most forty messages a second are sent, even if a lane sells very fast.
+// It must stay short: until a gateway hears of a new winner, it may refuse that buyer's repeated request.
 const gatherMs = 25;
-// The time between two such messages. Each wakes Redis, the broker and all gateways, and pages read the stock only once a second.
-const paceMs = 200;
 // Redis needs milliseconds to read a lane with thousands of items. After each read, the next one waits nine times as long, so that reads
 // take at most a tenth of Redis's time.
 const pausePerRead = 9;
@@ -32,8 +31,8 @@ export class StockBroadcaster implements OnApplicationBootstrap {
   private nextBeat: NodeJS.Timeout | undefined;
   private beating: Promise<void> | null = null;
   private again = false;
-  private pauseMs = paceMs;
-  private restsUntilMs = -Infinity;
+  private pauseMs = 0;
+  private changedAtMs = -Infinity;
   private stopped = false;
 
   constructor(
@@ -55,16 +54,17 @@ export class StockBroadcaster implements OnApplicationBootstrap {
     this.wake();
   }
 
-  /** Reports a change of a lane. The gateways get it within about 25 ms, or 200 ms after the last change that they got. */
+  /** Reports a change of a lane. The gateways get it within about 25 ms. */
   touch(lane: Lane): void {
     if (this.stopped) return;
     this.changed.add(lane);
+    this.changedAtMs = performance.now();
     this.gathering ??= setTimeout(
       () => {
         this.gathering = undefined;
         void this.sendChanges();
       },
-      Math.max(gatherMs, this.restsUntilMs - performance.now()),
+      Math.max(gatherMs, this.pauseMs),
     );
   }
 
@@ -81,7 +81,7 @@ export class StockBroadcaster implements OnApplicationBootstrap {
       .finally(() => {
         this.beating = null;
         // Waits even if another round was requested. Otherwise, rounds that always request the next one would be a busy loop.
-        const usualMs = performance.now() - this.restsUntilMs < afterChange.forMs ? afterChange.beatMs : beatMs;
+        const usualMs = performance.now() - this.changedAtMs < afterChange.forMs ? afterChange.beatMs : beatMs;
         const waitMs = this.again ? gatherMs : usualMs;
         this.again = false;
         if (!this.stopped) this.nextBeat = setTimeout(() => this.wake(), waitMs);
@@ -99,9 +99,8 @@ export class StockBroadcaster implements OnApplicationBootstrap {
     this.changed.clear();
     try {
       const startedAtMs = performance.now();
-      this.restsUntilMs = startedAtMs + this.pauseMs;
       await this.fence.check(lanes);
-      this.pauseMs = Math.min(Math.max(paceMs, (performance.now() - startedAtMs) * pausePerRead), beatMs);
+      this.pauseMs = Math.min((performance.now() - startedAtMs) * pausePerRead, beatMs);
       this.send(lanes);
     } catch (error) {
       // The next beat sends these changes.
