@@ -10,8 +10,8 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
+import { freePort } from '@floodgate/platform/ports';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
-import { freePort } from '../../tools/local-platform/src/process/free-port.js';
 import { eventually } from '../support/eventually.js';
 
 const run = promisify(execFile);

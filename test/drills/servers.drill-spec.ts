@@ -3,8 +3,8 @@
  */
 import { afterAll, beforeAll, describe, it } from '@jest/globals';
 import { createDatabase, type TestDatabase } from '@floodgate/platform/testing';
+import { freePort } from '@floodgate/platform/ports';
 import { PrivateRedis } from '../../apps/seckill/src/support/private-redis.js';
-import { freePort } from '../../tools/local-platform/src/process/free-port.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { onPort } from '../support/servers/standby.js';
 import { expectSeparateCells } from './servers/cells.js';

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { shortRetryDelaysMs } from '../../tools/local-platform/src/supervisor/test-platform.js';
-import { AppProcess, freePort } from '../../libs/platform/src/support/app-process.js';
+import { AppProcess, freePort } from '@floodgate/platform/testing';
 import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';

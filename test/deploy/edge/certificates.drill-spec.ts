@@ -11,12 +11,12 @@ import type { TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Agent, request } from 'undici';
 
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig, repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { edgeHost, InstalledEdge } from '../../../tools/local-platform/src/edge/installed-edge.js';
 import { install } from '../../../tools/local-platform/src/infra/apt.js';
 import { provideProgram } from '../../../tools/local-platform/src/infra/conda-programs.js';
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { spawnOwned } from '../../../tools/local-platform/src/process/owned-process.js';
 import { eventually } from '../../support/eventually.js';
 import { makeCertificate } from '../../support/servers/tls-front.js';

@@ -1,9 +1,9 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { providePrometheus } from '../../../tools/local-platform/src/observe/prometheus-programs.js';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { SupervisedProcess } from '../../../tools/local-platform/src/process/supervised-process.js';
 import { named, ofKind, type Manifest } from '../../deploy/manifests.js';
 import type { Platform } from '../../support/platform.js';

@@ -3,7 +3,7 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { openSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
+import { freePort } from '@floodgate/platform/ports';
 import { provideProgram, type Program } from '../../../tools/local-platform/src/infra/conda-programs.js';
 import { eventually } from '../../support/eventually.js';
 import { makeCertificate } from '../../support/servers/tls-front.js';

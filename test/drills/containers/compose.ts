@@ -4,9 +4,9 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 
+import { freePort } from '@floodgate/platform/ports';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { PrivateInfra } from '../../../tools/local-platform/src/infra/private-infra.js';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { uploadPicture } from '../../support/samples/picture-upload.js';

@@ -2,11 +2,11 @@ import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { canInstall, install } from '../../../tools/local-platform/src/infra/apt.js';
 import { postgresAccount } from '../../../tools/local-platform/src/infra/postgres-data-dir.js';
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { greets } from '../../../tools/local-platform/src/process/greeting.js';
 import { SupervisedProcess } from '../../../tools/local-platform/src/process/supervised-process.js';
 

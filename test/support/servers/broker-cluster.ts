@@ -3,6 +3,7 @@ import path from 'node:path';
 
 import { TcpProxy } from '@floodgate/platform/testing';
 
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { providePrograms } from '../../../tools/local-platform/src/infra/server-programs.js';
 import {
@@ -13,7 +14,6 @@ import {
   type RabbitmqOptions,
 } from '../../../tools/local-platform/src/infra/rabbitmq-server.js';
 import { searchPath } from '../../../tools/local-platform/src/process/find-binary.js';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { SupervisedProcess, type ServerSpec } from '../../../tools/local-platform/src/process/supervised-process.js';
 import { BrokerLinks } from './broker-links.js';
 import { eventually } from '../eventually.js';

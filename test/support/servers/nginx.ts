@@ -4,10 +4,10 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig, repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { install } from '../../../tools/local-platform/src/infra/apt.js';
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
-import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { eventually } from '../eventually.js';
 
 export interface Nginx {

@@ -6,12 +6,12 @@ import { Client } from 'pg';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { loadSecrets } from '@floodgate/local-platform/infra/secrets.js';
-import { freePort } from '@floodgate/local-platform/process/free-port.js';
 import { greets } from '@floodgate/local-platform/process/greeting.js';
 import { exitCodeOf } from '@floodgate/local-platform/process/owned-process.js';
 import { noteTrouble, SupervisedProcess } from '@floodgate/local-platform/process/supervised-process.js';
 import { Platform, type PlatformOptions } from '@floodgate/local-platform/supervisor/platform.js';
 import { localUrl, serviceNames, type ServiceName } from '@floodgate/local-platform/supervisor/services.js';
+import { freePort } from '@floodgate/platform/ports';
 import { otherFloodgate } from './comparisons/between-versions.js';
 import type { Arena } from './comparisons/comparison.js';
 import { OtherVersion, type NodeOptions } from './other-version.js';

@@ -1,12 +1,11 @@
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
-import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import net from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { eventually } from './eventually.js';
+import { freePort } from './ports.js';
 
 const root = path.resolve(import.meta.dirname, '../../../..');
 const rolldown = path.join(root, 'node_modules/rolldown/bin/cli.mjs');
@@ -89,19 +88,5 @@ export class AppProcess {
   async stop(): Promise<void> {
     await this.kill('SIGKILL');
     await rm(this.folder, { recursive: true, force: true });
-  }
-}
-
-/** A free port below the system's range for outgoing connections, so that none of them takes it before the server starts. */
-export async function freePort(): Promise<number> {
-  for (;;) {
-    const port = randomInt(20_000, 32_000);
-    const server = net.createServer();
-    const free = await new Promise<boolean>((resolve) =>
-      server.once('error', () => resolve(false)).listen(port, '127.0.0.1', () => resolve(true)),
-    );
-    if (!free) continue;
-    await new Promise((resolve) => server.close(resolve));
-    return port;
   }
 }

@@ -15,3 +15,4 @@ export * from './tcp-proxy.js';
 export { runStatements } from '../postgres/migration.js';
 export { beforeMigration } from './earlier-database.js';
 export { createDatabase, type TestDatabase } from './test-database.js';
+export { freePort } from './ports.js';

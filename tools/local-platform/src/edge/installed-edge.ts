@@ -9,9 +9,9 @@ import { connect as connectTls, createSecureContext, type SecureContext } from '
 
 import { parse } from 'yaml';
 
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig, repositoryRoot } from '../config.js';
 import { provideProgram } from '../infra/conda-programs.js';
-import { freePort } from '../process/free-port.js';
 import { signalIfRunning, spawnOwned } from '../process/owned-process.js';
 
 export interface EdgeOptions {

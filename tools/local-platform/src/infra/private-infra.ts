@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { ToolsConfig } from '../config.js';
 import { searchPath } from '../process/find-binary.js';
 import { requireDiskSpace } from '../process/disk.js';
-import { retryTakenPorts } from '../process/free-port.js';
+import { retryTakenPorts } from '../process/taken-port.js';
 import { KeptPorts } from '../process/kept-ports.js';
 import { SupervisedProcess, type ProcessEvent, type ServerSpec } from '../process/supervised-process.js';
 import { dataVersion, postgresAccount, postgresDataDir } from './postgres-data-dir.js';

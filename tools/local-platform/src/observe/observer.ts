@@ -1,8 +1,9 @@
 import path from 'node:path';
 
+import { freePort } from '@floodgate/platform/ports';
 import { loadToolsConfig, repositoryRoot } from '../config.js';
 import { searchPath } from '../process/find-binary.js';
-import { freePort, retryTakenPorts } from '../process/free-port.js';
+import { retryTakenPorts } from '../process/taken-port.js';
 import { noteTrouble, SupervisedProcess } from '../process/supervised-process.js';
 import type { RunFile } from '../supervisor/run-file.js';
 import { loadSecrets } from '../infra/secrets.js';

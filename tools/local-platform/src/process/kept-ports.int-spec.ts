@@ -5,7 +5,7 @@ import path from 'node:path';
 
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 
-import { freePort } from './free-port.js';
+import { freePort } from '@floodgate/platform/ports';
 import { KeptPorts } from './kept-ports.js';
 
 let parent: string;
@@ -56,16 +56,20 @@ describe('the ports of a platform', () => {
   });
 
   it('differ from those of a platform that starts at the same time, and whose server does not listen yet', async () => {
-    const preferred = await freePort();
     const first = keptPorts(dir);
     const second = keptPorts(path.join(parent, 'other'));
     try {
-      expect(await first.of('gateway', preferred)).toBe(preferred);
+      const preferred = await first.of('gateway');
       expect(await second.of('gateway', preferred)).not.toBe(preferred);
       expect(await first.of('gateway', preferred)).toBe(preferred);
     } finally {
       await Promise.all([first.release(), second.release()]);
     }
+  });
+
+  it('differ from a port that a test has chosen, and whose server does not listen yet', async () => {
+    const chosen = await freePort();
+    expect(await ports().of('gateway', chosen)).not.toBe(chosen);
   });
 
   it('are others in a copy of the folder', async () => {

@@ -1,12 +1,12 @@
-import { createSocket, type Socket } from 'node:dgram';
+import type { Socket } from 'node:dgram';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { z } from 'zod';
 
+import { claimPort, isFree, randomPort } from '@floodgate/platform/ports';
 import { writeFileAtomically } from './atomic-file.js';
 import { folderIdentitySchema, identifyFolder, isCopyOf } from './folder-identity.js';
-import { freePort, isFree } from './free-port.js';
 
 const schema = z.object({ folder: folderIdentitySchema, ports: z.record(z.string(), z.int().min(1).max(65_535)) });
 
@@ -36,8 +36,8 @@ export class KeptPorts {
    */
   async of(server: string, preferred?: number): Promise<number> {
     const first = this.ports[server] ?? preferred;
-    let port = first ?? (await freePort());
-    while (!(await this.claim(port)) || !(await isFree(port))) port = await freePort();
+    let port = first ?? randomPort();
+    while (!(await this.claim(port)) || !(await isFree(port))) port = randomPort();
     if (first !== undefined && port !== first)
       this.note(`port ${first} is in use by another program: ${server} uses ${port} from now on`);
     if (this.ports[server] !== port) {
@@ -54,19 +54,12 @@ export class KeptPorts {
     await Promise.all(sockets.map((socket) => socket[Symbol.asyncDispose]()));
   }
 
-  /**
-   * A server listens only seconds after its port was chosen, so another platform would find that port free too. Each platform
-   * therefore holds the UDP port with the same number. Only one can, and the system frees it when a process dies.
-   */
   private async claim(port: number): Promise<boolean> {
     if (this.claims?.has(port)) return true;
-    const socket = createSocket('udp4').unref();
-    const isBound = await new Promise<boolean>((resolve) => {
-      socket.once('error', () => resolve(false)).bind(port, '127.0.0.1', () => resolve(true));
-    });
-    if (isBound && this.claims) this.claims.set(port, socket);
-    else socket.close();
-    return isBound;
+    const socket = await claimPort(port);
+    if (socket && this.claims) this.claims.set(port, socket);
+    else socket?.close();
+    return socket !== null;
   }
 
   private write(): void {

@@ -4,8 +4,8 @@ import path from 'node:path';
 
 import { afterAll, afterEach, describe, expect, it } from '@jest/globals';
 
+import { freePort } from '@floodgate/platform/ports';
 import { eventually } from '../support/eventually.js';
-import { freePort } from './free-port.js';
 import { greets } from './greeting.js';
 import { identify } from './process-identity.js';
 import { SupervisedProcess, type ServerSpec } from './supervised-process.js';

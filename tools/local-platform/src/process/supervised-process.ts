@@ -4,8 +4,9 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { backOffDelay } from '@floodgate/platform';
+import { isFree } from '@floodgate/platform/ports';
 import { diskProblem } from './disk.js';
-import { isFree, PortTakenError } from './free-port.js';
+import { PortTakenError } from './taken-port.js';
 import { signalIfRunning, spawnOwned, type ProcessSpec } from './owned-process.js';
 import { activityOf, hasForeignListener } from './process-tree.js';
 import { StartProgress, type StartSample } from './start-progress.js';

@@ -6,7 +6,7 @@ import { PrivateInfra, type InfraUrls } from '../infra/private-infra.js';
 import type { ServerName } from '../infra/server-programs.js';
 import { loadSecrets, loadWallets, type Secrets } from '../infra/secrets.js';
 import { Mailbox } from '../mailbox/mailbox.js';
-import { retryTakenPorts } from '../process/free-port.js';
+import { retryTakenPorts } from '../process/taken-port.js';
 import { KeptPorts } from '../process/kept-ports.js';
 import { SupervisedProcess, type ProcessEvent, type ServerSpec } from '../process/supervised-process.js';
 import { joinServers } from './instance-check.js';
