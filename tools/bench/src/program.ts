@@ -22,15 +22,24 @@ export interface Programs {
   readonly servers: Roots;
 }
 
+type Round = { seconds: number; signal: AbortSignal };
 type FromProgram = 'ready' | Pick<Measurement, 'operations' | 'seconds' | 'extra'>;
 const readyWithinMs = 60_000;
+/** A task with a fixed amount of work takes longer on a slow machine. */
+const slownessMax = 5;
 const lingerMs = 30_000;
 const endWithinMs = 15_000;
 
 /** Starts the programs, measures them for `seconds`, and ends them. @throws if one does not get ready, or ends early */
-export async function measurePrograms(
+export function measurePrograms(programs: Programs, options: Round): Promise<Measurement> {
+  return withPrograms(programs, options, (measure) => measure('main'));
+}
+
+/** As {@link measurePrograms}, for a program with several tasks. */
+export async function withPrograms(
   { asks, answers = [], servers }: Programs,
-  { seconds, signal }: { seconds: number; signal: AbortSignal },
+  { seconds, signal }: Round,
+  use: (measure: (task: string) => Promise<Measurement>) => Promise<Measurement>,
 ): Promise<Measurement> {
   const children: ChildProcess[] = [];
   const start = async (program: Program): Promise<ChildProcess> => {
@@ -52,11 +61,13 @@ export async function measurePrograms(
       ...Object.fromEntries(answers.map(({ name }, index) => [name, responding[index]!.pid!])),
       ...servers,
     };
-    const used = startMeter(roots);
-    sender.send({ seconds });
-    const done = await nextMessage(sender, asks.name, seconds * 1_000 + lingerMs, signal);
-    if (done === 'ready') throw new Error(`${asks.name} did not say what it did`);
-    return { ...used(), ...done };
+    return await use(async (task) => {
+      const used = startMeter(roots);
+      sender.send({ task, seconds });
+      const done = await nextMessage(sender, asks.name, seconds * 1_000 * slownessMax + lingerMs, signal);
+      if (done === 'ready') throw new Error(`${asks.name} did not say what it did`);
+      return { ...used(), ...done };
+    });
   } finally {
     await Promise.all(children.map(end));
   }

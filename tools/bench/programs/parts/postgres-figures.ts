@@ -1,9 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 import type { Database } from '@floodgate/platform';
-import type { ReadFigures } from './program.js';
 
-const sampleMs = 50;
+/** Returns the figures of a measurement that has ended. */
+type ReadFigures = (operations: number) => Promise<Record<string, number>>;
+
+const sampleMs = 100;
 const waitsSql = `SELECT coalesce(wait_event_type || ' ' || wait_event, 'CPU') AS wait FROM pg_stat_activity
   WHERE datname = current_database() AND backend_type = 'client backend' AND state <> 'idle' AND pid <> pg_backend_pid()`;
 
@@ -27,10 +29,10 @@ export async function watchPostgres(database: Database): Promise<ReadFigures> {
     const percentOf = (pattern: RegExp): number =>
       (100 * samples.filter(({ wait }) => pattern.test(wait)).length) / samples.length;
     return {
-      'bytes of the log per order': ((await logBytes()) - before) / operations,
+      'bytes of the log': ((await logBytes()) - before) / operations,
       'running, or waiting for a core, %': percentOf(/^CPU/),
       'waiting for the service, %': percentOf(/^Client/),
-      'waiting for the log or the standby, %': percentOf(/ (WAL|PgSleep)/i),
+      'waiting for the log, %': percentOf(/ WAL/i),
       'waiting for other files, %': percentOf(/^IO (?!WAL)/i),
       'waiting for locks of rows and tables, %': percentOf(/^Lock/),
       'waiting for pages in memory, %': percentOf(/^LWLock (?!WAL)/i),

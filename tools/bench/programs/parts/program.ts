@@ -1,11 +1,15 @@
+/** The result of a measurement. */
+export interface Done {
+  readonly operations: number;
+  readonly seconds: number;
+  /** Further figures by name. */
+  readonly extra?: Record<string, number>;
+}
 /** Messages from a program to the bench: `ready`, then the result of each measurement. */
-export type FromProgram =
-  | 'ready'
-  | { readonly operations: number; readonly seconds: number; readonly extra?: Record<string, number> };
-/** Returns further figures of a measurement that has ended. */
-export type ReadFigures = (operations: number) => Promise<Record<string, number>>;
+export type FromProgram = 'ready' | Done;
 /** The message that starts a measurement. */
 export interface ToProgram {
+  readonly task: string;
   readonly seconds: number;
 }
 
@@ -15,16 +19,14 @@ const warmUpMs = 1_500;
  * Warms up, and then measures `once` whenever the bench asks. `once` runs `atOnce` times in parallel, and resolves to its number
  * of operations.
  * @param clean as in {@link reportReady}
- * @param watch is called before each measurement
  */
 export async function serveMeasurements(
   atOnce: number,
   once: (nth: number) => Promise<number>,
   clean?: () => Promise<unknown>,
-  watch?: () => Promise<ReadFigures>,
 ): Promise<void> {
   let nth = 0;
-  const during = async (ms: number): Promise<{ operations: number; seconds: number }> => {
+  const during = async (ms: number): Promise<Done> => {
     const startedAtMs = performance.now();
     let operations = 0;
     const work = async (): Promise<void> => {
@@ -37,12 +39,15 @@ export async function serveMeasurements(
     return { operations, seconds: (performance.now() - startedAtMs) / 1_000 };
   };
   await during(warmUpMs);
-  const measure = async (seconds: number): Promise<void> => {
-    const readFigures = await watch?.();
-    const done = await during(seconds * 1_000);
-    send({ ...done, ...(readFigures && { extra: await readFigures(done.operations) }) });
-  };
-  process.on('message', ({ seconds }: ToProgram) => void measure(seconds));
+  serveTasks({ main: (seconds) => during(seconds * 1_000) }, clean);
+}
+
+/** Runs a task whenever the bench asks for it. @param clean as in {@link reportReady} */
+export function serveTasks(
+  tasks: Record<string, (seconds: number) => Promise<Done>>,
+  clean?: () => Promise<unknown>,
+): void {
+  process.on('message', ({ task, seconds }: ToProgram) => void tasks[task]!(seconds).then(send));
   reportReady(clean);
 }
 

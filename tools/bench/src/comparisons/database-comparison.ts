@@ -1,9 +1,7 @@
-import type { Measurement } from '../measurement.js';
-import { measurePrograms } from '../program.js';
-import { atLeast, times, type Comparison } from './comparison.js';
+import { perSecond, type Measurement } from '../measurement.js';
+import { withPrograms } from '../program.js';
+import { atLeast, extraOf, times, type Comparison } from './comparison.js';
 
-/** The number of orders in one transaction of a busy lane. */
-const batch = 256;
 const empty = '8 lanes';
 const filled = '8 lanes after a million orders';
 const subjects: Readonly<Record<string, Record<string, string>>> = {
@@ -16,24 +14,42 @@ const subjects: Readonly<Record<string, Record<string, string>>> = {
 
 const perCoreSecond = ({ operations, cpuUs }: Measurement): number => (operations * 1e6) / cpuUs['postgres']!;
 
-/** Measures what limits the orders of one sale in Postgres. It has no broker, no relay of the outbox, and no hash chain. */
+/** Measures what limits the orders and the payments of one sale in Postgres, with one order instance and no other service. */
 export const database: Comparison = {
   name: 'database',
-  title: `The orders of one sale in Postgres, ${batch} a transaction, with fsync`,
+  title: 'The orders of one sale from a full queue, and their payments, with fsync',
   operation: 'order',
   subjects: Object.keys(subjects),
-  figures: 'log, and time of the transactions',
+  figures: 'costs of one, and time of the transactions',
   programs: true,
   once: true,
   targets: [
+    atLeast('orders a second per core of Postgres', extraOf(empty, 'orders: a second per core of Postgres'), {
+      must: 10_000,
+      stretch: 12_000,
+    }),
     atLeast('orders per core of Postgres, after a million ÷ at first', times(perCoreSecond, filled, empty), {
       must: 0.8,
       stretch: 0.95,
     }),
   ],
-  measure: ({ servers: { postgres } }, subject, options) => {
-    const env = { TEST_DATABASE_URL: postgres.url, BATCH_SIZE: String(batch), ...subjects[subject] };
-    const asks = { name: 'lane-writer', env, preparationMs: subject === filled ? 600_000 : 0 };
-    return measurePrograms({ asks, servers: { postgres: postgres.pid } }, options);
+  measure: ({ servers: { postgres, rabbitmq } }, subject, options) => {
+    const env = { TEST_DATABASE_URL: postgres.url, TEST_AMQP_URL: rabbitmq.url, ...subjects[subject] };
+    const asks = { name: 'order-service', env, preparationMs: subject === filled ? 600_000 : 0 };
+    const servers = { postgres: postgres.pid, rabbitmq: rabbitmq.pid };
+    return withPrograms({ asks, servers }, options, async (measure) => {
+      const orders = await measure('orders');
+      const payments = await measure('payments');
+      return { ...orders, extra: { ...figuresOf('orders', orders), ...figuresOf('payments', payments) } };
+    });
   },
 };
+
+function figuresOf(task: string, measured: Measurement): Record<string, number> {
+  const figures = {
+    'a second': perSecond(measured),
+    'a second per core of Postgres': perCoreSecond(measured),
+    ...measured.extra,
+  };
+  return Object.fromEntries(Object.entries(figures).map(([name, value]) => [`${task}: ${name}`, value]));
+}
