@@ -109,6 +109,7 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
       value: { items: [counts] },
     });
   const rid = await bought(sale);
+  await eventually(() => counted({ sold: 3, open: 3, refunded: 0 }), patienceMs);
   await refund(rid, { items: [{ itemId: mug, quantity: 1 }] });
   await eventually(() => counted({ sold: 2, open: 2, refunded: 1 }), patienceMs);
   await eventually(async () => expect((await documentOf(rid)).money.returned.amount).toBe(250), patienceMs);

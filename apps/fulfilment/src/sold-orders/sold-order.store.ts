@@ -189,7 +189,7 @@ export class SoldOrderStore {
        FROM (SELECT coalesce(lines, items) AS lines, state, delivery, count(*) AS n FROM sold_order WHERE sale_id = $1
          GROUP BY 1, 2, 3) AS o,
          jsonb_to_recordset(o.lines) AS i ("itemId" text, kind text, ordered int, owed int, refunded int, quantity int),
-         -- An order whose lines are not read yet has only the quantities of its items.
+         -- An order without stored lines has only the quantities of its items.
          LATERAL (SELECT coalesce(i.ordered, i.quantity) AS ordered,
            CASE WHEN state IN ('REFUNDING', 'RELEASED') THEN coalesce(i.ordered, i.quantity) ELSE coalesce(i.refunded, 0) END AS refunded,
            CASE WHEN i.kind = 'goods' THEN i.owed WHEN state = 'PAID' THEN i.quantity END AS owed) AS u
@@ -214,10 +214,16 @@ const linesValuesSql = '$1::text[], $2::int[], $3::jsonb[], $4::int[], $5::int[]
 const linesValues = (orders: readonly SoldOrder[]): string[] => [
   texts(orders.map(({ rid }) => rid)),
   numbers(orders.map(({ version }) => version)),
-  texts(orders.map(({ lines }) => (lines ? JSON.stringify(lines) : null))),
+  texts(orders.map((order) => (hasOwnLines(order) ? JSON.stringify(order.lines) : null))),
   numbers(orders.map(({ linesVersion = -1 }) => linesVersion)),
   numbers(orders.map(({ lines = [] }) => Number(owedGoods(lines).length > 0))),
 ];
+
+/** Most orders are paid goods that are all still owed. Their items say the same as their lines, so only the items are stored. */
+const hasOwnLines = ({ state, lines = [] }: SoldOrder): boolean =>
+  lines.some(
+    ({ kind, ordered, owed, refunded }) => state !== 'PAID' || kind !== 'goods' || owed !== ordered || refunded,
+  );
 
 /** A PAID order without a parcel is to ship also just after an undo, while its lines still say that the goods are out. */
 const toShipSql = [
