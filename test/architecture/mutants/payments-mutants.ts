@@ -24,9 +24,9 @@ export const paymentsMutants: readonly Mutant[] = [
   {
     name: 'two-payments-pay',
     guard: 'an order is paid by one payment',
-    file: 'apps/order/src/migrations/create-payment-tables.migration.ts',
-    find: 'CREATE UNIQUE INDEX payment_one_pays',
-    replace: 'CREATE INDEX payment_one_pays',
+    file: 'apps/order/src/migrations/shorten-indexes.migration.ts',
+    find: 'WHERE (pays)',
+    replace: 'WHERE (false)',
     test: {
       path: 'apps/order/src/migrations/last-line.int-spec.ts',
       name: 'a second open payment of an order, and a second payment that pays for it',

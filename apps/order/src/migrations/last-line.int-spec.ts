@@ -54,7 +54,7 @@ describe('Postgres refuses', () => {
 
   it('a second open payment of an order, and a second payment that pays for it', async () => {
     expect(await refusal(duplicate(await payment(await order(), 'OPEN')), [])).toBe('23505');
-    expect(await refusal(duplicate(await payment(await order(), 'CAPTURED', true)), [])).toBe('23505');
+    expect(await refusal(duplicate(await payment(await order(), 'CAPTURED', true)), [])).toBe('23P01');
   });
 });
 

@@ -73,8 +73,10 @@ import { keepCodesOncePerMerchant } from './keep-codes-once-per-merchant.migrati
 import { recordWithdrawalRefunds } from './record-withdrawal-refunds.migration.js';
 import { reopenWithdrawals } from './reopen-withdrawals.migration.js';
 import { reopenFailedRefunds } from './reopen-failed-refunds.migration.js';
+import { omitWebhookBodies } from './omit-webhook-bodies.migration.js';
 import { packLedger } from './pack-ledger.migration.js';
 import { sampleFewerRows } from './sample-fewer-rows.migration.js';
+import { shortenAccountIndex, shortenPaymentIndexes } from './shorten-indexes.migration.js';
 import { shortenPaymentRows } from './shorten-payment-rows.migration.js';
 import { showMovesAsShipments } from './show-moves-as-shipments.migration.js';
 import { storeOutboxPlainly } from './store-outbox-plainly.migration.js';
@@ -168,4 +170,7 @@ export const migrations: readonly Migration[] = [
   addMaxTotals,
   createLastPlaceTable,
   addWishPlaces,
+  shortenAccountIndex,
+  shortenPaymentIndexes,
+  omitWebhookBodies,
 ];

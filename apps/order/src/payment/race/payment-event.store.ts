@@ -22,16 +22,11 @@ interface Recorded {
   eventId: string;
   /** Null in rows of the first release, which kept every body. */
   facts: string | null;
-  body: ProviderWebhook;
+  body: ProviderWebhook | null;
 }
 
-/** The outcome of nearly all webhooks. Their rows are complete when they are inserted. */
+/** The outcome of nearly all webhooks. Their rows are complete when they are inserted, and get no body. */
 const usualOutcome = 'mark-paid';
-/**
- * Stored instead of the body if the outcome is the usual one, because the payment's row has the same data. The first
- * release reads bodies. If it runs again, it reports a repeated webhook with this body as altered.
- */
-const noBody = '{"amount":{}}';
 
 /** The inbox: stores each webhook once, with its outcome. A payment that we read at the provider counts as a webhook too. */
 @Injectable()
@@ -70,8 +65,8 @@ export class PaymentEventStore {
     const webhooks = received.map(({ notice }) => notice);
     const rows = await tx.query<{ provider: string; eventId: string }>({
       name: 'payment-event-insert',
-      text: `INSERT INTO payment_event (provider, event_id, payment_id, type, amount, facts, body, outcome)
-        SELECT n.*, '${noBody}', '${usualOutcome}'
+      text: `INSERT INTO payment_event (provider, event_id, payment_id, type, amount, facts, outcome)
+        SELECT n.*, '${usualOutcome}'
         FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::bigint[], $6::uuid[]) AS n
         ON CONFLICT DO NOTHING RETURNING provider, event_id AS "eventId"`,
       values: [
@@ -93,7 +88,7 @@ export class PaymentEventStore {
         JOIN (SELECT DISTINCT * FROM unnest($1::text[], $2::text[])) AS n (provider, event_id) USING (provider, event_id)`,
       values: [texts(received.map(({ provider }) => provider)), texts(received.map(({ notice }) => notice.id))],
     });
-    return new Map(rows.map((row) => [`${row.provider}/${row.eventId}`, row.facts ?? factsOf(row.body)]));
+    return new Map(rows.map((row) => [`${row.provider}/${row.eventId}`, row.facts ?? factsOf(row.body!)]));
   }
 
   /** Counts altered webhooks and keeps the last differing body, so that people can see what the provider says now. */
