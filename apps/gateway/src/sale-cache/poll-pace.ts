@@ -7,7 +7,7 @@ const wantedPerSecond = 1_000;
 const pauseMinMs = 1_200;
 /**
  * Polls have no login, so a program that ignores the pause looks like a growing crowd. With this limit, it cannot silence the pages. It is
- * enough for 37,000 pages; a larger crowd needs a cache.
+ * enough for 37,000 pages; a larger crowd exceeds the wanted rate.
  */
 const pauseMaxMs = 30_000;
 /** Pages add up to half of the pause at random. */

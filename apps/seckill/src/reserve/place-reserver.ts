@@ -79,6 +79,7 @@ export class PlaceReserver {
 
   private async decide(saleId: string, attempts: readonly PlacedAttempt[]): Promise<Decision[]> {
     try {
+      // The claims first and the stock second: so each unit is either claimed or gone, without a lock over the lanes.
       const claims = await this.claims.claim(saleId, attempts, this.clock.now());
       if (!claims) return attempts.map(() => unknown);
       const itemIds = claims.arrivals.flatMap((arrival) => arrival?.claim.items.map(({ itemId }) => itemId) ?? []);

@@ -16,7 +16,11 @@ export interface UnitsRefund extends Pick<NewMove, 'items' | 'causeId'> {
   areMissing?: boolean;
 }
 
-/** Takes units out of a paid order: they are no longer packed, and their codes are no longer valid. */
+/**
+ * Takes units out of a paid order: they are no longer packed, and their codes are no longer valid. Refunded units get their ledger entries
+ * in the same transaction, and none at the end of the order. A reservation in Redis never changes its items, so freed units return as a
+ * larger allotment, which shrinks in the message that closes their order (ADR 0059).
+ */
 @Injectable()
 export class DropUnits {
   constructor(
@@ -30,7 +34,7 @@ export class DropUnits {
   /**
    * Drops refunded units, those that are still owed first. Owed units are free again at once, unless they are missing or no
    * code is left for them. The others have left or were given up before, so they are written off. Call it under the lane's
-   * lock.
+   * lock: only then is it safe to lock the stock rows after the order.
    */
   async refund(tx: Transaction, rid: string, { areMissing, ...move }: UnitsRefund): Promise<RefundedUnits> {
     if (move.items.length === 0) return { freed: [], writtenOff: [] };

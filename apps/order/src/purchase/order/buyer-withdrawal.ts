@@ -46,7 +46,10 @@ export function withdrawableOf(order: OrderRow, facts: Facts): ItemQuantity[] {
 export const unitsGone = ({ lines, declared }: Facts, itemId: string): number =>
   (lines.find((line) => line.itemId === itemId)?.refunded ?? 0) + quantityOf(declared.flatMap(unrefundedOf), itemId);
 
-/** An order that has ended has returned all of its money. `hasOpenBuyerWithdrawalSql` is the same rule in SQL. */
+/**
+ * The state follows from the refunds that the withdrawal has recorded, never from a count of refunded units. An order that has ended has
+ * returned all of its money. `hasOpenBuyerWithdrawalSql` is the same rule in SQL.
+ */
 export function stateOfDeclared(order: Pick<OrderRow, 'state'>, one: Declared): BuyerWithdrawalView['state'] {
   if (one.refundedAtMs !== null || !isLive(order)) return 'refunded';
   return one.answeredAtMs === null ? 'open' : 'answered';

@@ -74,7 +74,10 @@ export async function readOrderLines(
 export const readOrderLinesOf = async (from: Transaction | Database, order: OrderRow): Promise<OrderLines> =>
   (await readOrderLines(from, [order])).get(order.rid)!;
 
-/** Adds moves to locked orders of one sale. The caller announces the orders, so that fulfilment gets their new lines. */
+/**
+ * Adds moves to locked orders of one sale. The caller announces the orders, so that fulfilment gets their new lines. A move never changes,
+ * except that an erasure removes the number of a receipt.
+ */
 export async function addMoves(tx: Transaction, saleId: string, moves: readonly NewMove[]): Promise<void> {
   const acts = moves.filter(({ items }) => items.length > 0);
   if (acts.length === 0) return;

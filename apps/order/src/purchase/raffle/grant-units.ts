@@ -25,7 +25,10 @@ interface Winner {
   maxTotal: number | null;
 }
 
-/** Gives each free unit of a drawn raffle to the lowest waiting number that chose its item. A raffle has one lane. */
+/**
+ * Gives each free unit of a drawn raffle to the lowest waiting number that chose its item. A raffle has one lane. Only this class makes its
+ * orders, at most one for each entry: gateway, Redis and Postgres each refuse reservations.
+ */
 @Injectable()
 export class GrantUnits {
   constructor(

@@ -14,7 +14,8 @@ const retryAfterMs = 3_000;
 
 /**
  * Closes the list of a raffle, and draws its numbers. Each is one transaction in one instance. After a crash it is repeated, and the
- * draw then has the same result.
+ * draw then has the same result. The closing names a future round of the beacon. After it, no entry is added, removed or given another
+ * item. The seed is published only after the draw.
  */
 @Injectable()
 export class RaffleDraw {

@@ -24,7 +24,8 @@ export class HoldStock {
 
   /**
    * Holds units for purchases of one lane, and returns the purchases that get none. Redis has reserved these units
-   * already; this checks in Postgres that they are really free.
+   * already; this checks in Postgres that they are really free. Only Redis enforces the limit of unpaid reservations, so
+   * that no 202 is taken back for it.
    */
   async hold(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, ReleaseReason>[]> {
     if (purchases.length === 0) return [];

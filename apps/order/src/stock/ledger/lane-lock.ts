@@ -23,7 +23,7 @@ const lockedBy = new WeakMap<Transaction, Set<string>>();
 /**
  * Takes the lane's advisory lock until the transaction ends. A transaction that waits occupies a connection, so webhooks, requests and jobs
  * of one blocked lane could use up the pool of all sales. Therefore this is a circuit breaker: while a lane is blocked, transactions
- * take its lock only if it is free.
+ * take its lock only if it is free. No other code may lock a lane.
  * @throws BusyError
  */
 export async function lockLane(tx: Transaction, saleId: string, lane: number): Promise<void> {
