@@ -19,7 +19,7 @@ it("an uploaded picture is shown in the storefront, and in a shop's page on anot
   const { gatewayUrl, jwtSecret } = platform.run;
   const api = new Api(platform.run);
   const merchantId = crypto.randomUUID();
-  const file = readFileSync(path.join(repositoryRoot(), 'docs/pictures/shop-on-a-phone.webp'));
+  const file = readFileSync(path.join(repositoryRoot(), 'docs/pictures/storefront-and-console.webp'));
   const url = await uploadPicture(api, merchantId, file);
   const item = { title: 'Lamp', imageUrl: url };
   const sale = await api.armedSale([item], { merchantId });
