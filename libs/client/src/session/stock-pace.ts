@@ -16,8 +16,11 @@ export interface StockPace {
 
 /** The pages of a raffle stay open for days, and show no stock. */
 const raffleLookMs = 60_000;
-/** While the buyer can get no unit, only a change by the merchant is news. An opening can be moved until this long before it. */
-const changesLookMs = 30_000;
+/**
+ * While the buyer can get no unit, only a change by the merchant is news. An opening can be moved until 30 s before it, and a page must
+ * hear of that in time, also with its random half and behind a cache.
+ */
+const changesLookMs = 18_000;
 
 /**
  * How long a page waits before it polls the stock again: at least the gateway's `lookAgainMs`, in every phase.

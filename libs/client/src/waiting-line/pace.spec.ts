@@ -95,6 +95,11 @@ it.each<Omit<StockPace, 'lookAgainMs'>>([
 it.each<Omit<StockPace, 'lookAgainMs'>>([
   { phase: 'upcoming', place: null },
   { phase: 'open', place: null, isAtLimit: true },
-])('a buyer who can get no unit polls the stock at most twice a minute, in the phase $phase', (page) => {
-  expect(rangeOf(() => nextStockLookMs({ ...page, lookAgainMs: 1_200 })).least).toBeGreaterThanOrEqual(30 * second);
-});
+])(
+  'a buyer who can get no unit polls the stock seldom, but in time for a moved opening, in the phase $phase',
+  (page) => {
+    const { least, most } = rangeOf(() => nextStockLookMs({ ...page, lookAgainMs: 1_200 }));
+    expect(least).toBeGreaterThan(15 * second);
+    expect(most).toBeLessThan(28 * second);
+  },
+);
