@@ -13,6 +13,7 @@ import { parse } from 'yaml';
 import { freePort } from '@floodgate/platform/ports';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { eventually } from '../support/eventually.js';
+import { machineCertificates } from '../support/servers/machine-certificates.js';
 
 const run = promisify(execFile);
 const root = repositoryRoot();
@@ -27,7 +28,8 @@ let url: string;
 /** Verdaccio, on loopback and without another registry behind it. */
 async function startRegistry(): Promise<void> {
   const home = path.join(folder, 'registry');
-  await run('npm', ['install', '--prefix', home, '--ignore-scripts', '--no-audit', 'verdaccio@6.10.4']);
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: machineCertificates };
+  await run('npm', ['install', '--prefix', home, '--ignore-scripts', '--no-audit', 'verdaccio@6.10.4'], { env });
   url = `http://127.0.0.1:${await freePort()}/`;
   const config = {
     storage: 'storage',
