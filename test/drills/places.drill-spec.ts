@@ -1,5 +1,6 @@
 /**
  * @seconds 130
+ * @alone It judges requests by when they were sent. On a full machine they reach a gateway seconds later, where the promise ends.
  */
 import { afterAll, afterEach, beforeAll, describe, it } from '@jest/globals';
 import { AppProcess, freePort } from '@floodgate/platform/testing';
