@@ -37,11 +37,9 @@ function run(command: string, args: readonly string[], env: Record<string, strin
 
 /** Starts Pebble, the test server of Let's Encrypt. It sends its challenges to the proxy. @returns Caddy's options for it */
 async function startAuthority(): Promise<string[]> {
-  const [dns, listenAddress, managementListenAddress] = await Promise.all([
-    freeAddress(),
-    freeAddress(),
-    freeAddress(),
-  ]);
+  const [listenAddress, managementListenAddress] = await Promise.all([freeAddress(), freeAddress()]);
+  // DNS needs UDP, and the claim of a free port holds that at 127.0.0.1.
+  const dns = `127.0.0.2:${await freePort()}`;
   const unused = ['-http01=', '-https01=', '-tlsalpn01=', '-defaultIPv6='];
   run('pebble-challtestsrv', ['-dns01', dns, '-management', await freeAddress(), '-defaultIPv4=127.0.0.1', ...unused]);
   const { file, cert } = makeCertificate(folder);

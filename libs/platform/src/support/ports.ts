@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 /** Below Linux's range for outgoing connections (32768 and up), because one of those could take the port before its server. */
 export const randomPort = (): number => randomInt(20_000, 32_000);
 
-/** A free port of 127.0.0.1. It stays claimed until this process ends, so its server can start late, and can restart. */
+/** A free TCP port of 127.0.0.1. It stays claimed until this process ends, so its server can start late, and can restart. */
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = randomPort();
