@@ -1,9 +1,10 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 
-import { itemId, type MessageBody, type Reservation, type SaleDocument } from '@floodgate/contracts';
+import type { MessageBody, Reservation, SaleDocument } from '@floodgate/contracts';
 import { chunks } from '../../../../apps/order/src/common/chunks.js';
 
 const saleId = 'LargeSale1';
+const itemId = 'LargeSale1-1';
 const dayMs = 86_400_000;
 /** As seckill sends them in a rush. */
 const reservationsOfMessage = 256;
@@ -28,7 +29,7 @@ export const largeSale = (lanes: number): SaleDocument => ({
   personRule: 'mailbox',
   items: [
     {
-      itemId: itemId(saleId, 1),
+      itemId,
       skuId: 'bench',
       title: 'Measured',
       imageUrl: null,
@@ -47,7 +48,7 @@ export function messagesOf({ lanes }: SaleDocument, earlier: number, count: numb
     rid: `${saleId}.${randomBytes(16).toString('base64url')}`,
     accountId: randomUUID(),
     ipHash: '',
-    items: [{ itemId: itemId(saleId, 1), quantity: 1 }],
+    items: [{ itemId, quantity: 1 }],
     number: earlier + nth + 1,
     reservedAtMs: Date.now(),
   }));
