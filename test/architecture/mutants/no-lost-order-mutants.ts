@@ -135,6 +135,14 @@ export const noLostOrderMutants: readonly Mutant[] = [
     test: { path: 'libs/client/src/reserve/reserve.spec.ts', name: 'after a lost response uses the same key' },
   },
   {
+    name: 'client-repeats-paid-order',
+    guard: 'a press from before a payment does not order the same items again',
+    file: 'libs/client/src/reserve/reserve.ts',
+    find: 'terminal && !isPaidSince',
+    replace: 'terminal',
+    test: { path: 'libs/client/src/reserve/reserve.spec.ts', name: 'paid after it, in another tab' },
+  },
+  {
     name: 'client-drops-uncertain-key',
     guard: 'the client drops a key only after a proof that it holds no units',
     file: 'libs/client/src/reserve/reserve.ts',

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { browserTabs, type Tabs } from '../browser/tabs.js';
 import type { ClientOptions } from '../client.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
 import { reserve } from './reserve.js';
@@ -10,8 +11,8 @@ const lost = (): never => {
   throw new TypeError('fetch failed');
 };
 
-/** A buyer whose reservations are answered in this order. Reservations are open unless `over` names them. */
-function buyer(responses: (() => unknown)[], options: ClientOptions & { over?: string[] } = {}) {
+/** A buyer whose reservations are answered in this order. Reservations are open unless `over` names them, and `end` says how they ended. */
+function buyer(responses: (() => unknown)[], options: ClientOptions & { over?: string[]; end?: object } = {}) {
   const stored = new Map<string, string>();
   const storage = {
     getItem: (name: string) => stored.get(name) ?? null,
@@ -19,8 +20,9 @@ function buyer(responses: (() => unknown)[], options: ClientOptions & { over?: s
     removeItem: (name: string) => void stored.delete(name),
   };
   const respond = ({ path }: Sent): unknown => {
-    if (path.endsWith('/entry-token')) return { token: 't' };
-    if (path.startsWith('/v1/reservations/')) return { terminal: options.over?.includes(path.slice(17)) ?? false };
+    if (path.endsWith('/entry-token')) return { token: 't', now: '2030-01-01T10:00:00Z' };
+    if (path.startsWith('/v1/reservations/'))
+      return { terminal: options.over?.includes(path.slice(17)) ?? false, ...options.end };
     return responses.shift()!();
   };
   const { client, sent } = scriptedClient(respond, { storage, patienceMs: 0, ...options });
@@ -114,6 +116,30 @@ describe('a press', () => {
     const bob = buyer([lost, accepted('R1'), accepted('R2')], { over: ['R1'] });
     await bob.press();
     expect(await bob.press()).toMatchObject({ value: { reservationId: 'R2' } });
+  });
+
+  describe.each([
+    ['paid before it', 'PAID', '09:59', 'R2'],
+    ['paid after it, in another tab', 'PAID', '10:05', 'R1'],
+    ['released after it', 'RELEASED', '10:05', 'R2'],
+  ])('for an order that is %s', (_, state, time, reservationId) => {
+    const ended = { over: ['R1'], end: { state, updatedAt: `2030-01-01T${time}:00Z` } };
+
+    it.each([
+      ['arrived', []],
+      ['was lost', [lost]],
+    ])(`returns ${reservationId} if the first response %s`, async (_name, first) => {
+      const ann = buyer([...first, accepted('R1'), accepted('R2')], ended);
+      await ann.press();
+      expect(await ann.press()).toMatchObject({ value: { reservationId } });
+    });
+
+    it(`returns ${reservationId} if another tab drops the attempt while the press waits for its lock`, async () => {
+      const tabs: Tabs = { ...browserTabs(), alone: (_name, work) => (ann.stored.clear(), work()) };
+      const ann = buyer([accepted('R1'), accepted('R2')], { ...ended, tabs });
+      await ann.press();
+      expect(await ann.press()).toMatchObject({ value: { reservationId } });
+    });
   });
 
   it('after a lost response and with another quantity, returns the reservation of the first attempt', async () => {

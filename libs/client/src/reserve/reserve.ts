@@ -28,6 +28,8 @@ const proofs: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
 const tokensMax = 3;
 /** The pause before another try if the gateway does not know yet that the number is called, but the page does. */
 const callAgainMs = 1_000;
+/** The client may be this much behind the platform's clock. A program that pays and reserves again at once must get a new order. */
+const clockErrorMs = 1_000;
 
 /** The result if the waiting is ended before the buyer has a number. */
 export const notWanted: Result<Accepted> = {
@@ -68,16 +70,16 @@ export async function reserve(
   options: ReserveOptions = {},
 ): Promise<Result<Accepted>> {
   const withTotal = acceptTotal(client, saleId, items, options);
+  const pressedAtMs = client.clock.isKnown ? client.clock.now() : Infinity;
   const account = await client.account();
   if (account === null) return noLogin;
   const name = attemptName(account, saleId, items);
   const presses = pressesOf(client);
   const earlier = presses.get(name);
   if (earlier && !earlier.signal?.aborted) return earlier.result;
+  const target = { saleId, account, withTotal, pressedAtMs, atPress: readAttempt(client, name) };
   // A click in another tab waits here for the result of this one, and then finds the result in the storage.
-  const result = client.tabs.alone(name, () =>
-    reserveOnce(client, { saleId, account, withTotal }, items, options),
-  ) as Press['result'];
+  const result = client.tabs.alone(name, () => reserveOnce(client, target, items, options)) as Press['result'];
   const press = { result, signal: options.signal };
   presses.set(name, press);
   return result.finally(() => presses.get(name) === press && presses.delete(name));
@@ -88,6 +90,10 @@ interface Target {
   saleId: string;
   account: string;
   withTotal: WithTotal;
+  /** By the platform's clock. Infinity if the client does not know that clock. */
+  pressedAtMs: number;
+  /** The stored attempt at that time. While this tab is frozen, another one may pay for its order and drop it. */
+  atPress: Attempt | null;
 }
 
 async function reserveOnce(
@@ -97,9 +103,10 @@ async function reserveOnce(
   options: ReserveOptions,
 ): Promise<Result<Accepted>> {
   const name = attemptName(target.account, target.saleId, items);
-  const stored = readAttempt(client, name);
+  const { pressedAtMs, atPress } = target;
+  const stored = readAttempt(client, name) ?? (atPress?.accepted ? atPress : null);
   if (stored?.accepted) {
-    const over = await isOver(client, stored.accepted);
+    const over = await isOver(client, stored.accepted, pressedAtMs + clockErrorMs);
     if (!over.ok) return over;
     // With other quantities, the buyer wants more. With the same ones, it may be an impatient second press.
     if (!over.value && isSame(stored.requested[0], items)) return { ok: true, value: stored.accepted };
@@ -115,7 +122,7 @@ async function reserveOnce(
   }
   writeAttempt(client, name, { ...attempt, accepted: result.value });
   if (!pending) return result;
-  const over = await isOver(client, result.value);
+  const over = await isOver(client, result.value, pressedAtMs);
   // The earlier attempt had succeeded, and its order is over. So this click asks for a new order.
   return over.ok && over.value ? reserveOnce(client, target, items, options) : result;
 }
@@ -203,8 +210,13 @@ async function send(
   return { result, mayHold };
 }
 
-async function isOver(client: Client, { reservationId }: Accepted): Promise<Result<boolean>> {
+/** An order that was paid only after the press is not over for that press, or a double tap in a frozen tab would order twice. */
+async function isOver(client: Client, { reservationId }: Accepted, pressedAtMs: number): Promise<Result<boolean>> {
   const response = await retry(client, () => getReservation(client, reservationId));
-  if (response.ok) return { ok: true, value: response.value.terminal };
+  if (response.ok) {
+    const { terminal, state, updatedAt } = response.value;
+    const isPaidSince = state !== 'RELEASED' && Date.parse(updatedAt) > pressedAtMs;
+    return { ok: true, value: terminal && !isPaidSince };
+  }
   return response.code === 'NOT_FOUND' ? { ok: true, value: true } : response;
 }
