@@ -94,6 +94,24 @@ describe('the address form', () => {
     expect([await page.getByRole('button', { name: 'Pay now' }).count(), writes()]).toEqual([0, []]);
   });
 
+  it('asks for the address without the refusal of an earlier press', async () => {
+    const page = await open(withRecipient('ORDERED', { reserve: () => ({ code: 'BUYER_BLOCKED' }) }), ['DE']);
+    await page.getByRole('button', { name: /^Buy/ }).first().click();
+    await page.locator('[role=alert].fault').waitFor();
+    await pay(page);
+    await page.getByText('Enter your delivery address before you pay.').waitFor();
+    expect(await page.locator('.reservation .due .fault').allTextContents()).toEqual([]);
+  });
+
+  it('gives way to the address with which the buyer has paid in another tab', async () => {
+    const made = withRecipient('ORDERED');
+    const page = await open(made, ['DE']);
+    made.recipient = { name: 'Ann', lines: ['Ring 1'], postalCode: '01067', city: 'Dresden', country: 'DE' };
+    Object.assign(made.reservations[0]!, { state: 'PAID', terminal: true, version: 9 });
+    await page.getByText('01067 Dresden').waitFor();
+    await eventually(async () => expect(await page.getByText('We still need your address').count()).toBe(0));
+  });
+
   it('lets a buyer who has paid cancel the order instead', async () => {
     const made = withRecipient('PAID');
     const { id, items } = made.reservations[0]!;

@@ -52,6 +52,11 @@ export function RecipientCard(props: Props): JSX.Element | null {
   };
   useEffect(() => void load(true), [client, orderId]);
   useEffect(() => void (stored && onStored?.(stored)), [stored]);
+  // A buyer who has paid in another tab has probably given the recipient there.
+  useEffect(() => {
+    if (!isPaid || stored?.recipient !== null) return;
+    void getRecipient(client, orderId).then((found) => found.ok && found.value.recipient && setStored(found.value));
+  }, [isPaid]);
 
   const isGiven = Boolean(stored?.recipient) && !isChanging;
   if (last && !stored?.recipient && stored?.mayChange === false) return null;

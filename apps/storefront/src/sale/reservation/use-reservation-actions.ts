@@ -39,6 +39,8 @@ export function useReservationActions(
     const reservation = view.reservations.find(({ id }) => id === reservationId);
     if (action === 'pay' && isPaidInShop) return reservation && emit('ordered', reservation);
     const pay = async (): Promise<void> => {
+      // Not before the address is there: until its own request, the press would show the refusal of an earlier one.
+      setPress({ of: reservationId, action });
       const payment = await openProvider((request) => session.pay(reservationId, request), {
         orderId: reservationId,
         gateway: logins.client.url,
@@ -49,9 +51,9 @@ export function useReservationActions(
       setWaitingId(reservationId);
       if (isShopLogin(logins)) logins.ask();
     };
+    if (action === 'pay') return payWhenShown(reservationId, () => void pay());
     setPress({ of: reservationId, action });
-    if (action === 'cancel') await session.cancel(reservationId);
-    else payWhenShown(reservationId, () => void pay());
+    await session.cancel(reservationId);
   };
   // Only the account that has reserved gets this reservation from the platform.
   const waiting = logins.isLoggedIn ? view.reservations.find(({ id }) => id === waitingId) : undefined;
