@@ -53,9 +53,9 @@ export const disturbances = {
   },
   'the token expires': async (visit) => {
     const show = await visit.phone.hide(true);
+    // The element gets a new token from its shop. It offers the login only if that one is soon refused too.
+    visit.mayNeedLogin ||= visit.shop.setting.page === 'storefront' || visit.phone.network.hasExpiredTokens;
     visit.phone.network.expireTokens();
-    // The element gets a new token from its shop.
-    visit.mayNeedLogin ||= visit.shop.setting.page === 'storefront';
     // A token of the same second would be the same token.
     await sleep(1_000);
     await show();

@@ -34,6 +34,10 @@ export class Network {
     return this.unanswered.size > 0;
   }
 
+  get hasExpiredTokens(): boolean {
+    return this.tokens.expired.size > 0;
+  }
+
   /** @returns the proxy's address */
   async start(): Promise<string> {
     await once(this.server.listen(0, '127.0.0.1'), 'listening');
