@@ -25,6 +25,8 @@ export const togetherInLane: BatcherOptions = {
   gathers: true,
   paceMs: (tookMs) => pauseBetweenBatchesMs(50, tookMs),
 };
+/** Less than half of the pool. A sale with many lanes would otherwise take all connections, for a few webhooks each. */
+const fewLanesOfSale: BatcherOptions = { sizeMax: 1, batchesInFlightMax: 4 };
 const togetherFound: BatcherOptions = { sizeMax: 256, batchesInFlightMax: 2, gathers: true, paceMs: () => 25 };
 const isAlarming = (outcome: WebhookOutcome): boolean =>
   outcome === 'report' || (outcome in earlyOutcomes && earlyOutcomes[outcome as EarlyOutcome].action === 'report');
@@ -35,8 +37,12 @@ export class PaymentWebhookHandler {
   private readonly log = createLogger('payment');
   private readonly finder = new Batcher((paymentIds: string[]) => this.payments.findAll(paymentIds), togetherFound);
   private readonly lanes = new Batchers<LaneKey, PaymentWebhook, WebhookOutcome>(
-    ([saleId, lane], all) => this.laneHandler.handle(saleId, lane, all),
+    ([saleId, lane], all) => this.sales.request([saleId], () => this.laneHandler.handle(saleId, lane, all)),
     togetherInLane,
+  );
+  private readonly sales = new Batchers<[saleId: string], () => Promise<WebhookOutcome[]>, WebhookOutcome[]>(
+    (_sale, transactions) => Promise.all(transactions.map((run) => run())),
+    fewLanesOfSale,
   );
 
   constructor(
