@@ -104,7 +104,8 @@ export const paymentOrderOf = (row: PaymentRow): PaymentOrder => ({
  */
 const paymentsOfOrders = `unnest($1::text[], $2::text[]) AS w (sale_id, rid)
         JOIN LATERAL (SELECT * FROM payment WHERE sale_id = w.sale_id AND rid = w.rid OFFSET 0) AS p ON true`;
-const paymentsWithOrders = `unnest($1::text[]) AS w (payment_id) JOIN LATERAL (SELECT * FROM payment WHERE payment_id = w.payment_id OFFSET 0) AS p ON true
+const paymentsWithOrders = `unnest(${hiddenLengthSql('$1::text[]')}) AS w (payment_id)
+        JOIN LATERAL (SELECT * FROM payment WHERE payment_id = w.payment_id OFFSET 0) AS p ON true
         JOIN LATERAL (SELECT * FROM orders WHERE sale_id = p.sale_id AND rid = p.rid OFFSET 0) AS o ON true`;
 
 @Injectable()

@@ -8,6 +8,7 @@ import {
 import { Batcher, Database, stateIs, stateIsAny, type Transaction, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chargeColumn } from '../../common/charges-sql.js';
+import { hiddenLengthSql } from '../../common/hidden-length-sql.js';
 import { OrderAnnouncer } from './order-announcer.js';
 import {
   orderColumns,
@@ -72,7 +73,7 @@ export class OrderStore {
   async lockAll(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
     return tx.query<OrderRow>({
       name: 'orders-lock',
-      text: `SELECT ${orderColumns} FROM ${eachOf('$2', 'FOR UPDATE')} AS o ON true`,
+      text: `SELECT ${orderColumns} FROM ${eachOf(hiddenLengthSql('$2::text[]'), 'FOR UPDATE')} AS o ON true`,
       values: [saleId, texts(inOrder(rids))],
     });
   }
@@ -81,7 +82,7 @@ export class OrderStore {
   async lockToPay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderToPay[]> {
     return tx.query<OrderToPay>({
       name: 'orders-lock-to-pay',
-      text: `SELECT ${orderToPayColumns} FROM ${eachOf('$2', 'FOR UPDATE')} AS o ON true`,
+      text: `SELECT ${orderToPayColumns} FROM ${eachOf(hiddenLengthSql('$2::text[]'), 'FOR UPDATE')} AS o ON true`,
       values: [saleId, texts(inOrder(rids))],
     });
   }
