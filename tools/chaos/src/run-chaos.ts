@@ -199,7 +199,7 @@ class Run {
       const { operations, nemesis } = this;
       const seconds = Math.round((Date.now() - this.startedAtMs) / 1_000);
       this.options.note(
-        `${seconds} s · fault ${nemesis.struck.length + 1} of ${this.schedule.steps.length} · ${nemesis.now} · ${operations.total()} operations, ${operations.total('unknown')} unknown · ${this.main.sold.length} sold`,
+        `${seconds} s · ${nemesis.struck.length} of ${this.schedule.steps.length} faults done · ${nemesis.now} · ${operations.total()} operations, ${operations.total('unknown')} unknown · ${this.main.sold.length} sold`,
       );
     }
   }
