@@ -13,7 +13,7 @@ export const storage: Comparison = {
   operation: 'paid order',
   subjects: ['floodgate'],
   figures: 'bytes per order',
-  targets: [atMost('bytes per paid order', extraOf('floodgate', total), { must: 2_230, stretch: 1_900 })],
+  targets: [atMost('bytes per paid order', extraOf('floodgate', total), { must: 2_200, stretch: 1_900 })],
   async measure({ floodgate }, _name, { signal }) {
     const used = startMeter(floodgate.roots);
     const grown = await floodgate.storePaid(orders, signal);
