@@ -1,5 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
+const reserver = 'apps/seckill/src/reserve/place-reserver.int-spec.ts';
 const simulation = { path: 'test/integration/waiting-line/places-decide.int-spec.ts', name: 'in the simulated sale' };
 
 /** The waiting line and the waitlist serve buyers in their order, and an export proves it. */
@@ -10,7 +11,7 @@ export const fairLineMutants: readonly Mutant[] = [
     file: 'apps/seckill/src/waiting-line/claims/claims.ts',
     find: '+ quantity <= item.available) continue',
     replace: '+ quantity <= Infinity) continue',
-    test: simulation,
+    test: { path: reserver, name: 'a number waits while lower ones could take its units' },
   },
   {
     name: 'line-late-buyer-first',
@@ -18,7 +19,7 @@ export const fairLineMutants: readonly Mutant[] = [
     file: 'apps/seckill/src/waiting-line/claims/claim.lua',
     find: 'math.max(number, servedTo, decidingTo), now',
     replace: 'number, joinedAt',
-    test: simulation,
+    test: { path: 'apps/seckill/src/waiting-line/claims/claim.store.int-spec.ts', name: 'leaves the last unit' },
   },
   {
     name: 'line-refusal-uses-place',
@@ -50,7 +51,7 @@ export const fairLineMutants: readonly Mutant[] = [
     file: 'apps/seckill/src/waiting-line/claims/claim.lua',
     find: 'if number > 0 and isUsed(pseudonym, number, hasReserved) then number = 0 end',
     replace: '',
-    test: simulation,
+    test: { path: reserver, name: 'a place is used once' },
   },
   {
     name: 'early-turns',
