@@ -20,12 +20,12 @@ export interface Step {
   readonly sharesServers: boolean;
 }
 
-const walks = { count: 100, secondsEach: 6 };
-const pageWalks = { count: 200, secondsEach: 6 };
+const walks = { count: 100, secondsEach: 5 };
+const pageWalks = { count: 200, secondsEach: 3.5 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
 /** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
-const secondsOfChaos = 950;
+const secondsOfChaos = 660;
 const secondsOfTests = 2_000;
 const secondsPerMutant = { unit: 1.2, integration: 3, platform: 30 };
 
