@@ -67,6 +67,16 @@ describe('the ports of a platform', () => {
     }
   });
 
+  it('differ from each other, although no server listens yet', async () => {
+    const kept = keptPorts(dir);
+    try {
+      const chosen = await kept.of('gateway');
+      expect(await kept.of('order', chosen)).not.toBe(chosen);
+    } finally {
+      await kept.release();
+    }
+  });
+
   it('differ from a port that a test has chosen, and whose server does not listen yet', async () => {
     const chosen = await freePort();
     expect(await ports().of('gateway', chosen)).not.toBe(chosen);

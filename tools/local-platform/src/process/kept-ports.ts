@@ -37,7 +37,7 @@ export class KeptPorts {
   async of(server: string, preferred?: number): Promise<number> {
     const first = this.ports[server] ?? preferred;
     let port = first ?? randomPort();
-    while (!(await this.claim(port)) || !(await isFree(port))) port = randomPort();
+    while (!(await this.claim(port)) || !(await isFree(port)) || this.isOfAnother(server, port)) port = randomPort();
     if (first !== undefined && port !== first)
       this.note(`port ${first} is in use by another program: ${server} uses ${port} from now on`);
     if (this.ports[server] !== port) {
@@ -52,6 +52,11 @@ export class KeptPorts {
     const sockets = [...(this.claims?.values() ?? [])];
     this.claims = null;
     await Promise.all(sockets.map((socket) => socket[Symbol.asyncDispose]()));
+  }
+
+  /** The claims keep only other platforms away, and a server of this one may not listen yet. */
+  private isOfAnother(server: string, port: number): boolean {
+    return Object.entries(this.ports).some(([name, kept]) => kept === port && name !== server);
   }
 
   private async claim(port: number): Promise<boolean> {
