@@ -84,91 +84,91 @@ const untilAborted = (signal: AbortSignal): Promise<void> =>
 
 class Watch implements LineWatch {
   place: Place | null = null;
-  private readonly subscribers = new Set<(place: Place | null) => void>();
-  private looking: Promise<void> | null = null;
+  readonly #subscribers = new Set<(place: Place | null) => void>();
+  #looking: Promise<void> | null = null;
   /** Whether the page waits for its number. */
-  private isJoining = false;
+  #isJoining = false;
   /** The line as it was read last. */
-  private line: SaleLine | null = null;
-  private readonly timers: (() => void)[] = [];
-  private stopWake = (): void => {};
+  #line: SaleLine | null = null;
+  readonly #timers: (() => void)[] = [];
+  #stopWake = (): void => {};
 
   constructor(
     private readonly client: Client,
     private readonly saleId: string,
   ) {}
 
-  subscribe(callback: (place: Place | null) => void): () => void {
+  readonly subscribe = (callback: (place: Place | null) => void): (() => void) => {
     const own = (place: Place | null): void => callback(place);
-    this.subscribers.add(own);
-    if (this.subscribers.size === 1) {
+    this.#subscribers.add(own);
+    if (this.#subscribers.size === 1) {
       // While a phone sleeps, timers stand still, and the buyer's number may be called.
-      this.stopWake = onWake(() => void this.look());
+      this.#stopWake = onWake(() => void this.look());
       void this.look();
     }
     return () => {
-      if (!this.subscribers.delete(own) || this.subscribers.size > 0) return;
-      this.stopTimers();
-      this.stopWake();
+      if (!this.#subscribers.delete(own) || this.#subscribers.size > 0) return;
+      this.#stopTimers();
+      this.#stopWake();
     };
-  }
+  };
 
-  look(): Promise<void> {
-    this.looking ??= this.lookOnce().finally(() => (this.looking = null));
-    return this.looking;
-  }
+  readonly look = (): Promise<void> => {
+    this.#looking ??= this.#lookOnce().finally(() => (this.#looking = null));
+    return this.#looking;
+  };
 
-  private async lookOnce(): Promise<void> {
-    this.stopTimers();
-    const mine = await this.entrySoon();
-    if (mine === null) return this.lookWithoutNumber(0);
-    if (!mine.ok && isTemporary(mine)) return this.lookWithoutNumber(Math.max(retryMs, mine.retryAfterMs ?? 0));
-    if (!mine.ok || !mine.value.line) return this.set(null);
+  async #lookOnce(): Promise<void> {
+    this.#stopTimers();
+    const mine = await this.#entrySoon();
+    if (mine === null) return this.#lookWithoutNumber(0);
+    if (!mine.ok && isTemporary(mine)) return this.#lookWithoutNumber(Math.max(retryMs, mine.retryAfterMs ?? 0));
+    if (!mine.ok || !mine.value.line) return this.#set(null);
     const line = await getLine(this.client, this.saleId);
-    if (!line.ok) return this.plan(Math.max(spread(retryMs), line.retryAfterMs ?? 0));
-    this.show(line.value, await this.numberIn(mine.value, line.value));
-    this.plan(0);
+    if (!line.ok) return this.#plan(Math.max(spread(retryMs), line.retryAfterMs ?? 0));
+    this.#show(line.value, await this.#numberIn(mine.value, line.value));
+    this.#plan(0);
   }
 
   /** The line begins to move at the opening. The clock shows that, so that the pages need not all poll in that second. */
-  private show(line: SaleLine, number: number | null): void {
+  #show(line: SaleLine, number: number | null): void {
     const { clock } = this.client;
     const opensAtMs = Date.parse(line.opensAt);
     const hasOpened = line.state === 'drawn' && clock.isKnown && clock.now() >= opensAtMs;
-    this.line = hasOpened ? { ...line, state: 'calling' } : line;
-    this.set(placeOf(this.line, number, this.place?.state));
-    if (this.line.state === 'drawn') this.at(opensAtMs, () => clock.isKnown && this.show(line, number));
+    this.#line = hasOpened ? { ...line, state: 'calling' } : line;
+    this.#set(placeOf(this.#line, number, this.place?.state));
+    if (this.#line.state === 'drawn') this.#at(opensAtMs, () => clock.isKnown && this.#show(line, number));
   }
 
   /** The account's entry, or null if it takes long. Then the line is read again as soon as there is one. */
-  private async entrySoon(): Promise<Result<HeldEntryToken> | null> {
+  async #entrySoon(): Promise<Result<HeldEntryToken> | null> {
     const joining = entry(this.client, this.saleId);
     const mine = await soon(joining);
-    if (mine === null && !this.isJoining) {
-      this.isJoining = true;
+    if (mine === null && !this.#isJoining) {
+      this.#isJoining = true;
       void joining.then(async () => {
-        this.isJoining = false;
+        this.#isJoining = false;
         // A look that is under way began without the number.
-        await this.looking;
-        if (this.subscribers.size > 0) void this.look();
+        await this.#looking;
+        if (this.#subscribers.size > 0) void this.look();
       });
     }
     return mine;
   }
 
   /** Shows the end of the line to a buyer who has no number yet. @param againMs when to ask for one; 0 if the page asks already */
-  private async lookWithoutNumber(againMs: number): Promise<void> {
+  async #lookWithoutNumber(againMs: number): Promise<void> {
     const line = await getLine(this.client, this.saleId);
     if (line.ok) {
-      this.line = line.value;
-      this.set(placeOfNewcomer(line.value));
+      this.#line = line.value;
+      this.#set(placeOfNewcomer(line.value));
     }
-    if (againMs) this.afterSync((nowMs) => this.at(nowMs + againMs, () => void this.look()));
-    else this.plan(retryMs);
+    if (againMs) this.#afterSync((nowMs) => this.#at(nowMs + againMs, () => void this.look()));
+    else this.#plan(retryMs);
   }
 
   /** Returns the buyer's number. Pages that cannot compute it ask the gateway, spread over some seconds. */
-  private async numberIn(mine: HeldEntryToken, line: SaleLine): Promise<number | null> {
+  async #numberIn(mine: HeldEntryToken, line: SaleLine): Promise<number | null> {
     const number = await numberOf(mine.line!, line);
     if (number !== null || !line.draw) return number;
     await pause(Math.random() * retryMs);
@@ -176,20 +176,21 @@ class Watch implements LineWatch {
     return again.ok ? (again.value.line?.number ?? null) : null;
   }
 
-  private set(place: Place | null): void {
+  #set(place: Place | null): void {
     if (place === null && this.place === null) return;
     this.place = place;
-    for (const callback of this.subscribers) callback(place);
+    for (const callback of this.#subscribers) callback(place);
   }
 
   /** Plans the next poll. A hidden page makes only those that the buyer's turn needs. @param leastMs after a failure */
-  private plan(leastMs: number): void {
-    this.afterSync((nowMs) => {
-      const { place, line } = this;
+  #plan(leastMs: number): void {
+    this.#afterSync((nowMs) => {
+      const { place } = this;
+      const line = this.#line;
       const after = (pace: Pick<SaleLine, 'lookAgainMs'>, callback: () => void): void => {
         const pauseMs =
           place && line ? nextLineLookMs(place, { ...line, ...pace }, nowMs) : spread(pace.lookAgainMs ?? 0);
-        if (pauseMs !== null) this.at(nowMs + Math.max(leastMs, pauseMs), callback);
+        if (pauseMs !== null) this.#at(nowMs + Math.max(leastMs, pauseMs), callback);
       };
       const look = (): void => void this.look();
       // Until the page has read the line, it cannot know how near the turn is.
@@ -198,16 +199,16 @@ class Watch implements LineWatch {
   }
 
   /** Times of the device's clock would be wrong once the platform's time is known. */
-  private afterSync(callback: (nowMs: number) => void): void {
-    this.at(0, () => callback(this.client.clock.now()));
+  #afterSync(callback: (nowMs: number) => void): void {
+    this.#at(0, () => callback(this.client.clock.now()));
   }
 
-  private at(timeMs: number, callback: () => void): void {
-    if (this.subscribers.size > 0) this.timers.push(this.client.clock.at(timeMs, callback));
+  #at(timeMs: number, callback: () => void): void {
+    if (this.#subscribers.size > 0) this.#timers.push(this.client.clock.at(timeMs, callback));
   }
 
-  private stopTimers(): void {
-    for (const stop of this.timers.splice(0)) stop();
+  #stopTimers(): void {
+    for (const stop of this.#timers.splice(0)) stop();
   }
 }
 
