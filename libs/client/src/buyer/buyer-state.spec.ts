@@ -146,6 +146,16 @@ describe("a buyer's state, in any sale", () => {
     expect(namesWhere(hasRequest)).toEqual(['price-changed', 'size-gone', 'will-reserve']);
   });
 
+  it('has no place in the line beside a reservation, which another tab may have made with that place', () => {
+    const withPlace = ({ state }: Case) => state.place && 'reservation' in state;
+    expect(namesWhere(withPlace)).toEqual([]);
+  });
+
+  it('has the place again when a buyer who has paid asks for more', () => {
+    const hasPaid = ({ state, reservations }: Case) => state.place && reservations[0]?.state === 'PAID';
+    expect(namesWhere(hasPaid)).toContain('will-reserve');
+  });
+
   it('never tells a winner, or a guest who is back from paying, that everything is gone', () => {
     expect(namesWhere(({ isLoggedIn, returnedOrder }) => !isLoggedIn && returnedOrder)).toEqual(['returned']);
     const ofWinners = namesWhere(({ reservations }) => reservations.some(({ state }) => state !== 'RELEASED'));
