@@ -8,8 +8,11 @@ import { signalIfRunning } from '@floodgate/local-platform/process/owned-process
 import { jestEnvironment } from '../commands/jest-run.js';
 import type { TestReport } from './mutant.js';
 
-/** Jest never frees the modules of a finished test file, so a process that has grown to this size is replaced. */
-const memoryMaxBytes = 1.2e9;
+/**
+ * Jest never frees the modules of a finished test file, so a process that has grown to this size is replaced. In a larger one, garbage
+ * collection stops the tested service for over a second, and its requests can time out.
+ */
+const memoryMaxBytes = 0.75e9;
 
 /**
  * A process that runs one test file after another, also if the sources change between them. A new process needs about ten
