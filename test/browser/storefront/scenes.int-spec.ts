@@ -123,9 +123,10 @@ describe('the pages of the storefront', () => {
     expect(await codes.locator('h3, p, code').allTextContents()).toEqual(texts);
   });
 
-  it('what a buyer has reserved comes before the place in the waiting line', async () => {
+  it('what a buyer has reserved comes before the place of a further request', async () => {
     const page = await open(scenes['reserved-in-line']!());
     const topOf = async (text: string): Promise<number> => (await page.getByText(text).first().boundingBox())!.y;
+    await page.getByRole('button', { name: 'Reserve at my turn: Wall clock' }).click();
     await page.getByText('Your place').waitFor();
     expect(await topOf('Reserved for you')).toBeLessThan(await topOf('Your place'));
   });

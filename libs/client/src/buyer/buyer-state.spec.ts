@@ -146,14 +146,10 @@ describe("a buyer's state, in any sale", () => {
     expect(namesWhere(hasRequest)).toEqual(['price-changed', 'size-gone', 'will-reserve']);
   });
 
-  it('has no place in the line beside a reservation, which another tab may have made with that place', () => {
-    const withPlace = ({ state }: Case) => state.place && 'reservation' in state;
-    expect(namesWhere(withPlace)).toEqual([]);
-  });
-
-  it('has the place again when a buyer who has paid asks for more', () => {
-    const hasPaid = ({ state, reservations }: Case) => state.place && reservations[0]?.state === 'PAID';
-    expect(namesWhere(hasPaid)).toContain('will-reserve');
+  it('has a place in the line beside a reservation only if the buyer has asked for more', () => {
+    const hasBoth = ({ state }: Case) => state.place && 'reservation' in state;
+    expect(namesWhere((made) => hasBoth(made) && !made.choice?.isAsked)).toEqual([]);
+    expect(namesWhere(hasBoth)).toContain('to-pay');
   });
 
   it('never tells a winner, or a guest who is back from paying, that everything is gone', () => {

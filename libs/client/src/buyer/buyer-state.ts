@@ -180,9 +180,10 @@ function actionIn(situation: Situation, { sale, phase, canReserve }: Known): Buy
   }
 }
 
-/** A reservation uses up the place. If another tab has made it, this one may not have seen the call yet. */
 function placeIn(situation: Situation, known: Known): Place | null {
-  if ('reservation' in situation || situation.name === 'on-waitlist') return null;
+  // A reservation uses up the place. If another tab has made it, this one may not have seen the call yet.
+  const isServed = 'reservation' in situation && !known.choice?.isAsked;
+  if (isServed || situation.name === 'on-waitlist') return null;
   const isWaiting = isAhead(known.place) && known.phase !== 'ended' && mayBuyMore(known);
   return isWaiting ? known.place : null;
 }
