@@ -22,7 +22,7 @@ export class MyReservations {
   readonly #follows = new Map<string, () => void>();
   readonly #tabs: TabChannel;
   readonly #payments: PaymentWatch;
-  readonly #reloads = reloadsOf(() => void this.load());
+  readonly #reloads = reloadsOf((failures) => void this.load(failures));
   #account: string | null = null;
   #listed: Listed;
   #stopped = new AbortController();
@@ -37,8 +37,8 @@ export class MyReservations {
     this.#payments = watchPayments(client, this.#changed);
   }
 
-  /** Loads the reservations of the account that is logged in. */
-  async load(): Promise<void> {
+  /** Loads the reservations of the account that is logged in. @param failures those before this retry */
+  async load(failures = 0): Promise<void> {
     const account = await this.client.account();
     if (account !== this.#account) {
       this.#forget();
@@ -50,7 +50,7 @@ export class MyReservations {
     const response = await listMyReservations(this.client, this.saleId);
     if (signal.aborted) return;
     this.onRefusal('reservations', response.ok ? null : response);
-    this.#reloads.after(response);
+    this.#reloads.after(response, failures);
     if (!response.ok) return;
     await lookAtPayments(this.#payments, response.value.items);
     if (signal.aborted) return;

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { connectedTabs } from '../testing/connected-tabs.js';
+import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
 import { saleText } from '../texts/built-in.js';
 import type { Reservation } from '../types.js';
@@ -43,7 +44,10 @@ describe("a sale's session", () => {
     cached = null;
     once = null;
   });
-  afterEach(() => void jest.useRealTimers());
+  afterEach(() => {
+    jest.useRealTimers();
+    removeFakePage();
+  });
 
   const queued = (id: string) => ({
     id,
@@ -309,6 +313,26 @@ describe("a sale's session", () => {
     offline = false;
     await after(10_000);
     expect(session.view.outdated).toBeNull();
+    session.close();
+  });
+
+  it.each([
+    ['the sale', '/stock', false],
+    ['the reservations', '/reservations', true],
+  ])('asks again soon if the first request for %s after a time without network fails', async (_, end, hasSale) => {
+    const page = fakePage();
+    reservations['ann'] = [{ ...queued('R1'), state: 'ORDERED' }];
+    offline = !hasSale;
+    const session = open();
+    const stopCutting = session.subscribe(() => void (offline = true));
+    await after(minute);
+    expect([session.view.sale !== null, states(session)]).toEqual([hasSale, []]);
+    stopCutting();
+    offline = false;
+    once = { end, answer: () => problem(503, 'OVERLOADED') };
+    page.dispatchEvent(new Event('online'));
+    await after(hasSale ? 1_000 : 3_000);
+    expect([once, states(session), session.view.outdated]).toEqual([null, ['ORDERED'], null]);
     session.close();
   });
 

@@ -208,6 +208,7 @@ class Session implements SaleSession {
 
   /** Looks once when the page is shown again. A buyer who still waits for the turn has reserved nothing meanwhile. */
   async #wake(): Promise<void> {
+    this.#failedLoads = 0;
     const looks = Promise.all([this.#look(), this.#lookAtLine()]);
     // The time to pay runs, so a reservation does not wait for the stock.
     if (this.view.reservations.length === 0 && !this.#failures.has('reservations')) await looks;

@@ -3,6 +3,7 @@ import { drawnNumber } from '@floodgate/contracts';
 import { reserve } from '../reserve/reserve.js';
 import { openSale, type SaleSession } from '../session/sale-session.js';
 import { connectedTabs } from '../testing/connected-tabs.js';
+import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { draw, key, lineAt } from '../testing/waiting-line-sample.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
 import { saleText } from '../index.js';
@@ -43,8 +44,7 @@ describe('a buyer in the line', () => {
   afterEach(() => {
     sessions.splice(0).forEach((session) => session.close());
     jest.useRealTimers();
-    for (const name of ['document', 'addEventListener', 'removeEventListener'])
-      Reflect.deleteProperty(globalThis, name);
+    removeFakePage();
   });
 
   function gateway({ path, method, body, account }: Sent): unknown {
@@ -344,8 +344,7 @@ describe('a buyer in the line', () => {
   });
 
   it('on a hidden page, reads only the line, seldom, and looks once when the page is shown', async () => {
-    const page = Object.assign(new EventTarget(), { visibilityState: 'visible' });
-    Object.assign(globalThis, { document: page, addEventListener: () => {}, removeEventListener: () => {} });
+    const page = fakePage();
     lookAgainMs = 1_200;
     number = 20_000;
     const session = open();
