@@ -29,7 +29,7 @@ import { PayButton } from './order-pay-button.js';
 import type { SaleDescription } from './order-sales.js';
 import { OrderedUnits } from '../sale/reservation/ordered-units.js';
 import { linkTo } from './route.js';
-import { isFinal, pauseAfter, pollList } from './poll-list.js';
+import { isFinal, pollList } from './poll-list.js';
 
 interface Props {
   order: Order;
@@ -161,12 +161,11 @@ function usePaymentOf(
   const isConfirming = progress === 'confirming';
   useEffect(() => {
     if (!isOpen) return;
-    let failures = 0;
     return pollList(async () => {
       const response = await checkPayment(client, id);
       setProgress((known) => (response.ok ? response.value : (known ?? null)));
       if (isConfirming) onChanged();
-      if (!response.ok && !isFinal(response)) return pauseAfter(++failures, response);
+      if (!response.ok && !isFinal(response)) return response;
       return isConfirming ? confirmAgainMs : lookAtOrdersMs;
     });
   }, [client, id, isOpen, isConfirming]);

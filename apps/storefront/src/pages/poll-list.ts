@@ -3,21 +3,27 @@ import type { Refusal, Result } from '@floodgate/client';
 /**
  * Calls `look` now, and again after each pause that it returns, with up to a half added at random. A hidden page waits, and looks when
  * it is shown again or the network returns.
+ * @param look returns the pause, or the refusal of a request that should be repeated soon
  * @returns stop
  */
-export function pollList(look: (signal: AbortSignal) => Promise<number>): () => void {
+export function pollList(look: (signal: AbortSignal) => Promise<number | Refusal>): () => void {
   const stopped = new AbortController();
   const { signal } = stopped;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const run = async (): Promise<void> => {
-    const pauseMs = await look(signal);
+  const run = async (failures: number): Promise<void> => {
+    const next = await look(signal);
+    const hasFailed = typeof next !== 'number';
+    const pauseMs = hasFailed ? pauseAfter(failures + 1, next) : next;
+    const again = (): void => runIfShown(hasFailed ? failures + 1 : 0);
     clearTimeout(timer);
-    if (!signal.aborted) timer = setTimeout(runIfShown, pauseMs * (1 + Math.random() / 2));
+    if (!signal.aborted) timer = setTimeout(again, pauseMs * (1 + Math.random() / 2));
   };
-  const runIfShown = (): void => void (document.hidden || run());
-  document.addEventListener('visibilitychange', runIfShown, { signal });
-  addEventListener('online', runIfShown, { signal });
-  void run();
+  const runIfShown = (failures: number): void => void (document.hidden || run(failures));
+  // Failures without a network say nothing about the platform, so they no longer count.
+  const wake = (): void => runIfShown(0);
+  document.addEventListener('visibilitychange', wake, { signal });
+  addEventListener('online', wake, { signal });
+  void run(0);
   return () => {
     stopped.abort();
     clearTimeout(timer);
@@ -25,7 +31,7 @@ export function pollList(look: (signal: AbortSignal) => Promise<number>): () => 
 }
 
 /** The pause after so many failures in a row. It grows, so that open pages do not keep a platform from recovering. */
-export const pauseAfter = (failures: number, { retryAfterMs = 0 }: Refusal): number =>
+const pauseAfter = (failures: number, { retryAfterMs = 0 }: Refusal): number =>
   Math.max(retryAfterMs, Math.min(500 * 2 ** failures, 10_000));
 
 /** Sends a request until it succeeds, or is refused for good. @returns stop */
@@ -33,11 +39,10 @@ export function untilAnswered<T>(
   send: () => Promise<Result<T>>,
   onResponse: (response: Result<T>) => void,
 ): () => void {
-  let failures = 0;
   const stop = pollList(async (signal) => {
     const response = await send();
     if (!signal.aborted) onResponse(response);
-    if (!response.ok && !isFinal(response)) return pauseAfter(++failures, response);
+    if (!response.ok && !isFinal(response)) return response;
     stop();
     return 0;
   });

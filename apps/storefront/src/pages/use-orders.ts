@@ -1,7 +1,7 @@
 import { getOrder, listMyOrders, type Client, type Order, type Refusal } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
 import { lookAtOrdersMs } from '../look/while-visible.js';
-import { isFinal, pauseAfter, pollList } from './poll-list.js';
+import { isFinal, pollList } from './poll-list.js';
 
 interface Loaded {
   /** Null until the first response. */
@@ -23,13 +23,11 @@ export function useOrders(client: Client, orderId: string | undefined): MyOrders
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [renewals, setRenewals] = useState(0);
   useEffect(() => {
-    let failures = 0;
     return pollList(async (signal) => {
       const response = await loadOrders(client, orderId);
       if (signal.aborted) return 0;
       setRefusal(response.ok ? null : response);
-      if (!response.ok) return isFinal(response) ? lookAtOrdersMs : pauseAfter(++failures, response);
-      failures = 0;
+      if (!response.ok) return isFinal(response) ? lookAtOrdersMs : response;
       const { items, nextCursor } = response.value;
       setLoaded(({ orders, cursor }) => ({
         orders: joined(items, orders ?? []),
