@@ -112,6 +112,15 @@ const strictWechatPay = {
   },
 };
 
+/** The fake of Alipay only signs and verifies with Alipay's package. Its HTTP client would bring a second copy of undici. */
+const alipayWithoutHttp = {
+  name: 'alipay-without-http',
+  transform: {
+    filter: { id: /node_modules\/urllib\/dist\/esm\/index\.js$/ },
+    handler: () => 'export class Agent {} export class ProxyAgent {} export default undefined;',
+  },
+};
+
 /** `@nestjs/typeorm` looks for two classes that TypeORM no longer has. For that it would load all of TypeORM again, from node_modules. */
 export const oneTypeOrm = {
   name: 'one-typeorm',
@@ -128,7 +137,7 @@ export default {
   external: ['@nestjs/platform-express'],
   // Bundlers cannot resolve the imports in the CommonJS build of this package.
   resolve: { alias: { 'jsonc-parser': path.resolve('node_modules/jsonc-parser/lib/esm/main.js') } },
-  plugins: [entries, strictWechatPay, oneTypeOrm, licences],
+  plugins: [entries, strictWechatPay, alipayWithoutHttp, oneTypeOrm, licences],
   onLog: () => undefined, // Ignores warnings about optional drivers and transports that are not installed.
   output: {
     dir: process.env.BUILD_DIR ?? 'dist/packages',
