@@ -99,11 +99,13 @@ describe('issuing codes', () => {
     expect(
       await at.service.client.request('get-reservation', { rid: orders[0]!.rid, accountId: orders[0]!.accountId }),
     ).toMatchObject({ value: { state: 'FULFILLED', terminal: true } });
-    expect(
-      at.service.heard.filter(
-        ({ name, body }) => name === 'order.fulfilled' && 'saleId' in body && body.saleId === sale.saleId,
-      ),
-    ).not.toHaveLength(0);
+    await eventually(() =>
+      expect(
+        at.service.heard.filter(
+          ({ name, body }) => name === 'order.fulfilled' && 'saleId' in body && body.saleId === sale.saleId,
+        ),
+      ).not.toHaveLength(0),
+    );
   });
 
   it('refunds an order once and writes its units off if there are not enough codes', async () => {

@@ -314,15 +314,17 @@ describe('an order that is paid at pickup', () => {
     expect(await at.units(sale)).toEqual({ held: 0, sold: 2, free: 7 });
     expect(await errorsOf(sale)).toEqual([]);
     // One message, so that no other buyer gets the units between the two orders.
-    const messages = at.service.heard.flatMap(({ name, body }) =>
-      name === 'sync-stock' && JSON.stringify(body).includes(shorter.rid) ? [body] : [],
-    );
-    expect(messages[0]).toMatchObject({
-      rows: [
-        { rid: shorter.rid, holds: true },
-        { rid: placed.rid, holds: false },
-      ],
-      allotments: [{ itemId: item, allotment: 9 }],
+    await eventually(() => {
+      const messages = at.service.heard.flatMap(({ name, body }) =>
+        name === 'sync-stock' && JSON.stringify(body).includes(shorter.rid) ? [body] : [],
+      );
+      expect(messages[0]).toMatchObject({
+        rows: [
+          { rid: shorter.rid, holds: true },
+          { rid: placed.rid, holds: false },
+        ],
+        allotments: [{ itemId: item, allotment: 9 }],
+      });
     });
   });
 

@@ -105,15 +105,11 @@ describe('a sale whose units are in an outside warehouse', () => {
         'PENDING',
       ]),
     );
-    const closed = at.service.heard.flatMap((heard) =>
-      heard.name === 'order.closed' && heard.body.saleId === of.saleId ? heard.body.orders : [],
-    );
-    await eventually(() =>
-      expect(at.service.heard.some((heard) => heard.name === 'order.closed' && heard.body.saleId === of.saleId)).toBe(
-        true,
-      ),
-    );
-    expect(closed.every(({ reason }) => reason === 'out-of-inventory')).toBe(true);
+    const closed = () =>
+      at.service.heard.flatMap((heard) =>
+        heard.name === 'order.closed' && heard.body.saleId === of.saleId ? heard.body.orders : [],
+      );
+    await eventually(() => expect(closed()[0]).toMatchObject({ reason: 'out-of-inventory' }));
   });
 
   it.each(['down', 'silent', 'failing', 'nonsense', 'lost'] as const)(

@@ -126,11 +126,13 @@ describe('cancel-order', () => {
     await eventually(async () => expect(await harness.state(later)).toBe('PENDING'));
     expect(await harness.state(placed)).toBe('CLOSED cancelled-by-buyer');
     expect(await harness.units(placed)).toEqual({ held: 1, sold: 0, free: 9 });
-    expect(
-      harness.service.heard.some(
-        ({ name, body }) => name === 'sync-stock' && body.rows.some((row) => row.rid === placed.rid && !row.holds),
-      ),
-    ).toBe(true);
+    await eventually(() =>
+      expect(
+        harness.service.heard.some(
+          ({ name, body }) => name === 'sync-stock' && body.rows.some((row) => row.rid === placed.rid && !row.holds),
+        ),
+      ).toBe(true),
+    );
   });
 
   it('releases the unit once for twenty concurrent requests, some while the order is created', async () => {

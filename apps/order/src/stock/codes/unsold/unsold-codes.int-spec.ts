@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { pools } from '../../../support/fake-pools.js';
 import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher-harness.js';
@@ -47,16 +48,18 @@ describe('codes that no buyer has', () => {
     ]);
     const codes = await vouchers.fulfilled(await vouchers.paid(next));
     expect(named('m', 4).filter((code) => code !== had)).toContain(codes[0]);
-    expect(
-      vouchers.at.service.heard.flatMap((heard) =>
-        heard.name === 'admin.acted' && heard.body.accountId === ended.merchantId ? [heard.body] : [],
+    await eventually(() =>
+      expect(
+        vouchers.at.service.heard.flatMap((heard) =>
+          heard.name === 'admin.acted' && heard.body.accountId === ended.merchantId ? [heard.body] : [],
+        ),
+      ).toContainEqual(
+        expect.objectContaining({
+          action: 'move-codes',
+          subject: itemOf(ended),
+          after: { from: ended.saleId, to: place(next), firstPart: 3 },
+        }),
       ),
-    ).toContainEqual(
-      expect.objectContaining({
-        action: 'move-codes',
-        subject: itemOf(ended),
-        after: { from: ended.saleId, to: place(next), firstPart: 3 },
-      }),
     );
   });
 
