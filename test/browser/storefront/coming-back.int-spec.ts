@@ -106,6 +106,24 @@ describe('a winner', () => {
     await expect(payButton(page).waitFor()).resolves.toBeUndefined();
   });
 
+  it('who opens My orders before the order exists can pay there', async () => {
+    const made = scene({ itemCount: 1 });
+    const page = await tabs.open(fake(made), '/#/sale/S1', phone);
+    const decision = Promise.withResolvers<void>();
+    await page.route('**/reservations', async (route) => {
+      if (route.request().method() === 'POST') await decision.promise;
+      await route.fallback();
+    });
+    await page.locator('.main').click();
+    await page.getByText('Reserving…').waitFor();
+    await page.getByRole('link', { name: 'My orders' }).click();
+    await page.getByText('No orders yet').waitFor();
+    made.orders = [{ ...scenes['orders']!().orders![1]!, state: 'ORDERED' }];
+    decision.resolve();
+    await payButton(page).waitFor();
+    expect(await layoutErrors(page, 'new-order-on-my-orders')).toEqual([]);
+  });
+
   it('whose login has ended is asked to log in and pay, but not the next user after a logout', async () => {
     const { page } = await openState(tabs, 'to-pay', phone);
     const login = await page.evaluate(() => localStorage.getItem('floodgate login ')!);

@@ -1,6 +1,7 @@
 import { getOrder, listMyOrders, type Client, type Order, type Refusal } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
 import { lookAtOrdersMs } from '../look/while-visible.js';
+import { orderChanges } from '../sale/sale-steps.js';
 import { isFinal, pollList } from './poll-list.js';
 
 interface Loaded {
@@ -22,6 +23,11 @@ export function useOrders(client: Client, orderId: string | undefined): MyOrders
   const [loaded, setLoaded] = useState<Loaded>({ orders: null, cursor: null });
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [renewals, setRenewals] = useState(0);
+  const renew = (): void => setRenewals((count) => count + 1);
+  useEffect(() => {
+    orderChanges.addEventListener('change', renew);
+    return () => orderChanges.removeEventListener('change', renew);
+  }, []);
   useEffect(() => {
     return pollList(async (signal) => {
       const response = await loadOrders(client, orderId);
@@ -46,7 +52,7 @@ export function useOrders(client: Client, orderId: string | undefined): MyOrders
         cursor: response.value.nextCursor,
       }));
   };
-  return { ...loaded, refusal, renew: () => setRenewals((count) => count + 1), loadMore: () => void loadMore() };
+  return { ...loaded, refusal, renew, loadMore: () => void loadMore() };
 }
 
 /** The first page of the buyer's orders, or a page with the one that is named. */

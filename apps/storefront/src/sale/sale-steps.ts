@@ -19,6 +19,9 @@ export interface SaleSteps {
 
 export type EmitStep = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]) => void;
 
+/** Sends `change` when a sale on this page learns of a new or changed order. */
+export const orderChanges = new EventTarget();
+
 const stepOf = { ORDERED: 'ordered', PAID: 'paid', FULFILLED: 'fulfilled', RELEASED: 'released' } as const;
 
 /**
@@ -32,8 +35,10 @@ export function emitStates(reservations: readonly Reservation[], emit: EmitStep)
     const before = tabStorage.getItem(key);
     if (before === state) continue;
     tabStorage.setItem(key, state);
+    if (state === 'QUEUED') continue;
+    orderChanges.dispatchEvent(new Event('change'));
     // Without an earlier state, the reservation was made in another tab or session, which has sent the event.
-    if (before !== null && state !== 'QUEUED') emit(stepOf[state], reservation);
+    if (before !== null) emit(stepOf[state], reservation);
   }
 }
 

@@ -5,12 +5,18 @@ import { useLayoutEffect } from 'preact/hooks';
 /** When the page looks again, counted from the moment at which it is shown. */
 const looksMs = [1_000, 3_000, 6_000, 10_000, 14_000, 20_000];
 
+const prefix = 'floodgate reserving ';
+
+/** The sales in which this browser has sent a request that has not become an order yet. */
+export const salesBeingReserved = (): string[] =>
+  deviceStorage.keys().flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
+
 /**
  * Finds a reservation that was being made while the page reloaded, or while its tab was frozen behind this one. The platform lists it only
  * once it has become an order, which can be later than this page's first look.
  */
 export function useLostResponse(saleId: string, session: SaleSession, { busy, reservations, toPay }: SaleView): void {
-  const key = `floodgate reserving ${saleId}`;
+  const key = prefix + saleId;
   const isReserving = busy === 'reserving' || reservations.some(({ state }) => state === 'QUEUED');
   useLayoutEffect(() => {
     const forget = (): void => deviceStorage.removeItem(key);
