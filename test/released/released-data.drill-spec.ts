@@ -245,6 +245,33 @@ describe.each(releases)(
           expect(verdictOn(await exportOf(api, id))).toEqual({ exit: 0, lines: ['verified'] });
       });
 
+    if ('ranked-waitlist' in names.sales)
+      it('gives returned units to its waitlist by rank, not by arrival', async () => {
+        const { saleId, orderId } = names.orders['ranked-1']!;
+        let holder = { buyer: api.buyer('ranked-1'), orderId };
+        for (const buyer of ['ranked-2', 'ranked-3', 'ranked-4'].map((name) => api.buyer(name))) {
+          expectStatus(202, await holder.buyer.cancel(holder.orderId));
+          holder = await eventually(async () => {
+            const entry = expectStatus(
+              200,
+              await api.call('GET', `/v1/sales/${saleId}/wishes`, { token: buyer.token }),
+            );
+            expect(entry.state).toBe('SERVED');
+            return { buyer, orderId: entry.reservationId };
+          }, patience);
+        }
+      });
+
+    if ('undrawn-line' in names.sales)
+      it('keeps the people who joined a line before its draw', async () => {
+        const sale = `/v1/sales/${names.sales['undrawn-line']}`;
+        const newcomer = { token: api.buyer().token, body: { join: true } };
+        await eventually(async () => {
+          expectStatus(200, await api.call('POST', `${sale}/entry-token`, newcomer));
+          expect((await api.call('GET', `${sale}/line`)).body).toMatchObject({ state: 'joining', joined: 3 });
+        }, patience);
+      });
+
     it('accounts for every unit afterwards', async () => {
       await eventually(
         async () => expect(await api.audit(underWay.saleId)).toMatchObject({ verdict: 'clean' }),

@@ -6,6 +6,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { Redis } from 'ioredis';
 import { Client } from 'pg';
 
+import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import type { RestoreAddresses } from '../../tools/local-platform/src/supervisor/platform.js';
 import type { PlatformData } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import type { SaleExport } from './exports.js';
@@ -13,7 +14,9 @@ import type { ReadResponse } from './reads.js';
 import type { Node } from './schema-shapes.js';
 
 /** The released commits, oldest first. Each has a folder with its OpenAPI document and its data. */
-export const releases = JSON.parse(readFileSync(path.join(import.meta.dirname, 'releases.json'), 'utf8')) as string[];
+export const releases = JSON.parse(
+  readFileSync(path.join(repositoryRoot(), 'test/released/releases.json'), 'utf8'),
+) as string[];
 
 /** A key of Redis with its value. */
 export type RedisKey =

@@ -98,8 +98,11 @@ async function namedQuestions(
       ...(paid.has(orderId) ? as(accountId, 'buyer', `/orders/${orderId}/receipt`) : []),
       ...(withRecipient.has(orderId) ? as(accountId, 'buyer', `/orders/${orderId}/recipient`) : []),
     ]),
-    ...(await column('SELECT account_id AS value FROM orders.wish ORDER BY number')).flatMap((id) =>
-      as(id, 'buyer', `/sales/${sales['wishes']}/wishes`),
+    ...(await column(`SELECT sale_id || ' ' || account_id AS value FROM orders.wish ORDER BY number`)).flatMap(
+      (entry) => {
+        const [saleId, accountId = ''] = entry.split(' ');
+        return as(accountId, 'buyer', `/sales/${saleId}/wishes`);
+      },
     ),
     ...(await column('SELECT id AS value FROM promotion.activity')).flatMap((id) => merchant(`/activities/${id}`)),
     ...(await column('SELECT run_id AS value FROM orders.letter_run')).flatMap((id) =>

@@ -22,6 +22,7 @@ import { announcedSaleSeed, consumerSeeds, hoardingSeed, raffleSeeds } from './c
 import { missingPublicStates, missingStates } from './coverage.js';
 import { dumpPostgres, dumpRedis, dumpSandbox } from './dump.js';
 import { archiveSeeds, closedMailbox, lineSeed, mailSeed } from './ended-seeds.js';
+import { rankedWaitlistSeed, undrawnLineSeed } from './line-seeds.js';
 import { Listener } from './listener.js';
 import { sessionSeed, shopProfileSeed, waveSeed, waitlistSeed } from './offer-seeds.js';
 import { codeSeeds, latePaymentSeeds, orderSeeds, release } from './order-seeds.js';
@@ -71,6 +72,8 @@ const seeds: Record<string, (scene: Scene) => Promise<unknown>> = {
   stockSeed,
   orderSeeds,
   lineSeed,
+  rankedWaitlistSeed,
+  undrawnLineSeed,
   archiveSeeds,
   mailSeed,
   latePaymentSeeds,
