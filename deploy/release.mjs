@@ -81,7 +81,7 @@ function pushImages(registry, options) {
 function printNextSteps(version, commit) {
   console.log(`${version} is the commit ${commit}. To publish it, run \`git push\`, and then on GitHub:`);
   console.log(`  gh workflow run publish --field version=${version}`);
-  console.log('Elsewhere:');
+  console.log('Elsewhere, or if npm does not have the packages yet, run `npm login`, and then:');
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.tgz')))
     console.log(`  npm publish --access public ${path.join(folder, file)}`);
   console.log(`Afterwards, record ${commit} as test/released/README.md says. The next release begins there.`);

@@ -1,6 +1,6 @@
 # Publishes the version of the chosen branch, if the release check passes: the image and the chart at ghcr.io, and the
 # packages at npm. `npm run release` prepares the commit.
-# The environment `npm` needs the secret NPM_TOKEN.
+# npm must know this file and the environment `npm` as a trusted publisher: docs/understand/contributing.md#publish-to-npm
 name: publish
 
 on:
@@ -22,7 +22,7 @@ jobs:
       image: ${{ steps.names.outputs.image }}
       charts: ${{ steps.names.outputs.charts }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Compare the version with the packages, the chart and npm
@@ -60,17 +60,17 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # No emulator is needed, because the last stage of the Dockerfile runs no command.
-      - uses: docker/setup-buildx-action@v3
-      - uses: docker/login-action@v3
+      - uses: docker/setup-buildx-action@v4
+      - uses: docker/login-action@v4
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ github.token }}
-      - uses: docker/build-push-action@v6
+      - uses: docker/build-push-action@v7
         with:
           context: .
           file: deploy/image/Dockerfile
@@ -96,10 +96,10 @@ jobs:
       CHARTS: ${{ needs.version.outputs.charts }}
       VERSION: ${{ needs.version.outputs.version }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: azure/setup-helm@v4
+      - uses: azure/setup-helm@v5
         with:
           version: v4.2.0
       - name: Package the chart, with the published image as its default
@@ -114,28 +114,54 @@ jobs:
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
           helm push "floodgate-$VERSION.tgz" "$CHARTS"
 
-  # Last, because npm never accepts a version twice.
-  packages:
-    needs: chart
+  # A separate job, so that the build's dependencies never run with the right to publish.
+  pack:
+    needs: [version, check]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    environment: npm
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           package-manager-cache: false
       - run: npm run package
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages
+          path: floodgate-*.tgz
+          if-no-files-found: error
+
+  # Last, because npm never accepts a version twice.
+  packages:
+    needs: [chart, pack]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    environment: npm
+    permissions:
+      id-token: write
+    steps:
+      # Trusted publishing needs npm 11.5.1 or newer, which comes with Node 24.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: packages
       - name: Publish the packages that an earlier attempt has not published
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
-          for file in ./floodgate-*.tgz; do
-            package=$(tar -xOzf "$file" package/package.json | node -p 'const { name, version } = JSON.parse(fs.readFileSync(0)); name + "@" + version')
-            if [ -z "$(npm view "$package" version 2> /dev/null)" ]; then npm publish "$file" --access public; fi
+          for file in "$PWD"/floodgate-*.tgz; do
+            cd "$(mktemp -d)"
+            tar -xzf "$file" --strip-components 1
+            package=$(node -p 'const { name, version } = require("./package.json"); name + "@" + version')
+            if [ -n "$(npm view "$package" version 2> /dev/null)" ]; then continue; fi
+            # npm requires the package to name the repository that publishes it.
+            npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+            npm publish --access public --ignore-scripts || {
+              echo "::error::npm refused $package. Is this workflow its trusted publisher? See docs/understand/contributing.md#publish-to-npm"
+              exit 1
+            }
           done

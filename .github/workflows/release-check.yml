@@ -20,14 +20,14 @@ jobs:
       options: --init --shm-size 1g --privileged
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0
       - uses: ./.github/actions/prepare
       - run: npm run release-check -- --only ${{ matrix.part }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.part }}
           path: .floodgate/release-check

@@ -14,16 +14,18 @@ import { freePort } from '@floodgate/platform/ports';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { eventually } from '../support/eventually.js';
 import { machineCertificates } from '../support/servers/machine-certificates.js';
+import { startTrustedPublishing, type TrustedPublishing } from './publish/trusted-publishing.js';
 
 const run = promisify(execFile);
 const root = repositoryRoot();
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
-const steps: { run?: string }[] = parse(readFileSync(path.join(root, '.github/workflows/publish.yml'), 'utf8')).jobs
-  .packages.steps;
+const { jobs } = parse(readFileSync(path.join(root, '.github/workflows/publish.yml'), 'utf8'));
+const steps: { run?: string }[] = [...jobs.pack.steps, ...jobs.packages.steps];
 const [pack, publish] = steps.flatMap((step) => step.run ?? []) as [string, string];
 const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-publish-'));
 let registry: ChildProcess | undefined;
 let url: string;
+let trust: TrustedPublishing;
 
 /** Verdaccio, on loopback and without another registry behind it. */
 async function startRegistry(): Promise<void> {
@@ -53,26 +55,40 @@ async function newToken(): Promise<string> {
 }
 
 /** Runs a step as GitHub does. npm gets none of this machine's settings, so it knows only the local registry. */
-async function runStep(script: string, token: string): Promise<string> {
-  const npm = { NPM_CONFIG_REGISTRY: url, NPM_CONFIG_GLOBALCONFIG: path.join(folder, 'none'), NPM_TOKEN: token };
-  const env = { PATH: process.env['PATH'], HOME: folder, ...npm };
+async function runStep(
+  script: string,
+  permissions: Record<string, string> = jobs.packages.permissions,
+): Promise<string> {
+  const npm = { NPM_CONFIG_REGISTRY: trust.url, NPM_CONFIG_GLOBALCONFIG: path.join(folder, 'none') };
+  const github = { GITHUB_ACTIONS: 'true', GITHUB_SERVER_URL: 'https://git.example', GITHUB_REPOSITORY: 'ann/shop' };
+  const identity = permissions['id-token'] === 'write' ? trust.jobVariables : {};
+  const env = { PATH: process.env['PATH'], HOME: folder, TMPDIR: folder, ...npm, ...github, ...identity };
   return (await run('bash', ['-e', '-c', script], { cwd: folder, env })).stdout.trim();
 }
 
 beforeAll(async () => {
   await startRegistry();
+  trust = await startTrustedPublishing(url, await newToken());
   await run('bash', ['-e', '-c', `${pack} --prefix "$0"`, root], { cwd: folder });
 }, 600_000);
 afterAll(async () => {
+  trust?.stop();
   if (registry?.kill('SIGKILL')) await once(registry, 'exit');
   rmSync(folder, { recursive: true });
 });
 
-it("promise: the workflow's commands publish both packages, and can run again", async () => {
-  const token = await newToken();
-  expect(await runStep('npm config get registry', token)).toBe(url);
-  const published = (await runStep(publish, token)).split('\n');
+it("promise: the workflow's commands publish both packages without a stored token, and can run again", async () => {
+  expect(await runStep('npm config get registry')).toBe(trust.url);
+  await expect(runStep(publish, {})).rejects.toMatchObject({ stdout: expect.stringContaining('trusted publisher') });
+  const published = (await runStep(publish)).split('\n');
   expect(published).toEqual([`+ floodgate@${version}`, `+ @floodgate/client@${version}`]);
-  expect(await runStep('npm view floodgate bin.floodgate', token)).toBe('tools/floodgate.mjs');
-  expect(await runStep(publish, token)).toBe('');
+  expect(await runStep('npm view floodgate bin.floodgate')).toBe('tools/floodgate.mjs');
+  for (const name of ['floodgate', '@floodgate/client']) {
+    expect(await runStep(`npm view ${name} repository.url`)).toBe('git+https://git.example/ann/shop.git');
+    // The step packs each package again, which must not drop a file.
+    await runStep(
+      `cd "$(mktemp -d)"; file=$(npm pack ${name}); diff <(tar -tf $file | sort) <(tar -tf ../$file | sort)`,
+    );
+  }
+  expect(await runStep(publish)).toBe('');
 }, 300_000);

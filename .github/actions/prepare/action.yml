@@ -8,7 +8,7 @@ runs:
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       shell: bash
     # Tests install helm, kubectl, an API server of Kubernetes and the newest servers with it.
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         micromamba-binary-path: /usr/local/bin/micromamba
         init-shell: none
