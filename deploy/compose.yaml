@@ -151,7 +151,7 @@ services:
   migrate-notification: { <<: *migration, image: 'floodgate/notification:dev' }
 
   rabbitmq:
-    image: rabbitmq:4.2.9-management
+    image: rabbitmq:4.4.1-management
     # Its data is below the name of the node.
     hostname: rabbitmq
     restart: unless-stopped
@@ -173,7 +173,7 @@ services:
       }
 
   redis:
-    image: redis:8.2.9-bookworm
+    image: redis:8.2.11-bookworm
     restart: unless-stopped
     stop_grace_period: 30s
     mem_limit: 1536m
@@ -195,7 +195,7 @@ services:
       }
 
   postgres:
-    image: postgres:17.11-bookworm
+    image: postgres:17.12-bookworm
     restart: unless-stopped
     stop_grace_period: 60s
     mem_limit: 1g
@@ -215,7 +215,7 @@ services:
       }
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.5
     restart: unless-stopped
     networks: [inside, edge]
     ports: ['127.0.0.1:9090:9090']
@@ -236,7 +236,7 @@ services:
       }
 
   alertmanager:
-    image: prom/alertmanager:v0.28.1
+    image: prom/alertmanager:v0.35.1
     restart: unless-stopped
     networks: [inside, edge]
     ports: ['127.0.0.1:9093:9093']
@@ -253,7 +253,7 @@ services:
       }
 
   grafana:
-    image: grafana/grafana:12.1.1
+    image: grafana/grafana:13.4.1
     restart: unless-stopped
     networks: [inside, edge]
     ports: ['127.0.0.1:3000:3000']

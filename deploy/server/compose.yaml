@@ -38,7 +38,7 @@ x-healthy: &healthy { condition: service_healthy }
 services:
   proxy:
     <<: *locked
-    image: nginx:1.30.4-alpine
+    image: nginx:1.30.9-alpine
     entrypoint: [sh, /etc/proxy/start.sh]
     # The number of connections follows from this limit.
     mem_limit: 512m
@@ -58,7 +58,7 @@ services:
 
   certificates:
     <<: *locked
-    image: caddy:2.11.2-alpine
+    image: caddy:2.11.9-alpine
     command: [caddy, run, --config, /etc/caddy/Caddyfile]
     mem_limit: 48m
     # The image's program has this capability, and does not start without it.
@@ -197,7 +197,7 @@ services:
 
   postgres:
     <<: *server
-    image: postgres:17.11-bookworm
+    image: postgres:17.12-bookworm
     stop_grace_period: 60s
     mem_limit: 384m
     shm_size: 128m
@@ -210,7 +210,8 @@ services:
 
   rabbitmq:
     <<: *server
-    image: rabbitmq:4.2.9
+    # The version has to match the data. config/rabbitmq-versions lists the supported ones.
+    image: rabbitmq:${RABBITMQ_VERSION:?run the setup first}
     # Its data is below the name of the node.
     hostname: rabbitmq
     stop_grace_period: 60s
@@ -222,7 +223,7 @@ services:
 
   redis:
     <<: *server
-    image: redis:8.2.9-bookworm
+    image: redis:8.2.11-bookworm
     stop_grace_period: 30s
     # Rewriting the append-only file can need as much memory again as the data.
     mem_limit: 256m
@@ -237,7 +238,7 @@ services:
 
   backup:
     <<: *locked
-    image: postgres:17.11-bookworm
+    image: postgres:17.12-bookworm
     entrypoint: [bash, /server/config/backup.sh]
     command: [nightly]
     # The image's own signal is SIGINT, which the script's background jobs ignore.
@@ -254,7 +255,7 @@ services:
 
   prometheus:
     <<: *locked
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.5
     mem_limit: 160m
     networks: [inside, front]
     command:
@@ -270,7 +271,7 @@ services:
 
   alertmanager:
     <<: *locked
-    image: prom/alertmanager:v0.28.1
+    image: prom/alertmanager:v0.35.1
     mem_limit: 48m
     networks: [inside, outside]
     command:

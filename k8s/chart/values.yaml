@@ -93,7 +93,7 @@ test:
 cache:
   # Puts nginx into each gateway's pod. It answers pages and polls, which are most of a crowd's requests. Not needed behind a CDN.
   enabled: false
-  image: nginx:1.30.4-alpine
+  image: nginx:1.30.9-alpine
   resources:
     requests: { cpu: 250m, memory: 384Mi }
     limits: { memory: 384Mi }

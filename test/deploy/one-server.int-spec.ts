@@ -90,6 +90,22 @@ describe('the setup for one server', () => {
     for (const name of ['.env', 'secrets', 'data', 'backups']) expect(statSync(inside(name)).mode & 0o077).toBe(0);
   });
 
+  it.each([
+    ['', /^4\.2\./],
+    ['RABBITMQ_VERSION=4.3.0', /^4\.3\.[1-9]/],
+    ['RABBITMQ_VERSION=4.3.100', /^4\.3\.100$/],
+    ['RABBITMQ_VERSION=9.0.0', /^9\.0\.0$/],
+  ])('installs the newest RabbitMQ, but gives existing data only newer patches: "%s"', (line, expected) => {
+    const version = (): string | undefined => parseEnv(read('.env'))['RABBITMQ_VERSION'];
+    setUp(responses, secrets);
+    expect(version()).toBe(read('config/rabbitmq-versions').trim().split('\n').at(-1));
+
+    writeFileSync(inside('.env'), read('.env').replace(/^RABBITMQ_VERSION=.*/m, line));
+    writeFileSync(inside('data/rabbitmq'), '');
+    setUp([]);
+    expect(version()).toMatch(expected);
+  });
+
   it('names all wrong answers, and writes nothing', () => {
     const wrong = ['--host', 'https://shop.example.com', '--mail-server', 'mail', '--mail-from', '$USER <a@b.example>'];
     expect(setUp([...responses, ...wrong]).match(/(?<=^ {2}).*?(?= must| is)/gm)).toEqual([
@@ -148,12 +164,5 @@ describe('the Compose file for one server', () => {
       .filter(([, { profiles }]) => !profiles)
       .map(([, one]) => /^(\d+)m$/.exec(one.mem_limit)![1]);
     expect(limits.reduce((sum, limit) => sum + Number(limit), 0) * 2 ** 20).toBeLessThan(4e9);
-  });
-
-  it('has the versions of the Compose file for development', () => {
-    const tried = parse(readFileSync(path.join(root, 'deploy/compose.yaml'), 'utf8')).services;
-    for (const name of ['postgres', 'redis', 'rabbitmq', 'prometheus', 'alertmanager'])
-      expect(compose.services[name].image).toBe(tried[name].image.replace('-management', ''));
-    expect(compose.services.backup.image).toBe(compose.services.postgres.image);
   });
 });

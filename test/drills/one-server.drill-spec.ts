@@ -257,6 +257,17 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   );
 
   it(
+    'the shop keeps its orders through the steps of a RabbitMQ upgrade',
+    async () => {
+      // Every version is the same program here, so this tests the commands, not RabbitMQ's own migration.
+      await server.command('setup --set RABBITMQ_VERSION=4.3.8');
+      expect(await server.command('upgrade-rabbitmq --force')).toContain('Upgraded RabbitMQ');
+      await eventually(async () => expect(await audit()).toMatchObject({ verdict: 'clean', items: [{ sold: 3 }] }));
+    },
+    startMs,
+  );
+
+  it(
     'the way back to the proxy of 1.0, and the update from there, keep the certificate',
     async () => {
       const file = path.join(

@@ -37,6 +37,10 @@ export class Installation {
     return !this.has('.env');
   }
 
+  get hasData(): boolean {
+    return this.has('data') && readdirSync(this.pathOf('data')).length > 0;
+  }
+
   /** The settings and the answers of an earlier setup. */
   readAnswers(): Record<string, string> {
     const secrets = questions.filter((question) => !question.option && this.has(fileOf(question)));
@@ -58,8 +62,7 @@ export class Installation {
   checkSecrets(): void {
     const names = Object.keys(randomSecrets());
     const missing = names.filter((name) => !this.has(name));
-    const hasData = this.has('data') && readdirSync(this.pathOf('data')).length > 0;
-    if (missing.length > 0 && hasData)
+    if (missing.length > 0 && this.hasData)
       throw new SetupError(`the data needs these lost files: ${missing.join(', ')}. Each backup has them`);
   }
 

@@ -12,6 +12,7 @@ import {
   type Answers,
   type Question,
 } from './questions.ts';
+import { rabbitmqVersion } from './rabbitmq-version.ts';
 import { Terminal } from './terminal.ts';
 
 interface Input {
@@ -59,6 +60,7 @@ async function setUp(input: Input): Promise<string> {
     throw new SetupError(`${testPayments}, so buyers would pay no money. To allow that, add --test-payments`);
   installation.save(answers, {
     FLOODGATE_IMAGE: input.image,
+    RABBITMQ_VERSION: rabbitmqVersion(installation.hasData, answers['RABBITMQ_VERSION']),
     COMPOSE_PROFILES: providersOf(answers).includes('sandbox') ? 'sandbox' : '',
     TEST_PAYMENTS: answers['TEST_PAYMENTS'] ?? 'false',
     ...input.settings,

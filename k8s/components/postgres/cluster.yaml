@@ -10,7 +10,7 @@ metadata:
 spec:
   instances: 3
   # Not a tag without a suffix (an old Debian) or with `system`: CloudNativePG removes these images.
-  imageName: ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie
+  imageName: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
   affinity: { podAntiAffinityType: required, topologyKey: kubernetes.io/hostname }
   topologySpreadConstraints:
     - maxSkew: 1

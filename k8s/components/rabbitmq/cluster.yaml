@@ -5,7 +5,8 @@ metadata:
 spec:
   replicas: 3
   # Brokers before 4.1.5 may accept messages after a partition and never enqueue them.
-  image: rabbitmq:4.2.9-management
+  # A running cluster can neither skip a release series nor go back: docs/runbooks/procedures/update-servers.md
+  image: rabbitmq:4.4.1-management
   affinity:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
@@ -20,7 +21,6 @@ spec:
   rabbitmq:
     additionalPlugins: [rabbitmq_prometheus]
     additionalConfig: |
-      cluster_partition_handling = pause_minority
       vm_memory_high_watermark.relative = 0.6
       # Below this much free space, RabbitMQ accepts no messages, and nothing can be sold: as much as the memory limit.
       disk_free_limit.relative = 1.0

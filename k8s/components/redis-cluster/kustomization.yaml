@@ -40,7 +40,7 @@ patches:
         path: /spec/template/spec/containers/-
         value:
           name: join
-          image: redis:8.2.9-bookworm
+          image: redis:8.2.11-bookworm
           command: [sh, /etc/redis-join/join.sh, $(POD_NAME)]
           env: [{ name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]
           securityContext:

@@ -25,7 +25,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: redis
-          image: redis:8.2.9-bookworm
+          image: redis:8.2.11-bookworm
           command: [redis-server, /etc/redis/redis.conf]
           args: [--maxmemory, 3gb]
           ports:

@@ -231,6 +231,8 @@ const composeCommands: Record<string, (args: string[]) => unknown> = {
   version: () => undefined,
   up,
   down,
+  config: (args) => run(machine.composeProgram, ['config', ...args], 'inherit'),
+  exec: (args) => run('podman', ['exec', ...optionsOf(args, { 'no-tty': { ...flag, short: 'T' } }).rest], 'inherit'),
   pull: (args) => {
     optionsOf(args, { quiet: flag, policy: text });
     for (const { image } of Object.values(readProject().services)) imageOf(image);
