@@ -14,11 +14,6 @@ describe('a request', () => {
     expect(sent).toEqual([{ method: 'GET', path: '/v1/sales/S1', key: null, account: 'buyer', body: null }]);
   });
 
-  it("is never answered by the browser's cache alone", async () => {
-    const client = createClient({ fetch: async (_url, { cache }) => Response.json({ cache }) });
-    expect(await client.request('/v1/sales/S1/line')).toEqual({ ok: true, value: { cache: 'no-cache' } });
-  });
-
   it('returns a refusal with its members', async () => {
     const { client } = scriptedClient(() => problem(409, 'SOLD_OUT', { itemId: 'I1', remaining: 0, mayReturn: true }));
     expect(await client.request('/v1/x')).toEqual({

@@ -1,5 +1,6 @@
 import { answerOf, noAnswer } from './http/response.js';
 import { createClock, type ServerClock } from './clock.js';
+import { isBrowser } from './browser/is-browser.js';
 import { clientStore, type KeyStore } from './browser/key-store.js';
 import type { Result } from './http/refusal.js';
 import { browserTabs, type Tabs } from './browser/tabs.js';
@@ -145,8 +146,9 @@ function initOf({ method = 'GET', body, key, signal, accept }: Call, bearer: str
     method,
     headers,
     // The browser must ask before it uses its copy: a CDN may have raised `max-age` from a second to hours. Other requests
-    // have no copy, and this mode would repeat their CORS preflight each time.
-    ...(bearer || body !== undefined ? {} : { cache: 'no-cache' }),
+    // have no copy, and this mode would repeat their CORS preflight each time. Outside browsers it does harm: Next.js
+    // renders the page per visitor, and React Native adds a timestamp to the URL, which bypasses the edge cache.
+    ...(isBrowser() && !bearer && body === undefined ? { cache: 'no-cache' } : {}),
     ...(body === undefined ? {} : { body: isFile ? body : JSON.stringify(body) }),
     ...(signal ? { signal } : {}),
   };
@@ -155,9 +157,11 @@ function initOf({ method = 'GET', body, key, signal, accept }: Call, bearer: str
 /** Ends the wait for work that ignores the signal, such as a page's own `token` or `fetch`. */
 function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
-    signal.addEventListener('abort', () => reject(signal.reason as Error));
+    // React Native's signals have neither `reason` nor `throwIfAborted`.
+    const stop = (): void => reject(new Error('timed out or aborted'));
+    signal.addEventListener('abort', stop);
     work.then(resolve, reject);
-    signal.throwIfAborted();
+    if (signal.aborted) stop();
   });
 }
 

@@ -18,8 +18,8 @@ export function listSales(
     ...(merchantId ? { merchantId } : {}),
     ...(activityId ? { activityId } : {}),
     ...(limit ? { limit: String(limit) } : {}),
-  });
-  return client.request(`/v1/sales${query.size > 0 ? `?${query}` : ''}`);
+  }).toString();
+  return client.request(`/v1/sales${query && `?${query}`}`);
 }
 
 /** Enters an invitation code. Then the account can buy in a sale that refused it with `NOT_ELIGIBLE`. */

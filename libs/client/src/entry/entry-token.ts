@@ -1,3 +1,4 @@
+import { isOtherOrigin } from '../browser/is-browser.js';
 import type { Client } from '../client.js';
 import { perClient } from '../per-client.js';
 import type { Refusal, Result } from '../http/refusal.js';
@@ -166,8 +167,7 @@ function solutionFor(client: Client, saleId: string, account: string): Promise<R
  * the response. Asking early saves the buyer a second round trip after the click.
  */
 function warmUp(client: Client, saleId: string): void {
-  if (typeof location !== 'undefined' && new URL(client.url, location.href).origin !== location.origin)
-    void client.request(`/v1/sales/${saleId}/reservations`);
+  if (isOtherOrigin(client.url)) void client.request(`/v1/sales/${saleId}/reservations`);
 }
 
 interface Kept {

@@ -62,7 +62,8 @@ async function reserveEach(
   await giveBack(client, progress, save);
   const made: (Accepted & { saleId: string; attempt: string })[] = [];
   // Always in the same order, so that two buyers with the same basket do not take the last units from each other.
-  for (const { saleId, items, maxTotal } of wanted.toSorted((a, b) => (a.saleId < b.saleId ? -1 : 1))) {
+  // React Native has no `toSorted`.
+  for (const { saleId, items, maxTotal } of [...wanted].sort((a, b) => (a.saleId < b.saleId ? -1 : 1))) {
     const attempt = attemptName(account, saleId, items);
     if (!readAttempt(client, attempt)?.accepted && !progress.own.includes(attempt)) progress.own.push(attempt);
     save();

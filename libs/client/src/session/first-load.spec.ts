@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
 import { saleText } from '../texts/built-in.js';
 import { openSale } from './sale-session.js';
@@ -11,9 +12,11 @@ describe('a sale that does not load', () => {
   beforeEach(() => {
     jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
     jest.spyOn(console, 'error').mockImplementation(() => {});
+    fakePage();
     Object.assign(globalThis, { location: new URL('https://shop.example/lamps') });
   });
   afterEach(() => {
+    removeFakePage();
     Reflect.deleteProperty(globalThis, 'location');
     jest.restoreAllMocks();
     jest.useRealTimers();

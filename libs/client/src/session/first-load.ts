@@ -1,3 +1,4 @@
+import { isOtherOrigin } from '../browser/is-browser.js';
 import type { Client } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
 import { getSale } from '../sales.js';
@@ -15,13 +16,10 @@ export interface FailedLoad {
 
 /** Loads a sale for the first time. Every origin may read it, so a page elsewhere also checks that it may use the API. */
 export async function firstLoad(client: Client, saleId: string): ReturnType<typeof getSale> {
-  const probe = isOtherOrigin(client) ? client.request('/v1/time', { anonymous: true }) : null;
+  const probe = isOtherOrigin(client.url) ? client.request('/v1/time', { anonymous: true }) : null;
   const [sale, time] = await Promise.all([getSale(client, saleId), probe]);
   return sale.ok && time?.ok === false && time.code === 'NO_ANSWER' ? time : sale;
 }
-
-const isOtherOrigin = ({ url }: Client): boolean =>
-  typeof location !== 'undefined' && new URL(url, location.href).origin !== location.origin;
 
 /**
  * Finds out why a sale has never loaded.
@@ -30,7 +28,8 @@ const isOtherOrigin = ({ url }: Client): boolean =>
 export async function failedLoad(client: Client, refusal: Refusal, tries: number): Promise<FailedLoad> {
   if (refusal.status === 404 || refusal.status === 400) return { refusal, againMs: null };
   const againMs = Math.min(pauseMs.most, pauseMs.first * 2 ** (tries - 1));
-  if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !isOtherOrigin(client)) return { refusal, againMs };
+  if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !isOtherOrigin(client.url))
+    return { refusal, againMs };
   // Few pages ever need this check. Without a network, it cannot be loaded either.
   const check = await import('./blocked-origin.js').catch(() => null);
   const blocked = await check?.blockedOrigin(client, refusal);

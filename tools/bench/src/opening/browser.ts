@@ -68,8 +68,9 @@ export class Browser {
   readonly fetch = async (path: string, init: RequestInit): Promise<Response> => {
     const request = { method: init.method ?? 'GET', path, headers: init.headers as Record<string, string> };
     if (request.headers['accept'] === 'text/event-stream') return this.openStream(request, init.signal ?? undefined);
+    // In a real browser the client revalidates every cached read. It sets no cache mode here, because it runs in Node.
     const { status, headers, text } = await (request.method === 'GET'
-      ? this.throughCache(request, 'empty', init.cache === 'no-cache')
+      ? this.throughCache(request, 'empty', true)
       : this.send(request, 'empty', (init.body ?? '') as string));
     return responseOf(status, headers, { text: () => text });
   };
