@@ -118,6 +118,11 @@ describe('the configuration of payment providers', () => {
     expect(alone.error?.issues.map(({ path }) => path[0])).toEqual(['SANDBOX_URL']);
   });
 
+  it("gives PUBLIC_URL to the check of Stripe's webhook", () => {
+    const config = configSchema.parse({ ...base, ...stripe, PUBLIC_URL: 'https://shop.example/' });
+    expect(providerSettings(config).stripe?.publicUrl).toBe('https://shop.example');
+  });
+
   it('is refused without a provider', () => {
     expect(configSchema.safeParse(base).error?.issues).toHaveLength(1);
   });

@@ -13,3 +13,8 @@ replacements:
       - select: { kind: Deployment, name: order }
         options: { create: true }
         fieldPaths: ['spec.template.spec.containers.0.env.[name=STRIPE_RETURN_URL].value']
+  - source: { kind: ConfigMap, name: values, fieldPath: data.storefront }
+    targets:
+      - select: { kind: Deployment, name: order }
+        options: { create: true }
+        fieldPaths: ['spec.template.spec.containers.0.env.[name=PUBLIC_URL].value']

@@ -35,5 +35,5 @@ data:
   loginScope: openid email offline_access
   # Where Stripe sends buyers after the payment.
   paidPage: https://shop.staging.example.com/
-  # Only for the components `alipay` and `wechat-pay`: the storefront, which has the page on which buyers choose how to pay.
+  # The storefront, which receives the webhooks of payment providers and lets buyers choose how to pay.
   storefront: https://shop.staging.example.com

@@ -3560,6 +3560,11 @@ export interface components {
         Examination: {
             findings: components["schemas"]["Finding"][];
             publicUrl: string | null;
+            /** @description The `PUBLIC_URL` of other services. Null if a service has none, or does not respond. */
+            serviceUrls?: {
+                order: string | null;
+                notification: string | null;
+            };
             /** @description Whether the operations for staff have a host of their own. */
             hasConsoleHost: boolean;
             /** @description The second host with the console. */

@@ -49,7 +49,7 @@ export const providerConfig = {
   STRIPE_CALLS_PER_ENDPOINT: z.coerce.number().int().min(1).default(25),
   /**
    * The storefront's public address, such as `https://shop.example.com`. It serves the payment page, and receives the
-   * webhooks of Alipay and WeChat Pay. Both need it, and WeChat Pay needs https.
+   * providers' webhooks. Alipay and WeChat Pay need it, and WeChat Pay needs https. Stripe's webhook endpoint is checked against it.
    */
   PUBLIC_URL: z
     .url({ protocol: /^https?$/ })
@@ -117,6 +117,7 @@ export function providerSettings(config: ProviderConfig): ProviderSettings {
     STRIPE_API_URL: apiUrl,
     STRIPE_CALLS_PER_SECOND: perSecond = secretKey?.includes('_test_') ? 25 : 100,
     STRIPE_CALLS_PER_ENDPOINT: perEndpoint = 25,
+    PUBLIC_URL: publicUrl,
   } = config;
   const sandbox = url && apiKey && webhookSecrets && callbackUrl ? { url, apiKey, webhookSecrets, callbackUrl } : null;
   const second = config.SECOND_SANDBOX_URL;
@@ -128,9 +129,9 @@ export function providerSettings(config: ProviderConfig): ProviderSettings {
         : null,
     stripe:
       secretKey && stripeWebhook && returnUrl && apiUrl
-        ? { secretKey, webhookSecret: stripeWebhook, returnUrl, apiUrl, limits: { perSecond, perEndpoint } }
+        ? { secretKey, webhookSecret: stripeWebhook, returnUrl, publicUrl, apiUrl, limits: { perSecond, perEndpoint } }
         : null,
-    alipay: alipaySettings(config, config.PUBLIC_URL),
-    wechatPay: wechatPaySettings(config, config.PUBLIC_URL),
+    alipay: alipaySettings(config, publicUrl),
+    wechatPay: wechatPaySettings(config, publicUrl),
   };
 }

@@ -50,6 +50,16 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ['no setting', 'is not set', () => (at.config.PUBLIC_URL = undefined)],
     ['a closed port', 'ECONNREFUSED', () => (at.config.PUBLIC_URL = 'https://127.0.0.1:2')],
     ['another site', 'does not lead to this installation', () => (at.proxy.settings.isStranger = true)],
+    [
+      'webhooks that go elsewhere',
+      'payment webhooks, but it does not lead',
+      () => (at.serviceUrls.order = `${at.gatewayUrl}/old`),
+    ],
+    [
+      'broken links in emails',
+      'emails, but it cannot be reached',
+      () => (at.serviceUrls.notification = at.untrustedUrl),
+    ],
     ['a copy of a private response', 'minimum TTL of 0', () => (at.proxy.settings.repeats = { '/v1/time': 1 })],
     ['a copy that stays', 'obey max-age=1', () => (at.proxy.settings.repeats = { '/v1/sales': Infinity })],
   ],
@@ -104,6 +114,7 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ],
   ],
   payments: [
+    ['a webhook at another host', 'to https://old.example/', () => at.setWebhookEvents(['*'], 'https://old.example')],
     ['a webhook that lacks events', 'charge.refunded', () => at.setWebhookEvents(['checkout.session.completed'])],
   ],
   alerts: [
@@ -150,6 +161,11 @@ describe('floodgate doctor', () => {
     Object.assign(at.proxy.settings, settings);
     const { exit, out } = await at.doctor();
     expect([exit, /^warning +public-url .*/m.exec(out)?.[0]]).toEqual([0, expect.stringContaining(says)]);
+  });
+
+  it('accepts a second address of this installation for webhooks', async () => {
+    at.serviceUrls.order = at.gatewayUrl;
+    expect(await at.doctor()).toMatchObject({ exit: 0, out: expect.stringMatching(/^ok +public-url +The order/m) });
   });
 
   it('sends no token to a PUBLIC_URL that is not this installation, or not for staff', async () => {

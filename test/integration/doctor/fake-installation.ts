@@ -50,6 +50,7 @@ export class FakeInstallation {
   servers = soundServers();
   mailConfig: Partial<MailConfig> = {};
   alerts: AlertDelivery = 'works';
+  serviceUrls: Partial<Record<'order' | 'notification', string | undefined>> = {};
   beacon!: BeaconServer;
   witness!: WitnessServer;
   mail!: MailServer;
@@ -78,7 +79,10 @@ export class FakeInstallation {
     await this.startGateway();
     const settings = { secretKey: stripeKey, webhookSecret: '', returnUrl: '', apiUrl: await this.stripe.start() };
     const limits = { perSecond: 1_000, perEndpoint: 1_000 };
-    this.provider = new StripeProvider({ ...settings, limits }, {} as StripeSessions);
+    this.provider = new StripeProvider(
+      { ...settings, limits, publicUrl: this.config.PUBLIC_URL },
+      {} as StripeSessions,
+    );
     // Signatures need much CPU time, so a sound beacon and witness are checked only once.
     const [beacon, witness] = await Promise.all([this.examineBeacon(), this.examineWitness()]);
     const sound = { config: { ...this.config }, records: this.dns.records };
@@ -103,6 +107,7 @@ export class FakeInstallation {
       BUYER_MAIL: '{mail}',
     };
     this.alerts = 'works';
+    this.serviceUrls = { order: this.config.PUBLIC_URL, notification: this.config.PUBLIC_URL };
     this.setWebhookEvents(['*']);
     this.client.asked.length = 0;
     this.client
@@ -111,8 +116,9 @@ export class FakeInstallation {
       .on('examine-notifications', async (logins) => ({
         findings: [...(await examineMail(this.mailConfig, logins, [])), alertFindings[this.alerts]],
         senderDomain: domain,
+        publicUrl: this.serviceUrls.notification,
       }))
-      .on('name-providers', () => ({ providers: ['stripe'] }))
+      .on('name-providers', () => ({ providers: ['stripe'], publicUrl: this.serviceUrls.order }))
       .on('checkPaymentProvider', async ({ path: { provider } }) => {
         const findings = await this.provider.check();
         return accept({ provider, result: worstResult(findings), checkedAt: new Date().toISOString(), findings });
@@ -122,9 +128,9 @@ export class FakeInstallation {
       );
   }
 
-  setWebhookEvents(events: readonly string[]): void {
+  setWebhookEvents(events: readonly string[], origin = this.config.PUBLIC_URL): void {
     this.stripe.endpoints.clear();
-    this.stripe.addEndpoint('https://shop.example/v1/payments/callbacks/stripe', events);
+    this.stripe.addEndpoint(`${origin}/v1/payments/callbacks/stripe`, events);
   }
 
   /** The order service opens a test payment, and then always says this about it. */

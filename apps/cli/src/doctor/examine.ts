@@ -4,6 +4,7 @@ import type { Gateway } from '../gateway/gateway.client.js';
 import { examineBackup, type BackupTime } from './backup.js';
 import { examineMailDomain, type MailDomainOptions } from './mail-domain.js';
 import { examinePublicUrl } from './public-url.js';
+import { examineServiceUrls } from './service-urls.js';
 
 interface Options extends MailDomainOptions {
   lastBackup: BackupTime | undefined;
@@ -21,6 +22,7 @@ export async function examine(gateway: Gateway, options: Options, stop: AbortSig
   }
   const outside = await Promise.all([
     examinePublicUrl(inside, gateway, stop, options.onServer === true),
+    examineServiceUrls(inside, stop),
     inside.senderDomain === null ? [] : examineMailDomain(inside.senderDomain, options),
     examineProviders(gateway, inside.providers),
   ]);

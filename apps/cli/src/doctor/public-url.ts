@@ -1,10 +1,9 @@
 import { findingsOf, type Finding, type View } from '@floodgate/contracts';
-import { requestOf } from '@floodgate/contracts/api';
 import { isLoopback } from '../gateway/connection.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 import { examineCache } from './cache.js';
 import { examineClientAddress } from './client-address.js';
-import { readProbe, type ProbeResponse } from './read-probe.js';
+import { baseUrl, probeUrl, readProbe, type ProbeResponse } from './read-probe.js';
 import { examineMerchantUpload, examineUpload } from './uploads.js';
 
 const address = findingsOf('public-url');
@@ -22,9 +21,8 @@ export async function examinePublicUrl(
     return [
       address.failed('PUBLIC_URL is not set.', "Set it to the shop's address, such as https://shop.example.com."),
     ];
-  const url = new URL(publicUrl.replace(/\/?$/, '/'));
-  const probeUrl = new URL(requestOf('streamProbe', { path: { ticket } }).url.slice(1), url);
-  const response = await readProbe(probeUrl, stop).catch((error: NodeJS.ErrnoException) => error);
+  const url = baseUrl(publicUrl);
+  const response = await readProbe(probeUrl(publicUrl, ticket), stop).catch((error: NodeJS.ErrnoException) => error);
   if ('message' in response) return [connectionFinding(url, response)];
   const { probe, status, localAddress } = response;
   const tls = examineCertificate(url, response.certificate, Date.now());

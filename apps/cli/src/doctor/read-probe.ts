@@ -2,6 +2,7 @@ import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { TLSSocket } from 'node:tls';
 import type { View } from '@floodgate/contracts';
+import { requestOf } from '@floodgate/contracts/api';
 
 /** An address for documentation (RFC 5737). The probe claims it, as a bot would that wants to evade limits. */
 export const claimedAddress = '192.0.2.1';
@@ -19,6 +20,12 @@ export interface ProbeResponse {
   /** The address of this machine. */
   localAddress: string;
 }
+
+/** With a trailing slash, so that relative URLs keep its path. */
+export const baseUrl = (publicUrl: string): URL => new URL(publicUrl.replace(/\/?$/, '/'));
+
+export const probeUrl = (publicUrl: string, ticket: string): URL =>
+  new URL(requestOf('streamProbe', { path: { ticket } }).url.slice(1), baseUrl(publicUrl));
 
 /** Reads the gateway's probe until its first event. Not `fetch`, which shows no certificate. @throws the error of the connection */
 export async function readProbe(url: URL, stop: AbortSignal): Promise<ProbeResponse> {

@@ -1,4 +1,4 @@
-import { accept, findingsOf, type Finding, type Refusal, type View } from '@floodgate/contracts';
+import { accept, findingsOf, type Finding, type Refusal, type ResponseOf, type View } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
@@ -32,6 +32,7 @@ export class DoctorController {
     return accept({
       findings: [...findingsIn({ promotion, seckill, order, fulfilment, notification }), ...login, ...payments],
       publicUrl: config.PUBLIC_URL ?? null,
+      serviceUrls: { order: publicUrlOf(providers), notification: publicUrlOf(notification) },
       hasConsoleHost: config.CONSOLE_HOST !== undefined,
       merchantHost: config.MERCHANT_HOST ?? null,
       probeTicket: this.tickets.issue(Date.now()),
@@ -45,6 +46,9 @@ export class DoctorController {
     return accept({ bytes: Buffer.isBuffer(request.body) ? request.body.length : 0 });
   }
 }
+
+const publicUrlOf = (response: ResponseOf<'name-providers' | 'examine-notifications'> | Refusal): string | null =>
+  isRefusal(response) ? null : (response.publicUrl ?? null);
 
 function findingsIn(responses: Record<string, { findings: Finding[] } | Refusal>): Finding[] {
   const { ok, failed } = findingsOf('services');

@@ -35,6 +35,7 @@ export class DoctorController {
     return {
       findings: [...mail, alertFindings[await this.alertDelivery.read()]],
       senderDomain: this.config.MAIL_FROM?.address.split('@').at(-1) ?? null,
+      publicUrl: this.config.PUBLIC_URL,
     };
   }
 }

@@ -1,4 +1,5 @@
 import { configuredProviders, providerSettings, type ProviderConfig } from '@floodgate/payment-providers';
+import { configToken } from '@floodgate/platform';
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import type { Config } from '../config.js';
@@ -40,11 +41,11 @@ import { PaymentPage } from './page/payment-page.js';
 import { PaymentPageStore } from './page/payment-page.store.js';
 import { PaymentController } from './payment.controller.js';
 import { CheckStockController } from './preflight/check-stock.controller.js';
+import { DoctorController } from './preflight/doctor.controller.js';
 import { ProviderCheckController } from './preflight/provider-check.controller.js';
 import { ProviderCheckStore } from './preflight/provider-check.store.js';
 import { ProviderFacts } from './preflight/provider-facts.js';
 import { StockCheckStore } from './preflight/stock-check.store.js';
-import { TestSettings } from './preflight/test-settings.js';
 import { OutsideProvider } from './provider/outside-provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { ProviderStatement } from './provider/provider-statement.js';
@@ -100,6 +101,7 @@ const exported = [
     ReportMoneyController,
     PaymentPage,
     CheckStockController,
+    DoctorController,
     ProviderCheckController,
     TestPaymentController,
     SettleRefundController,
@@ -173,7 +175,7 @@ export class PaymentModule {
           inject: [StripeSessionStore, WalletTradeStore, OutsideMoneyStore],
         },
         { provide: ReturnAddresses, useValue: new ReturnAddresses(config.RETURN_SCHEMES) },
-        { provide: TestSettings, useValue: new TestSettings(config) },
+        { provide: configToken, useValue: config },
       ],
     };
   }

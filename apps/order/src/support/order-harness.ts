@@ -70,7 +70,7 @@ export class OrderHarness {
     sandbox?: { url: string; apiKey: string; webhookSecret: string; callbackUrl: string },
     beside?: OrderHarness,
     others: (database: Database) => PaymentProvider[] = () => [],
-    settings: WarehouseConfig & DrawConfig = {},
+    settings: WarehouseConfig & DrawConfig & { PUBLIC_URL?: string } = {},
     through: (databaseUrl: string) => string = (url) => url,
   ): Promise<OrderHarness> {
     setLogLevel('fatal');

@@ -16,8 +16,12 @@ export const doctorRequests = {
   'examine-fulfilment': toFulfilment({}).response<Findings>(),
   /** The mail servers and the alerts' way. The fields say who logs in by mail. */
   'examine-notifications': toNotification({ buyersLogIn: z.boolean(), staffLogIn: z.boolean() }).response<
-    Findings & { senderDomain: string | null }
+    Findings & { senderDomain: string | null; publicUrl?: string | undefined }
   >(),
-  /** The payment providers of every currency. */
-  'name-providers': toOrder({}).response<{ providers: string[]; findings?: Finding[] }>(),
+  /** The payment providers of every currency, and the address for their webhooks. */
+  'name-providers': toOrder({}).response<{
+    providers: string[];
+    findings?: Finding[];
+    publicUrl?: string | undefined;
+  }>(),
 };

@@ -9,6 +9,7 @@ const stripe = new FakeStripe();
 const restrictedKey = 'rk_live_of_the_tests';
 const address = 'https://sale.example/v1/payments/callbacks/stripe';
 let apiUrl: string;
+let publicUrl: string | undefined;
 beforeAll(async () => {
   apiUrl = await stripe.start();
   stripe.keys.push(restrictedKey);
@@ -16,13 +17,14 @@ beforeAll(async () => {
 beforeEach(() => {
   Object.assign(stripe, { trouble: 'none', forbidden: [] });
   stripe.endpoints.clear();
+  publicUrl = 'https://sale.example';
 });
 afterAll(() => stripe.stop());
 
 /** The findings as `result: text`, by the name of the check. */
 async function check(key = stripeKey): Promise<Record<string, string>> {
   const { later } = stripeClients(key, apiUrl, new CallBudget({ perSecond: 10_000, perEndpoint: 10_000 }));
-  const findings = await checkStripe(later, key);
+  const findings = await checkStripe(later, key, publicUrl);
   return Object.fromEntries(findings.map(({ check, result, text }) => [check, `${result}: ${text}`]));
 }
 
@@ -61,6 +63,7 @@ it.each([
   expect((await check(restrictedKey))[name]).toMatch(text);
 });
 
+const staging = address.replace('sale.', 'staging.sale.');
 const without = (event: string): string[] => neededEvents.filter((one) => one !== event);
 
 it.each([
@@ -69,7 +72,24 @@ it.each([
   [address, without('charge.refunded'), 'enabled', /^failed.*: charge\.refunded\.$/],
   [address, without('refund.updated'), 'enabled', /^warning.*: refund\.updated\.$/],
   [address, ['*'], 'enabled', /^ok/],
+  [`${address.replace('sale.example', 'SALE.example:443')}/`, ['*'], 'enabled', /^ok/],
+  [`${staging}?token=secret`, ['*'], 'enabled', `failed: Stripe sends webhooks to ${staging}, but not to ${address}.`],
+  [address.replace('https', 'http'), ['*'], 'enabled', /^failed.*but not to/],
+  [address.replace('/v1', ':8443/v1'), ['*'], 'enabled', /^failed.*but not to/],
+  [address.replace('/v1', '/old/v1'), ['*'], 'enabled', /^failed.*but not to/],
 ] as const)('judges the webhook endpoint: %#', async (url, events, status, text) => {
   stripe.addEndpoint(url, events, status);
   expect((await check())['webhook']).toMatch(text);
+});
+
+it("does not let another installation's endpoint hide a problem with ours", async () => {
+  stripe.addEndpoint(staging, ['*']);
+  stripe.addEndpoint(address, ['*'], 'disabled');
+  expect((await check())['webhook']).toMatch(`failed: The webhook endpoint ${address} is disabled`);
+});
+
+it("warns that it cannot check the endpoint's host without PUBLIC_URL", async () => {
+  publicUrl = undefined;
+  stripe.addEndpoint(staging, ['*']);
+  expect((await check())['webhook']).toMatch(/^warning.*PUBLIC_URL/);
 });

@@ -25,12 +25,12 @@ const permissions: Readonly<Record<string, (stripe: Stripe) => Promise<unknown>>
 const lesserNeeds: ReadonlySet<string> = new Set(['Events: Read', 'refund.updated']);
 
 /** Tries the key, its permissions, the webhook endpoint and yesterday's records. No call moves money. */
-export async function checkStripe(stripe: Stripe, secretKey: string): Promise<ProviderFinding[]> {
+export async function checkStripe(stripe: Stripe, secretKey: string, publicUrl?: string): Promise<ProviderFinding[]> {
   const key = await finding('key', () => checkKey(stripe, secretKey));
   if (key.result === 'failed') return [key];
   const others = await Promise.all([
     ...(secretKey.startsWith('rk_') ? [finding('permissions', () => checkPermissions(stripe))] : []),
-    finding('webhook', () => checkWebhook(stripe)),
+    finding('webhook', () => checkWebhook(stripe, publicUrl)),
     finding('records', () => checkRecords(stripe)),
   ]);
   return [key, ...others];
@@ -69,13 +69,22 @@ async function checkPermissions(stripe: Stripe): Promise<Verdict> {
     : lacking(missing, "In Stripe's dashboard, give the restricted key these permissions");
 }
 
-async function checkWebhook(stripe: Stripe): Promise<Verdict> {
+async function checkWebhook(stripe: Stripe, publicUrl: string | undefined): Promise<Verdict> {
   const all = await ifPermitted(stripe.webhookEndpoints.list({ limit: pageSize }));
   if (!all) return { result: 'warning', text: 'The webhook was not checked: the key lacks "Webhook Endpoints: Read".' };
-  const ours = all.data.filter(({ url }) => URL.parse(url)?.pathname.endsWith(callbackPath));
+  const candidates = all.data.filter(
+    (endpoint) => URL.canParse(endpoint.url) && addressOf(endpoint).endsWith(callbackPath),
+  );
   // Only a warning, because a proxy may forward the events from another address.
-  if (ours.length === 0)
+  if (candidates.length === 0)
     return { result: 'warning', text: `Stripe has no webhook endpoint that ends in ${callbackPath}. Add one.` };
+  // Several installations, such as staging and production, may share one Stripe account.
+  const expected = publicUrl && addressOf({ url: publicUrl + callbackPath });
+  const ours = candidates.filter((endpoint) => !expected || addressOf(endpoint) === expected);
+  if (ours.length === 0) {
+    const problem = `Stripe sends webhooks to ${candidates.map(addressOf).join(', ')}, but not to ${expected}.`;
+    return { result: 'failed', text: `${problem} Add that endpoint, or correct the order service's PUBLIC_URL.` };
+  }
   const lackedBy = ({ enabled_events: events }: Stripe.WebhookEndpoint): string[] =>
     events.includes('*') ? [] : neededEvents.filter((event) => !events.includes(event));
   const [best] = ours
@@ -84,6 +93,10 @@ async function checkWebhook(stripe: Stripe): Promise<Verdict> {
   if (!best) return { result: 'failed', text: `The webhook endpoint ${addressOf(ours[0]!)} is disabled. Enable it.` };
   const missing = lackedBy(best);
   if (missing.length > 0) return lacking(missing, `Add these events to the webhook endpoint ${addressOf(best)}`);
+  if (!expected) {
+    const text = `Set the order service's PUBLIC_URL to check that ${addressOf(best)} belongs to this installation.`;
+    return { result: 'warning', text };
+  }
   const limit = 'Stripe does not show its signing secret, so STRIPE_WEBHOOK_SECRET was not checked.';
   return { result: 'ok', text: `The webhook endpoint ${addressOf(best)} gets all events that are needed. ${limit}` };
 }
@@ -103,10 +116,10 @@ const lacking = (missing: readonly string[], advice: string): Verdict => ({
   text: `${advice}: ${missing.join(', ')}.`,
 });
 
-/** Without login and query, which may contain a secret. */
-function addressOf({ url }: Stripe.WebhookEndpoint): string {
+/** Without login and query, which may contain a secret, and without a trailing slash, which the gateway ignores. */
+function addressOf({ url }: { url: string }): string {
   const { origin, pathname } = new URL(url);
-  return origin + pathname;
+  return origin + pathname.replace(/\/$/, '');
 }
 
 /** Null: the key lacks the permission for this call. */

@@ -31,6 +31,8 @@ export interface StripeSettings {
   webhookSecret: string;
   /** The return address for payments that have none of their own. */
   returnUrl: string;
+  /** The address under which the check expects the webhook endpoint. */
+  publicUrl?: string | undefined;
   /** Origin of Stripe's API. */
   apiUrl: string;
   limits: CallLimits;
@@ -156,7 +158,7 @@ export class StripeProvider extends PaymentProvider {
   }
 
   override check(): Promise<ProviderFinding[]> {
-    return checkStripe(this.clients.later, this.settings.secretKey);
+    return checkStripe(this.clients.later, this.settings.secretKey, this.settings.publicUrl);
   }
 
   private async refundWebhook(event: Stripe.Event, reading: EventReading, chargeId: string): Promise<ProviderWebhook> {

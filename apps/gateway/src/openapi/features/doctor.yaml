@@ -166,6 +166,13 @@ components:
       properties:
         findings: { type: array, items: { $ref: '#/components/schemas/Finding' } }
         publicUrl: { type: [string, 'null'] }
+        serviceUrls:
+          type: object
+          description: The `PUBLIC_URL` of other services. Null if a service has none, or does not respond.
+          required: [order, notification]
+          properties:
+            order: { type: [string, 'null'] }
+            notification: { type: [string, 'null'] }
         hasConsoleHost: { type: boolean, description: Whether the operations for staff have a host of their own. }
         merchantHost: { type: [string, 'null'], description: The second host with the console. }
         probeTicket: { type: string }

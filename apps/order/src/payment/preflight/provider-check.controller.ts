@@ -4,7 +4,6 @@ import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { ProviderCheckStore } from './provider-check.store.js';
-import { TestSettings } from './test-settings.js';
 
 /** Tries the credentials of a payment provider, so that a missing product or a wrong key is found before the first buyer pays. */
 @Controller()
@@ -14,13 +13,7 @@ export class ProviderCheckController {
     private readonly providers: PaymentProviders,
     private readonly checks: ProviderCheckStore,
     private readonly acts: AdminActs,
-    private readonly testSettings: TestSettings,
   ) {}
-
-  @Answers('name-providers')
-  names(): ResponseOf<'name-providers'> {
-    return { providers: this.providers.choices, findings: this.testSettings.findings };
-  }
 
   @Answers('checkPaymentProvider')
   async check({

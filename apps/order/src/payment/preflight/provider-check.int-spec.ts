@@ -7,7 +7,7 @@ import { OrderHarness } from '../../support/order-harness.js';
 const real = new FakeProvider('real');
 let at: OrderHarness;
 beforeAll(async () => {
-  at = await OrderHarness.start(undefined, undefined, () => [real]);
+  at = await OrderHarness.start(undefined, undefined, () => [real], { PUBLIC_URL: 'https://shop.example' });
 });
 beforeEach(async () => {
   real.credentialsHash = 'first';
@@ -29,6 +29,10 @@ function checkWith(...results: ProviderFinding['result'][]) {
 
 const beforeSale = async () =>
   (await at.service.client.request('check-stock', { saleId: 'S1', skuIds: [], currency: 'GBP' })).providerChecks;
+
+it('tells the doctor where webhooks are sent', async () => {
+  expect(await at.service.client.request('name-providers', {})).toMatchObject({ publicUrl: 'https://shop.example' });
+});
 
 describe('the check of a payment provider', () => {
   it.each<[ProviderFinding['result'][], string, string[]]>([
