@@ -71,25 +71,19 @@ export function createClient(options: ClientOptions = {}): Client {
   const open: Client['open'] = (path, call) => sendWithToken(options, url + path, call);
 
   async function request<T>(path: string, call: RequestOptions = {}): Promise<Result<T>> {
-    const late = new AbortController();
-    const stop = (): void => late.abort();
-    const timer = setTimeout(stop, call.timeoutMs ?? timeoutMs);
-    call.signal?.addEventListener('abort', stop);
+    const send = async (signal: AbortSignal): Promise<Result<T>> => {
+      const response = await open(path, { ...call, signal, accept: 'application/json' });
+      return answerOf<T>(response, await response.text());
+    };
     try {
-      if (call.signal?.aborted) stop();
       const sentAtMs = performance.now();
-      const opened = open(path, { ...call, signal: late.signal, accept: 'application/json' });
-      const answered = opened.then(async (response) => answerOf<T>(response, await response.text()));
-      const result = await unlessAborted(answered, late.signal);
+      const result = await withTimeout(send, call.timeoutMs ?? timeoutMs, call.signal);
       // Some responses to one buyer carry the platform's time, which saves the request for it.
       const now = result.ok && !call.anonymous && (result.value as Partial<Schemas['Time']> | null)?.now;
       if (now) clock.offer(Date.parse(now), performance.now() - sentAtMs);
       return result;
     } catch (error) {
       return noAnswer(error);
-    } finally {
-      clearTimeout(timer);
-      call.signal?.removeEventListener('abort', stop);
     }
   }
 
@@ -107,17 +101,8 @@ export function createClient(options: ClientOptions = {}): Client {
     solve: options.solve,
     request,
     open,
-    account: async () => {
-      const late = new AbortController();
-      const timer = setTimeout(() => late.abort(), timeoutMs);
-      try {
-        return accountIn(await unlessAborted(Promise.resolve(token()), late.signal));
-      } catch {
-        return null; // The login failed, so the buyer has to repeat it.
-      } finally {
-        clearTimeout(timer);
-      }
-    },
+    // If the login fails, the buyer has to repeat it.
+    account: () => withTimeout(async () => accountIn(await token()), timeoutMs).catch(() => null),
   };
 }
 
@@ -154,14 +139,24 @@ function initOf({ method = 'GET', body, key, signal, accept }: Call, bearer: str
   };
 }
 
-/** Ends the wait for work that ignores the signal, such as a page's own `token` or `fetch`. */
-function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
+/** Rejects after the timeout or an abort, even if the work ignores its signal, as a page's own `token` or `fetch` may. */
+function withTimeout<T>(
+  work: (signal: AbortSignal) => Promise<T>,
+  timeoutMs: number,
+  signal?: AbortSignal,
+): Promise<T> {
+  const late = new AbortController();
+  const stop = (): void => late.abort();
+  const timer = setTimeout(stop, timeoutMs);
+  signal?.addEventListener('abort', stop);
+  return new Promise<T>((resolve, reject) => {
     // React Native's signals have neither `reason` nor `throwIfAborted`.
-    const stop = (): void => reject(new Error('timed out or aborted'));
-    signal.addEventListener('abort', stop);
-    work.then(resolve, reject);
-    if (signal.aborted) stop();
+    late.signal.addEventListener('abort', () => reject(new Error('timed out or aborted')));
+    if (signal?.aborted) stop();
+    work(late.signal).then(resolve, reject);
+  }).finally(() => {
+    clearTimeout(timer);
+    signal?.removeEventListener('abort', stop);
   });
 }
 
