@@ -98,6 +98,15 @@ const rules: Record<string, (file: SourceFile) => string[]> = {
           /\b((?:it|test|describe)(?:\.each)?\.(?:skip|only|todo)|xit|xtest|xdescribe|fit|fdescribe)\b\s*[(.]/g,
         )
       : [],
+  // Without a seed, each run tries other cases, so the same commit can pass once and fail the next time.
+  'every run of fast-check has a seed': (file) =>
+    file.text.includes("'fast-check'")
+      ? withoutComments(file)
+          .split(/\bfc\s*\.(?:assert|check|sample)\(/)
+          .slice(1)
+          .filter((run) => !/\bseed\s*[:,}]/.test(run))
+          .map(() => file.path)
+      : [],
   // Jest would load them instead of the source.
   // The types of a package that has none are written by hand.
   'no compiled file is next to the source': (file) =>

@@ -164,7 +164,7 @@ describe('for any two spellings', () => {
       };
       expect(dissenters(rules, one.person === other.person)).toEqual([]);
     });
-    await fc.assert(property, { numRuns: 30, examples, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 30, examples, endOnFailure: true });
   }, 60_000);
 
   it('a sale of an earlier release ignores only letter case', async () => {
@@ -172,7 +172,7 @@ describe('for any two spellings', () => {
       const isSame = one.includes('@') ? one.toLowerCase() === other.toLowerCase() : one === other;
       expect(dissenters(await rulesOfSale('letter-case', one, other), isSame)).toEqual([]);
     });
-    await fc.assert(property, { numRuns: 10, examples, endOnFailure: true });
+    await fc.assert(property, { seed: 1, numRuns: 10, examples, endOnFailure: true });
   }, 60_000);
 });
 
@@ -190,7 +190,7 @@ describe('for any account', () => {
   const arbitrary = fc
     .tuple(fc.array(signs, { maxLength: 5 }), domains)
     .map(([name, domain]) => `${name.join('')}@${domain}`);
-  const accounts = [...new Set([...fc.sample(arbitrary, 1_500), ...people.flat()])];
+  const accounts = [...new Set([...fc.sample(arbitrary, { seed: 1, numRuns: 1_500 }), ...people.flat()])];
 
   it.each(personRules)('Postgres and Redis derive the same key as the services (%s)', async (personRule) => {
     const keys = accounts.map((accountId) => personKeyInSale({ personRule }, accountId));

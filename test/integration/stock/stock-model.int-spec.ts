@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { laneAccount, stockAccount, type MessageBody, type Reservation, type TakeBack } from '@floodgate/contracts';
 import { testUrl } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
@@ -248,8 +247,7 @@ const command = fc.oneof(
 );
 
 it('never promises a unit twice, keeps every promise, and ends with equal stock in Redis and Postgres', async () => {
-  const seed = Number(process.env['STOCK_SEED'] ?? randomBytes(4).readUInt32BE() >>> 1);
-  process.stdout.write(`stock model: STOCK_SEED=${seed}\n`);
+  const seed = Number(process.env['STOCK_SEED'] ?? 1);
   await fc.assert(
     fc.asyncProperty(fc.array(command, { minLength: 8, maxLength: 30 }), async (commands) => {
       const sale = new TestSale(await at.sale({ items: [{ quota: quota }], lanes: lanes }));

@@ -41,11 +41,11 @@ describe('a stored recipient', () => {
 
   it('is read and found after a new key, and contains nothing in clear', () => {
     const rotated = new RecipientCipher([second, first]);
-    const recipient = { name: 'Anna Müller', postalCode: '01067' };
+    const recipient = { name: 'Anna Müller', postalCode: 'SW1A 1AA' };
     const sealed = cipher.seal('S.1', recipient);
     expect(rotated.open('S.1', sealed)).toEqual(recipient);
     expect(finds('müller', recipient, rotated)).toBe(true);
-    expect(sealed.sealed.toString('latin1')).not.toMatch(/Anna|01067/);
+    for (const value of Object.values(recipient)) expect(sealed.sealed.includes(value)).toBe(false);
     expect(() => cipher.open('S.2', sealed)).toThrow();
   });
 });

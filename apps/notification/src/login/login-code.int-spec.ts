@@ -135,15 +135,16 @@ describe('a login code', () => {
   });
 
   it('is in no row and no subject, and its row is exported and erased with the person', async () => {
-    const login = newLogin();
+    // A random address could contain the digits of the code.
+    const login = newLogin({ mail: 'exported@buyers.example' });
     const code = await codeOf(login);
     expect(mailsTo(login.mail)[0]!.text).toContain('Subject: Your login code for Lamps\r\n');
     const rows = await sql(
-      "SELECT mail, client, encode(login_hash || code_hash || link_hash, 'escape') FROM login_code WHERE mail = $1",
+      'SELECT (mail || client)::bytea || login_hash || code_hash || link_hash AS stored FROM login_code WHERE mail = $1',
       login.mail,
     );
     for (const secret of [code, login.loginId, parseLoginLink(linksTo(login.mail)[0]!)!.secret])
-      expect(JSON.stringify(rows)).not.toContain(secret);
+      expect((rows[0]!['stored'] as Buffer).includes(secret)).toBe(false);
     const person = { accountId: login.mail.toUpperCase() };
     expect((await service.client.request('find-buyer-contact', person))['notification.login_code']).toEqual([
       { mail: login.mail, tries: 0, is_used: false, created_at: expect.any(String) },

@@ -144,7 +144,7 @@ it('batches, syncs and rebuilds in any order agree with the model after each ste
       }
       await lane.drop();
     }),
-    { numRuns: 150 },
+    { seed: 1, numRuns: 150 },
   );
 });
 

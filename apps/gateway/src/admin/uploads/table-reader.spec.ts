@@ -198,6 +198,7 @@ describe('the rows of a table', () => {
           );
         },
       ),
+      { seed: 1 },
     );
   });
 

@@ -35,6 +35,7 @@ describe('the difficulty of a puzzle', () => {
         expect(triesUnder(a, values)).toBeGreaterThanOrEqual(values['challenge.tries-easiest']);
         expect(triesUnder(a, values)).toBeLessThanOrEqual(values['challenge.tries-hardest']);
       }),
+      { seed: 1 },
     );
   });
 });

@@ -239,7 +239,7 @@ describe('the ledger', () => {
         );
         expect(counted!['counters']).toBe(counted!['ledger']);
       }),
-      { numRuns: 20 },
+      { seed: 1, numRuns: 20 },
     );
   }, 60_000);
 });

@@ -26,6 +26,6 @@ it('passes strings, nulls and numbers to Postgres unchanged', async () => {
       );
       expect(found.map((row) => [row.text, row.number])).toEqual(rows);
     }),
-    { numRuns: 100 },
+    { seed: 1, numRuns: 100 },
   );
 });

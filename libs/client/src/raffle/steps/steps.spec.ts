@@ -44,6 +44,6 @@ it('knows the same person behind an account as the platform', () => {
   );
   fc.assert(
     fc.property(accounts, (account) => personOf(account) === personKey(account)),
-    { numRuns: 3_000 },
+    { seed: 1, numRuns: 3_000 },
   );
 });

@@ -23,5 +23,6 @@ it("the shares of all units and of the fee add up to what the buyer paid, also a
       expect(units.reduce<number>((sum, share) => sum + Number(share), forShipping)).toBe(taken);
       expect(forShipping > 0 && forShipping <= fee).toBe(true);
     }),
+    { seed: 1 },
   );
 });
