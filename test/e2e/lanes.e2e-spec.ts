@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
-import { Api, type ApiResponse, type Buyer } from '../support/api.js';
+import { Api, untilServed, type ApiResponse, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -78,12 +78,10 @@ describe('promise: a sale in several lanes works like one with a single lane', (
     const itemId = sale.items[0]!.id;
     // Redis has three seconds to hold the units. After a 503, clients repeat the request with its key.
     const change = (delta: number, key = randomUUID()) =>
-      eventually(async () => {
+      untilServed(() => {
         const token = api.as('o-test', 'operator');
         const path = `/v1/admin/sales/${sale.id}/items/${itemId}/stock`;
-        const response = await api.call('POST', path, { token, key, body: { delta, reason: 'test' } });
-        expect(response.status).not.toBe(503);
-        return response;
+        return api.call('POST', path, { token, key, body: { delta, reason: 'test' } });
       });
     expect((await change(-units - 1)).body).toMatchObject({ code: 'INSUFFICIENT_STOCK', available: units });
     expect((await change(-units + 10)).body).toMatchObject({ quota: 10 });
@@ -96,13 +94,5 @@ describe('promise: a sale in several lanes works like one with a single lane', (
   });
 });
 
-/** Reserves one unit like a client: repeats the request with the same key if the response is OVERLOADED. */
-async function buy(buyer: Buyer, saleId: string, itemId: string): Promise<ApiResponse> {
-  const key = randomUUID();
-  const entryToken = await buyer.entryToken(saleId);
-  return eventually(async () => {
-    const response = await buyer.reserve(saleId, [{ itemId, quantity: 1 }], { key, entryToken });
-    expect(response.status).not.toBe(503);
-    return response;
-  });
-}
+const buy = (buyer: Buyer, saleId: string, itemId: string): Promise<ApiResponse> =>
+  buyer.reserveUntilDecided(saleId, [{ itemId, quantity: 1 }]);

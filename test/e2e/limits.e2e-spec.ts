@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { randomUUID } from 'node:crypto';
 import { shortRetryDelaysMs } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { AppProcess, freePort } from '@floodgate/platform/testing';
-import { Api, expectStatus, type ApiResponse } from '../support/api.js';
+import { Api, expectStatus, untilServed, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -128,7 +128,9 @@ describe('promise: limits work, can be changed at any time, and never refuse the
     await set('limits.account.requests-per-minute', 1);
     await orders(api, winner.accountId, options.from);
     await orders(api, stranger.accountId, options.from);
-    const presses = await Promise.all(Array.from({ length: 40 }, () => send(sale.id, items, options)));
+    const presses = await Promise.all(
+      Array.from({ length: 40 }, () => untilServed(() => send(sale.id, items, options))),
+    );
     for (const press of presses) expect([press.status, press.body]).toEqual([202, first]);
     expectLimited(await send(sale.id, items, { ...options, key: randomUUID() }), 'account');
     for (let press = 0; press < 10; press++) expectLimited(await send(sale.id, items, strangers), 'account');

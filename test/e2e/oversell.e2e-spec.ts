@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
+import { fewAtOnce } from '@floodgate/platform/testing';
 import { Api, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
@@ -16,17 +17,15 @@ describe('promise: no unit is sold twice, and no accepted reservation is lost', 
   it('sells 40 units to 40 of 300 buyers who all send two requests at once, and accounts for every unit', async () => {
     const sale = await api.armedSale([{ quota: 40 }], { limits: { perAccount: 1 } });
     const itemId = sale.items[0]!.id;
-    const buyers = await Promise.all(
-      Array.from({ length: 300 }, async () => {
-        const buyer = api.buyer();
-        return { buyer, entryToken: await buyer.entryToken(sale.id) };
-      }),
-    );
+    const buyers = await fewAtOnce(Array.from({ length: 300 }), async () => {
+      const buyer = api.buyer();
+      return { buyer, entryToken: await buyer.entryToken(sale.id) };
+    });
     const reported: { buyer: string; key: string; answer: ApiResponse }[] = [];
     await Promise.all(
       buyers.flatMap(({ buyer, entryToken }) =>
         [randomUUID(), randomUUID()].map(async (key) => {
-          const response = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { key, entryToken });
+          const response = await buyer.reserveUntilDecided(sale.id, [{ itemId, quantity: 1 }], { key, entryToken });
           reported.push({ buyer: buyer.accountId, key, answer: response });
         }),
       ),

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
+import { fewAtOnce } from '@floodgate/platform/testing';
 import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
@@ -108,16 +109,14 @@ describe('promise: operators can add and remove units during a sale, and every u
   it('no buyer loses a reserved unit while operators add and remove units', async () => {
     const sale = await api.armedSale([{ quota: 30 }]);
     const itemId = sale.items[0]!.id;
-    const buyers = await Promise.all(
-      Array.from({ length: 120 }, async () => {
+    const buyers = await fewAtOnce(Array.from({ length: 120 }), async () => {
         const buyer = api.buyer();
         return { buyer, entryToken: await buyer.entryToken(sale.id) };
-      }),
-    );
+      });
     const won: { buyer: (typeof buyers)[number]['buyer']; id: string }[] = [];
     const buying = Promise.all(
       buyers.map(async ({ buyer, entryToken }) => {
-        const response = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { entryToken });
+        const response = await buyer.reserveUntilDecided(sale.id, [{ itemId, quantity: 1 }], { entryToken });
         if (response.status === 202) won.push({ buyer, id: response.body.reservationId });
         else expect(['SOLD_OUT']).toContain(response.body.code);
       }),

@@ -14,6 +14,7 @@ import {
 import { Answers } from '@floodgate/platform';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { Controller } from '@nestjs/common';
+import { fewAtOnce } from '@floodgate/platform/testing';
 import { RaffleWitness } from '../../apps/order/src/purchase/raffle/proof/raffle-witness.js';
 import { RaffleDraw } from '../../apps/order/src/purchase/raffle/raffle-draw.js';
 import { readRaffle } from '../../apps/order/src/purchase/raffle/raffle-row.js';
@@ -141,10 +142,10 @@ describe('a raffle of format 2', () => {
       index,
       path: tree.path(index).map((node) => node.toString('hex')),
     }));
-    const paths = accounts.map((accountId) =>
+    const paths = await fewAtOnce(accounts, (accountId) =>
       at.service.client.request('get-raffle-entry-path', { saleId, accountId }),
     );
-    expect((await Promise.all(paths)).map(accepted).toSorted((a, b) => a.index - b.index)).toEqual(lines);
+    expect(paths.map(accepted).toSorted((a, b) => a.index - b.index)).toEqual(lines);
     const lowest = lines
       .filter(({ itemId }) => itemId === raffle.item(2))
       .toSorted((a, b) => (raffleTicket(key, a.pseudonym) < raffleTicket(key, b.pseudonym) ? -1 : 1));

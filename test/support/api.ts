@@ -163,6 +163,13 @@ export class Buyer {
     });
   }
 
+  /** Reserves as a client does in a crowd: a busy platform sheds requests with 503, and the client repeats them with the same key. */
+  async reserveUntilDecided(...[saleId, items, options]: Parameters<Buyer['reserve']>): Promise<ApiResponse> {
+    const attempt = { key: randomUUID(), ...options };
+    attempt.entryToken ??= await this.entryToken(saleId);
+    return untilServed(() => this.reserve(saleId, items, attempt));
+  }
+
   reservation(id: string): Promise<ApiResponse> {
     return this.api.call('GET', `/v1/reservations/${id}`, { token: this.token });
   }
@@ -207,6 +214,16 @@ export class Buyer {
 
   cancel(id: string, key: string = randomUUID()): Promise<ApiResponse> {
     return this.api.call('POST', `/v1/orders/${id}/cancel`, { token: this.token, key });
+  }
+}
+
+/** Repeats a request while it gets 503, for up to 30 s, and returns the last response. */
+export async function untilServed(send: () => Promise<ApiResponse>): Promise<ApiResponse> {
+  const startedAtMs = Date.now();
+  for (;;) {
+    const response = await send();
+    if (response.status !== 503 || Date.now() - startedAtMs > 30_000) return response;
+    await nextPoll(startedAtMs);
   }
 }
 

@@ -11,7 +11,7 @@ import {
   type View,
 } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
-import { eventually, neverStopping } from '@floodgate/platform/testing';
+import { eventually, fewAtOnce, neverStopping } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { RaffleJob } from '../purchase/raffle/raffle.job.js';
@@ -123,8 +123,8 @@ export class TestRaffle {
   /** Enters new accounts, which choose the items in turn. */
   async crowd(size: number): Promise<string[]> {
     const accounts = Array.from({ length: size }, (_, at) => `${this.saleId}-${at}@shop.example`);
-    const entered = accounts.map((account, at) => this.enter(account, 1 + (at % this.sale.items.length)));
-    for (const response of await Promise.all(entered)) accepted(response);
+    const entered = await fewAtOnce(accounts, (account, at) => this.enter(account, 1 + (at % this.sale.items.length)));
+    for (const response of entered) accepted(response);
     return accounts;
   }
 
@@ -137,7 +137,7 @@ export class TestRaffle {
   }
 
   async states(accounts: readonly string[]): Promise<string[]> {
-    return (await Promise.all(accounts.map((account) => this.entry(account)))).map(({ state }) => state);
+    return (await fewAtOnce(accounts, (account) => this.entry(account))).map(({ state }) => state);
   }
 
   withdraw(accountId: string): Promise<ResponseOf<'withdraw-raffle-entry'>> {

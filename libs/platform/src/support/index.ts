@@ -4,6 +4,7 @@ export * from './broker-frames.js';
 export * from './callback-receiver.js';
 export * from './eventually.js';
 export * from './fallback-listeners.js';
+export * from './few-at-once.js';
 export * from './forwarded-call.js';
 export * from './local-server.js';
 export * from './messaging-harness.js';

@@ -1,6 +1,6 @@
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { Jobs, metrics } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { eventually, fewAtOnce } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../support/order-harness.js';
 
@@ -86,7 +86,7 @@ describe('a payment whose webhook never arrives', () => {
 
   it('is polled although another provider is down', async () => {
     other.away = true;
-    const stuck = await Promise.all(Array.from({ length: 40 }, () => started('sandbox')));
+    const stuck = await fewAtOnce(Array.from({ length: 40 }), () => started('sandbox'));
     const payments = stuck.map(({ paymentId }) => paymentId);
     await at.database.query(
       `UPDATE payment SET provider = 'other', next_ask_at = clock_timestamp() - interval '1 hour' WHERE payment_id = ANY($1)`,

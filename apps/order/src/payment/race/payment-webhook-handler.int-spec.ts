@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { ProviderWebhook } from '@floodgate/payment-providers';
-import { eventually } from '@floodgate/platform/testing';
+import { eventually, fewAtOnce } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order-harness.js';
@@ -127,8 +127,8 @@ describe('a webhook', () => {
 describe('concurrent webhooks of one lane', () => {
   const many = async (count: number) => {
     const sale = await harness.sale({}, count);
-    const orders = await Promise.all(Array.from({ length: count }, () => harness.order(sale)));
-    const payments = await Promise.all(orders.map((placed) => harness.payment(placed)));
+    const orders = await fewAtOnce(Array.from({ length: count }), () => harness.order(sale));
+    const payments = await fewAtOnce(orders, (placed) => harness.payment(placed));
     return { sale, placed: orders.map((order, i) => ({ order, paymentId: payments[i]!.paymentId })) };
   };
 

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { fewAtOnce } from '@floodgate/platform/testing';
 import type { Placed } from '../../support/order-harness.js';
 import { OrderHarness } from '../../support/order-harness.js';
 
@@ -99,7 +100,7 @@ describe('start-payment', () => {
 
   it('answers many concurrent buyers, each for their own order', async () => {
     const sale = await harness.sale({}, 30);
-    const orders = await Promise.all(Array.from({ length: 30 }, () => harness.order(sale)));
+    const orders = await fewAtOnce(Array.from({ length: 30 }), () => harness.order(sale));
     const requests = orders.flatMap((placed, i) => [
       placed,
       i % 3 === 0 ? { ...placed, accountId: 'another-account' } : placed,

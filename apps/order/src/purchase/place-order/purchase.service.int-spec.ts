@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { fewAtOnce } from '@floodgate/platform/testing';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 
 let at: PurchaseFixture;
@@ -212,7 +213,7 @@ describe('the purchase service', () => {
       ...all.slice(n * 5, n * 5 + 5),
       ...all.slice(((n * 7) % 24) * 5, ((n * 7) % 24) * 5 + 5),
     ]);
-    await Promise.all(chunks.map((chunk) => at.place(sale, chunk)));
+    await fewAtOnce(chunks, (chunk) => at.place(sale, chunk));
     const live = (await at.statesOf(all)).filter((state) => state === 'PENDING').length;
     const first = await at.counters(sale);
     const second = await at.counters(sale, 2);

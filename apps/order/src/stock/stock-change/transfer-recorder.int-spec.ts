@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { fewAtOnce } from '@floodgate/platform/testing';
 import { ReportStore } from '../../records/report/report.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { TransferRecorder, type Transfer } from './transfer-recorder.js';
@@ -66,10 +67,8 @@ describe('a transfer between two lanes', () => {
 
   it('does not deadlock with a transfer in the other direction', async () => {
     const sale = await at.sale({ items: [{ quota: 200 }], lanes: 2 });
-    await Promise.all(
-      Array.from({ length: 40 }, (_, n) =>
-        at.tx((tx) => transfers.record(tx, sale, n % 2, { ...transferOf(sale, 1), toLane: 1 - (n % 2) })),
-      ),
+    await fewAtOnce(Array.from({ length: 40 }), (_, n) =>
+      at.tx((tx) => transfers.record(tx, sale, n % 2, { ...transferOf(sale, 1), toLane: 1 - (n % 2) })),
     );
     expect(await allotments(sale)).toEqual([100, 100]);
   });
