@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { fewAtOnce } from '@floodgate/platform/testing';
-import { Api, expectStatus, type ApiResponse } from '../support/api.js';
+import { Api, expectStatus, untilServed, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -15,11 +15,13 @@ describe('promise: operators can add and remove units during a sale, and every u
   afterAll(() => platform?.stop());
 
   const change = (saleId: string, itemId: string, delta: number, key: string = randomUUID()): Promise<ApiResponse> =>
-    api.call('POST', `/v1/admin/sales/${saleId}/items/${itemId}/stock`, {
-      token: api.as('o-test', 'operator'),
-      key,
-      body: { delta, reason: `by ${delta}` },
-    });
+    untilServed(() =>
+      api.call('POST', `/v1/admin/sales/${saleId}/items/${itemId}/stock`, {
+        token: api.as('o-test', 'operator'),
+        key,
+        body: { delta, reason: `by ${delta}` },
+      }),
+    );
   const clean = (saleId: string, item: Record<string, unknown>) =>
     eventually(
       async () => {
@@ -110,9 +112,9 @@ describe('promise: operators can add and remove units during a sale, and every u
     const sale = await api.armedSale([{ quota: 30 }]);
     const itemId = sale.items[0]!.id;
     const buyers = await fewAtOnce(Array.from({ length: 120 }), async () => {
-        const buyer = api.buyer();
-        return { buyer, entryToken: await buyer.entryToken(sale.id) };
-      });
+      const buyer = api.buyer();
+      return { buyer, entryToken: await buyer.entryToken(sale.id) };
+    });
     const won: { buyer: (typeof buyers)[number]['buyer']; id: string }[] = [];
     const buying = Promise.all(
       buyers.map(async ({ buyer, entryToken }) => {

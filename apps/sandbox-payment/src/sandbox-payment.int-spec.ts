@@ -117,13 +117,15 @@ describe('the sandbox payment provider', () => {
     ['capture', 'captured'],
     ['decline', 'declined'],
   ])('sends a signed notice after %s: %s', async (outcome, state) => {
+    const startSeconds = Math.floor(Date.now() / 1000);
     const { redirectUrl, paymentId, orderId } = await at.open();
     expect((await at.call('POST', redirectUrl, { outcome })).status).toBe(202);
     await eventually(() => expect(at.webhooksOf(paymentId)).toHaveLength(1));
     const sent = at.shop.received.find(({ body }) => body.includes(paymentId))!;
     const [, t, v1] = /^t=(\d+),v1=([0-9a-f]{64})$/.exec(String(sent.headers['x-signature'])) ?? [];
     expect(v1).toBe(createHmac('sha256', secret).update(`${t}.`).update(sent.body).digest('hex'));
-    expect(Math.abs(Date.now() / 1000 - Number(t))).toBeLessThan(10);
+    expect(Number(t)).toBeGreaterThanOrEqual(startSeconds);
+    expect(Number(t)).toBeLessThanOrEqual(Date.now() / 1000);
     expect(JSON.parse(sent.body.toString())).toEqual({
       id: expect.stringMatching(/^[A-Za-z0-9._~-]{1,64}$/),
       type: `payment.${state}`,

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { SandboxProvider } from './sandbox/sandbox-provider.js';
 
 const secret = 'the secret of the callbacks';
@@ -25,6 +25,10 @@ const provider = new SandboxProvider({
 });
 const read = (header: string | undefined, bytes: string | Buffer = body) =>
   provider.readWebhook(header === undefined ? {} : { 'x-signature': header }, Buffer.from(bytes));
+
+// Otherwise the second can change while a test signs and checks.
+beforeEach(() => void jest.useFakeTimers());
+afterEach(() => void jest.useRealTimers());
 
 describe('a signature', () => {
   it('of exactly the received bytes is accepted', () => {

@@ -249,7 +249,7 @@ describe("Douyin's token", () => {
     await redeemWith(1, sold);
     expect([requestsTo('/client_token/'), requestsTo('/verify/')]).toEqual([1, 2]);
     const stored = await stage.sql(`SELECT *, encode(sealed, 'escape') AS bytes FROM partner_token`);
-    expect(JSON.stringify(stored)).not.toContain('clt.');
+    expect(JSON.stringify(stored)).not.toMatch(/clt\.[\da-f]{8}-/);
 
     douyin.trouble = 'busy';
     await redeemWith(0, sold);

@@ -1,5 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { MessageName, Recipient } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
@@ -144,17 +144,20 @@ it('is noted together with the opening of the sale, during which exports rest', 
   const opens = (version: number, inMs: number, state: 'ARMED' | 'WITHDRAWN' = 'ARMED') =>
     publish('sale.changed', { saleId: 'O', version, state, opensAtMs: Date.now() + inMs });
   const isNear = (expected: boolean) => eventually(async () => expect(await openings.isNear()).toBe(expected));
-  const secondsOf = async (): Promise<number> => {
-    const startedMs = performance.now();
-    await openings.workGently(() => pause(20), new AbortController().signal);
-    return (performance.now() - startedMs) / 1_000;
+  /** Postgres answers beforehand, so that only a rest can outlast the turn of the event loop in which the work ends. */
+  const rests = async (): Promise<boolean> => {
+    const answer = await openings.isNear();
+    jest.spyOn(openings, 'isNear').mockResolvedValueOnce(answer);
+    const work = pause(20);
+    const gently = openings.workGently(() => work, new AbortController().signal);
+    return Promise.race([gently.then(() => false), work.then(() => nextTurn(true))]);
   };
   await opens(1, 3_600_000);
   await isNear(false);
-  expect(await secondsOf()).toBeLessThan(0.5);
+  expect(await rests()).toBe(false);
   await opens(2, 30_000);
   await isNear(true);
-  expect(await secondsOf()).toBeGreaterThan(0.59);
+  expect(await rests()).toBe(true);
   await opens(3, -60_000);
   await opens(4, 0, 'WITHDRAWN');
   await isNear(false);

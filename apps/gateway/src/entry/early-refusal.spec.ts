@@ -59,16 +59,18 @@ describe('an early refusal', () => {
       () => aSale({ state: 'PAUSED', version: 5 }),
       { ...empty, version: 4, state: 'ARMED' },
     ],
-    [
-      'from a reading before the end',
-      () => aSale({ closesAtMs: Date.now() - 500 }),
-      { ...empty, atMs: Date.now() - 600 },
-    ],
     ['from a board older than 3 s', () => aSale(), { ...empty, atMs: Date.now() - 3_100 }],
   ])('is not given %s', async (_, sale, lane) => {
     const published = test.publish(sale(), lane);
     test.decide({ word: 'reserved', number: 1, reservedAtMs: 1 });
     expect((await test.reserve(published)).status).toBe(202);
+  });
+
+  it('is not given from a reading before the end', async () => {
+    const closesAtMs = Date.now() - 500;
+    const sale = test.publish(aSale({ closesAtMs }), { ...empty, atMs: closesAtMs - 100 });
+    test.decide({ word: 'reserved', number: 1, reservedAtMs: 1 });
+    expect((await test.reserve(sale)).status).toBe(202);
   });
 
   it.each([

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import {
   accept,
   audienceHash,
@@ -96,7 +96,12 @@ beforeEach(() => {
   const lanes = sales.map((sale) => aLane(sale, { admitted: [hash32('winner')] }));
   gateway.saleCache.applyWhole({ atMs: Date.now(), lanes }, gateway.saleCache.gapCount);
 });
+afterEach(() => void jest.useRealTimers());
 afterAll(() => gateway.close());
+
+/** The gateway reuses a read for only a second, which a busy machine can spend between two requests. */
+const keepReads = (): void =>
+  void jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate', 'performance'] });
 
 const call = (id: string, saleId: string, account = 'ann', body?: object) =>
   callOperation(gateway.app, id, { path: { saleId }, headers: bearer(account, 'buyer'), body });
@@ -214,6 +219,7 @@ describe('a raffle', () => {
   });
 
   it('is read once for many pages, also after it has left the catalogue', async () => {
+    keepReads();
     const responses = await Promise.all([call('getRaffle', 'old'), call('getRaffle', 'old')]);
     expect([...responses, await call('getRaffle', 'old')].map(({ json }) => json)).toEqual([raffle, raffle, raffle]);
     expect(client.count('get-raffle')).toBe(1);
@@ -256,6 +262,7 @@ describe('a raffle', () => {
   });
 
   it('has a list whose pages are read once, and sent with or without gzip', async () => {
+    keepReads();
     const list: Schema<'RaffleList'> = { page: 1, pages: 1, entries: [[entry.pseudonym, 'open-1']] };
     client.on('get-raffle-list', () => accept(list));
     const get = (page: string) => callOperation(gateway.app, 'getRaffleList', { path: { saleId: 'old', page } });

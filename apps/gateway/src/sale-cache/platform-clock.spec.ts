@@ -23,7 +23,8 @@ function hear(at: number, travelMs: number, skewMs = 0): void {
 describe('the platform clock', () => {
   it('is unknown before the first reading; until then, staff operations use the local clock', () => {
     expect(clock.nowMs()).toBeNull();
-    expect(Math.abs(clock.nowOrLocalMs() - Date.now())).toBeLessThan(1_000);
+    expect(Date.now()).toBeLessThanOrEqual(clock.nowOrLocalMs());
+    expect(clock.nowOrLocalMs()).toBeLessThanOrEqual(Date.now());
   });
 
   it('uses the reading with the shortest delay, and is never ahead of Redis', () => {

@@ -32,9 +32,9 @@ it('refuses requests that waited too long, unless a replay may be owed', async (
     });
   const flood = [...Array.from({ length: turnLimits.perTurn + 10 }, () => reserve('buyer-1')), reserve('winner')];
   // Simulates an event-loop turn of more than a second.
-  const now = performance.now.bind(performance);
+  const startMs = performance.now();
   let slowMs = 0;
-  const clock = jest.spyOn(performance, 'now').mockImplementation(() => now() + slowMs);
+  const clock = jest.spyOn(performance, 'now').mockImplementation(() => startMs + slowMs);
   gateway.app.getHttpServer().prependOnceListener('request', () =>
     setImmediate(() => {
       slowMs = 1_100;

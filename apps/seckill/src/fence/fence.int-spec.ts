@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@je
 import type { Attempt, LaneUpdate } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
+import { StockStore } from '../stock/stock.store.js';
 import { LaneFixture } from '../support/lane-fixture.js';
 import { PrivateRedis } from '../support/private-redis.js';
 import { SeckillHarness } from '../support/seckill-harness.js';
@@ -169,12 +170,11 @@ describe('without a restart', () => {
     const lane = await armed();
     server.signal('SIGSTOP');
     expect(['outcome-unknown', 'unavailable']).toContain((await request(lane, lane.attempt('ada', 'k')))[0]);
-    await eventually(async () => {
-      const before = performance.now();
-      expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']);
-      expect(performance.now() - before).toBeLessThan(200);
-    });
-    expect(lastUpdate(lane)).toMatchObject({ selling: false });
+    await eventually(() => expect(lastUpdate(lane)).toMatchObject({ selling: false }));
+    const reserveInRedis = jest.spyOn(harness.get(StockStore), 'reserve');
+    expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']);
+    expect(reserveInRedis).not.toHaveBeenCalled();
+    reserveInRedis.mockRestore();
     server.signal('SIGCONT');
     await eventually(async () =>
       expect((await request(lane, lane.attempt('ada', 'k')))[0]).toMatch(/^re(served|played)$/),

@@ -240,6 +240,7 @@ describe('a reservation that was never published', () => {
     const young = lane.attempt('bob', 'k');
     await lost(old);
     await lane.decide(young);
+    await redis.del(lane.keys.relay); // Otherwise the relay would publish it after two seconds.
     await reap();
     // The service's own reaper may find it, too.
     await eventually(() => expect(placed(old)).toBeGreaterThan(0));

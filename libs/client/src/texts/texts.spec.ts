@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { currencyDecimals as contractDecimals, problems } from '@floodgate/contracts';
 import { createClient } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
@@ -41,9 +41,11 @@ it('the texts contain the numbers of the refusal', () => {
   expect(refusalText(refusal('RATE_LIMITED', { retryAfterMs: 4_200 }), 'en')).toContain('5 s');
 });
 
+afterEach(() => void jest.useRealTimers());
+
 it('a sold-out item of which the sale releases more says when, in the time zone of the buyer', () => {
-  const noon = new Date();
-  noon.setHours(12, 0, 0, 0);
+  const noon = new Date(2030, 0, 1, 12);
+  jest.useFakeTimers({ now: new Date(2030, 0, 1, 11) });
   const soldOut = refusal('SOLD_OUT', { remaining: 0, mayReturn: true, nextUnitsAt: noon.toISOString() });
   expect(refusalText(soldOut, 'en')).toBe('Everything is taken for now. More at 12:00.');
   expect(refusalText(soldOut, 'zh-CN')).toBe('本轮已抢完，12:00 继续放出。');

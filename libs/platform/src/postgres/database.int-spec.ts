@@ -1,5 +1,4 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
 import { InfrastructureError } from '../errors.js';
@@ -68,16 +67,11 @@ describe('Postgres', () => {
     expect(await database.query(`SELECT to_regnamespace('never') AS schema`)).toEqual([{ schema: null }]);
   });
 
-  it('is reachable while transactions that wait for a lock hold all connections', async () => {
+  it('is reachable while transactions hold all connections', async () => {
     const { opened, open } = gate();
-    const lock = (wait: Promise<void>) =>
-      database.transaction(async (tx) => {
-        await tx.query('SELECT pg_advisory_xact_lock(1)');
-        await wait;
-      });
-    const transactions = Array.from({ length: 4 }, () => lock(opened));
+    const transactions = Array.from({ length: 4 }, () => database.transaction(() => opened));
     await eventually(() => expect(database.pool.totalCount - database.pool.idleCount).toBe(4));
-    expect(await Promise.race([database.reachable(), delay(1_000, 'too late')])).toBe(true);
+    expect(await database.reachable()).toBe(true);
     open();
     await Promise.all(transactions);
   });

@@ -75,11 +75,12 @@ export const scenes: Scenes = {
     at: '#/sales/new/details',
     answers: responses,
     act: async (page) => {
-      await page.locator('[name=opensAt]').fill('2031-03-03T10:00');
+      const nextYear = new Date().getFullYear() + 1;
+      await page.locator('[name=opensAt]').fill(`${nextYear}-06-03T10:00`);
       await page.locator('[data-step=kind]').click();
       await page.locator('[name=mode]').last().check();
       await page.locator('[data-step=details]').click();
-      expect(await page.locator('[name=closesAt]').inputValue()).toBe('2031-03-08T10:00');
+      expect(await page.locator('[name=closesAt]').inputValue()).toBe(`${nextYear}-06-08T10:00`);
       await page.locator('[data-step=checkout]').click();
       await page.locator('[name=paymentHours]').waitFor();
       // A race has four more: the audience, the waitlist, late payments and declined payments.

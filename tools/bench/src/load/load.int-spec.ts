@@ -106,7 +106,7 @@ describe('load', () => {
           if (++requested === 1) request.socket.destroy();
           else response.writeHead(202, { 'content-length': 2 }).end('{}');
         },
-        { connections: 1 },
+        { connections: 1, responsesMin: 2 },
       ),
     );
     expect(answers.get(0)).toBe(1);

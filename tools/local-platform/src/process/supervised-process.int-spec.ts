@@ -54,7 +54,7 @@ describe('a supervised process', () => {
     await supervised.start();
     const before = supervised.pid!;
     process.kill(before, 'SIGKILL');
-    await eventually(() => expect(supervised.lastPid).not.toBe(before), { timeoutMs: 5_000 });
+    await eventually(() => expect(supervised.lastPid).not.toBe(before));
     await supervised.untilReady();
     expect(events).toEqual(['started', 'died', 'restarted']);
   });

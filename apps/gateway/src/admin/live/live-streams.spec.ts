@@ -10,10 +10,15 @@ import { LiveStreams } from './live-streams.js';
 
 let test: ReservationFixture;
 let sale: SaleDocument;
+let step: () => void;
 const counted = { reserved: 3, ordered: 3, open: 2, paid: 1, released: 0, amount: 100 };
 
 beforeEach(async () => {
   test = await ReservationFixture.start();
+  // Only the test takes samples. The gateway's own timer would add events between the expected ones.
+  const streams = test.gateway.app.get(LiveStreams, { strict: false });
+  step = streams.step.bind(streams);
+  streams.step = () => undefined;
   test.client.on('count-orders', () => ({ ok: true, value: { ...counted, asOfMs: 0 } }));
   sale = test.publish(aSale(), { reserved: 3, items: stock(8, 2) });
 });
@@ -23,7 +28,6 @@ const stock = (left: number, unpaid: number): [string, number, number][] => [
   ['Sale000001-1', left, unpaid],
   ['Sale000001-2', 5, 0],
 ];
-const step = (): void => test.gateway.app.get(LiveStreams, { strict: false }).step();
 const show = (left: number, unpaid: number): void => {
   test.publish(sale, { reserved: 3, items: stock(left, unpaid), atMs: Date.now() + 1 });
 };

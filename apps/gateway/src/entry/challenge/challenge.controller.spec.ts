@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { Switches } from '../../switches/switches.js';
 import { callOperation, type Got } from '../../testing/contract.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../../testing/gateway-fixture.js';
 import { solve } from '../../testing/solve.js';
@@ -15,13 +16,9 @@ async function another(document = sale): Promise<Gateway> {
   const gateway = await startBuyersGateway(client);
   gateways.push(gateway);
   gateway.catalogue.approved(document);
-  beat(gateway);
+  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(document)] }, gateway.saleCache.gapCount);
+  gateway.app.get(Switches).apply({ version: 1, values: { 'challenge.tries-easiest': 2 } });
   return gateway;
-}
-
-/** Refreshes the sale cache, which is trusted for only three seconds: solving a puzzle may take longer. */
-function beat({ saleCache, catalogue }: Gateway): void {
-  saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(catalogue.get(sale.saleId) ?? sale)] }, saleCache.gapCount);
 }
 
 beforeEach(() => {
@@ -39,14 +36,12 @@ afterEach(async () => {
 
 const challenge = (gateway: Gateway, account = 'buyer-1') =>
   callOperation(gateway.app, 'createChallenge', { path, headers: bearer(account, 'buyer') });
-const enter = (gateway: Gateway, body?: unknown, account = 'buyer-1') => {
-  beat(gateway);
-  return callOperation(gateway.app, 'createEntryToken', {
+const enter = (gateway: Gateway, body?: unknown, account = 'buyer-1') =>
+  callOperation(gateway.app, 'createEntryToken', {
     path,
     headers: bearer(account, 'buyer'),
     ...(body === undefined ? {} : { body }),
   });
-};
 const word = ({ status, json }: Got) => [status, json.code];
 const failed = [403, 'CHALLENGE_FAILED'];
 
@@ -55,7 +50,7 @@ describe('a sale with proof of work', () => {
     const first = await another();
     const second = await another();
     const got = await challenge(first);
-    expect([got.status, Math.abs(Date.parse(got.json.expiresAt) - Date.now() - 180_000) < 10_000]).toEqual([200, true]);
+    expect([got.status, Date.parse(got.json.expiresAt) - first.clock.nowOrLocalMs()]).toEqual([200, 180_000]);
     const solution = await solve(got.json.puzzle);
     const entered = await enter(second, { solution });
     expect(entered.status).toBe(200);

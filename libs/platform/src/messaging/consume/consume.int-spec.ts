@@ -317,10 +317,12 @@ describe('@Consume', () => {
     await Promise.all([sendLoaded(1), sendLoaded(2), sendLoaded(3)]);
     await eventually(() => expect(service.server.pausedQueues()).toEqual(['order.note-loaded']));
     await eventually(() => expect(probed).toBeGreaterThan(1));
-    expect((await service.inspector.queueDepths(['order.note-loaded']))['order.note-loaded']).toEqual({
-      ready: 3,
-      unsettled: 0,
-    });
+    await eventually(async () =>
+      expect((await service.inspector.queueDepths(['order.note-loaded']))['order.note-loaded']).toEqual({
+        ready: 3,
+        unsettled: 0,
+      }),
+    );
     back = true;
     await eventually(() => expect(attempts).toEqual([1, 1, 1]));
     expect(service.server.pausedQueues()).toEqual([]);
