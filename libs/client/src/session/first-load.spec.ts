@@ -11,6 +11,7 @@ const lost = (): never => {
 describe('a sale that does not load', () => {
   beforeEach(() => {
     jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
+    jest.spyOn(Math, 'random').mockReturnValue(0.5);
     jest.spyOn(console, 'error').mockImplementation(() => {});
     fakePage();
     Object.assign(globalThis, { location: new URL('https://shop.example/lamps') });

@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { nextStockLookMs, type StockPace } from '../session/stock-pace.js';
 import { key, lineAt } from '../testing/waiting-line-sample.js';
 import type { SaleLine } from '../types.js';
@@ -12,7 +12,12 @@ const opensAtMs = Date.parse(lineAt().opensAt);
 
 /** The shortest and the longest pause of many pages. */
 function rangeOf(pauseMs: () => number | null): { least: number; most: number } {
-  const all = Array.from({ length: 300 }, () => pauseMs()!);
+  const random = jest.spyOn(Math, 'random');
+  const all = [0.001, 0.5, 0.999].map((drawn) => {
+    random.mockReturnValue(drawn);
+    return pauseMs()!;
+  });
+  random.mockRestore();
   return { least: Math.min(...all), most: Math.max(...all) };
 }
 
