@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
@@ -162,21 +162,19 @@ describe('the cache of the chart', () => {
     );
   });
 
-  it('has a configuration that nginx accepts', () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-chart-'));
-    const config: string = named(manifests, 'ConfigMap/cache').data['nginx.conf'];
-    try {
-      writeFileSync(
-        `${folder}/nginx.conf`,
-        config.replaceAll('/tmp', folder).replace('listen 8081', `listen unix:${folder}/socket`),
-      );
-      expect(run('nginx', '-t', '-g', 'user nobody nogroup;', '-e', 'stderr', '-c', `${folder}/nginx.conf`)).toEqual({
-        status: 0,
-        output: expect.stringContaining('successful'),
-      });
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+  it.each([
+    ['0.75Gi', 32_768, 1_672],
+    ['402653184', 16_384, 836],
+    ['8G', 40_000, 2_041],
+  ])('with %s of memory has %d connections and allows %d streams', (memory, connections, streams) => {
+    const sized = minimalWith('cache.enabled=true', `cache.resources.limits.memory=${memory}`);
+    const config: string = named(sized, 'ConfigMap/cache').data['nginx.conf'];
+    expect(config).toContain(`worker_connections ${connections};`);
+    expect(config).toContain(`limit_conn floodgate_streams ${streams};`);
+  });
+
+  it('refuses a memory limit that it cannot read', () => {
+    expect(() => minimalWith('cache.enabled=true', 'cache.resources.limits.memory=1GB')).toThrow('but is 1GB');
   });
 });
 

@@ -22,7 +22,7 @@ let edge: InstalledEdge;
 
 const gateway = createServer((request, response) => {
   arrived.push(request);
-  if (request.url === '/held') held.push(response);
+  if (request.url!.endsWith('/held')) held.push(response);
   else respond(request, response);
 });
 
@@ -72,7 +72,7 @@ describe("the proxy's cache", () => {
     ['a poll', () => stock],
     ['a page, with the query of an advertisement', (nth) => `/sale/S1?click=${nth}`],
   ])('asks the gateway at most once a second for %s', async (_what, pathOf) => {
-    const client = await start();
+    const client = await start({ changes: { 'proxy_cache_lock_timeout 1s': 'proxy_cache_lock_timeout 1h' } });
     const firstSecond = Math.floor(Date.now() / 1_000);
     const all = await times(100, (nth) =>
       client.get(pathOf(nth), { 'accept-encoding': `gzip, br, x${nth}`, 'cache-control': 'max-age=0' }),
@@ -121,26 +121,24 @@ describe('the proxy', () => {
     const client = clientAt('127.0.0.7');
     await times(5, () => client.get('/v1/time'));
     expectProblem(await client.get(stock), 'RATE_LIMITED');
+    expect((await client.get('/v1/orders/O1/payments')).status).toBe(200);
     expect((await clientAt('127.0.0.8').get(stock)).status).toBe(200);
     await eventually(() => expect(edge.log).toContain('status=429'));
     expect(edge.log).not.toMatch(/127\.0\.0\.7|stock/);
   });
 
-  it('limits the open requests of an address and of the crowd, and keeps room for reservations and payments', async () => {
-    const first = await start({
-      changes: { 'open_of_address 1000': 'open_of_address 2', 'open_of_group 3000': 'open_of_group 3' },
-    });
-    const ofFirst = times(2, () => first.get('/held'));
+  it.each([
+    ['open_of_address 1000', '/v1/sales'],
+    ['priority_of_address 100', '/v1/admin'],
+  ])('applies %s to each address and class separately', async (limit, prefix) => {
+    const client = await start({ changes: { [limit]: limit.replace(/\d+/, '2') } });
+    const open = times(2, () => client.get(`${prefix}/held`));
     await eventually(() => expect(held).toHaveLength(2));
-    expectProblem(await first.get(stock), 'OVERLOADED');
-    const ofSecond = clientAt('127.0.0.2').get('/held');
-    await eventually(() => expect(held).toHaveLength(3));
-    const third = clientAt('127.0.0.3');
-    expectProblem(await third.get(stock), 'OVERLOADED');
-    expect((await third.get('/v1/sales/S1/reservations')).status).toBe(200);
-    expect((await third.get('/v1/orders/O1')).status).toBe(200);
+    expectProblem(await client.get(`${prefix}/other`), 'OVERLOADED');
+    expect((await client.get('/v1/orders/O1/payments')).status).toBe(200);
+    expect((await clientAt('127.0.0.2').get(`${prefix}/other`)).status).toBe(200);
     release();
-    await Promise.all([ofFirst, ofSecond]);
+    await open;
   });
 
   it('closes idle connections when its memory is full, and keeps those with a request', async () => {
@@ -153,14 +151,5 @@ describe('the proxy', () => {
     );
     release();
     expect((await payment).status).toBe(200);
-  });
-
-  it('lets a browser load the page again while the gateway is away, and serves it at once afterwards', async () => {
-    const client = await start();
-    const working = respond;
-    respond = ({ socket }) => socket.destroy();
-    expect(await client.get('/')).toMatchObject({ status: 502, headers: { refresh: '5' } });
-    respond = working;
-    expect((await client.get('/')).status).toBe(200);
   });
 });

@@ -2,6 +2,7 @@ import { document } from '../../../apps/gateway/src/openapi/openapi-document.js'
 import { chartFiles } from '../../deploy/chart-schema.js';
 import { addressCode } from './address-code.js';
 import { codeOf } from './api-code.js';
+import { proxyFiles } from './proxy-budgets.js';
 import { reasonsSchema } from './reasons-page.js';
 
 /** The source files that `npm run docs` writes, by their paths. */
@@ -10,4 +11,5 @@ export const generatedCode: Record<string, string> = {
   ...(await codeOf(document)),
   ...addressCode(),
   ...chartFiles(),
+  ...proxyFiles(),
 };

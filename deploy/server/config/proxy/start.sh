@@ -25,6 +25,23 @@ write_size() {
   echo "the proxy has room for $((connections * workers)) connections, with $((limit / 1024 / 1024)) MiB and $files open files"
 }
 
+# Prints the template with its request budgets scaled to the connections that the proxy has.
+scaled_template() {
+  template=$config/floodgate.conf.template
+  needed=$(sed -n 's/.*worker connections in total: //p' "$template")
+  available=$((connections * workers))
+  # Any further memory goes to idle pages, because requests in flight also take memory in the single gateway.
+  if [ "$available" -gt $((2 * needed)) ]; then available=$((2 * needed)); fi
+  while IFS= read -r line; do
+    directive=${line%'; # scaled'}
+    if [ "$directive" != "$line" ]; then
+      number=${directive##* }
+      line="${directive% *} $(((number * available + needed - 1) / needed));"
+    fi
+    printf '%s\n' "$line"
+  done < "$template"
+}
+
 # Each authority has a folder, so the newest certificate counts. A renewal keeps the names, and changes only the checksum.
 certificate_settings() {
   file=$(ls -t /data/caddy/certificates/*/"$SHOP_HOST/$SHOP_HOST.crt" 2> /dev/null | head -n 1)
@@ -49,9 +66,11 @@ follow_certificate() {
 }
 
 write_size
+site=$(scaled_template)
 # With `resolve`, nginx starts without the gateway, and follows it to a new address.
-sed -e 's|${GATEWAY}|gateway:8080 resolve max_fails=0|' -e 's|${PORT}|443 ssl|' -e 's|${CACHE_DIR}|/var/cache/nginx/public|' \
-  "$config/floodgate.conf.template" > "$generated/floodgate.conf"
+printf '%s\n' "$site" |
+  sed -e 's|${GATEWAY}|gateway:8080 resolve max_fails=0|' -e 's|${PORT}|443 ssl|' -e 's|${CACHE_DIR}|/var/cache/nginx/public|' \
+    > "$generated/floodgate.conf"
 settings=$(certificate_settings)
 echo "$settings" > "$generated/host.conf"
 follow_certificate &
