@@ -19,12 +19,14 @@ export const releases = JSON.parse(
 ) as string[];
 
 /** A key of Redis with its value. */
-export type RedisKey =
-  | { key: string; type: 'string'; value: string }
-  | { key: string; type: 'hash'; value: Record<string, string> }
-  | { key: string; type: 'list'; value: string[] }
-  | { key: string; type: 'set'; value: string[] }
-  | { key: string; type: 'stream'; value: [id: string, fields: string[]][] };
+export type RedisKey = { key: string; expiresAtMs?: number } & (
+  | { type: 'string'; value: string }
+  | { type: 'hash'; value: Record<string, string> }
+  | { type: 'list'; value: string[] }
+  | { type: 'set'; value: string[] }
+  | { type: 'zset'; value: [score: string, member: string][] }
+  | { type: 'stream'; value: [id: string, fields: string[]][] }
+);
 
 /** Orders that were under way when the data was recorded, with the ids that a test needs to continue them. */
 export interface UnderWay {
@@ -162,7 +164,9 @@ async function restoreRedis(url: string, keys: readonly RedisKey[]): Promise<voi
       else if (type === 'hash') await client.hset(key, value);
       else if (type === 'list') await client.rpush(key, ...value);
       else if (type === 'set') await client.sadd(key, ...value);
+      else if (type === 'zset') await client.zadd(key, ...value.flat());
       else for (const [id, fields] of value) await client.xadd(key, id, ...fields);
+      if (one.expiresAtMs) await client.pexpireat(key, one.expiresAtMs);
     }
   } finally {
     client.disconnect();

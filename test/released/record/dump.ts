@@ -8,6 +8,7 @@ import { Redis } from 'ioredis';
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { findPostgresDir } from '../../../tools/local-platform/src/process/find-binary.js';
 import type { RedisKey } from '../released-data.js';
+import { never } from './scene.js';
 
 /** Dumps the database as SQL that any client can run, without owners and privileges. */
 export async function dumpPostgres(url: string): Promise<string> {
@@ -18,28 +19,35 @@ export async function dumpPostgres(url: string): Promise<string> {
   return stdout.replaceAll(/^(?:\\.*|--.*|)\n/gm, '');
 }
 
-/** Dumps all keys that do not expire. */
+/** Dumps all keys except short-lived ones. Those of a waiting line expire after their sale, so they are included. */
 export async function dumpRedis(url: string): Promise<RedisKey[]> {
   const redis = new Redis(url);
   const keys: RedisKey[] = [];
   try {
     for (const key of (await redis.keys('*')).toSorted()) {
-      if ((await redis.pttl(key)) !== -1) continue;
+      const expiresAtMs = await redis.pexpiretime(key);
+      if (expiresAtMs !== -1 && expiresAtMs < Date.parse(never)) continue;
       const type = (await redis.type(key)) as RedisKey['type'];
       const read: { [T in RedisKey['type']]: () => Promise<unknown> } = {
         string: () => redis.get(key),
         hash: () => redis.hgetall(key),
         list: () => redis.lrange(key, 0, -1),
         set: () => redis.smembers(key),
+        zset: () => scoresOf(redis, key),
         stream: () => redis.xrange(key, '-', '+'),
       };
-      keys.push({ key, type, value: await read[type]() } as RedisKey);
+      keys.push({ key, type, value: await read[type](), ...(expiresAtMs > 0 && { expiresAtMs }) } as RedisKey);
     }
   } finally {
     redis.disconnect();
   }
   if (JSON.stringify(keys).includes('\uFFFD')) throw new Error('a key holds bytes that are no text');
   return keys.filter(({ value }) => Object.keys(value).length > 0);
+}
+
+async function scoresOf(redis: Redis, key: string): Promise<[score: string, member: string][]> {
+  const members = await redis.zrangebyscore(key, '-inf', '+inf');
+  return Promise.all(members.map(async (member) => [String(await redis.zscore(key, member)), member]));
 }
 
 /** Dumps the sandbox provider's data as SQL. Open payments expire at `expiresAt`, and notices are due at once. */
