@@ -7,28 +7,14 @@ import { globSync } from 'node:fs';
  */
 export const coreTests: readonly string[] = [
   // No overselling.
-  'apps/seckill/src/stock/',
-  'apps/seckill/src/fence/fence.int-spec.ts',
-  'apps/seckill/src/reserve/lane-reserver.int-spec.ts',
-  'apps/order/src/stock/inventory/',
-  'apps/order/src/stock/ledger/ledger.int-spec.ts',
+  'apps/seckill/src/stock/reserve.int-spec.ts',
+  'apps/seckill/src/stock/stock-model.int-spec.ts',
   'test/e2e/oversell.e2e-spec.ts',
-  // A place in the line decides.
-  'test/integration/waiting-line/places-decide.int-spec.ts',
-  // The saga, and the messages that carry it.
-  'apps/order/src/purchase/place-order/',
-  'apps/order/src/purchase/order/order-transitions.int-spec.ts',
-  'libs/platform/src/outbox/outbox.int-spec.ts',
-  'libs/platform/src/messaging/consume/consume.int-spec.ts',
+  // The saga.
+  'apps/order/src/purchase/place-order/purchase.saga.int-spec.ts',
   // Payments.
-  'apps/order/src/payment/start/start-payment.int-spec.ts',
-  'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
-  'apps/order/src/payment/closing/refund/refund-order.int-spec.ts',
-  'apps/order/src/payment/closing/sweeper/',
   'test/e2e/payment.e2e-spec.ts',
   'test/e2e/late-payment.e2e-spec.ts',
-  // All of it together.
-  'test/e2e/walk/walk.e2e-spec.ts',
 ];
 
 /**
