@@ -23,7 +23,7 @@ const common = {
   rootDir: import.meta.dirname,
   roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/tools', '<rootDir>/test'],
   runner: '<rootDir>/test/support/jest/runner.mjs',
-  setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
+  runtime: '<rootDir>/test/support/jest/runtime.mjs',
   testEnvironment: '<rootDir>/test/support/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@floodgate/source', 'node', 'node-addons'] },
   // Watch mode sees only changes of files with these endings.
@@ -34,15 +34,10 @@ const common = {
     ...bundledPackages(import.meta.dirname),
     // Jest compiles no components. The tables of texts need only this file of the package.
     '^@floodgate/pages$': '<rootDir>/libs/pages/src/texts/texts-of.ts',
+    '^\\./openapi-files\\.js$': '<rootDir>/test/support/jest/cached-openapi-files.ts',
     '^(\\.{1,2}/.*)\\.js$': '$1',
   },
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/.floodgate/', '<rootDir>/.nx/'],
-};
-/** For projects with many small test files: all files of a worker share the loaded packages. */
-const shared = {
-  ...common,
-  testEnvironment: '<rootDir>/test/support/jest/shared-environment.mjs',
-  runtime: '<rootDir>/test/support/jest/runtime.mjs',
 };
 const ownPlatformPatterns = withOwnPlatform.map((name) => `**/${name}`);
 
@@ -53,19 +48,19 @@ export default {
   // Jest's default is one worker on two cores, but tests with servers spend half of their time waiting.
   maxWorkers: 3,
   // Jest never frees the modules of a finished test file, about 20 MB each, so workers are replaced. Not earlier,
-  // because a new worker needs about five seconds of CPU time to load the packages and to compile the validators.
+  // because a new worker needs several seconds of CPU time to start Jest and compile the packages.
   workerIdleMemoryLimit: '900MB',
   // A large process needs time to free its memory. By default, Jest kills it after 0.5 s and warns of a leak.
   workerGracefulExitTimeout: 10_000,
   projects: [
     // Tests without I/O.
-    { ...shared, displayName: 'unit', testMatch: ['**/*.spec.ts'] },
+    { ...common, displayName: 'unit', testMatch: ['**/*.spec.ts'] },
     // Tests with real servers. Most are beside the source files.
-    { ...shared, displayName: 'integration', testMatch: ['**/*.int-spec.ts'] },
+    { ...common, displayName: 'integration', testMatch: ['**/*.int-spec.ts'] },
     // Tests of the whole platform. Each file tests one promise to its users.
-    { ...shared, displayName: 'e2e-own', testMatch: ownPlatformPatterns },
+    { ...common, displayName: 'e2e-own', testMatch: ownPlatformPatterns },
     {
-      ...shared,
+      ...common,
       displayName: 'e2e',
       testMatch: ['**/*.e2e-spec.ts', ...ownPlatformPatterns.map((pattern) => `!${pattern}`)],
     },

@@ -2,7 +2,7 @@
 // tests, so each is bundled into one file, once per installation.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { entries, entryOf, oneTypeOrm } from '../../../rolldown.packages.config.mjs';
@@ -20,12 +20,14 @@ const packages = [
   'alipay-sdk',
   'alipay-sdk/dist/esm/util.js',
   'amqplib',
+  'fast-check',
   'fastify',
   'ioredis',
   'jose',
   'libphonenumber-js/max',
   'light-my-request',
   'pg',
+  'pino',
   'prom-client',
   'reflect-metadata',
   'rxjs',
@@ -35,10 +37,10 @@ const packages = [
   'yaml',
   'zod',
 ];
-const fileOf = (name) => `${name.replaceAll(/[@/]/g, '_')}.mjs`;
+const fileOf = (name) => name.replaceAll(/[@/]/g, '_');
 
 /** Returns the folder with the bundles. Its name changes when the installed packages change. */
-export function packagesFolder(root) {
+function packagesFolder(root) {
   const installed = readFileSync(path.join(root, 'node_modules', '.package-lock.json'));
   const version = createHash('sha256')
     .update(installed)
@@ -55,7 +57,7 @@ export function bundledPackages(root) {
   // may run in this process.
   if (!existsSync(folder))
     execFileSync(process.execPath, [import.meta.filename, folder], { cwd: root, stdio: 'inherit' });
-  return Object.fromEntries(packages.map((name) => [`^${name}$`, path.join(folder, fileOf(name))]));
+  return Object.fromEntries(packages.map((name) => [`^${name}$`, path.join(folder, `${fileOf(name)}.mjs`)]));
 }
 
 async function bundle(cache, folder) {
@@ -68,18 +70,34 @@ async function bundle(cache, folder) {
   });
   mkdirSync(cache, { recursive: true });
   const unfinished = mkdtempSync(`${folder}-`);
-  await bundled.write({
+  // CommonJS, because V8 can reuse the compiled code of a script in another context, but not that of an ES module.
+  const { output } = await bundled.write({
     dir: unfinished,
-    format: 'esm',
+    format: 'cjs',
+    exports: 'named',
+    dynamicImportInCjs: false,
+    strictExecutionOrder: true, // Nest's decorators need reflect-metadata before they run.
     keepNames: true,
-    entryFileNames: '[name]',
-    chunkFileNames: '[name]-[hash].mjs',
+    comments: false,
+    entryFileNames: '[name].cjs',
+    chunkFileNames: '[name]-[hash].cjs',
   });
+  for (const chunk of output.filter(({ isEntry }) => isEntry))
+    writeFileSync(path.join(unfinished, `${chunk.name}.mjs`), esModuleOf(chunk));
   try {
     renameSync(unfinished, folder);
   } catch {
     rmSync(unfinished, { recursive: true }); // Another Jest process has created the folder meanwhile.
   }
+}
+
+/** An ES module with the exports of a bundle, including its default export. */
+function esModuleOf({ fileName, exports }) {
+  return [
+    `import { createRequire } from 'node:module';`,
+    `const all = createRequire(import.meta.url)('./${fileName}');`,
+    ...exports.map((name, at) => `const v${at} = all.${name}; export { v${at} as ${name} };`),
+  ].join('\n');
 }
 
 // Without `await`, because Jest loads this file with `require`.

@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import JestRunner from 'jest-runner';
-import { forgetSources } from './runtime.mjs';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const bootstrap = path.join(root, 'tools', 'bootstrap.mjs');
@@ -17,8 +16,6 @@ let servers = null;
 export default class extends JestRunner {
   async runTests(tests, watcher, { serial }) {
     const isWatching = this._globalConfig.watch || this._globalConfig.watchAll;
-    // With --runInBand, all runs of the watch mode share this process.
-    forgetSources();
     const files = tests.map((test) => path.relative(root, test.path));
     // The commands, such as `npm test`, prepare their runs themselves.
     if (process.env.TEST_PREPARED) return await super.runTests(tests, watcher, { serial });

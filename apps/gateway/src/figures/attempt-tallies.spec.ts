@@ -43,7 +43,6 @@ describe('the tally of a sale', () => {
   });
 
   it('has one timer while there are attempts to store, and none afterwards', async () => {
-    // Connections of earlier test files use the same clock while they close. They cannot run before the next tick.
     jest.clearAllTimers();
     for (let nth = 0; nth < 3; nth++) counts.count('S1', null);
     expect(jest.getTimerCount()).toBe(1);
