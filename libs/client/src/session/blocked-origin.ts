@@ -13,5 +13,8 @@ export async function blockedOrigin(client: Client, refusal: Refusal & { code: '
 /** To a script, a blocked origin looks like a failed network. But the gateway gives the element's script to every origin. */
 async function isBlocked(client: Client): Promise<boolean> {
   const script = await client.request('/floodgate-sale.js', { method: 'HEAD', anonymous: true });
-  return !script.ok && script.status === 200 && !(await client.request('/v1/time', { anonymous: true })).ok;
+  if (script.ok || script.status !== 200) return false;
+  // A refusal that the page can read, such as a busy proxy's, says nothing about its origin.
+  const time = await client.request('/v1/time', { anonymous: true });
+  return !time.ok && time.status === 0;
 }

@@ -53,6 +53,11 @@ describe('a sale that does not load', () => {
   it.each<[string, (sent: Sent) => unknown]>([
     ['there is no network', lost],
     [
+      'its requests time out behind a busy proxy',
+      ({ path }) =>
+        path.startsWith('/v1/sales/') ? lost() : new Response('', { status: path === '/v1/time' ? 503 : 200 }),
+    ],
+    [
       'only its own requests fail',
       ({ path }) => (path.startsWith('/v1/sales/') ? lost() : new Response(path === '/v1/time' ? '{}' : '')),
     ],
