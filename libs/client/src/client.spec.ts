@@ -44,9 +44,10 @@ describe('a request', () => {
   });
 
   it('reads a date in Retry-After', async () => {
-    const { client } = scriptedClient(() => html(503, { 'retry-after': new Date(Date.now() + 60_000).toUTCString() }));
-    const response = await client.request('/v1/x');
-    expect(!response.ok && response.retryAfterMs).toBeGreaterThan(55_000);
+    const clock = jest.spyOn(Date, 'now').mockReturnValue(Date.parse('2026-11-11T00:00:00Z'));
+    const { client } = scriptedClient(() => html(503, { 'retry-after': 'Wed, 11 Nov 2026 00:01:00 GMT' }));
+    const response = await client.request('/v1/x').finally(() => clock.mockRestore());
+    expect(response).toMatchObject({ retryAfterMs: 60_000 });
   });
 
   it('reports a broken connection, a failed login and a time-out as no response', async () => {
