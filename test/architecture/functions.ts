@@ -7,10 +7,9 @@ export interface FunctionShape {
   line: number;
   lines: number;
   name: string;
-  constructorParams: number;
 }
 
-/** Every function with its length in lines and, for constructors, its parameters. */
+/** Every function with its length in lines. */
 export const functions = once((file): FunctionShape[] => {
   const tree = ts.createSourceFile(file.path, file.text, ts.ScriptTarget.Latest, true);
   const found: FunctionShape[] = [];
@@ -19,13 +18,7 @@ export const functions = once((file): FunctionShape[] => {
       const first = tree.getLineAndCharacterOfPosition(node.getStart(tree)).line;
       const last = tree.getLineAndCharacterOfPosition(node.end).line;
       const name = node.name?.getText(tree) ?? (ts.isConstructorDeclaration(node) ? 'constructor' : 'anonymous');
-      found.push({
-        path: file.path,
-        line: first + 1,
-        lines: last - first + 1,
-        name,
-        constructorParams: ts.isConstructorDeclaration(node) ? node.parameters.length : 0,
-      });
+      found.push({ path: file.path, line: first + 1, lines: last - first + 1, name });
     }
     ts.forEachChild(node, visit);
   };

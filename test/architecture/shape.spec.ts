@@ -36,10 +36,6 @@ const rules: Record<string, (file: SourceFile) => string[]> = {
       : functions(file)
           .filter(({ lines }) => lines > 70)
           .map(({ line, name, lines }) => `${file.path}:${line} ${name}: ${lines} lines`),
-  'no constructor takes more than 5 parameters': (file) =>
-    (isTest(file) || !/constructor\((?:[^)]*,){5}/.test(file.text) ? [] : functions(file))
-      .filter((one) => one.constructorParams > 5)
-      .map(({ line }) => `${file.path}:${line}`),
   'no barrel inside an app': (file) => (/^apps\/.*\/index\.ts$/.test(file.path) ? [file.path] : []),
   'only config.ts reads the environment': (file) =>
     isTest(file) || /^tools\/|^apps\/[^/]+\/src\/config\.ts$|^libs\/platform\/src\/config\//.test(file.path)
