@@ -76,8 +76,8 @@ export const fairLineMutants: readonly Mutant[] = [
     name: 'wish-units-free-in-between',
     guard: 'Redis gets the closed order and that of the waitlist entry in one message, so the unit is never free',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',
-    find: 'if (hasList) {\n      work.together = [];\n      work.allotments = [];\n    }',
-    replace: '',
+    find: 'this.undo(combined, purchases,',
+    replace: 'this.undo(work, purchases,',
     test: {
       path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',
       name: 'get the units of closed orders in their sequence, in the same transaction and in one message',

@@ -22,7 +22,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
     name: 'raffle-reserved-past-draw',
     guard: 'Postgres refuses every reservation in a raffle',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',
-    find: "if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, 'order-rejected');",
+    find: 'if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, origin, rejected);',
     replace: '',
     test: { path: 'apps/order/src/purchase/raffle/raffle.int-spec.ts', name: 'go to no reservation' },
   },

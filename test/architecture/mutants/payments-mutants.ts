@@ -123,7 +123,7 @@ export const paymentsMutants: readonly Mutant[] = [
   {
     name: 'closed-order-is-paid',
     guard: 'a payment does not pay a closed order',
-    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
+    file: 'apps/order/src/purchase/place-order/purchase-locks.ts',
     find: "pay: ['PENDING', 'CLOSING'],",
     replace: "pay: ['PENDING', 'CLOSING', 'CLOSED'],",
     test: {

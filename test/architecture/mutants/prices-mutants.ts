@@ -29,7 +29,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'late-money-gets-new-offer',
     guard: 'the order that late money buys keeps the offer of the first one',
-    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
+    file: 'apps/order/src/purchase/place-order/purchase-locks.ts',
     find: "work.sale.latePayment === 'reacquire'",
     replace: "work.sale.latePayment === 'refund'",
     test: { path: 'apps/order/src/payment/late-money/reacquire.int-spec.ts', name: 'keeps the offer' },

@@ -150,7 +150,7 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'judged-twice',
     guard: 'a reservation that has a row is not decided again',
-    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
+    file: 'apps/order/src/purchase/place-order/purchase-locks.ts',
     find: 'for (const order of existing) byRid.delete(order.rid);',
     replace: '',
     test: {
@@ -172,7 +172,7 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'paid-order-is-closed',
     guard: 'a paid order is not released',
-    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
+    file: 'apps/order/src/purchase/place-order/purchase-locks.ts',
     find: "close: ['PENDING',",
     replace: "close: ['PAID', 'PENDING',",
     test: {
@@ -227,9 +227,9 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'missing-units-in-between',
     guard: 'nobody can take the units of an order that is replaced because some are missing',
-    file: 'apps/order/src/purchase/steps/write-off.ts',
-    find: 'if (work.together && work.allotments) {',
-    replace: 'if (work.together && work.nowMs < 0) {',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
+    find: 'this.undo(combined, [purchase],',
+    replace: 'this.undo(work, [purchase],',
     test: {
       path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
       name: 'is replaced if some units are missing',

@@ -13,6 +13,7 @@ import { OrderAnnouncer } from './order/order-announcer.js';
 import { OrderStore } from './order/order.store.js';
 import { PurchaseService } from './place-order/purchase.service.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
+import { PurchaseLocks } from './place-order/purchase-locks.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
 import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
 import { EnterRaffle } from './raffle/enter-raffle.js';
@@ -35,7 +36,6 @@ import { CheckInventory } from './steps/check-inventory.js';
 import { ClaimCodes } from './steps/claim-codes.js';
 import { CreateOrder } from './steps/create-order.js';
 import { HoldStock } from './steps/hold-stock.js';
-import { WriteOff } from './steps/write-off.js';
 import { UnpaidController } from './unpaid/unpaid.controller.js';
 import { UnpaidStore } from './unpaid/unpaid.store.js';
 import { OrderListStore } from './view/order-list.store.js';
@@ -82,6 +82,7 @@ const exported = [
   ],
   providers: [
     ...exported,
+    PurchaseLocks,
     PurchaseSaga,
     ServeKeptUnitsJob,
     SupportLimit,
@@ -92,7 +93,6 @@ const exported = [
     ClaimCodes,
     CreateOrder,
     HoldStock,
-    WriteOff,
     RefundStock,
     WaitlistService,
     WaitlistStore,

@@ -77,12 +77,11 @@ export class OrderAnnouncer {
   /** As {@link sync}, but always in one message, in this order. All orders belong to one lane. */
   async syncTogether(
     tx: Transaction,
+    { saleId, lane }: Pick<OrderRow, 'saleId' | 'lane'>,
     orders: readonly CountedOrder[],
-    allotments: readonly Allotment[] = [],
+    allotments: readonly Allotment[],
   ): Promise<void> {
-    const [first] = orders;
-    if (!first) return;
-    const { saleId, lane } = first;
+    if (orders.length === 0 && allotments.length === 0) return;
     const changed = allotments.length > 0 ? { allotments: [...allotments] } : {};
     await this.outbox.add(tx, 'sync-stock', [{ saleId, lane, rows: orders.map(syncRow), ...changed }]);
   }

@@ -1,4 +1,3 @@
-import type { ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import type { Step } from '../saga/saga.js';
 import { AwaitPayment } from '../steps/await-payment.js';
@@ -6,7 +5,7 @@ import { CheckInventory } from '../steps/check-inventory.js';
 import { ClaimCodes } from '../steps/claim-codes.js';
 import { CreateOrder } from '../steps/create-order.js';
 import { HoldStock } from '../steps/hold-stock.js';
-import { ordersOf, type Purchase, type PurchaseWork } from '../steps/purchase.js';
+import { ordersOf, type Closing, type Purchase, type SagaWork } from '../steps/purchase.js';
 
 /**
  * What happens to a purchase, step by step, and how each step is undone. saga.ts states the contract of `run` and
@@ -14,7 +13,7 @@ import { ordersOf, type Purchase, type PurchaseWork } from '../steps/purchase.js
  */
 @Injectable()
 export class PurchaseSaga {
-  readonly steps: readonly Step<Purchase, PurchaseWork, ReleaseReason>[];
+  readonly steps: readonly Step<Purchase, SagaWork, Closing>[];
 
   constructor(
     readonly stock: HoldStock,

@@ -1,19 +1,13 @@
-import {
-  isRaffle,
-  type Allotment,
-  type EndCause,
-  type ItemQuantity,
-  type ReleaseReason,
-  type Reservation,
-} from '@floodgate/contracts';
+import { isRaffle, type EndCause, type ItemQuantity, type ReleaseReason, type Reservation } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { SaleMissingError, SaleStore } from '../../stock/sale/sale.store.js';
+import { SaleStore } from '../../stock/sale/sale.store.js';
 import { OrderEnding } from '../ending/order-ending.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
 import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order-transitions.js';
+import { CombinedSync } from '../order/stock-sync.js';
 import { SagaRunner } from '../saga/saga-runner.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
 import {
@@ -21,28 +15,23 @@ import {
   newPurchase,
   ordersOf,
   purchaseOf,
+  rejected,
+  type Closing,
+  type Origin,
   type Purchase,
-  type PurchaseWork,
+  type SagaWork,
 } from '../steps/purchase.js';
 import { keepsForWaitlist, servesWaitlist, WaitlistService } from '../waitlist/waitlist.service.js';
+import { PurchaseLocks, type Candidate } from './purchase-locks.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
-type Goal = 'pay' | 'close';
-/** An order that is not locked yet. */
-type Candidate = Pick<OrderRow, 'rid' | 'lane' | 'items'>;
-
-interface LockedOrders {
-  work: PurchaseWork;
-  purchases: Purchase[];
+export interface RaffleWinners {
+  reservations: AgreedReservation[];
+  passingOn: ReadonlySet<string>;
 }
 
-/**
- * The states from which an order can be paid or closed. A REFUNDING order is closed once its payment has been refunded.
- */
-const startStates: Record<Goal, readonly OrderState[]> = {
-  pay: ['PENDING', 'CLOSING'],
-  close: ['PENDING', 'CLOSING', 'STUCK', 'REFUNDING'],
-};
+/** A reservation that did not come straight from Redis, which may have lost it since. */
+const delayed: Origin = { kind: 'reservation', epoch: null };
 
 /**
  * Creates, pays and closes all orders. Each method takes all locks that it needs, in this order: lane, stock rows,
@@ -50,13 +39,15 @@ const startStates: Record<Goal, readonly OrderState[]> = {
  */
 @Injectable()
 export class PurchaseService {
-  private readonly runner: SagaRunner<Purchase, PurchaseWork, ReleaseReason>;
+  private readonly runner: SagaRunner<Purchase, SagaWork, Closing>;
 
   constructor(
     private readonly saga: PurchaseSaga,
+    private readonly locks: PurchaseLocks,
     private readonly orders: OrderStore,
     private readonly sales: SaleStore,
     private readonly waitlist: WaitlistService,
+    private readonly announcer: OrderAnnouncer,
     readonly ending: OrderEnding,
   ) {
     this.runner = new SagaRunner(saga.steps);
@@ -76,15 +67,14 @@ export class PurchaseService {
     reservations: readonly Reservation[],
     epoch?: number,
   ): Promise<OrderRow[]> {
-    const { work, fresh, existing } = await this.lockReservations(tx, saleId, lane, reservations);
-    if (epoch !== undefined) {
-      // In a later epoch, Redis was loaded again, perhaps without these reservations.
-      if ((await this.sales.holdEpoch(tx, saleId, lane)) === epoch) work.epoch = epoch;
-      await this.saga.order.repeat(work, existing);
-    }
-    if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, 'order-rejected');
+    const { work, fresh, existing } = await this.locks.lockReservations(tx, saleId, lane, reservations);
+    // In a later epoch, Redis was loaded again, perhaps without these reservations.
+    const isCurrent = epoch !== undefined && (await this.sales.holdEpoch(tx, saleId, lane)) === epoch;
+    const origin: Origin = isCurrent ? { kind: 'reservation', epoch } : delayed;
+    if (epoch !== undefined) await this.saga.order.repeat(work, existing);
+    if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, origin, rejected);
     const unparked = (await this.saga.order.unpark(work, existing)).map(purchaseOf);
-    const purchases = await this.decide(work, lane, fresh, 'PENDING');
+    const purchases = await this.decide(work, lane, fresh, origin);
     await this.payFree(work, [...unparked, ...purchases]);
     return ordersOf(purchases);
   }
@@ -99,12 +89,12 @@ export class PurchaseService {
     lane: number,
     reservations: readonly Reservation[],
   ): Promise<{ parked: string[]; rejected: string[] }> {
-    const { work, fresh } = await this.lockReservations(tx, saleId, lane, reservations);
+    const { work, fresh } = await this.locks.lockReservations(tx, saleId, lane, reservations);
     const valid = isRaffle(work.sale) ? [] : fresh.filter((reservation) => hasValidItems(work, lane, reservation));
     const invalid = fresh.filter((reservation) => !valid.includes(reservation));
     const rows = [
-      ...ordersOf(await this.decide(work, lane, valid, 'STUCK')),
-      ...(await this.refuse(work, lane, invalid, 'order-rejected')),
+      ...ordersOf(await this.decide(work, lane, valid, delayed, 'STUCK')),
+      ...(await this.refuse(work, lane, invalid, delayed, rejected)),
     ];
     const ridsIn = (state: OrderState): string[] => rows.filter((row) => row.state === state).map((row) => row.rid);
     return { parked: ridsIn('STUCK'), rejected: ridsIn('CLOSED') };
@@ -122,8 +112,8 @@ export class PurchaseService {
     reservations: readonly Reservation[],
     reason: ReleaseReason,
   ): Promise<'written' | 'existed'> {
-    const { work, fresh } = await this.lockReservations(tx, saleId, lane, reservations);
-    await this.refuse(work, lane, fresh, reason);
+    const { work, fresh } = await this.locks.lockReservations(tx, saleId, lane, reservations);
+    await this.refuse(work, lane, fresh, delayed, { reason });
     return fresh.length > 0 ? 'written' : 'existed';
   }
 
@@ -132,7 +122,7 @@ export class PurchaseService {
    * and returns the changed ones.
    */
   async markPaid(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
-    return this.markKnownPaid(tx, saleId, await this.candidates(tx, saleId, rids, 'pay'));
+    return this.markKnownPaid(tx, saleId, await this.locks.candidates(tx, saleId, rids, 'pay'));
   }
 
   /** As {@link markPaid}, for a caller that has read the lanes and items of the orders. These never change. */
@@ -140,12 +130,14 @@ export class PurchaseService {
     tx: Transaction,
     saleId: string,
     orders: readonly Candidate[],
-    known: Pick<PurchaseWork, 'arePaidExactly'> = {},
+    { arePaidExactly } = { arePaidExactly: false },
   ): Promise<OrderRow[]> {
-    const locked = await this.lockCandidates(tx, saleId, orders, 'pay');
+    const locked = await this.locks.lockCandidates(tx, saleId, orders, 'pay');
     if (!locked) return [];
-    await this.runner.happened('payment.captured', { ...locked.work, ...known }, locked.purchases);
-    return ordersOf(locked.purchases);
+    const origin: Origin = { kind: arePaidExactly ? 'exact-payment' : 'existing-order' };
+    const purchases = locked.purchases.map((purchase) => ({ ...purchase, origin }));
+    await this.runner.happened('payment.captured', locked.work, purchases);
+    return ordersOf(purchases);
   }
 
   /**
@@ -160,21 +152,19 @@ export class PurchaseService {
     reason: ReleaseReason,
     cause?: EndCause,
   ): Promise<OrderRow[]> {
-    const locked = await this.lockOrders(tx, saleId, rids, 'close');
+    const locked = await this.locks.lockOrders(tx, saleId, rids, 'close');
     if (!locked) return [];
     const { work, purchases } = locked;
-    work.cause = cause;
-    const hasList = servesWaitlist(work) || keepsForWaitlist(work);
-    if (hasList) {
-      work.together = [];
-      work.allotments = [];
+    if (servesWaitlist(work) || keepsForWaitlist(work)) {
+      const lane = purchases[0]?.order.lane ?? 0; // A sale with a waitlist has one lane.
+      await this.inOneSync(work, lane, async (combined) => {
+        await this.undo(combined, purchases, { reason, cause });
+        if (keepsForWaitlist(work)) await this.waitlist.keep(combined, purchases);
+        else await this.create(combined, lane, await this.waitlist.serve(work, lane, purchases), { kind: 'waitlist' });
+      });
+    } else {
+      await this.undo(work, purchases, { reason, cause });
     }
-    const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
-    await this.ending.settleUnits(work, refunded);
-    for (const [why, group] of Map.groupBy(purchases, ({ order }) => order.reason ?? reason)) {
-      await this.runner.undoFrom('await payment', work, group, why);
-    }
-    if (hasList) await this.giveToWaitlist(work, purchases);
     await this.saga.inventory.returned(work, purchases);
     return ordersOf(purchases);
   }
@@ -190,186 +180,123 @@ export class PurchaseService {
     rid: string,
     missing: readonly ItemQuantity[],
   ): Promise<OrderRow | null> {
-    const locked = await this.lockOrders(tx, saleId, [before], 'close');
+    const locked = await this.locks.lockOrders(tx, saleId, [before], 'close');
     const purchase = locked?.purchases[0];
     if (!locked || purchase?.order.state !== 'PENDING') return null;
-    const work: PurchaseWork = { ...locked.work, together: [], allotments: [], replacedBy: rid };
+    const { work } = locked;
     const { lane, accountId, ipHash, number, items, reservedAt, reference } = purchase.order;
     await this.saga.inventory.foundMissing(work, lane, missing);
     await this.ending.dropMissing(work, purchase.order, missing, rid);
-    await this.runner.undoFrom('await payment', work, [purchase], 'out-of-inventory');
     const left = items.flatMap(({ itemId, quantity }) => {
       const rest = quantity - (missing.find((item) => item.itemId === itemId)?.quantity ?? 0);
       return rest > 0 ? [{ itemId, quantity: rest }] : [];
     });
-    const reservation = {
-      rid,
-      accountId,
-      ipHash,
-      number,
-      items: left,
-      reservedAtMs: reservedAt.getTime(),
-    };
-    const [shorter] = await this.decide(work, lane, [{ ...reservation, ...agreementOf(purchase.order) }], 'PENDING');
-    if (shorter!.order.state === 'PENDING') await this.orders.inheritReference(tx, shorter!.order, reference);
-    await this.payFree(work, [shorter!]);
-    await this.saga.order.syncTogether(work);
+    const reservation = { rid, accountId, ipHash, number, items: left, reservedAtMs: reservedAt.getTime() };
+    const remainder = { ...reservation, ...agreementOf(purchase.order) };
+    const order = await this.inOneSync(work, lane, async (combined) => {
+      await this.undo(combined, [purchase], { reason: 'out-of-inventory', replacedBy: rid });
+      const [shorter] = await this.decide(combined, lane, [remainder], { kind: 'remainder' });
+      if (shorter!.order.state === 'PENDING') await this.orders.inheritReference(tx, shorter!.order, reference);
+      await this.payFree(combined, [shorter!]);
+      return shorter!.order;
+    });
     await this.saga.inventory.returned(work, [purchase]);
-    return shorter!.order;
+    return order;
   }
 
-  /**
-   * Gives the units of these items that were kept for the waitlist to the next ones, and the rest to Redis.
-   * @returns allotments that the caller must send to Redis, because no waitlist entry has got an order
-   */
-  async serveKept(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<Allotment[]> {
-    const items = itemIds.map((itemId) => ({ itemId, quantity: 1 }));
-    const allotments: Allotment[] = [];
-    const work = { ...(await this.lockLanes(tx, saleId, [{ lane: 0, items }])), together: [], allotments };
-    const reservations = await this.waitlist.serveKept(work, itemIds);
-    await this.orderForWaitlist(work, 0, reservations);
-    return reservations.length > 0 ? [] : allotments;
+  /** Gives the units of these items that were kept for the waitlist to the next entries, and the rest to Redis. */
+  async serveKept(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<void> {
+    await this.inOneSync(await this.locks.lockItems(tx, saleId, itemIds), 0, async (work) =>
+      this.create(work, 0, await this.waitlist.serveKept(work, itemIds), { kind: 'waitlist' }),
+    );
   }
 
   /**
    * Makes the orders of the winners of a raffle, which has one lane.
-   * @param choose returns their reservations, while the lane and these items are locked
+   * @param choose picks the winners, if there are any, while the lane and these items are locked
    */
   async grant(
     tx: Transaction,
     saleId: string,
     itemIds: readonly string[],
-    choose: (work: PurchaseWork) => Promise<Reservation[]>,
+    choose: (work: SagaWork) => Promise<RaffleWinners | null>,
   ): Promise<OrderRow[]> {
-    const items = itemIds.map((itemId) => ({ itemId, quantity: 1 }));
-    const work = { ...(await this.lockLanes(tx, saleId, [{ lane: 0, items }])), areWon: true };
-    const purchases = await this.decide(work, 0, await choose(work), 'PENDING');
+    const work = await this.locks.lockItems(tx, saleId, itemIds);
+    const winners = await choose(work);
+    return winners ? this.create(work, 0, winners.reservations, { kind: 'raffle', passingOn: winners.passingOn }) : [];
+  }
+
+  /** Creates orders for units that Postgres allocates itself, without a reservation in Redis. */
+  private async create(
+    work: SagaWork,
+    lane: number,
+    reservations: readonly AgreedReservation[],
+    origin: Origin,
+  ): Promise<OrderRow[]> {
+    const purchases = await this.decide(work, lane, reservations, origin);
     await this.payFree(work, purchases);
     return ordersOf(purchases);
   }
 
-  /** A sale with a list has one lane. */
-  private async giveToWaitlist(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
-    const lane = closed[0]?.order.lane ?? 0;
-    if (keepsForWaitlist(work)) await this.waitlist.keep(work, closed);
-    await this.orderForWaitlist(work, lane, servesWaitlist(work) ? await this.waitlist.serve(work, lane, closed) : []);
+  /** Closes locked orders. An order that already has a reason keeps it. */
+  private async undo(work: SagaWork, purchases: readonly Purchase[], closing: Closing): Promise<void> {
+    const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
+    await this.ending.settleUnits(work, refunded);
+    for (const [reason, group] of Map.groupBy(purchases, ({ order }) => order.reason ?? closing.reason))
+      await this.runner.undoFrom('await payment', work, group, { ...closing, reason });
   }
 
-  private async orderForWaitlist(
-    work: PurchaseWork,
-    lane: number,
-    reservations: readonly Reservation[],
-  ): Promise<void> {
-    await this.payFree(work, await this.decide(work, lane, reservations, 'PENDING'));
-    await this.saga.order.syncTogether(work);
+  /** Runs `change`, and reports all that it did to Redis in one message. */
+  private async inOneSync<T>(work: SagaWork, lane: number, change: (work: SagaWork) => Promise<T>): Promise<T> {
+    const sync = new CombinedSync(this.announcer);
+    const result = await change({ ...work, sync });
+    await sync.send(work.tx, work.sale.saleId, lane);
+    return result;
   }
 
   /** Orders that cost nothing do not wait for a payment. */
-  private async payFree(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
+  private async payFree(work: SagaWork, purchases: readonly Purchase[]): Promise<void> {
     const free = purchases.filter(({ order }) => order.state === 'PENDING' && order.amount === 0);
     if (free.length > 0) await this.runner.happened('payment.captured', work, free);
   }
 
   /** Runs the saga for new reservations. Those that cost more than their buyers accept, or fail a step, get a CLOSED order with the reason. */
   private async decide(
-    work: PurchaseWork,
+    work: SagaWork,
     lane: number,
     reservations: readonly AgreedReservation[],
-    state: 'PENDING' | 'STUCK',
+    origin: Origin,
+    state: 'PENDING' | 'STUCK' = 'PENDING',
   ): Promise<Purchase[]> {
     for (const { items } of reservations) for (const { itemId } of items) work.stock.get(lane, itemId); // throws for an unknown item
-    const purchases = reservations.map((reservation) => newPurchase(work, lane, reservation, state));
+    const purchases = reservations.map((reservation) => newPurchase(work, lane, reservation, origin, state));
     const tooExpensive = new Set(purchases.filter((purchase, at) => markIfTooExpensive(purchase, reservations[at]!)));
     const { undone } = await this.runner.start(
       work,
       purchases.filter((purchase) => !tooExpensive.has(purchase)),
     );
-    const refused = [...tooExpensive].map((subject) => ({ subject, reason: 'order-rejected' as const }));
+    const refused = [...tooExpensive].map((subject) => ({ subject, reason: rejected }));
     await this.saga.order.refuse(work, [...refused, ...undone]);
     return purchases;
   }
 
   private async refuse(
-    work: PurchaseWork,
+    work: SagaWork,
     lane: number,
     reservations: readonly Reservation[],
-    reason: ReleaseReason,
+    origin: Origin,
+    reason: Closing,
   ): Promise<OrderRow[]> {
-    const refused = reservations.map((reservation) => ({ subject: newPurchase(work, lane, reservation), reason }));
+    const refused = reservations.map((reservation) => ({
+      subject: newPurchase(work, lane, reservation, origin),
+      reason,
+    }));
     await this.saga.order.refuse(work, refused);
     return refused.map(({ subject }) => subject.order);
-  }
-
-  /**
-   * Locks the lane. Returns the orders that exist already, and as `fresh` the reservations without an order. Until the
-   * transaction ends, no other instance can create orders for these.
-   */
-  private async lockReservations(
-    tx: Transaction,
-    saleId: string,
-    lane: number,
-    reservations: readonly Reservation[],
-  ): Promise<{ work: PurchaseWork; fresh: AgreedReservation[]; existing: OrderRow[] }> {
-    const wanted = reservations.map(({ items }) => ({ lane, items }));
-    const work = await this.lockLanes(tx, saleId, wanted);
-    const byRid = new Map<string, AgreedReservation>(reservations.map((reservation) => [reservation.rid, reservation]));
-    const rids = [...byRid.keys()];
-    const { existing, replaced } =
-      work.sale.latePayment === 'reacquire'
-        ? await this.orders.readWithReplaced(tx, saleId, rids)
-        : { existing: await this.orders.read(tx, saleId, rids), replaced: [] };
-    for (const [rid, order] of replaced) byRid.set(rid, { ...byRid.get(rid)!, ...agreementOf(order) });
-    for (const order of existing) byRid.delete(order.rid);
-    return { work, fresh: [...byRid.values()], existing };
-  }
-
-  /** Locks those of the orders that can be paid or closed. Returns null if there are none. */
-  private async lockOrders(
-    tx: Transaction,
-    saleId: string,
-    rids: readonly string[],
-    to: Goal,
-  ): Promise<LockedOrders | null> {
-    return this.lockCandidates(tx, saleId, await this.candidates(tx, saleId, rids, to), to);
-  }
-
-  private async candidates(tx: Transaction, saleId: string, rids: readonly string[], to: Goal): Promise<Candidate[]> {
-    return (await this.orders.read(tx, saleId, rids)).filter(({ state }) => startStates[to].includes(state));
-  }
-
-  private async lockCandidates(
-    tx: Transaction,
-    saleId: string,
-    candidates: readonly Candidate[],
-    to: Goal,
-  ): Promise<LockedOrders | null> {
-    if (candidates.length === 0) return null;
-    const work = await this.lockLanes(tx, saleId, candidates);
-    const candidateRids = candidates.map((order) => order.rid);
-    const locked = await this.orders.lockAll(tx, saleId, candidateRids);
-    return { work, purchases: locked.filter(({ state }) => startStates[to].includes(state)).map(purchaseOf) };
-  }
-
-  /** Locks the lanes and their stock rows. Throws SaleMissingError if this service does not have the sale yet. */
-  private async lockLanes(
-    tx: Transaction,
-    saleId: string,
-    orders: readonly Pick<OrderRow, 'lane' | 'items'>[],
-  ): Promise<PurchaseWork> {
-    const itemIds = new Map<number, Set<string>>();
-    for (const { lane, items } of orders) {
-      const ofLane = itemIds.get(lane) ?? new Set();
-      for (const item of items) ofLane.add(item.itemId);
-      itemIds.set(lane, ofLane);
-    }
-    const stock = await lockStock(tx, saleId, itemIds);
-    const sale = await this.sales.read(tx, saleId);
-    if (!sale) throw new SaleMissingError(saleId);
-    return { tx, sale, stock, nowMs: sale.readAtMs };
   }
 }
 
 /** Whether every item belongs to the sale, and none is listed twice. */
-const hasValidItems = (work: PurchaseWork, lane: number, { items }: Reservation): boolean =>
+const hasValidItems = (work: SagaWork, lane: number, { items }: Reservation): boolean =>
   items.every((item) => work.stock.find(lane, item.itemId)) &&
   new Set(items.map((item) => item.itemId)).size === items.length;

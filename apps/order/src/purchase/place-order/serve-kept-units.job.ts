@@ -1,4 +1,4 @@
-import { Database, Job, Jobs, Outbox } from '@floodgate/platform';
+import { Database, Job, Jobs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import { PurchaseService } from './purchase.service.js';
@@ -12,7 +12,6 @@ export class ServeKeptUnitsJob {
   constructor(
     private readonly database: Database,
     private readonly purchaseService: PurchaseService,
-    private readonly outbox: Outbox,
     private readonly jobs: Jobs,
   ) {}
 
@@ -26,11 +25,7 @@ export class ServeKeptUnitsJob {
     if (hasRaffle) this.jobs.wake('raffles');
     for (const { saleId, itemIds } of sales) {
       if (stopping.aborted || itemIds === null) continue;
-      const served = this.database.transaction(async (tx) => {
-        const allotments = await this.purchaseService.serveKept(tx, saleId, itemIds);
-        if (allotments.length > 0) await this.outbox.add(tx, 'sync-stock', [{ saleId, lane: 0, rows: [], allotments }]);
-      });
-      await unlessLocked(served);
+      await unlessLocked(this.database.transaction((tx) => this.purchaseService.serveKept(tx, saleId, itemIds)));
     }
     return hasRaffle;
   }

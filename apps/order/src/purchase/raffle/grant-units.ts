@@ -3,9 +3,9 @@ import { crashPoint, Database, numbers, texts, type Transaction } from '@floodga
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
-import { PurchaseService } from '../place-order/purchase.service.js';
+import { PurchaseService, type RaffleWinners } from '../place-order/purchase.service.js';
 import { CheckInventory } from '../steps/check-inventory.js';
-import { agreementAt, type AgreedReservation } from '../steps/order-offer.js';
+import { agreementAt } from '../steps/order-offer.js';
 import { payByOf, type PurchaseWork } from '../steps/purchase.js';
 import { lockRaffle } from './raffle-row.js';
 import { isBlockedSql, isWantedSql, waitsSql } from './standing-sql.js';
@@ -68,14 +68,14 @@ export class GrantUnits {
   }
 
   /** Units that the merchant does not really have, or that lack a code, stay free. Their entries wait until these are delivered. */
-  private async choose(work: PurchaseWork, itemIds: readonly string[]): Promise<AgreedReservation[]> {
+  private async choose(work: PurchaseWork, itemIds: readonly string[]): Promise<RaffleWinners | null> {
     const { tx, sale, stock, nowMs } = work;
     // The sale may have ended while this transaction waited for the lane.
-    if (nowMs >= sale.closesAtMs || sale.state === 'ENDED' || sale.state === 'WITHDRAWN') return [];
+    if (nowMs >= sale.closesAtMs || sale.state === 'ENDED' || sale.state === 'WITHDRAWN') return null;
     const free = new Map(itemIds.map((itemId) => [itemId, freeUnits(stock.get(0, itemId))]));
     const units = await this.withCodes(work, await this.inventory.existing(work, 0, free));
     const winners = await nextEntries(tx, sale.saleId, units);
-    if (winners.length === 0) return [];
+    if (winners.length === 0) return null;
     const reservations = winners.map(({ accountId, ipHash, itemId, enteredAt, maxTotal }) => ({
       rid: `${sale.saleId}.${randomBytes(16).toString('base64url')}`,
       accountId,
@@ -92,8 +92,8 @@ export class GrantUnits {
       [sale.saleId, texts(winners.map(({ pseudonym }) => pseudonym)), texts(reservations.map(({ rid }) => rid))],
     );
     await passOverBlocked(tx, sale.saleId, winners);
-    if (payByOf(sale, nowMs).getTime() < sale.closesAtMs) work.passingOn = await stillWanted(tx, sale.saleId, itemIds);
-    return reservations;
+    const mayPassOn = payByOf(sale, nowMs).getTime() < sale.closesAtMs;
+    return { reservations, passingOn: mayPassOn ? await stillWanted(tx, sale.saleId, itemIds) : new Set() };
   }
 
   /** Of a voucher, only as many units as it has codes that no other order needs. */

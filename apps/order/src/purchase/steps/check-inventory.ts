@@ -1,10 +1,12 @@
-import type { ItemQuantity, ReleaseReason } from '@floodgate/contracts';
+import type { ItemQuantity } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import type { SkuUnits } from '../../stock/warehouse/warehouse.js';
 import type { OrderRow } from '../order/order-row.js';
 import type { Failure } from '../saga/saga.js';
-import type { Purchase, PurchaseWork } from './purchase.js';
+import type { Closing, Purchase, PurchaseWork } from './purchase.js';
+
+const outOfInventory: Closing = { reason: 'out-of-inventory' };
 
 /**
  * The saga's step `check inventory`. It refuses orders for which the merchant's real stock has too few units. A running
@@ -17,12 +19,12 @@ export class CheckInventory {
   constructor(private readonly inventory: InventoryStore) {}
 
   /** Returns the purchases for which the real stock has too few units. */
-  async check(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, ReleaseReason>[]> {
-    if (work.replacedBy) return [];
-    const needs = purchases.map(({ order }) => doubtfulUnits(work, order));
+  async check(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, Closing>[]> {
+    const unverified = purchases.filter(({ origin }) => origin.kind !== 'remainder');
+    const needs = unverified.map(({ order }) => doubtfulUnits(work, order));
     if (needs.every((need) => need.size === 0)) return [];
     const short = await this.inventory.lacking(work.tx, work.sale, needs);
-    return purchases.filter((_, index) => short.has(index)).map((subject) => ({ subject, reason: 'out-of-inventory' }));
+    return unverified.filter((_, index) => short.has(index)).map((subject) => ({ subject, reason: outOfInventory }));
   }
 
   /** Which of these free units the merchant really has, by item. All items are of one lane. */

@@ -1,12 +1,18 @@
-import type { ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { countedIn } from '../order/abandoned.js';
 import { OrderAnnouncer } from '../order/order-announcer.js';
 import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { holdsUnits } from '../order/order-transitions.js';
 import type { Failure } from '../saga/saga.js';
-import { ordersOf, payByOf, type Purchase, type PurchaseWork } from './purchase.js';
+import {
+  ordersOf,
+  payByOf,
+  type Closing,
+  type Origin,
+  type Purchase,
+  type PurchaseWork,
+  type SagaWork,
+} from './purchase.js';
 
 /**
  * Writes the order's row in the steps of the saga. Messages about the order are written to the outbox in the same
@@ -19,15 +25,11 @@ export class CreateOrder {
     private readonly announcer: OrderAnnouncer,
   ) {}
 
-  async create(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
+  async create(work: SagaWork, purchases: readonly Purchase[]): Promise<void> {
     await this.orders.insert(work.tx, ordersOf(purchases));
     for (const purchase of purchases) purchase.hasRow = true;
-    const orders = ordersOf(purchases);
-    if (work.epoch === undefined) await this.sync(work, orders);
-    else await this.announcer.confirm(work.tx, orders, work.epoch);
-    if (!work.areWon) return this.announcer.notify(work.tx, orders);
-    for (const [passesOn, some] of Map.groupBy(orders, ({ items }) => work.passingOn?.has(items[0]!.itemId) ?? false))
-      await this.announcer.notify(work.tx, some, { won: true, passesOn });
+    for (const [origin, group] of Map.groupBy(purchases, (purchase) => purchase.origin))
+      await this.announce(work, ordersOf(group), origin);
   }
 
   /** Sends the state of existing orders to Redis again. Their reservations came again, so Redis may not know it. */
@@ -36,49 +38,35 @@ export class CreateOrder {
   }
 
   /** Writes a CLOSED row for purchases that failed a step, so that a repeated message is not decided again. */
-  async refuse(work: PurchaseWork, refused: readonly Failure<Purchase, ReleaseReason>[]): Promise<void> {
+  async refuse(work: SagaWork, refused: readonly Failure<Purchase, Closing>[]): Promise<void> {
     if (refused.length === 0) return;
-    for (const { subject, reason } of refused)
-      subject.order = { ...subject.order, state: 'CLOSED', reason, payBy: null };
+    for (const { subject, reason: closing } of refused)
+      subject.order = { ...subject.order, state: 'CLOSED', reason: closing.reason, payBy: null };
     const purchases = refused.map(({ subject }) => subject);
     await this.create(work, purchases);
   }
 
   /** Ignores purchases without a row. */
-  async close(work: PurchaseWork, purchases: readonly Purchase[], reason: ReleaseReason): Promise<void> {
+  async close(work: SagaWork, purchases: readonly Purchase[], { reason, cause, replacedBy }: Closing): Promise<void> {
     const existing = purchases.filter((purchase) => purchase.hasRow);
     if (existing.length === 0) return;
-    update(existing, await this.orders.close(work.tx, work.sale.saleId, ridsOf(existing), reason, work.cause));
+    update(existing, await this.orders.close(work.tx, work.sale.saleId, ridsOf(existing), reason, cause));
     // For orders with missing units, write-off.ts informs Redis, which must get the smaller allotment together with
     // these rows.
     const whole = existing.filter(({ order }) => order.missing === null);
     await this.sync(work, ordersOf(whole));
-    await this.announcer.notify(work.tx, ordersOf(existing), work.replacedBy ? { replacedBy: work.replacedBy } : {});
+    await this.announcer.notify(work.tx, ordersOf(existing), replacedBy ? { replacedBy } : {});
   }
 
   /** Changes the orders to PAID. A later step informs the buyers, after their voucher codes are claimed. */
-  async pay(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
+  async pay(work: SagaWork, purchases: readonly Purchase[]): Promise<void> {
     update(purchases, await this.orders.pay(work.tx, work.sale.saleId, ridsOf(purchases)));
     await this.sync(work, ordersOf(purchases));
   }
 
   async notify(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
-    await this.announcer.paid(work.tx, ordersOf(purchases), work.arePaidExactly ?? false);
-  }
-
-  /**
-   * Sends the orders collected in `work.together`. Those that hold units come first: Redis applies many rows in several
-   * steps, and no unit may be free between two of them.
-   */
-  async syncTogether({ tx, together = [], allotments }: PurchaseWork): Promise<void> {
-    const holding = together.filter(isOpen);
-    const closed = together.filter((order) => !isOpen(order));
-    await this.announcer.syncTogether(tx, [...holding, ...closed], allotments);
-  }
-
-  private async sync(work: PurchaseWork, orders: readonly OrderRow[]): Promise<void> {
-    if (work.together) work.together.push(...countedIn(work.sale, orders));
-    else await this.announcer.sync(work.tx, countedIn(work.sale, orders));
+    const arePaidExactly = purchases.every(({ origin }) => origin.kind === 'exact-payment');
+    await this.announcer.paid(work.tx, ordersOf(purchases), arePaidExactly);
   }
 
   /**
@@ -93,6 +81,20 @@ export class CreateOrder {
     await this.announcer.sync(work.tx, rows);
     await this.announcer.notify(work.tx, rows);
     return rows;
+  }
+
+  /** Tells Redis and the buyers about new orders. */
+  private async announce(work: SagaWork, orders: readonly OrderRow[], origin: Origin): Promise<void> {
+    if (origin.kind === 'reservation' && origin.epoch !== null)
+      await this.announcer.confirm(work.tx, orders, origin.epoch);
+    else await this.sync(work, orders);
+    if (origin.kind !== 'raffle') return this.announcer.notify(work.tx, orders);
+    for (const [passesOn, some] of Map.groupBy(orders, ({ items }) => origin.passingOn.has(items[0]!.itemId)))
+      await this.announcer.notify(work.tx, some, { won: true, passesOn });
+  }
+
+  private sync({ sale, sync }: SagaWork, orders: readonly OrderRow[]): Promise<void> {
+    return sync.add(countedIn(sale, orders));
   }
 }
 
@@ -109,5 +111,4 @@ function update(purchases: readonly Purchase[], rows: readonly (Partial<OrderRow
   }
 }
 
-const isOpen = ({ state }: OrderRow): boolean => holdsUnits(state);
 const ridsOf = (purchases: readonly Purchase[]): string[] => purchases.map((purchase) => purchase.order.rid);

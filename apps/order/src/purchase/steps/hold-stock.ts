@@ -7,8 +7,18 @@ import { keptUnits, noRefundedUnits, quantityOf } from '../order/refunded-units.
 import type { Failure } from '../saga/saga.js';
 import { AccountUsageStore, type AccountItems } from './account-usage.store.js';
 import { demandsOf, type Limits } from './purchase-limits.js';
-import { missingUnits, ordersOf, type Purchase, type PurchaseWork } from './purchase.js';
-import { WriteOff } from './write-off.js';
+import {
+  missingUnits,
+  ordersOf,
+  rejected,
+  type Closing,
+  type Purchase,
+  type PurchaseWork,
+  type SagaWork,
+} from './purchase.js';
+import { syncWriteOffs } from './write-off.js';
+
+const withdrawn: Closing = { reason: 'sale-withdrawn' };
 
 /**
  * The saga's step `hold stock` decides which purchases get units of the sale. This class also writes the ledger entries
@@ -19,7 +29,6 @@ export class HoldStock {
   constructor(
     private readonly ledger: LedgerStore,
     private readonly usage: AccountUsageStore,
-    private readonly writeOff: WriteOff,
   ) {}
 
   /**
@@ -27,9 +36,9 @@ export class HoldStock {
    * already; this checks in Postgres that they are really free. Only Redis enforces the limit of unpaid reservations, so
    * that no 202 is taken back for it.
    */
-  async hold(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, ReleaseReason>[]> {
+  async hold(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, Closing>[]> {
     if (purchases.length === 0) return [];
-    if (work.sale.state === 'WITHDRAWN') return purchases.map((subject) => ({ subject, reason: 'sale-withdrawn' }));
+    if (work.sale.state === 'WITHDRAWN') return purchases.map((subject) => ({ subject, reason: withdrawn }));
     const { lane } = purchases[0]!.order;
     const limits = limitsOf(work, lane);
     const orders = ordersOf(purchases);
@@ -39,9 +48,7 @@ export class HoldStock {
     await this.record(work, winners, (entry) => [{ ...entry, entry: 'HOLD' }]);
     await this.usage.move(work.tx, work.sale.saleId, limits, ordersOf(winners), 1);
     for (const purchase of winners) purchase.holdsStock = 'held';
-    return purchases.flatMap((subject, index) =>
-      granted[index] ? [] : [{ subject, reason: 'order-rejected' as const }],
-    );
+    return purchases.flatMap((subject, index) => (granted[index] ? [] : [{ subject, reason: rejected }]));
   }
 
   async sell(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
@@ -55,7 +62,7 @@ export class HoldStock {
    * for the buyer's limits any more, because the buyer has none of them. Units that were refunded by item have their entries
    * already.
    */
-  async release(work: PurchaseWork, purchases: readonly Purchase[], reason: ReleaseReason): Promise<void> {
+  async release(work: SagaWork, purchases: readonly Purchase[], { reason }: Closing): Promise<void> {
     const holding = purchases.filter((purchase) => purchase.holdsStock !== 'no');
     await this.record(work, holding, (entry, purchase) => {
       const missing = quantityOf(missingUnits(purchase, reason), entry.itemId);
@@ -74,7 +81,7 @@ export class HoldStock {
       await this.usage.move(work.tx, work.sale.saleId, limitsOf(work, lane), kept, -1);
     }
     const incomplete = holding.filter(({ order }) => order.missing !== null);
-    await this.writeOff.announce(work, incomplete);
+    await syncWriteOffs(work, ordersOf(incomplete));
     for (const purchase of holding) purchase.holdsStock = 'no';
   }
 

@@ -1,50 +1,63 @@
-import type { Allotment, EndCause, ItemQuantity, ReleaseReason } from '@floodgate/contracts';
+import type { EndCause, ItemQuantity, ReleaseReason } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import type { LaneStock } from '../../stock/ledger/lane-stock.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { OrderRow } from '../order/order-row.js';
 import { holdsUnits, isSold } from '../order/order-transitions.js';
+import type { StockSync } from '../order/stock-sync.js';
 import { offerFieldsOf, type AgreedReservation } from './order-offer.js';
 
-/**
- * The data that all saga steps of one transaction use. `nowMs` is the time of the database's clock after the locks were
- * granted.
- */
+/** A transaction that has locked a sale's stock. `nowMs` is the database's time after the locks were granted. */
 export interface PurchaseWork {
   tx: Transaction;
   sale: SaleCopy;
   stock: LaneStock;
   nowMs: number;
-  /** The lane's epoch, if Redis certainly has the reservations of the new orders. */
-  epoch?: number;
-  /** If present, the orders that Redis must get in one message are collected here. */
-  together?: OrderRow[];
-  /** If present, the smaller allotments that belong to these orders are collected here. */
-  allotments?: Allotment[];
-  /** Why the orders are closed, if their reason does not say it. */
-  cause?: EndCause | undefined;
-  /** The new order that gets the rest of the closed one, because staff have these units in their hands. */
-  replacedBy?: string;
-  /** The new orders are won in a raffle. */
-  areWon?: boolean;
-  /** The items whose units go to the next numbers if these winners do not pay. */
-  passingOn?: ReadonlySet<string>;
-  /** A provider has captured exactly the price of each order, so their payments need not be read. */
-  arePaidExactly?: boolean;
+}
+
+/** What all saga steps of one transaction share. Anything that concerns an order is in its {@link Purchase} or {@link Closing}. */
+export interface SagaWork extends PurchaseWork {
+  sync: StockSync;
 }
 
 /** An order in the saga, and what the order has taken so far. An undo gives back exactly this. */
 export interface Purchase {
   order: OrderRow;
+  readonly origin: Origin;
   hasRow: boolean;
   holdsStock: 'no' | 'held' | 'sold';
 }
+
+/** What brought a purchase into the saga. */
+export type Origin =
+  /** Redis reserved the units. `epoch` is the lane's epoch, or null if Redis may have lost the reservation since. */
+  | { kind: 'reservation'; epoch: number | null }
+  | { kind: 'waitlist' }
+  /** `passingOn` lists the items whose units go to the next entries if these winners do not pay. */
+  | { kind: 'raffle'; passingOn: ReadonlySet<string> }
+  /** What is left of an order with missing units. Staff have these units in hand. */
+  | { kind: 'remainder' }
+  /** A provider captured exactly the price of an existing order, so its payments need not be read. */
+  | { kind: 'exact-payment' }
+  | { kind: 'existing-order' };
+
+/** Why purchases are undone. Those that share one object are undone in one batch. */
+export interface Closing {
+  readonly reason: ReleaseReason;
+  /** Set if the reason alone does not explain it. */
+  readonly cause?: EndCause | undefined;
+  /** The new order that gets the remaining units. */
+  readonly replacedBy?: string;
+}
+
+export const rejected: Closing = { reason: 'order-rejected' };
 
 /** Creates the purchase of a reservation that has no order yet, with the offer that its buyer has accepted. */
 export function newPurchase(
   work: PurchaseWork,
   lane: number,
   reservation: AgreedReservation,
+  origin: Origin,
   state: 'PENDING' | 'STUCK' = 'PENDING',
 ): Purchase {
   const { sale, nowMs } = work;
@@ -74,7 +87,7 @@ export function newPurchase(
     refundedUnits: null,
     reference: null,
   };
-  return { order, hasRow: false, holdsStock: 'no' };
+  return { order, origin, hasRow: false, holdsStock: 'no' };
 }
 
 /** Marks the order of a new purchase if it costs more than its buyer accepts. The caller must then refuse it. */
@@ -92,6 +105,7 @@ export const payByOf = ({ collectByMs, paymentWindowMs }: SaleCopy, nowMs: numbe
 export function purchaseOf(order: OrderRow): Purchase {
   return {
     order,
+    origin: { kind: 'existing-order' },
     hasRow: true,
     holdsStock: !holdsUnits(order.state) ? 'no' : isSold(order.state) ? 'sold' : 'held',
   };

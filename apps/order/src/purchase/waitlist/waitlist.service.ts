@@ -9,7 +9,7 @@ import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { grantUnits, limitsOf } from '../steps/hold-stock.js';
 import { agreementAt, type AgreedReservation } from '../steps/order-offer.js';
-import type { Purchase, PurchaseWork } from '../steps/purchase.js';
+import type { Purchase, PurchaseWork, SagaWork } from '../steps/purchase.js';
 import { UnpaidStore } from '../unpaid/unpaid.store.js';
 import { WaitlistStore, type WaitlistEntry } from './waitlist.store.js';
 
@@ -54,15 +54,16 @@ export class WaitlistService {
   }
 
   /** Keeps the units of these closed orders for the waitlist. */
-  async keep(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
-    work.allotments?.push(...(await keepForWaitlist(work.tx, work.sale.saleId, returnedUnits(closed))));
+  async keep(work: SagaWork, closed: readonly Purchase[]): Promise<void> {
+    await work.sync.add([], await keepForWaitlist(work.tx, work.sale.saleId, returnedUnits(closed)));
   }
 
   /** Frees the kept units of these items, and then does the same as {@link serve}. */
-  async serveKept(work: PurchaseWork, itemIds: readonly string[]): Promise<Reservation[]> {
+  async serveKept(work: SagaWork, itemIds: readonly string[]): Promise<Reservation[]> {
     const { tx, sale, stock } = work;
     const kept = await releaseKept(tx, sale.saleId, itemIds);
-    work.allotments?.push(...kept.map(({ units: _, ...allotment }) => allotment));
+    const allotments = kept.map(({ units: _, ...allotment }) => allotment);
+    await work.sync.add([], allotments);
     if (!servesWaitlist(work)) return [];
     const number = await this.waitlist.givenNumber(tx, sale.saleId);
     const free = kept.map(({ itemId, units }) => [itemId, Math.min(units, freeUnits(stock.get(0, itemId)))] as const);
