@@ -73,6 +73,17 @@ export const fairLineMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/purchase/ending/refund-stock.int-spec.ts', name: 'goes to the waitlist' },
   },
   {
+    name: 'wish-cart-served-too-early',
+    guard: 'a cart keeps its rank until all of its items are available',
+    file: 'apps/order/src/purchase/waitlist/waitlist.service.ts',
+    find: 'items.every(({ itemId, quantity })',
+    replace: 'items.some(({ itemId, quantity })',
+    test: {
+      path: 'test/integration/queue/waitlist-winners.int-spec.ts',
+      name: 'the same winners as the reference model',
+    },
+  },
+  {
     name: 'wish-units-free-in-between',
     guard: 'Redis gets the closed order and that of the waitlist entry in one message, so the unit is never free',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',

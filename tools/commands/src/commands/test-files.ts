@@ -10,6 +10,8 @@ export const coreTests: readonly string[] = [
   'apps/seckill/src/stock/reserve.int-spec.ts',
   'apps/seckill/src/stock/stock-model.int-spec.ts',
   'test/e2e/oversell.e2e-spec.ts',
+  // The best rank wins.
+  'test/integration/queue/',
   // The saga.
   'apps/order/src/purchase/place-order/purchase.saga.int-spec.ts',
   // Payments.

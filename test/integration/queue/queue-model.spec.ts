@@ -1,0 +1,73 @@
+import { beforeEach, describe, expect, it } from '@jest/globals';
+import { QueueModel } from './queue-model.js';
+
+const units = (cart: Record<string, number>) =>
+  Object.entries(cart).map(([itemId, quantity]) => ({ itemId, quantity }));
+const ticket = { items: units({ ticket: 1 }) };
+
+let queue: QueueModel;
+beforeEach(() => {
+  queue = new QueueModel();
+});
+
+const winners = () => queue.orders.map(({ person }) => person);
+function open(stock: Record<string, number>) {
+  queue.addUnits(units(stock));
+  queue.change({ isSelling: true });
+}
+
+describe('the reference model of the queue', () => {
+  it('ranks early entries by the draw, and later ones by arrival', () => {
+    for (const person of ['30', '10', '20']) queue.enter(person, ticket);
+    queue.draw(BigInt);
+    for (const person of ['2', '1']) queue.enter(person, ticket);
+    open({ ticket: 4 });
+    expect(winners()).toEqual(['10', '20', '30', '2']);
+  });
+
+  it('keeps the rank of a changed request, but uses it only once', () => {
+    queue.enter('ann', { items: units({ parking: 1 }) });
+    for (const person of ['bob', 'ann']) queue.enter(person, ticket);
+    open({ ticket: 1 });
+    expect(queue.leave('ann')).toBe('not-waiting');
+    queue.enter('ann', ticket);
+    expect(queue.waitingFor('ticket')).toEqual(['bob', 'ann']);
+  });
+
+  it('leaves direct buyers only what no entry can use', () => {
+    queue.enter('ann', { items: units({ ticket: 2 }) });
+    open({ ticket: 1 });
+    expect(queue.buyDirectly('bob', ticket)).toBe('ordered');
+    queue.addUnits(units({ ticket: 2 }));
+    expect(queue.buyDirectly('cat', ticket)).toBe('refused');
+    expect(winners()).toEqual(['bob', 'ann']);
+  });
+
+  it('serves part of a cart only with consent, and never splits a quantity', () => {
+    const items = units({ ticket: 1, parking: 2 });
+    queue.enter('ann', { items });
+    queue.enter('bob', { items, acceptsPart: true });
+    open({ ticket: 1, parking: 1 });
+    expect(queue.orders).toEqual([{ person: 'bob', ...ticket }]);
+  });
+
+  it('skips entries that are blocked or have not accepted the price, and keeps their ranks', () => {
+    queue.enter('ann', { ...ticket, maxTotal: 50 });
+    for (const person of ['bob', 'cat', 'dan']) queue.enter(person, ticket);
+    queue.change({ totalOf: () => 60, mayBuy: ({ person }) => person !== 'bob' });
+    open({ ticket: 1 });
+    queue.enter('ann', { ...ticket, maxTotal: 60 });
+    queue.change({ mayBuy: () => true });
+    queue.addUnits(units({ ticket: 2 }));
+    expect(winners()).toEqual(['cat', 'ann', 'bob']);
+  });
+
+  it('serves a cart that becomes affordable when its add-on sells out, before anyone behind it', () => {
+    queue.change({ totalOf: (items) => 50 * items.length });
+    queue.enter('ann', { items: units({ ticket: 1, parking: 1 }), acceptsPart: true, maxTotal: 90 });
+    queue.enter('bob', { items: units({ parking: 1 }) });
+    queue.enter('cat', ticket);
+    open({ ticket: 1, parking: 1 });
+    expect(winners()).toEqual(['bob', 'ann']);
+  });
+});
