@@ -123,7 +123,7 @@ const testing = {
   test: {
     call: 'npm test',
     about:
-      'Checks format, lint and types. Runs all unit tests, and the integration and end-to-end tests of the core promise: no overselling, the saga, and payments. It prints its progress and each failure, and names a file with the time of each test file. The last line is `N passed, N failed`.',
+      'Checks format, lint and types. Runs the unit tests outside the gateway, and the integration and end-to-end tests of the core promise: no overselling, the saga, and payments. It prints its progress and each failure, and names a file with the time of each test file. The last line is `N passed, N failed`.',
     options: {
       '--all': 'Also runs all other tests, except drills.',
       '--rest': 'Runs only what `--all` adds.',

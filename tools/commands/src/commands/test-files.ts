@@ -2,11 +2,12 @@
 import { globSync } from 'node:fs';
 
 /**
- * The tests with servers that `npm test` runs: those of the core promise. Each entry is the beginning of a path. To keep the
+ * The integration and end-to-end tests that `npm test` runs: those of the core promise. Each entry is the beginning of a path. To keep the
  * command within eight minutes on two cores, add one only if a unit or money depends on it.
  */
 export const coreTests: readonly string[] = [
   // No overselling.
+  'apps/gateway/src/reservation/',
   'apps/seckill/src/stock/reserve.int-spec.ts',
   'apps/seckill/src/stock/stock-model.int-spec.ts',
   'test/e2e/oversell.e2e-spec.ts',
@@ -40,8 +41,10 @@ export function testFiles(root: string, size: TestSize): string[] {
   return size === 'all' ? all : all.filter((file) => isCore(file) === (size === 'core'));
 }
 
-const isCore = (file: string): boolean =>
-  file.endsWith('.spec.ts') || coreTests.some((entry) => file.startsWith(entry));
+/** Most of the gateway's specs start the whole application, so they count as integration tests although they need no server. */
+const isUnitTest = (file: string): boolean => file.endsWith('.spec.ts') && !file.startsWith('apps/gateway/');
+
+const isCore = (file: string): boolean => isUnitTest(file) || coreTests.some((entry) => file.startsWith(entry));
 
 /** Stages run one after the other, because they need different numbers of workers and platforms. */
 export function stageOf(file: string): 'others' | 'own' | 'e2e' {
