@@ -46,7 +46,7 @@ const remedies: readonly Remedy[] = [
     sends: [],
     async apply({ dashboards }, payment, { amount }) {
       // Providers give times in whole seconds, and a webhook from the second of the refusal counts as older than it. No person is so fast.
-      await pause(1_000 - (Date.now() % 1_000));
+      await untilNextSecond();
       await dashboards.refund(providerOf(payment), payment.reference, amount.amount);
     },
   },
@@ -117,6 +117,12 @@ export async function finishRefusedRefunds(scene: Scene): Promise<void> {
     await acceptRefunds(scene, payment);
     for (const { id } of await refusedRefunds(scene, order)) await settle(scene, id, 'provider');
   }
+}
+
+/** Checks the clock after sleeping, because a timer can fire a millisecond early. */
+async function untilNextSecond(): Promise<void> {
+  const nextMs = (Math.floor(Date.now() / 1_000) + 1) * 1_000;
+  while (Date.now() < nextMs) await pause(nextMs - Date.now());
 }
 
 const providerOf = ({ takenBy }: Payment): RealProvider => takenBy as RealProvider;
