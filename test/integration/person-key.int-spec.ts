@@ -11,11 +11,10 @@ import {
   raffleEntryKey,
   type PersonRule,
 } from '@floodgate/contracts';
-import { bindPerson, Database, isPerson, namesPerson, texts } from '@floodgate/platform';
+import { BlockList, bindPerson, Database, isPerson, namesPerson, texts } from '@floodgate/platform';
 import { startService, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { BlockList } from '../../apps/gateway/src/entry/block-list.js';
 import { AppModule as Notification } from '../../apps/notification/src/app.module.js';
 import { LoginCodeStore } from '../../apps/notification/src/login/login-code.store.js';
 import { ReminderStore } from '../../apps/notification/src/remind/reminder.store.js';

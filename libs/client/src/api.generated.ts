@@ -157,6 +157,7 @@ export interface components {
             closesAt?: components["schemas"]["Timestamp"];
             /** @description Only for a raffle: until when it takes entries. */
             entriesCloseAt?: components["schemas"]["Timestamp"];
+            queue?: components["schemas"]["QueueProgress"];
             /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
             newcomersWaitMs: number;
             /** @description How long a page should wait before it reads the stock again. It grows with the crowd. Add up to half of it at random. */
@@ -529,6 +530,78 @@ export interface components {
             line: components["schemas"]["RecordedPlace"] | null;
             /** @description A few seconds old. Items that no number has reserved are missing. */
             lastPlaces: components["schemas"]["LastPlace"][];
+        };
+        QueueEntryRequest: {
+            /** @description Each item at most once. */
+            items: components["schemas"]["ReservationItemInput"][];
+            /** @description Order the available items even if others are sold out. A quantity is never split. The default is all or nothing. */
+            allowPartial?: boolean;
+            /** @description The most that the buyer agrees to pay. Defaults to the current total. */
+            maxTotal?: components["schemas"]["MaxTotal"];
+            /** @description The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry. */
+            solution?: unknown;
+            /** @description To buy again, the `reservationId` of the previous entry. This keeps a retry or a late change from placing a second order. Not needed once that order has been cancelled or has expired. */
+            after?: components["schemas"]["Id"];
+        };
+        QueueEntry: {
+            saleId: components["schemas"]["Id"];
+            /**
+             * @description `ALLOCATED`: the entry has its units, and the order is being created. `ORDERED`: the order exists. `ENDED`: the sale ended before the entry got anything.
+             * @enum {string}
+             */
+            state: "WAITING" | "ALLOCATED" | "ORDERED" | "ENDED";
+            items: {
+                itemId: components["schemas"]["Id"];
+                quantity: number;
+                /** @description How many better-ranked entries are waiting for this item. Null before the draw, and once the entry stops waiting. */
+                ahead: number | null;
+            }[];
+            allowPartial: boolean;
+            /** @description What the buyer has accepted. Null only for a wish that was made without one. */
+            maxTotal: components["schemas"]["Money"] | null;
+            /** @description What all of the requested items would cost now, including shipping and fees. */
+            total: components["schemas"]["Money"];
+            /** @description Unique within the sale, starting at 1. Null before the draw. */
+            rank: number | null;
+            drawAt: components["schemas"]["Timestamp"];
+            /** @description Better-ranked buyers who joined with an entry token and have not said what they want, counted up to 1,000. */
+            undeclaredAhead: number;
+            /**
+             * @description Why the entry is being passed over. It keeps its rank. For `price-changed`, send it again with `total` as `maxTotal`. `part-costs-more` means that the available items alone exceed `maxTotal`, because they lose free shipping.
+             * @enum {string|null}
+             */
+            skipReason: "price-changed" | "part-costs-more" | "limit-reached" | "unpaid-limit-reached" | "buyer-blocked" | "other-session" | null;
+            /** @description The ID of the reservation and its order. */
+            reservationId: string | null;
+            orderedItems: components["schemas"]["ReservationItem"][] | null;
+            /** @description When the request was made or last changed. */
+            enteredAt: components["schemas"]["Timestamp"];
+            /** @description A compact signed string, as for every reservation. Only when `ORDERED`. */
+            receipt?: string;
+        };
+        QueueExit: {
+            /**
+             * @description `left`: no order will follow. `ordered`: the entry had already won, and its order can be cancelled like any other.
+             * @enum {string}
+             */
+            result: "left" | "ordered";
+            reservationId: string | null;
+        };
+        /** @description Present once the sale has a queue. From then on, buyers should join it instead of reserving directly. */
+        QueueProgress: {
+            drawAt: components["schemas"]["Timestamp"];
+            /** @description Whether every entry has its rank. */
+            isDrawn: boolean;
+            /** @description Waiting entries for all items. */
+            waiting: number;
+            /** @description The items that entries are waiting for, or have won. */
+            items: {
+                itemId: components["schemas"]["Id"];
+                /** @description Entries that are waiting for this item. */
+                waiting: number;
+                /** @description The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet. */
+                servedUpToRank: number;
+            }[];
         };
         RaffleProblem: components["schemas"]["Problem"] & {
             /** @constant */

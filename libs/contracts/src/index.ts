@@ -59,6 +59,12 @@ export type { ActiveKey } from './requests/api-key-requests.js';
 export type { ActiveStaffLogin } from './requests/staff-requests.js';
 export * from './requests/buyer-message-requests.js';
 export * from './requests/channel-requests.js';
+export {
+  queueBatchMax,
+  queueEntriesMax,
+  type QueueEntryView,
+  type QueueEntryWithOrder,
+} from './requests/queue-requests.js';
 export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests/raffle-requests.js';
 export * from './requests/reminder-requests.js';
 export type { MailCheck } from './requests/mail-check-requests.js';

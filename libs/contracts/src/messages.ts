@@ -83,6 +83,8 @@ export const laneLoadSchema = z.object({
   personRule: z.enum(personRules).optional(),
   /** Absent: no product has a limit over its variants. */
   productLimits: z.array(productLimitSchema).optional(),
+  /** Buyers get units only with a grant from the sale's queue. A load never turns this off. */
+  hasQueue: z.boolean().optional(),
   items: z
     .array(
       z.object({

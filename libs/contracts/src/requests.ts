@@ -20,6 +20,7 @@ import { personRequests } from './requests/person-requests.js';
 import { pictureRequests } from './requests/picture-requests.js';
 import { platformRequests } from './requests/platform-requests.js';
 import { purchaseRequests } from './requests/purchase-requests.js';
+import { queueRequests } from './requests/queue-requests.js';
 import { raffleRequests } from './requests/raffle-requests.js';
 import { recipientRequests } from './requests/recipient-requests.js';
 import { rehearsalRequests } from './requests/rehearsal-requests.js';
@@ -38,6 +39,7 @@ type Groups = typeof saleRequests &
   typeof loginRequests &
   typeof reserveRequests &
   typeof purchaseRequests &
+  typeof queueRequests &
   typeof raffleRequests &
   typeof buyerWithdrawalRequests &
   typeof recipientRequests &
@@ -82,6 +84,7 @@ export const requests: Requests = {
   /** order: buyers follow, pay and cancel their orders. */
   ...purchaseRequests,
   /** order: buyers enter raffles. */
+  ...queueRequests,
   ...raffleRequests,
   /** order: buyers withdraw from their purchases. */
   ...buyerWithdrawalRequests,

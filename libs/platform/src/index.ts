@@ -104,3 +104,4 @@ export { exchangeMessages } from './warm-up/exchange-messages.js';
 export { SeparateObjects } from './warm-up/separate-objects.js';
 export { warmUp, warmUpMaxMs, withoutMetrics } from './warm-up/warm-up.js';
 export * from './fake-wallets.js';
+export { BlockList } from './block-list.js';

@@ -1,10 +1,9 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { Shutdown } from '@floodgate/platform';
+import { BlockList, Shutdown } from '@floodgate/platform';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
-import { BlockList } from './block-list.js';
 
 /**
  * Time between requests for changes. Events report changes at once; these requests find missed ones within the promised

@@ -1,3 +1,4 @@
+import { BlockList } from '@floodgate/platform';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { RequestOf, AttemptResult, Block } from '@floodgate/contracts';
 import { RefusalReport } from './refusal-report.js';
@@ -5,7 +6,6 @@ import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { BlockListRefresher } from './block-list-refresher.js';
-import { BlockList } from './block-list.js';
 
 const entry = (accountId: string, version: number, changes: Partial<Block> = {}): Block => ({
   accountId,

@@ -1,8 +1,8 @@
+import { BlockList } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Audiences } from './audience/audiences.js';
 import { SessionBuyers } from './session-buyers.js';
-import { BlockList } from './block-list.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 
 /**

@@ -1,3 +1,4 @@
+import { BlockList } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
@@ -10,7 +11,6 @@ import { Admission, EarlyRefusal } from './admission.js';
 import { AudienceController } from './audience/audience.controller.js';
 import { Audiences } from './audience/audiences.js';
 import { WrongCodes } from './audience/wrong-codes.js';
-import { BlockList } from './block-list.js';
 import { BlockListRefresher } from './block-list-refresher.js';
 import { ChallengeDifficulty } from './challenge/challenge-difficulty.js';
 import { ChallengeController } from './challenge/challenge.controller.js';

@@ -1,3 +1,4 @@
+import { BlockList } from '@floodgate/platform';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import {
@@ -14,7 +15,6 @@ import {
 } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { WaitingLines } from '../sale-cache/waiting-lines.js';
-import { BlockList } from '../entry/block-list.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { readPart } from '../identity/signature.js';
 import { Receipts } from '../reservation/reserve-items.js';

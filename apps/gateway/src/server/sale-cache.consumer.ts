@@ -1,7 +1,6 @@
 import { Controller } from '@nestjs/common';
 import type { StockUpdate, MessageBody } from '@floodgate/contracts';
-import { ConsumeStockUpdates, ConsumeInstance, type InstanceDeliveryOf } from '@floodgate/platform';
-import { BlockList } from '../entry/block-list.js';
+import { BlockList, ConsumeStockUpdates, ConsumeInstance, type InstanceDeliveryOf } from '@floodgate/platform';
 import { OrderEvents } from '../status/order-events.js';
 import { Switches } from '../switches/switches.js';
 import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';

@@ -38,6 +38,7 @@ import { addOutboxOrigin } from './add-outbox-origin.migration.js';
 import { lightenLedgerSeals } from './lighten-ledger-seals.migration.js';
 import { addPersonRule } from './add-person-rule.migration.js';
 import { addProductLimits } from './add-product-limits.migration.js';
+import { addQueue } from './add-queue.migration.js';
 import { addRaffleProofs } from './add-raffle-proofs.migration.js';
 import { addRaffles } from './add-raffles.migration.js';
 import { addSaleArchive } from './add-sale-archive.migration.js';
@@ -173,4 +174,5 @@ export const migrations: readonly Migration[] = [
   shortenAccountIndex,
   shortenPaymentIndexes,
   omitWebhookBodies,
+  addQueue,
 ];

@@ -47,11 +47,8 @@ export const purchaseRequests = {
   'make-wish': toOrder({
     saleId,
     accountId,
-    /** The buyer's number in the waiting line, and the line's last number. Null: the sale has no line. Absent from earlier releases. */
-    line: z
-      .object({ number: z.int().min(1), last: z.int().min(1) })
-      .nullable()
-      .optional(),
+    /** As in `put-queue-entries`. Earlier releases do not check the challenge. */
+    isVerified: z.boolean().default(true),
     ipHash: z.string(),
     items: listOf(itemQuantitySchema, 20),
     maxTotal,

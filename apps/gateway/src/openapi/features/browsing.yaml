@@ -353,6 +353,7 @@ components:
         entriesCloseAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: 'Only for a raffle: until when it takes entries.'
+        queue: { $ref: 'queue.yaml#/components/schemas/QueueProgress' }
         newcomersWaitMs:
           type: integer
           minimum: 0

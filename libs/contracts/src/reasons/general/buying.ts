@@ -14,6 +14,9 @@ export const buyerReasons = {
   'lower-numbers-first': 'Buyers with lower numbers may still take these units. Ask again, and the place is kept.',
   'number-needed':
     'Others wait in the line, and this account has no place, or has used it. Ask for another entry token.',
+  'queue-full': 'The queue of this sale is full.',
+  'queue-entry-has-order':
+    'This entry already has an order, so it cannot be changed. To buy again, send its `reservationId` as `after`.',
   'order-queued': 'The order is still being made.',
   'entry-token-needed': 'This raffle has a challenge, so an entry needs an entry token.',
   'key-has-other-items': 'The key is bound to other items.',

@@ -51,6 +51,7 @@ export const missingReasons = {
   'winners-page-not-found': 'The raffle has no such page of winners.',
   'raffle-proof-not-found': 'The list is not closed yet, or the raffle has format 1.',
   'unpaid-limit-not-found': 'This sale is not armed, or has no limit of unpaid reservations.',
+  'queue-entry-not-found': 'This account has no entry in the queue of this sale.',
   'waitlist-entry-not-found': 'You have no wish in this sale.',
   'export-page-not-found': 'There is no such page: an export is kept for a day.',
   'approved-sale-not-found': 'There is no such sale, or it was never approved.',

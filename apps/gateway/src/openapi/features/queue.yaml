@@ -1,0 +1,195 @@
+openapi: 3.1.0
+info: { title: The queue, version: see package.json }
+tags: [{ name: Buyer }]
+
+paths:
+  /v1/sales/{saleId}/queue-entry:
+    put:
+      operationId: putQueueEntry
+      summary: Join the queue, or change your request
+      description: |-
+        The server keeps the request and places the order when it is the buyer's turn, so the buyer can close the page. Entries are
+        accepted from the moment the sale is announced until it ends, even while it is paused or sold out.
+
+        A person has one entry per sale. Sending another request replaces the first and keeps its rank, and a refused request changes
+        nothing. It is always safe to retry. A sale takes up to 2,000,000 entries. See `docs/build/waiting-room.md`.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/QueueEntryRequest' } } }
+      responses:
+        '200':
+          description: The entry. It is stored durably.
+          content: { application/json: { schema: { $ref: '#/components/schemas/QueueEntry' } } }
+        '403': { $ref: '#/components/responses/QueueForbidden' }
+        '404': { $ref: 'problems.yaml#/components/responses/SaleOrItemNotFound' }
+        '409': { $ref: '#/components/responses/QueueConflict' }
+        '412': { $ref: 'problems.yaml#/components/responses/PriceChanged' }
+    get:
+      operationId: getQueueEntry
+      summary: Read your entry, with its position or its order
+      description: Reading has no effect on who wins. Pages should poll `queue` in the sale's stock, which is cached, and read the entry when that shows a change.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '200':
+          description: The waiting entry, or else the latest one that got an order.
+          content: { application/json: { schema: { $ref: '#/components/schemas/QueueEntry' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    delete:
+      operationId: leaveQueue
+      x-forward: { to: order }
+      summary: Leave the queue
+      description: The buyer has either left or already has the order, and the response says which. Leaving after the draw gives up the rank.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '200':
+          description: The buyer no longer has a waiting entry.
+          content: { application/json: { schema: { $ref: '#/components/schemas/QueueExit' } } }
+
+components:
+  responses:
+    QueueForbidden:
+      description: Wrong role; challenge not solved; account blocked; account not in the audience; the sale is a raffle.
+      x-codes: [FORBIDDEN, CHALLENGE_FAILED, BUYER_BLOCKED, NOT_ELIGIBLE]
+      content:
+        application/problem+json:
+          schema:
+            allOf:
+              - { $ref: 'problems.yaml#/components/schemas/Problem' }
+              - type: object
+                properties: { code: { type: string, enum: [FORBIDDEN, CHALLENGE_FAILED, BUYER_BLOCKED, NOT_ELIGIBLE] } }
+    QueueConflict:
+      description: The entry already has an order (`INVALID_TRANSITION`), a limit is reached, the queue is full, or the sale has ended.
+      x-codes: [INVALID_TRANSITION, LIMIT_REACHED, SALE_ENDED]
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - allOf:
+                  - { $ref: 'problems.yaml#/components/schemas/Problem' }
+                  - type: object
+                    required: [code]
+                    properties:
+                      code: { type: string, enum: [INVALID_TRANSITION] }
+                      reservationId: { type: string, description: The order that the entry got. }
+              - { $ref: 'problems.yaml#/components/schemas/LimitReachedProblem' }
+              - { $ref: 'problems.yaml#/components/schemas/SaleClosedProblem' }
+
+  schemas:
+    QueueEntryRequest:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          minItems: 1
+          maxItems: 20
+          items: { $ref: 'reservations.yaml#/components/schemas/ReservationItemInput' }
+          description: Each item at most once.
+        allowPartial:
+          type: boolean
+          description: Order the available items even if others are sold out. A quantity is never split. The default is all or nothing.
+        maxTotal:
+          $ref: 'common.yaml#/components/schemas/MaxTotal'
+          description: The most that the buyer agrees to pay. Defaults to the current total.
+        solution:
+          description: The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry.
+          x-open: true
+        after:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: To buy again, the `reservationId` of the previous entry. This keeps a retry or a late change from placing a second order. Not needed once that order has been cancelled or has expired.
+      additionalProperties: false
+    QueueEntry:
+      type: object
+      required:
+        - saleId
+        - state
+        - items
+        - allowPartial
+        - maxTotal
+        - total
+        - rank
+        - drawAt
+        - undeclaredAhead
+        - skipReason
+        - reservationId
+        - orderedItems
+        - enteredAt
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        state:
+          type: string
+          enum: [WAITING, ALLOCATED, ORDERED, ENDED]
+          description: '`ALLOCATED`: the entry has its units, and the order is being created. `ORDERED`: the order exists. `ENDED`: the sale ended before the entry got anything.'
+        items:
+          type: array
+          items:
+            type: object
+            required: [itemId, quantity, ahead]
+            properties:
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              quantity: { type: integer, minimum: 1 }
+              ahead:
+                type: [integer, 'null']
+                description: How many better-ranked entries are waiting for this item. Null before the draw, and once the entry stops waiting.
+        allowPartial: { type: boolean }
+        maxTotal:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }]
+          description: What the buyer has accepted. Null only for a wish that was made without one.
+        total:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: What all of the requested items would cost now, including shipping and fees.
+        rank: { type: [integer, 'null'], description: 'Unique within the sale, starting at 1. Null before the draw.' }
+        drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        undeclaredAhead:
+          type: integer
+          minimum: 0
+          description: Better-ranked buyers who joined with an entry token and have not said what they want, counted up to 1,000.
+        skipReason:
+          type: [string, 'null']
+          enum:
+            [price-changed, part-costs-more, limit-reached, unpaid-limit-reached, buyer-blocked, other-session, null]
+          description: Why the entry is being passed over. It keeps its rank. For `price-changed`, send it again with `total` as `maxTotal`. `part-costs-more` means that the available items alone exceed `maxTotal`, because they lose free shipping.
+        reservationId: { type: [string, 'null'], description: The ID of the reservation and its order. }
+        orderedItems:
+          type: [array, 'null']
+          items: { $ref: 'reservations.yaml#/components/schemas/ReservationItem' }
+        enteredAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: When the request was made or last changed.
+        receipt:
+          { type: string, description: 'A compact signed string, as for every reservation. Only when `ORDERED`.' }
+    QueueExit:
+      type: object
+      required: [result, reservationId]
+      properties:
+        result:
+          type: string
+          enum: [left, ordered]
+          description: '`left`: no order will follow. `ordered`: the entry had already won, and its order can be cancelled like any other.'
+        reservationId: { type: [string, 'null'] }
+    QueueProgress:
+      type: object
+      required: [drawAt, isDrawn, waiting, items]
+      properties:
+        drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        isDrawn: { type: boolean, description: Whether every entry has its rank. }
+        waiting: { type: integer, minimum: 0, description: Waiting entries for all items. }
+        items:
+          type: array
+          description: The items that entries are waiting for, or have won.
+          items:
+            type: object
+            required: [itemId, waiting, servedUpToRank]
+            properties:
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              waiting: { type: integer, minimum: 0, description: Entries that are waiting for this item. }
+              servedUpToRank:
+                type: integer
+                minimum: 0
+                description: The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet.
+      description: Present once the sale has a queue. From then on, buyers should join it instead of reserving directly.

@@ -1,0 +1,81 @@
+import { z } from 'zod';
+import type { Outcome } from '../errors.js';
+import { itemQuantitySchema, maxTotal } from '../message-fields.js';
+import { waitingLineSchema } from '../stock-update.js';
+import type * as View from '../views.js';
+import { accountId, lane, listOf, nowMs, readsMax, rid, saleId } from './fields.js';
+import type { AttemptResult } from './reserve-requests.js';
+import { toOrder, toSeckill } from './row.js';
+
+/** The most ranks that a sale gives out. */
+export const queueEntriesMax = 2_000_000;
+/** The most entries or places in one request. */
+export const queueBatchMax = 500;
+
+export type QueueEntryView = View.Schema<'QueueEntry'>;
+
+/** An entry, and what the gateway needs to sign the receipt of its order. */
+export interface QueueEntryWithOrder {
+  entry: QueueEntryView;
+  order: { number: number; reservedAtMs: number } | null;
+}
+
+const pseudonym = z.string().regex(/^[0-9a-f]{32}$/);
+const buyerRequest = { accountId, ipHash: z.string().max(64), items: listOf(itemQuantitySchema, 20), maxTotal };
+/** The version of the sale that the caller knows. Until a sale is armed, the order service has no copy of it, only a cache. */
+const saleVersion = z.int().min(0);
+
+/** The queue of a sale. A response with a list has one element for each element of the request, in the same order. */
+export const queueRequests = {
+  /** Adds or changes entries. The gateway has checked the block list and the audience, and that the sale is a race. */
+  'put-queue-entries': toOrder({
+    saleId,
+    saleVersion,
+    entries: listOf(
+      z.object({
+        ...buyerRequest,
+        allowPartial: z.boolean(),
+        after: rid.optional(),
+        /** False if the sale has a challenge that this request has not solved. The buyer must then have a rank already. */
+        isVerified: z.boolean(),
+      }),
+      queueBatchMax,
+    ),
+  }).response<{ all: Outcome<QueueEntryWithOrder>[] }>(),
+  'get-queue-entries': toOrder({ saleId, accountIds: listOf(accountId, readsMax) }).response<{
+    all: Outcome<QueueEntryWithOrder>[];
+  }>(),
+  /**
+   * Gives ranks to clients that join with an entry token, and only say what they want when their number is called. Each person is a
+   * result of `placePseudonymsOf`. The number is 0 before the draw.
+   */
+  'take-line-places': toOrder({ saleId, saleVersion, people: listOf(listOf(pseudonym, 2), 1_000) }).outcome<{
+    drawAtMs: number;
+    places: { number: number; pseudonym: string }[];
+  }>(),
+  /** The queues that are not over, for a gateway that has missed their broadcasts. */
+  'list-queues': toOrder({}).checkedResponse({ lines: z.array(waitingLineSchema) }),
+  /** Sets how many entry-token clients are called per second, unless an operator has set a pace. */
+  'set-call-pace': toOrder({ reservationsPerSecond: z.int().min(1).max(1_000_000) }).outcome<null>(),
+
+  /**
+   * From now on, the sale's lanes give units to buyers only with a grant from the queue. `isDrained`: all lanes are loaded, and Postgres
+   * has decided every reservation that they have made.
+   */
+  'enforce-queue': toSeckill({ saleId, lanes: z.int().min(1) }).outcome<{ isDrained: boolean }>(),
+  /**
+   * Decides direct reservations in a sale with a queue. A grant is durable: if the caller fails to reserve its units, the dispatcher
+   * does. `isReadmitted` is for late payments, to which the sale's window and the limit of unpaid reservations do not apply.
+   */
+  'reserve-in-queue': toOrder({
+    saleId,
+    attempts: listOf(z.object({ rid, ...buyerRequest, isReadmitted: z.boolean() }), 256),
+  }).response<{ results: (AttemptResult | { word: 'granted' })[] }>(),
+  /** Reserves units that the queue has granted, and sends them through `place-order` like any other reservation. */
+  'reserve-granted': toSeckill({
+    saleId,
+    lane,
+    deadlineAtMs: nowMs,
+    grants: listOf(z.object({ rid, ...buyerRequest }), 256),
+  }).response<{ results: AttemptResult[] }>(),
+};
