@@ -14,6 +14,9 @@ const isOfPartner = `EXISTS (SELECT FROM partner_order p
   WHERE p.sale_id = split_part(t.order_id, '.', 1) AND p.order_id = t.reference AND t.order_id = ANY (p.rids))`;
 const pseudonymOfOrder = '(:pseudonyms)[array_position(:rids, t.rid)]';
 const ofEntries = `t.mailbox = ANY (:mailboxes) AND ${isPerson('t.account_id')}`;
+const ofPlaces = '(t.sale_id, t.pseudonym) IN (SELECT * FROM unnest(:lineSaleIds, :linePseudonyms))';
+const provesQueue =
+  "the proof of a queue needs every rank and request; only the sale's secret connects them to the account";
 const partnerNumber = 'a sales partner asks about its orders, and refunds them, by its own numbers';
 
 /** Whether the dead letter `t` is about the person. */
@@ -38,17 +41,6 @@ const purchases: Declaration = {
         rows: 't.sale_id = ANY (:saleIds) AND t.account_id = ANY (:keys)',
         set: { account_id: '(:pseudonyms)[array_position(:keys, t.account_id)]' },
         stays: 'the audit checks the limits per account',
-      },
-    ],
-  },
-  wish: {
-    plain: 'sale_id items item_id rid',
-    rules: [
-      { rows: `${isPerson('t.account_id')} AND t.rid IS NULL`, deletes: 'account_id person ip_hash' },
-      {
-        rows: ofOrders,
-        set: { account_id: pseudonymOfOrder, person: 'NULL', ip_hash: `''` },
-        stays: 'the proof of a sale shows which orders came from wishes',
       },
     ],
   },
@@ -95,18 +87,55 @@ const purchases: Declaration = {
     rules: [{ rows: ofOrders, set: { reason: 'NULL' } }],
   },
   old_move: { plain: 'sale_id rid' },
-  last_place: { plain: 'sale_id item_id' },
-  line_place: {
-    plain: 'sale_id',
+  support_day: { staff: 'account_id' },
+};
+
+const queues: Declaration = {
+  wish: {
+    plain: 'sale_id items item_id rid skip_reason',
     rules: [
+      { rows: `${isPerson('t.account_id')} AND t.rid IS NULL`, deletes: 'account_id person ip_hash pseudonym' },
       {
-        rows: '(t.sale_id, t.pseudonym) IN (SELECT * FROM unnest(:lineSaleIds, :linePseudonyms))',
-        pseudonyms: 'pseudonym',
-        stays: "the proof of a waiting line needs every place; only the sale's secret connects it to the account",
+        rows: ofOrders,
+        set: { account_id: pseudonymOfOrder, person: 'NULL', ip_hash: `''` },
+        stays: 'the proof of a sale shows which orders came from wishes',
       },
     ],
   },
-  support_day: { staff: 'account_id' },
+  // After `wish`, because deleting an entry adds its last version here.
+  wish_history: {
+    plain: 'sale_id items',
+    rules: [{ rows: ofPlaces, pseudonyms: 'pseudonym skip_reason', stays: provesQueue }],
+  },
+  line_place: { plain: 'sale_id token', rules: [{ rows: ofPlaces, pseudonyms: 'pseudonym', stays: provesQueue }] },
+  queue_grant: {
+    plain: 'sale_id rid items',
+    rules: [
+      {
+        rows: isPerson('t.account_id'),
+        keeps: 'account_id ip_hash pseudonym',
+        because: 'an order is being created for the account',
+      },
+    ],
+  },
+  queue_round: {
+    plain: 'sale_id free revoked',
+    rules: [
+      {
+        rows: `t.sale_id = ANY (:lineSaleIds) AND EXISTS (
+          SELECT FROM jsonb_array_elements(t.grants) AS g WHERE g ->> 'pseudonym' = ANY (:linePseudonyms))`,
+        pseudonyms: 'grants',
+        stays: provesQueue,
+      },
+    ],
+    // A round also names other people.
+    exports: '',
+  },
+  queue: { plain: 'sale_id phase beacon_round digest calls' },
+  queue_attempt: { plain: 'sale_id items' },
+  queue_demand: { plain: 'sale_id item_id' },
+  queue_need: { plain: 'sale_id need' },
+  last_place: { plain: 'sale_id item_id' },
 };
 
 const money: Declaration = {
@@ -276,6 +305,7 @@ const sales: Declaration = {
 
 export const personalColumns: Declaration = {
   ...purchases,
+  ...queues,
   ...money,
   ...codes,
   ...partners,
