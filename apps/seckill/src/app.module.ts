@@ -1,9 +1,12 @@
 import { ConfigModule, configToken, JobsModule } from '@floodgate/platform';
 import { Module, type DynamicModule } from '@nestjs/common';
 import { StockUpdateModule } from './stock-updates/stock-update.module.js';
+import { AttemptCountsModule } from './attempt-counts/attempt-counts.module.js';
+import { BeaconModule } from './beacon/beacon.module.js';
 import { ChallengeModule } from './challenge/challenge.module.js';
 import { CodesModule } from './codes/codes.module.js';
 import type { Config } from './config.js';
+import { EarlierLineModule } from './earlier-line/earlier-line.module.js';
 import { FenceModule } from './fence/fence.module.js';
 import { GaugesModule } from './gauges/gauges.module.js';
 import { RecordsModule } from './records/records.module.js';
@@ -12,13 +15,15 @@ import { RelayModule } from './relay/relay.module.js';
 import { ReserveModule } from './reserve/reserve.module.js';
 import { StockModule } from './stock/stock.module.js';
 import { SyncModule } from './sync/sync.module.js';
-import { WaitingLineModule } from './waiting-line/waiting-line.module.js';
 
 /** Decides which buyers get a reservation. Owns Redis, and uses no SQL. */
 @Module({
   imports: [
+    AttemptCountsModule,
+    BeaconModule,
     ChallengeModule,
     CodesModule,
+    EarlierLineModule,
     FenceModule,
     GaugesModule,
     RecordsModule,
@@ -28,7 +33,6 @@ import { WaitingLineModule } from './waiting-line/waiting-line.module.js';
     StockModule,
     StockUpdateModule,
     SyncModule,
-    WaitingLineModule,
   ],
 })
 export class AppModule {

@@ -1,6 +1,6 @@
 import { brokerConfig, commonConfig, jsonSetting, loadConfig, serverUrl, settingList } from '@floodgate/platform';
 import { z } from 'zod';
-import { beaconChainSchema, quicknet } from './waiting-line/beacon/beacon-chain.js';
+import { beaconChainSchema, quicknet } from './beacon/beacon-chain.js';
 
 export const configSchema = z.object({
   ...commonConfig,

@@ -85,29 +85,3 @@ export const rowsSynced = counter(
   'Rows of Postgres by the result of their sync.',
   'outcome',
 );
-export const waitingLinesDrawn = counter(
-  'floodgate_waiting_line_draws_total',
-  'Draws of waiting lines: with a round of the public beacon (used), without one in time (missed), or without a beacon (off).',
-  'beacon',
-);
-export const waitingLineUncalled = gaugeFrom(
-  'floodgate_waiting_line_length',
-  'Numbers of all waiting lines that are given and not called yet.',
-);
-export const waitingLineCalled = gaugeFrom(
-  'floodgate_waiting_line_called',
-  'The counters of all waiting lines together.',
-);
-export const waitingLinePace = gaugeFrom(
-  'floodgate_waiting_line_pace',
-  'Reservations a second for which the waiting lines call buyers.',
-);
-export const waitingLineLimit = gaugeFrom(
-  'floodgate_waiting_line_limit',
-  '1 for what limits the pace: too few buyers come (demand), they wait at the gateways, Postgres is behind, or an operator.',
-  'by',
-);
-export const waitingLineStillSeconds = gaugeFrom(
-  'floodgate_waiting_line_stalled_seconds',
-  'For how long a waiting line has not called anybody, although its sale sells; the maximum of all lines.',
-);

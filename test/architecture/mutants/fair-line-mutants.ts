@@ -1,57 +1,24 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const reserver = 'apps/seckill/src/reserve/place-reserver.int-spec.ts';
-const simulation = { path: 'test/integration/waiting-line/places-decide.int-spec.ts', name: 'in the simulated sale' };
+const reserver = 'apps/seckill/src/reserve/queue-reserver.int-spec.ts';
 
 /** The waiting line and the waitlist serve buyers in their order, and an export proves it. */
 export const fairLineMutants: readonly Mutant[] = [
   {
-    name: 'line-speed-wins',
-    guard: 'a number leaves enough units for the lower ones',
-    file: 'apps/seckill/src/waiting-line/claims/claims.ts',
-    find: '+ quantity <= item.available) continue',
-    replace: '+ quantity <= Infinity) continue',
-    test: { path: reserver, name: 'a number waits while lower ones could take its units' },
+    name: 'loaded-lane-forgets-queue',
+    guard: 'direct buyers cannot pass the queue after Redis has lost a lane',
+    file: 'apps/seckill/src/fence/lane-loader.ts',
+    find: 'each.load.hasQueue || now.hasQueue',
+    replace: 'false',
+    test: { path: reserver, name: 'gets units only with a grant' },
   },
   {
-    name: 'line-late-buyer-first',
-    guard: 'a late buyer does not take the units that were kept for buyers in time',
-    file: 'apps/seckill/src/waiting-line/claims/claim.lua',
-    find: 'math.max(number, servedTo, decidingTo), now',
-    replace: 'number, joinedAt',
-    test: { path: 'apps/seckill/src/waiting-line/claims/claim.store.int-spec.ts', name: 'leaves the last unit' },
-  },
-  {
-    name: 'line-refusal-uses-place',
-    guard: 'a place is lost only by a reservation',
-    file: 'apps/seckill/src/waiting-line/claims/settle.lua',
-    find: "one.outcome == 'reserved' then",
-    replace: "one.outcome ~= 'waits' then",
-    test: simulation,
-  },
-  {
-    name: 'line-returns-to-passers-by',
-    guard: 'units that return wait for the numbers that have stayed',
-    file: 'apps/seckill/src/waiting-line/claims/claim.lua',
-    find: 'isRecalled = untilMs == 0 or untilMs > nowMs',
-    replace: 'isRecalled = false',
-    test: simulation,
-  },
-  {
-    name: 'line-place-for-each-spelling',
-    guard: 'one person has one place',
-    file: 'apps/gateway/src/entry/waiting-line/waiting-line.client.ts',
-    find: 'const person = personKeyInSale(document, accountId)',
-    replace: 'const person = accountId',
-    test: simulation,
-  },
-  {
-    name: 'line-place-used-twice',
-    guard: 'a buyer who cancels and reserves again comes last',
-    file: 'apps/seckill/src/waiting-line/claims/claim.lua',
-    find: 'if number > 0 and isUsed(pseudonym, number, hasReserved) then number = 0 end',
-    replace: '',
-    test: { path: reserver, name: 'a place is used once' },
+    name: 'granted-attempt-refused',
+    guard: 'a refused request never becomes an order',
+    file: 'apps/seckill/src/reserve/queue-reserver.ts',
+    find: "? result : { word: 'outcome-unknown' }",
+    replace: '? result : result',
+    test: { path: reserver, name: 'is never refused once it may have a grant' },
   },
   {
     name: 'early-turns',
@@ -155,23 +122,12 @@ export const fairLineMutants: readonly Mutant[] = [
   {
     name: 'beacon-not-verified',
     guard: 'only the public beacon decides a draw, not a server that claims to have its round',
-    file: 'apps/seckill/src/waiting-line/beacon/beacon.client.ts',
+    file: 'apps/seckill/src/beacon/beacon.client.ts',
     find: 'if (!(await isSigned(chain, round, signature)))',
     replace: 'if (false)',
     test: {
-      path: 'apps/seckill/src/waiting-line/beacon/beacon.client.int-spec.ts',
+      path: 'apps/seckill/src/beacon/beacon.client.int-spec.ts',
       name: 'and the second server takes over',
-    },
-  },
-  {
-    name: 'many-numbers',
-    guard: 'an account has one number, however often it asks',
-    file: 'apps/seckill/src/waiting-line/join.lua',
-    find: "redis.call('HGET', numbersKey, pseudonym)",
-    replace: 'false',
-    test: {
-      path: 'apps/seckill/src/waiting-line/waiting-line.int-spec.ts',
-      name: 'puts accounts into the draw once, however often they ask',
     },
   },
 ];

@@ -1,4 +1,4 @@
-import { randomFrom } from '../../integration/waiting-line/simulation/plan.js';
+import { randomFrom } from '../../support/seeded-random.js';
 import type { Moment } from './buyer.js';
 import { disturbances, type DisturbanceName } from './disturbances.js';
 import type { Loss } from './network.js';

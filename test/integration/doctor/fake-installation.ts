@@ -14,8 +14,8 @@ import { MailServer } from '../../../apps/notification/src/support/mail-server.j
 import { examineWitnesses } from '../../../apps/order/src/purchase/raffle/proof/examine-witness.controller.js';
 import { examineServers } from '../../../apps/promotion/src/doctor/examine-servers.js';
 import { BeaconServer, testChain } from '../../../apps/seckill/src/support/beacon-server.js';
-import { BeaconClient } from '../../../apps/seckill/src/waiting-line/beacon/beacon.client.js';
-import { examineBeacon } from '../../../apps/seckill/src/waiting-line/beacon/examine-beacon.js';
+import { BeaconClient } from '../../../apps/seckill/src/beacon/beacon.client.js';
+import { examineBeacon } from '../../../apps/seckill/src/beacon/examine-beacon.js';
 import { floodgate, type CliRun } from '../../support/cli.js';
 import { FakeDnsServer } from '../../support/servers/dns-server.js';
 import { IdentityProvider } from '../../support/servers/identity-provider.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { accept, pseudonymOf, queues, type Attempt, type SyncRow } from '@floodgate/contracts';
+import { accept, queues, type Attempt, type SyncRow } from '@floodgate/contracts';
 import { createRedisCluster } from '@floodgate/platform';
 import { AppProcess, eventually, retryDelaysMs, testUrl } from '@floodgate/platform/testing';
 import type { Cluster, Redis } from 'ioredis';
@@ -96,7 +96,7 @@ it('a service connects to a cluster with TLS by the names of its nodes', async (
   await (await start).stop();
 });
 
-it('buyers of sales on every server join lines and solve challenges, and their orders get codes', async () => {
+it('buyers of sales on every server solve challenges, and their orders get codes', async () => {
   for (const { saleId } of await saleOnEach()) {
     const itemId = `${saleId}-1`;
     const codes = { saleId, itemId, mode: 'append' as const, load: '', after: 0, upTo: 3, codeIds: [1, 2, 3] };
@@ -107,13 +107,7 @@ it('buyers of sales on every server join lines and solve challenges, and their o
     const orders = [{ rid: 'a', what: 'return' as const, itemIds: [itemId] }];
     expect(await harness.client.request('settle-codes', { saleId, orders })).toEqual(accept('settled'));
 
-    const drawAtMs = Date.now() - 1;
-    const closesAtMs = Date.now() + 60_000;
-    const accounts = ['ada', 'bob'].map((account) => ({ pseudonym: pseudonymOf('ab'.repeat(16), account), drawn: 0 }));
-    const waitingLine = { saleId, drawAtMs, opensAtMs: drawAtMs, closesAtMs, joined: 0, last: 0, accounts };
-    expect(await harness.client.request('join-line', waitingLine)).toEqual(accept({ numbers: [1, 2], ofPersons: [] }));
-
-    const challenges = [{ saleId, id: 'ab'.repeat(16), expiresMs: closesAtMs }];
+    const challenges = [{ saleId, id: 'ab'.repeat(16), expiresMs: Date.now() + 60_000 }];
     const use = () => harness.client.request('use-challenges', { challenges });
     expect([await use(), await use()]).toEqual([accept({ fresh: [true] }), accept({ fresh: [false] })]);
   }

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import type { Redis } from 'ioredis';
 import { RedisPersistence } from '../stock/redis-persistence.js';
 import { RedisServers } from '../stock/redis-servers.js';
-import { BeaconClient } from '../waiting-line/beacon/beacon.client.js';
+import { BeaconClient } from '../beacon/beacon.client.js';
 
 /**
  * Returns how Redis is configured, for the checklist before a sale is armed. For a cluster, each value is the worst of its servers. The

@@ -5,8 +5,8 @@ import { hasLogFailed } from '../gauges/redis-gauges.js';
 import { RedisPersistence } from '../stock/redis-persistence.js';
 import { RedisServers } from '../stock/redis-servers.js';
 import { PrivateRedis } from '../support/private-redis.js';
-import { quicknet } from '../waiting-line/beacon/beacon-chain.js';
-import { BeaconClient } from '../waiting-line/beacon/beacon.client.js';
+import { quicknet } from '../beacon/beacon-chain.js';
+import { BeaconClient } from '../beacon/beacon.client.js';
 import { CheckRedisController } from './check-redis.controller.js';
 
 const noBeacon = new BeaconClient({ urls: [], chain: quicknet });

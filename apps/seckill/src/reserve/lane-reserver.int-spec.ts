@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import type { Attempt, AttemptResult } from '@floodgate/contracts';
+import type { Attempt } from '@floodgate/contracts';
 import { Publisher } from '@floodgate/platform';
 import { blockedFrame, eventually, TcpProxy, testUrl, unblockedFrame } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
+import type { LaneResult } from '../stock/stock.store.js';
 import { LaneFixture } from '../support/lane-fixture.js';
 import { connectRedis } from '../support/private-redis.js';
 import { SeckillHarness } from '../support/seckill-harness.js';
@@ -40,7 +41,7 @@ beforeEach(async () => {
 });
 
 /** Sends several attempts in one request, as a gateway does, but calls the reserver directly instead of through the broker. */
-const reserve = (...attempts: Attempt[]): Promise<AttemptResult[]> =>
+const reserve = (...attempts: Attempt[]): Promise<LaneResult[]> =>
   harness.get(LaneReserver).reserve({ saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
 const words = async (...attempts: Attempt[]): Promise<string[]> => (await reserve(...attempts)).map(({ word }) => word);
 const placed = (attempt: Attempt): number =>

@@ -7,7 +7,7 @@ import type { Lane } from '../fence/lane-registry.js';
 import { reservationsConfirmed, batchAttempts, batchesInFlight } from '../metrics.js';
 import { ConfirmedRelayEntries } from '../relay/confirmed-relay-entries.js';
 import { publishReservations } from '../relay/publish-reservations.js';
-import { StockStore, type ReserveAttempt, type BatchReply } from '../stock/stock.store.js';
+import { StockStore, type LaneResult, type ReserveAttempt, type BatchReply } from '../stock/stock.store.js';
 
 // A batch is a request with up to 256 attempts. A process that handles more than this many at a time (16,384 attempts) could answer none
 // of them in time.
@@ -45,7 +45,7 @@ export class LaneReserver {
    * Returns one result per attempt, in the same order. Never throws. `unavailable`: nothing was reserved. `outcome-unknown`: units may be
    * reserved; if the same attempt is sent again, it returns the outcome.
    */
-  async reserve(batch: ReserveBatch): Promise<AttemptResult[]> {
+  async reserve(batch: ReserveBatch): Promise<LaneResult[]> {
     batchAttempts.observe(batch.attempts.length);
     batchesInFlight.inc();
     this.inFlight++;
@@ -57,7 +57,7 @@ export class LaneReserver {
     }
   }
 
-  private async decide({ saleId, lane: number, deadlineAtMs, attempts }: ReserveBatch): Promise<AttemptResult[]> {
+  private async decide({ saleId, lane: number, deadlineAtMs, attempts }: ReserveBatch): Promise<LaneResult[]> {
     const all = (result: AttemptResult): AttemptResult[] => attempts.map(() => result);
     // While the message has no way to the order service, nothing may be reserved, so no command is sent to Redis.
     if (this.inFlight > batchesMax || !this.publisher.hasTransport('place-order')) return all(unavailable);

@@ -1,17 +1,42 @@
-import { holderOf, stockAccount, type ResponseOf, type RequestOf, type Attempt } from '@floodgate/contracts';
+import { holderOf, packItems, stockAccount, type ResponseOf, type RequestOf, type Attempt } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { PlaceReserver } from './place-reserver.js';
+import type { ReserveAttempt } from '../stock/stock.store.js';
+import { unlessAway } from '../unless-away.js';
+import { QueueEnforcer } from './queue-enforcer.js';
+import { QueueReserver } from './queue-reserver.js';
 
-/** Receives all requests that take units out of a sale: from buyers, and from operators. */
+/** Receives all requests that take units out of a sale: from buyers, from its queue, and from operators. */
 @Controller()
 export class ReserveController {
-  constructor(private readonly sale: PlaceReserver) {}
+  private readonly respond = unlessAway('enforce-queue', 'waiting-line-unavailable');
+
+  constructor(
+    private readonly sale: QueueReserver,
+    private readonly enforcer: QueueEnforcer,
+  ) {}
 
   /** Handles buyers' attempts. A gateway sends several of them in one request. Most load of a sale is here, so this code must be fast. */
   @Answers('reserve')
   async reserve(request: RequestOf<'reserve'>): Promise<ResponseOf<'reserve'>> {
     return { results: await this.sale.reserve({ ...request, attempts: request.attempts.map(ofHolder) }) };
+  }
+
+  /** Unlike a buyer, the dispatcher is told why a grant got no units. It decides whether to send it again. */
+  @Answers('reserve-granted')
+  async reserveGranted({ grants, ...batch }: RequestOf<'reserve-granted'>): Promise<ResponseOf<'reserve-granted'>> {
+    const attempts = grants.map((grant): ReserveAttempt => ({
+      ...grant,
+      accountId: holderOf(grant.accountId),
+      items: packItems(grant.items),
+      gate: 'granted',
+    }));
+    return { results: await this.sale.reserve({ ...batch, attempts }) };
+  }
+
+  @Answers('enforce-queue')
+  enforceQueue({ saleId, lanes }: RequestOf<'enforce-queue'>): Promise<ResponseOf<'enforce-queue'>> {
+    return this.respond(async () => ({ isDrained: await this.enforcer.enforce(saleId, lanes) }));
   }
 
   /**

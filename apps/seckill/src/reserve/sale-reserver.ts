@@ -1,10 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { unpackItems, type AttemptResult } from '@floodgate/contracts';
+import { unpackItems } from '@floodgate/contracts';
 import { createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { LaneRegistry, type Lane } from '../fence/lane-registry.js';
-import { attemptsDecided } from '../metrics.js';
-import type { ReserveAttempt } from '../stock/stock.store.js';
+import type { LaneResult, ReserveAttempt } from '../stock/stock.store.js';
 import { LaneReserver, type ReserveBatch } from './lane-reserver.js';
 import { LaneTransfer, type SaleUnits } from './lane-transfer.js';
 
@@ -19,7 +18,7 @@ const transfersMaxMs = 400;
  */
 const roundsMax = 4;
 
-type SoldOut = AttemptResult & { itemId: string };
+type SoldOut = LaneResult & { itemId: string };
 
 /**
  * Reserves units of a sale with one or more lanes. The buyer's lane decides first. If it does not have enough units, units are transferred
@@ -36,16 +35,15 @@ export class SaleReserver {
   ) {}
 
   /** As {@link LaneReserver.reserve}, but `remaining` and `mayReturn` of a sold-out item count all lanes of the sale. */
-  async reserve(batch: ReserveBatch): Promise<AttemptResult[]> {
+  async reserve(batch: ReserveBatch): Promise<LaneResult[]> {
     const results = await this.lane.reserve(batch);
     const lane = this.lanes.get(batch.saleId, batch.lane);
     if (lane?.view && lane.view.lanes > 1 && results.some(isSoldOut)) await this.tryOtherLanes(lane, batch, results);
-    countWords(results);
     return results;
   }
 
   /** Replaces `sold-out` results, which are true only for this lane, by results for the whole sale. */
-  private async tryOtherLanes(lane: Lane, batch: ReserveBatch, results: AttemptResult[]): Promise<void> {
+  private async tryOtherLanes(lane: Lane, batch: ReserveBatch, results: LaneResult[]): Promise<void> {
     try {
       const endsAtMs = performance.now() + transfersMaxMs;
       for (let round = 0; round < roundsMax && performance.now() < endsAtMs; round++) {
@@ -67,7 +65,7 @@ export class SaleReserver {
   private async bringMissing(
     lane: Lane,
     { saleId, attempts }: ReserveBatch,
-    results: readonly AttemptResult[],
+    results: readonly LaneResult[],
     { endsAtMs, fresh }: { endsAtMs: number; fresh: boolean },
   ): Promise<number[]> {
     const soldOut = soldOutByItem(results);
@@ -112,7 +110,7 @@ export class SaleReserver {
    * Changes the remaining `sold-out` results, so that their numbers are those of the whole sale. If the sale has enough units, but they are
    * in other lanes or in transfer, the result is `overloaded`, because a retry may succeed.
    */
-  private async describeSoldOut({ saleId, attempts }: ReserveBatch, results: AttemptResult[]): Promise<void> {
+  private async describeSoldOut({ saleId, attempts }: ReserveBatch, results: LaneResult[]): Promise<void> {
     for (const at of [...soldOutByItem(results).values()].flat()) {
       results[at] = { word: 'overloaded' };
       for (const { itemId, quantity } of unpackItems(attempts[at]!.items)) {
@@ -133,7 +131,7 @@ export class SaleReserver {
   }
 }
 
-const isSoldOut = (result: AttemptResult): result is SoldOut => result.word === 'sold-out';
+const isSoldOut = (result: LaneResult): result is SoldOut => result.word === 'sold-out';
 const quantityOf = ({ items }: ReserveAttempt, itemId: string): number =>
   unpackItems(items).find((item) => item.itemId === itemId)?.quantity ?? 0;
 
@@ -155,14 +153,7 @@ const sum = (lanes: SaleUnits['lanes'], of: (lane: SaleUnits['lanes'][number]) =
   lanes.reduce((total, lane) => total + of(lane), 0);
 
 /** The indexes of the sold-out attempts, by the item that they lack. */
-function soldOutByItem(results: readonly AttemptResult[]): Map<string, number[]> {
+function soldOutByItem(results: readonly LaneResult[]): Map<string, number[]> {
   const places = [...results.keys()].filter((at) => isSoldOut(results[at]!));
   return Map.groupBy(places, (at) => (results[at] as SoldOut).itemId);
-}
-
-/** Counts the results. Each word is added only once per request, because adding to a metric with labels is slow. */
-function countWords(results: readonly AttemptResult[]): void {
-  const tally = new Map<string, number>();
-  for (const { word } of results) tally.set(word, (tally.get(word) ?? 0) + 1);
-  for (const [word, times] of tally) attemptsDecided.inc({ word }, times);
 }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { Attempt } from '@floodgate/contracts';
-import { Fallback, InfrastructureError, Publisher, type Transport } from '@floodgate/platform';
+import { Fallback, InfrastructureError, Publisher, RequestClient, type Transport } from '@floodgate/platform';
 import { eventually, FallbackListeners, gate, TcpProxy, testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 import { LaneLoader } from '../fence/lane-loader.js';
@@ -9,6 +9,7 @@ import { LaneFixture } from '../support/lane-fixture.js';
 import { PrivateRedis } from '../support/private-redis.js';
 import { SeckillHarness } from '../support/seckill-harness.js';
 import { LaneReserver } from './lane-reserver.js';
+import { QueueReserver } from './queue-reserver.js';
 
 jest.setTimeout(60_000);
 
@@ -64,6 +65,17 @@ describe('while the broker is away', () => {
     await eventually(async () => expect(await reserve(bob)).toBe('replayed'));
     expect(placed(bob)).toBeGreaterThan(0);
     expect((await lane.counts())[1]).toEqual([3, 2]);
+  });
+
+  it('the queue of a sale still grants units', async () => {
+    await loseBroker();
+    const { saleId } = lane;
+    await harness.get(RequestClient).request('enforce-queue', { saleId, lanes: 1 });
+    const ada = lane.attempt('ada', 'k');
+    expect(await reserve(ada)).toBe('queued');
+    const batch = { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [ada] };
+    expect(await harness.get(QueueReserver).reserve(batch)).toMatchObject([{ word: 'reserved' }]);
+    expect(placed(ada)).toBeGreaterThan(0);
   });
 
   it('nothing is reserved while the order service has just failed, and the relay sends the reservation later', async () => {

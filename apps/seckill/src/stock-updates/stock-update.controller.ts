@@ -4,7 +4,6 @@ import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
 import { LaneRegistry, type Lane } from '../fence/lane-registry.js';
 import { RedisClock } from '../fence/redis-clock.js';
-import { WaitingLineService } from '../waiting-line/waiting-line.service.js';
 import { admissionsIn, wholeLane } from './lane-changes.js';
 
 /** Returns the whole stock update to a gateway that has just started or has missed a message. */
@@ -16,7 +15,6 @@ export class StockUpdateController {
     private readonly lanes: LaneRegistry,
     private readonly fence: Fence,
     private readonly clock: RedisClock,
-    private readonly waitingLines: WaitingLineService,
   ) {}
 
   /**
@@ -32,7 +30,6 @@ export class StockUpdateController {
     return {
       atMs,
       lanes: lanes.map((lane) => wholeLane(lane, atMs, has(lane))).filter((lane): lane is LaneUpdate => lane !== null),
-      ...(saleIds === null ? { lines: [...this.waitingLines.known.values()] } : {}),
     };
   }
 

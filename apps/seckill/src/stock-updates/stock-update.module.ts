@@ -1,13 +1,12 @@
 import { Module } from '@nestjs/common';
 import { FenceModule } from '../fence/fence.module.js';
-import { WaitingLineModule } from '../waiting-line/waiting-line.module.js';
 import { StockBroadcaster } from './stock-broadcaster.js';
 import { StockUpdateController } from './stock-update.controller.js';
 import { StockUpdatePublisher } from './stock-update-publisher.js';
 
 /** Sends the gateways the stock and the state of each lane. */
 @Module({
-  imports: [FenceModule, WaitingLineModule],
+  imports: [FenceModule],
   controllers: [StockUpdateController],
   providers: [StockBroadcaster, StockUpdatePublisher],
   exports: [StockBroadcaster],

@@ -1,6 +1,6 @@
 /** The keys of one lane, all in one hash slot. Only this folder uses their names and contents. */
 export interface LaneKeys {
-  /** Hash: epoch, selling, state, version, window, limits, the last number given, the current load, and the decided numbers. */
+  /** Hash: epoch, selling, state, version, window, limits, the last number given, the current load, the decided numbers, the queue's mark. */
   readonly sale: string;
   /**
    * Hash: item → free units, item|unsettled → reserved units that may return, item|moving → the part of these that is in transfer to

@@ -97,21 +97,6 @@ export class RecordStore {
     return { available, unsettled, moving };
   }
 
-  /** As {@link item} for several items, with the most that one person may buy of each; null: no limit. @throws InfrastructureError */
-  async itemsWithLimits(keys: LaneKeys, itemIds: readonly string[]): Promise<(ItemUnits & { limit: number | null })[]> {
-    if (itemIds.length === 0) return [];
-    const names = itemIds.flatMap((itemId) => [itemId, `${itemId}|unsettled`, `${itemId}|moving`, `${itemId}|limit`]);
-    const [fields, perAccount] = await Promise.all([
-      this.redis.hmget(keys.stock, ...names),
-      this.redis.hget(keys.sale, 'perAccount'),
-    ]).catch(outage('items'));
-    return itemIds.map((_, at) => {
-      const [available = 0, unsettled = 0, moving = 0, ofItem = 0] = fields.slice(4 * at, 4 * at + 4).map(Number);
-      const limit = Math.min(ofItem || Infinity, Number(perAccount) || Infinity);
-      return { available, unsettled, moving, limit: limit === Infinity ? null : limit };
-    });
-  }
-
   private async decided(keys: LaneKeys): Promise<(number: number) => boolean> {
     return readDecided(await this.redis.hget(keys.sale, 'decided'));
   }

@@ -74,6 +74,11 @@ const cases: Record<AttemptWord, () => Promise<{ attempt: Attempt; result: objec
     await lane.decide(lane.attempt('ada', 'k1', [[1, 2]]));
     return { attempt: lane.attempt('ada', 'k2', [[2, 1]]), result: { word: 'limit-reached', scope: 'sale', limit: 2 } };
   },
+  queued: async () => {
+    await lane.load();
+    await lane.stock.enforceQueue(lane.keys);
+    return { attempt: lane.attempt('ada', 'k'), result: { word: 'queued' } };
+  },
   'sold-out': async () => {
     await lane.load();
     await lane.decide(lane.attempt('ada', 'k', [[1, 4]]));
@@ -108,7 +113,10 @@ describe('the reserve script answers an attempt with', () => {
       scripts.reserve.text.indexOf('local '),
     );
     for (const word of attemptWords) expect(header).toMatch(new RegExp(`(^|[\\s|])${word}\\b`, 'm'));
-    expect(attemptWords.filter((word) => !(reserveWords as readonly string[]).includes(word))).toEqual(['malformed']);
+    expect(attemptWords.filter((word) => !(reserveWords as readonly string[]).includes(word))).toEqual([
+      'queued',
+      'malformed',
+    ]);
   });
 });
 

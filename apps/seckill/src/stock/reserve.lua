@@ -11,12 +11,13 @@
 --   maxTotal is only stored: Postgres knows the prices, and compares
 --   gate `operator`: takes units out of sale; the buyers' limits, a pause and the opening time do not apply
 --   gate `transfer`: takes units for another lane; as `operator`, and also after the end, when a late payment may need them
---   gate `behind`: others in the waiting line come first; `gated` unless the attempt is a replay, or is refused for good
+--   gate `granted`: the sale's queue has allocated the units and checked the limits; a pause, the end and backpressure do not apply
+--   gate `granted-readmitted`: the same for a late payment, which does not count as unpaid
 -- Returns { word, nowMs, epoch, relayId ('' if nothing was reserved), attempt... }
 --   word: selling | forgotten | stale-epoch | not-selling | late (only `selling` is followed by attempts)
 --   attempt: reserved|number|reservedAtMs   replayed|number|reservedAtMs|unconfirmed (0, 1)|ipHash|maxTotal   key-reused   not-open   paused
 --            ended   gated   item-not-found|itemId   limit-reached|scope|limit (scope `product`: also |itemId)
---            sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed
+--            sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed   queued (the sale's queue has to decide)
 local saleKey, stockKey, resvKey, buyerKey, ipKey, relayKey, admittedKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6], KEYS[7]
 local maxTotalsKey = KEYS[8]
 local epoch, deadlineAtMs, judgedWithinMs, withTotals = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]), ARGV[4] == '1'
@@ -28,11 +29,11 @@ local time = redis.call('TIME')
 local nowMs = tonumber(time[1]) * 1000 + math.floor(tonumber(time[2]) / 1000)
 local nowText = string.format('%.0f', nowMs)
 local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'state', 'opensAtMs', 'closesAtMs', 'perAccount', 'perIp', 'seq', 'load',
-  'judgedNumber', 'judgedAtMs', 'behindSinceMs', 'lanes', 'unpaidMax', 'personRule')
+  'judgedNumber', 'judgedAtMs', 'behindSinceMs', 'lanes', 'unpaidMax', 'personRule', 'queueSinceMs')
 local laneEpoch, selling, state = sale[1], sale[2], sale[3]
 local opensAtMs, closesAtMs = tonumber(sale[4]), tonumber(sale[5])
 local perAccount, perIp, unpaidMax = tonumber(sale[6] or ''), tonumber(sale[7] or ''), tonumber(sale[14] or '')
-local personRule = sale[15]
+local personRule, hasQueue = sale[15], sale[16]
 -- A lane gives every `lanes`-th number; the other lanes give the numbers in between.
 local number, load, lanes = tonumber(sale[8] or '0'), sale[9], tonumber(sale[13] or '1')
 -- Backpressure. Postgres must decide every reservation, so without a limit orders would come later and later. Postgres counts as behind
@@ -134,7 +135,8 @@ end
 
 local function stateRefusal(gate)
   -- A buyer with a late payment was admitted in time, and may need units of another lane.
-  if gate == 'readmitted' or gate == 'transfer' then return state == 'WITHDRAWN' and 'ended' or nil end
+  if gate == 'readmitted' or gate == 'granted-readmitted' or gate == 'transfer' then return state == 'WITHDRAWN' and 'ended' or nil end
+  if gate == 'granted' and state ~= 'WITHDRAWN' then return nowMs < opensAtMs and 'not-open' or nil end
   if state == 'WITHDRAWN' or state == 'ENDED' or nowMs >= closesAtMs then return 'ended' end
   if gate == 'operator' then return nil end
   if state == 'PAUSED' then return 'paused' end
@@ -199,19 +201,25 @@ local function stockRefusal(list)
   return nil
 end
 
+local function isGatedAfterItems(gate)
+  return gate == 'price-changed' or gate == 'not-called' or string.sub(gate, 1, 5) == 'rate-'
+end
+
 local function decide(rid, record, accountId, ipHash, gate, items, maxTotal)
   local refusal = (gate ~= 'entry-token-forged' and replay(rid, record, accountId, items)) or stateRefusal(gate)
   if refusal then return refusal end
-  local rateLimited, transfer = string.sub(gate, 1, 5) == 'rate-', gate == 'transfer'
+  local direct, granted = gate == 'clear' or gate == 'readmitted', gate == 'granted' or gate == 'granted-readmitted'
+  local transfer = gate == 'transfer'
   local byOperator = gate == 'operator' or transfer
-  if gate ~= 'clear' and gate ~= 'behind' and gate ~= 'readmitted' and not rateLimited and not byOperator then return 'gated' end
+  local gated = not (direct or granted or byOperator)
+  if gated and not isGatedAfterItems(gate) then return 'gated' end
   local list
   if byOperator then list = parse(items, OPERATOR) else list = itemsOf(items) end
   if not list then return 'malformed' end
   if list.missing then return 'item-not-found|' .. list.missing end
-  if rateLimited then return 'gated' end
+  if gated then return 'gated' end
   local total, person = list.total, personKey(personRule, accountId)
-  refusal = (not byOperator and limitRefusal(list, total, person, ipHash, gate)) or (gate == 'behind' and 'gated') or stockRefusal(list)
+  refusal = (direct and (limitRefusal(list, total, person, ipHash, gate) or (hasQueue and 'queued'))) or stockRefusal(list)
   if refusal then return refusal end
   if overloaded and gate == 'clear' then return 'overloaded' end
   for _, item in ipairs(list) do
@@ -224,14 +232,14 @@ local function decide(rid, record, accountId, ipHash, gate, items, maxTotal)
     if product then product.used[person] = readProductUnits(product, person) + quantity end
   end
   if perAccount then used[person] = readUnits(used, buyerKey, person) + total end
-  if unpaidMax and gate == 'readmitted' then
+  if unpaidMax and (gate == 'readmitted' or gate == 'granted-readmitted') then
     -- Late money continues a reservation that counts already. The mark 0 stops sync.lua from counting this one.
     used['|' .. rid] = 0
   elseif unpaidMax and not byOperator then
     used[person .. '|#unpaid'] = readUnits(used, buyerKey, person .. '|#unpaid') + 1
     used['|' .. rid] = 1
   end
-  if perIp and ipHash ~= '' then usedByIp[ipHash] = usedByIp[ipHash] + total end
+  if perIp and ipHash ~= '' then usedByIp[ipHash] = readUnits(usedByIp, ipKey, ipHash) + total end
   -- Buyers do not wait behind a transfer, so it takes no number of its own: it has the first number of the lane.
   if not transfer then number = number + lanes end
   local its = transfer and (number - 1) % lanes + 1 or number

@@ -9,6 +9,7 @@ export const scripts = {
   sync: new RedisScript('sync.lua'),
   decided: new RedisScript('decided.lua'),
   changeState: new RedisScript('change-state.lua'),
+  enforceQueue: new RedisScript('enforce-queue.lua'),
   load: new RedisScript('load.lua'),
   beat: new RedisScript('beat.lua'),
   recount: new RedisScript('recount.lua'),

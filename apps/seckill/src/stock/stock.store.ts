@@ -10,10 +10,12 @@ import { syncSteps } from './sync-steps.js';
 
 /**
  * An attempt as the reserve script gets it. With the gate `operator`, an operator takes units out of sale, so limits and a pause do not
- * apply. With the gate `transfer`, the units are for another lane, even after the end of the sale. With the gate `behind`, the attempt
- * is checked, but takes no units.
+ * apply. With the gate `transfer`, the units are for another lane, even after the end of the sale. With the gate `granted`, the sale's queue
+ * has allocated the units; `granted-readmitted` is the same for a late payment.
  */
-export type ReserveAttempt = Omit<Attempt, 'gate'> & { gate: Attempt['gate'] | 'operator' | 'transfer' | 'behind' };
+export type ReserveAttempt = Omit<Attempt, 'gate'> & {
+  gate: Attempt['gate'] | 'operator' | 'transfer' | 'granted' | 'granted-readmitted';
+};
 
 /** The results that an attempt can have in the reserve script. */
 export const attemptWords = [
@@ -26,14 +28,18 @@ export const attemptWords = [
   'gated',
   'item-not-found',
   'limit-reached',
+  'queued',
   'sold-out',
   'overloaded',
   'malformed',
 ] as const;
 export type AttemptWord = (typeof attemptWords)[number];
 
+/** `queued`: nothing was reserved, because the sale's queue has to decide. This word never leaves seckill. */
+export type LaneResult = Omit<AttemptResult, 'word'> & { word: AttemptResult['word'] | 'queued' };
+
 /** `malformed`: the attempt has a form that the gateway always refuses. */
-export type StockResult = AttemptResult | { word: 'malformed' };
+export type StockResult = LaneResult | { word: 'malformed' };
 
 /** The reply to a request whose attempts were decided. Several attempts in one request are called a batch. */
 export interface DecidedBatch {
@@ -199,6 +205,16 @@ export class StockStore {
     return scripts.renameBuyer.run(this.redis, [keys.resv, keys.buyer, keys.admitted, keys.sale], [name, ...rids]);
   }
 
+  /** From now on, buyers need a grant from the sale's queue. The times are by Redis's clock. @throws InfrastructureError */
+  async enforceQueue(keys: LaneKeys): Promise<{ isSelling: boolean; sinceMs: number; nowMs: number }> {
+    const [word, sinceMs, nowMs] = await scripts.enforceQueue.run<['selling' | 'not-selling', string, string]>(
+      this.redis,
+      [keys.sale],
+      [],
+    );
+    return { isSelling: word === 'selling', sinceMs: Number(sinceMs), nowMs: Number(nowMs) };
+  }
+
   /** Writes the state and the times of the sale, if the version is newer. @throws InfrastructureError */
   changeState(
     keys: LaneKeys,
@@ -213,7 +229,7 @@ export type SaleChange = { version: number; state: string; opensAtMs?: number; c
 
 /** Results that have only a word. The same objects are used for all attempts. */
 const plainResults = new Map<string, StockResult>(
-  (['key-reused', 'not-open', 'paused', 'ended', 'gated', 'overloaded', 'malformed'] as const).map((word) => [
+  (['key-reused', 'not-open', 'paused', 'ended', 'gated', 'queued', 'overloaded', 'malformed'] as const).map((word) => [
     word,
     Object.freeze({ word }),
   ]),

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { LocalServer } from '@floodgate/platform/testing';
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js';
-import type { BeaconChain } from '../waiting-line/beacon/beacon-chain.js';
+import type { BeaconChain } from '../beacon/beacon-chain.js';
 
 const { shortSignatures } = bls;
 const secret = new Uint8Array(32).fill(7);

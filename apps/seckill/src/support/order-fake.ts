@@ -21,6 +21,10 @@ export class FakeOrderRecords {
   recordsTransfers = true;
   /** Runs before reservations count as placed. It may wait, or fail. */
   beforePlacing: (rids: string[]) => Promise<void> = () => Promise.resolve();
+  /** What the queue answers to a direct attempt. */
+  decideInQueue: (
+    attempt: RequestOf<'reserve-in-queue'>['attempts'][number],
+  ) => ResponseOf<'reserve-in-queue'>['results'][number] = () => ({ word: 'granted' });
   /** How often a load has asked for the undecided reservations. */
   counts = 0;
   readonly placed: MessageBody<'place-order'>[] = [];
@@ -63,6 +67,11 @@ export function orderFake(
     async countUndecided(): Promise<ResponseOf<'count-unjudged'>> {
       records.counts++;
       return { placeOrderMessages: await undecided(), instances: records.instances, consumes: true };
+    }
+
+    @Answers('reserve-in-queue')
+    reserveInQueue({ attempts }: RequestOf<'reserve-in-queue'>): ResponseOf<'reserve-in-queue'> {
+      return { results: attempts.map(records.decideInQueue) };
     }
 
     @Consume('order.place-order')

@@ -1,9 +1,7 @@
 import type { MessageBody } from '@floodgate/contracts';
 import { Consume, type DeliveryOf, type Verdict } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { RedisClock } from '../fence/redis-clock.js';
 import { RedisServers } from '../stock/redis-servers.js';
-import { ClaimStore } from '../waiting-line/claims/claim.store.js';
 import { LaneSync } from './lane-sync.js';
 
 type Change = MessageBody<'sync-stock'>;
@@ -13,8 +11,6 @@ type Change = MessageBody<'sync-stock'>;
 export class SyncStockConsumer {
   constructor(
     private readonly lanes: LaneSync,
-    private readonly claims: ClaimStore,
-    private readonly clock: RedisClock,
     private readonly servers: RedisServers,
   ) {}
 
@@ -35,10 +31,7 @@ export class SyncStockConsumer {
     const { saleId, lane } = changes[0]!;
     const rows = changes.flatMap((change) => change.rows);
     const allotments = changes.flatMap((change) => change.allotments ?? []);
-    const repriced = rows.filter(({ priceChanged }) => priceChanged);
     try {
-      // A buyer who has not got the order because of its price keeps the place in the line. It is free before the units are.
-      if (repriced.length > 0) await this.claims.revoke(saleId, repriced, this.clock.now());
       // Updates lanes that got units from this lane first, so that the units are in at least one lane at any time.
       for (const { given } of changes) if (given) await this.lanes.apply(saleId, given.lane, [], [given.allotment]);
       await this.lanes.apply(saleId, lane, rows, allotments);
