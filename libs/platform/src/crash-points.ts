@@ -123,6 +123,16 @@ export const crashPoints = {
     means: 'some winners have their orders; nothing is committed',
     hitBy: 'test/drills/raffle.drill-spec.ts',
   },
+  'queue.before-grant-commit': {
+    service: 'order',
+    means: 'a round of the dispatcher has picked its winners, and is not committed',
+    hitBy: 'test/drills/queue.drill-spec.ts',
+  },
+  'queue.after-grant-commit': {
+    service: 'order',
+    means: 'the grants of a round are committed, and have not been sent to Redis',
+    hitBy: 'test/drills/queue.drill-spec.ts',
+  },
   'raffle.after-grant-commit': {
     service: 'order',
     means: 'some winners have their orders; the next ones do not',

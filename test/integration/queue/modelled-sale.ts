@@ -1,140 +1,220 @@
-import type { ItemQuantity } from '@floodgate/contracts';
-import { ServeKeptUnitsJob } from '../../../apps/order/src/purchase/place-order/serve-kept-units.job.js';
-import { WaitlistStore } from '../../../apps/order/src/purchase/waitlist/waitlist.store.js';
-import { StockRecorder } from '../../../apps/order/src/stock/stock-change/stock-recorder.js';
+import { createHmac } from 'node:crypto';
+import { drawKey, drawSeed, joinedDigest, pseudonymOf, type ItemQuantity } from '@floodgate/contracts';
+import { expect } from '@jest/globals';
 import type { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';
+import { itemsOf, type Cart, type QueueFixture } from '../../../apps/order/src/support/queue-fixture.js';
 import { QueueModel, type ModelOrder } from './queue-model.js';
 
-/** Quantities by the index of the item. */
-export type Cart = readonly number[];
+export interface Wanted {
+  cart: Cart;
+  allowPartial: boolean;
+}
 
-export const itemCount = 3;
-const quota = 4;
+export interface Terms {
+  /** Makes the buyers' names, and with them the draw. */
+  seed: number;
+  quotas: readonly number[];
+  perAccount: number | null;
+}
 
-/**
- * A sold-out sale with a waitlist, in Postgres and in the reference model. Each method applies one event to both.
- *
- * The waitlist hands out units only at the moment they become free, whereas the model also combines them with older ones.
- * So direct buyers here take every leftover at once, and nobody enters during a pause.
- */
+/** A sale in Postgres and in the reference model. Each method applies one event to both. */
 export class ModelledSale {
-  readonly model = new QueueModel();
-  private readonly waitlist = new WaitlistStore();
-  /** The number in the line of each person, as the gateway would supply it. */
-  private readonly numbers = new Map<string, number>();
+  private readonly model = new QueueModel();
+  private readonly prices: number[];
+  private readonly priceChanges = new Map<string, { itemId: string; price: number; listPrice: null; fromMs: number }>();
+  private readonly entrants = new Set<string>();
   private readonly blocked = new Set<string>();
+  /** The orders of the model that have given their units back. */
+  private readonly ended = new Set<ModelOrder>();
   private isPaused = false;
-  private restocks = 0;
+  private people = 0;
 
   private constructor(
-    private readonly fixture: PurchaseFixture,
+    private readonly at: PurchaseFixture,
+    private readonly queue: QueueFixture,
     private readonly saleId: string,
-  ) {}
-
-  /** @param drawn the entries in their order of arrival, each with the number that it drew */
-  static async open(fixture: PurchaseFixture, drawn: readonly { number: number; cart: Cart }[]): Promise<ModelledSale> {
-    const items = Array.from({ length: itemCount }, () => ({ quota }));
-    const sale = new ModelledSale(fixture, await fixture.sale({ items, more: { returns: 'list' } }));
-    sale.model.change({ isSelling: true, mayBuy: ({ person }) => !sale.blocked.has(person) });
-    sale.model.addUnits(sale.itemsOf(items.map(() => quota)));
-    await sale.settle();
-    for (const { cart, number } of drawn) await sale.enter(cart, number);
-    sale.model.draw((person) => BigInt(sale.numbers.get(person)!));
-    return sale;
+    private readonly terms: Terms,
+  ) {
+    this.prices = terms.quotas.map(() => 250);
+    this.model.change({
+      totalOf: (items) => this.totalOf(items),
+      mayBuy: (order) => !this.blocked.has(order.person) && this.isWithinLimit(order),
+    });
+    this.model.addUnits(itemsOf(saleId, terms.quotas));
   }
 
-  async enter(cart: Cart, number = Math.max(0, ...this.numbers.values()) + 1): Promise<void> {
-    this.numbers.set(`buyer-${number}`, number);
-    await this.put(`buyer-${number}`, cart);
+  static async announce(at: PurchaseFixture, queue: QueueFixture, terms: Terms): Promise<ModelledSale> {
+    const items = terms.quotas.map((quota) => ({ quota }));
+    const more = { state: 'ARMED' as const, opensAtMs: Date.now() + 3_600_000 };
+    return new ModelledSale(at, queue, await at.sale({ items, perAccount: terms.perAccount, more }), terms);
   }
 
-  async changeEntry(choice: number, cart: Cart): Promise<void> {
-    const person = pick(this.waiting(), choice);
-    if (person) await this.put(person, cart);
+  /**
+   * Everybody joins, and the sale opens. Entry-token clients then ask in their order of arrival until they have an answer, and those
+   * without a cart never ask. For the model, such a request is an entry that lasts for the opening only.
+   */
+  async open(entries: readonly Wanted[], tokenClients: readonly (Cart | null)[]): Promise<void> {
+    const { model, queue, saleId } = this;
+    const joined: string[] = [];
+    for (const wanted of entries) {
+      const person = this.newPerson();
+      if (await this.put(person, wanted)) joined.push(person);
+    }
+    const asking = new Map<string, Cart>();
+    for (const cart of tokenClients) {
+      const person = this.newPerson();
+      joined.push(person);
+      await queue.join(saleId, person);
+      if (!cart) continue;
+      asking.set(person, cart);
+      model.enter(person, { items: itemsOf(saleId, cart) });
+    }
+    model.draw(await this.ticketsOf(joined));
+    model.change({ isSelling: true });
+    for (const person of asking.keys()) model.leave(person);
+
+    await queue.open(saleId);
+    await queue.settle(saleId);
+    queue.cutOff.add(saleId); // Otherwise the rounds of these requests would create orders in the background.
+    for (let tries = 0; asking.size > 0 && tries <= tokenClients.length; tries++) {
+      for (const [person, cart] of asking)
+        if ((await queue.attempt(saleId, person, cart)).word !== 'waits') asking.delete(person);
+      await queue.endCalls(saleId);
+    }
+    expect([...asking]).toEqual([]);
+  }
+
+  async enter(wanted: Wanted): Promise<void> {
+    await this.put(this.newPerson(), wanted);
+  }
+
+  /** Someone who is waiting changes the request, or someone who has won or left enters again. */
+  async enterAgain(choice: number, wanted: Wanted): Promise<void> {
+    const person = pick([...this.entrants], choice)!;
+    const entry = await this.queue.entry(this.saleId, person);
+    if (entry?.state !== 'ALLOCATED') await this.put(person, wanted, entry?.reservationId ?? undefined);
   }
 
   async leave(choice: number): Promise<void> {
-    const person = pick(this.waiting(), choice);
-    if (!person) return;
-    this.model.leave(person);
-    await this.waitlist.withdraw(this.fixture.database, this.saleId, person);
+    const person = pick([...this.entrants], choice)!;
+    const { result } = await this.queue.leave(this.saleId, person);
+    if (this.model.leave(person) === 'left') expect(result).toBe('left');
   }
 
-  async block(choice: number): Promise<void> {
-    const person = pick(this.waiting(), choice);
-    if (!person) return;
-    this.blocked.add(person);
-    await this.waitlist.withdrawAll(this.fixture.database, [person]);
+  async buyDirectly(choice: number, cart: Cart): Promise<void> {
+    const person = choice % 2 === 0 ? this.newPerson() : pick([...this.entrants], choice)!;
+    if (this.isPaused || this.blocked.has(person)) return; // Redis and the gateway refuse these.
+    const expected = this.model.buyDirectly(person, { items: itemsOf(this.saleId, cart) });
+    const { word } = await this.queue.attempt(this.saleId, person, cart);
+    expect(word).toMatch(expected === 'ordered' ? /granted/ : /sold-out|limit-reached/);
+  }
+
+  async toggleBlock(choice: number): Promise<void> {
+    const person = pick([...this.blocked, ...this.entrants].slice(0, 6), choice)!;
+    if (!this.blocked.delete(person)) this.blocked.add(person);
+    this.queue.block(person, this.blocked.has(person));
+    this.model.change({});
   }
 
   async restock(cart: Cart): Promise<void> {
-    const { fixture, saleId } = this;
-    this.model.addUnits(this.itemsOf(cart));
-    for (const { itemId, quantity } of this.itemsOf(cart)) {
-      const rid = `${saleId}.restock-${++this.restocks}`;
-      const change = { saleId, rid, lane: 0, itemId, delta: quantity, accountId: 'operator', reason: 'restock' };
-      await fixture.tx((tx) => fixture.get(StockRecorder).add(tx, change, 1));
-    }
+    this.model.addUnits(itemsOf(this.saleId, cart));
+    await this.queue.restock(this.saleId, cart);
+  }
+
+  async changePrice(choice: number): Promise<void> {
+    const index = choice % this.prices.length;
+    const itemId = `${this.saleId}-${index + 1}`;
+    const price = this.prices[index] === 250 ? 300 : 250;
+    this.prices[index] = price;
+    this.priceChanges.set(itemId, { itemId, price, listPrice: null, fromMs: Date.now() });
+    this.model.change({});
+    await this.queue.change(this.saleId, { prices: [...this.priceChanges.values()] });
   }
 
   async endOrder(choice: number, how: 'expired' | 'refunded'): Promise<void> {
-    const { fixture, saleId } = this;
-    const open = (await this.orders()).filter(({ state }) => state === 'PENDING');
-    const order = pick(open, choice);
+    const { at, saleId, model } = this;
+    const order = pick(
+      (await this.orders()).filter(({ state }) => state === 'PENDING'),
+      choice,
+    );
     if (!order) return;
-    this.model.addUnits(order.items);
+    this.ended.add(model.orders.find((one) => !this.ended.has(one) && describe(one) === describe(order))!);
+    model.addUnits(order.items);
     if (how === 'refunded') {
-      await fixture.pay(saleId, order.rid);
-      await fixture.tx((tx) => fixture.purchaseService.ending.begin(tx, saleId, [order.rid], 'refunded-by-staff'));
+      await at.pay(saleId, order.rid);
+      await at.tx((tx) => at.purchaseService.ending.begin(tx, saleId, [order.rid], 'refunded-by-staff'));
     }
-    await fixture.close(saleId, [order.rid]);
+    await at.close(saleId, [order.rid]);
   }
 
   async setPaused(isPaused: boolean): Promise<void> {
     this.isPaused = isPaused;
     this.model.change({ isSelling: !isPaused });
-    const state = isPaused ? 'PAUSED' : 'ARMED';
-    await this.fixture.database.query('UPDATE sale SET state = $2 WHERE sale_id = $1', [this.saleId, state]);
+    await this.queue.change(this.saleId, { state: isPaused ? 'PAUSED' : 'ARMED' });
   }
 
-  /** Runs the background job, and sells what no entry can use to a direct buyer. */
-  async settle(): Promise<void> {
-    const { fixture, saleId, model } = this;
-    await fixture.get(ServeKeptUnitsJob).run(new AbortController().signal);
-    const items = this.itemsOf(this.itemIds().map((itemId) => model.freeUnits(itemId)));
-    const accountId = `direct-${model.orders.length}`;
-    if (items.length > 0 && model.buyDirectly(accountId, { items }) === 'ordered')
-      await fixture.place(saleId, [fixture.reservation(saleId, { accountId, items })]);
+  /** Lets the dispatcher work. While Redis is down its grants pile up, and otherwise the orders must be those of the model. */
+  async settle({ isRedisDown, hasTokenClients }: { isRedisDown: boolean; hasTokenClients: boolean }): Promise<void> {
+    const { queue, saleId } = this;
+    if (isRedisDown) queue.cutOff.add(saleId);
+    else queue.cutOff.delete(saleId);
+    await queue.settle(saleId);
+    if (hasTokenClients) {
+      await queue.endCalls(saleId);
+      await queue.settle(saleId);
+    }
+    if (!isRedisDown)
+      expect((await this.orders()).map(describe).sort()).toEqual(this.model.orders.map(describe).sort());
   }
 
-  /** The orders that got units in Postgres, sorted by person. A refused order has no payment deadline. */
-  orders(): Promise<(ModelOrder & { rid: string; state: string })[]> {
-    return this.fixture.database.query(
-      `SELECT account_id AS person, items, rid, state FROM orders WHERE sale_id = $1 AND pay_by IS NOT NULL
-       ORDER BY account_id COLLATE "C"`,
+  /** Everyone who still waits sees the model's number of people ahead. */
+  async expectPositions(): Promise<void> {
+    const itemId = `${this.saleId}-1`;
+    for (const [ahead, person] of this.model.waitingFor(itemId).entries())
+      expect((await this.queue.entry(this.saleId, person))?.items[0]).toMatchObject({ itemId, ahead });
+  }
+
+  private async put(person: string, { cart, allowPartial }: Wanted, after?: string): Promise<boolean> {
+    const items = itemsOf(this.saleId, cart);
+    const maxTotal = this.totalOf(items);
+    const result = await this.queue.put(this.saleId, person, cart, { allowPartial, maxTotal, after });
+    if (result === 'limit-reached' && !this.isWithinLimit({ person, items })) return false;
+    expect(result).toBe('ok');
+    this.entrants.add(person);
+    this.model.enter(person, { items, acceptsPart: allowPartial, maxTotal });
+    return true;
+  }
+
+  /** Computes the draw from its public rule. */
+  private async ticketsOf(joined: readonly string[]): Promise<(person: string) => bigint> {
+    const { ridSecret } = await this.queue.sale(this.saleId);
+    const digest = joinedDigest(joined.map((person) => pseudonymOf(ridSecret, person)).sort());
+    const key = Buffer.from(drawKey(drawSeed(ridSecret), { digest, beacon: null }), 'hex');
+    return (person) => BigInt(`0x${createHmac('sha256', key).update(pseudonymOf(ridSecret, person)).digest('hex')}`);
+  }
+
+  private orders(): Promise<(ModelOrder & { rid: string; state: string })[]> {
+    return this.at.database.query(
+      'SELECT account_id AS person, items, rid, state FROM orders WHERE sale_id = $1 ORDER BY account_id, items::text, number',
       [this.saleId],
     );
   }
 
-  private async put(accountId: string, cart: Cart): Promise<void> {
-    if (this.isPaused) return;
-    const items = this.itemsOf(cart);
-    this.model.enter(accountId, { items });
-    const rank = { lineNumber: this.numbers.get(accountId)!, isBehindAll: false };
-    await this.waitlist.add(this.fixture.database, this.saleId, { accountId, ipHash: '', items }, rank);
+  private isWithinLimit({ person, items }: ModelOrder): boolean {
+    const owned = this.model.orders.filter((order) => order.person === person && !this.ended.has(order));
+    const units = [...items, ...owned.flatMap((order) => order.items)].reduce((sum, { quantity }) => sum + quantity, 0);
+    return units <= (this.terms.perAccount ?? Infinity);
   }
 
-  private waiting(): string[] {
-    return [...new Set(this.itemIds().flatMap((itemId) => this.model.waitingFor(itemId))).difference(this.blocked)];
+  private totalOf(items: readonly ItemQuantity[]): number {
+    return items.reduce((sum, { itemId, quantity }) => sum + quantity * this.prices[Number(itemId.at(-1)) - 1]!, 0);
   }
 
-  private itemIds(): string[] {
-    return Array.from({ length: itemCount }, (_, index) => `${this.saleId}-${index + 1}`);
-  }
-
-  private itemsOf(cart: Cart): ItemQuantity[] {
-    return this.itemIds().flatMap((itemId, index) => (cart[index] ? [{ itemId, quantity: cart[index] }] : []));
+  private newPerson(): string {
+    return `buyer-${this.terms.seed}-${++this.people}@example.com`;
   }
 }
 
 const pick = <T>(list: readonly T[], choice: number): T | undefined => list[choice % list.length];
+const describe = ({ person, items }: ModelOrder): string =>
+  `${person} ${items.map(({ itemId, quantity }) => `${quantity} × item ${itemId.at(-1)}`).join(', ')}`;

@@ -79,7 +79,7 @@ export class QueueModel {
 
   /**
    * An entry that cannot be served keeps its rank and blocks nobody. The search restarts after each order, because a cart
-   * that was too expensive or over a limit may qualify once one of its items has sold out.
+   * that was over a limit may qualify once one of its items has sold out.
    */
   private allocate(): void {
     for (;;) {
@@ -93,7 +93,8 @@ export class QueueModel {
     const { isSelling, totalOf, mayBuy } = this.conditions;
     const items = wanted.filter(({ itemId, quantity }) => quantity <= this.freeUnits(itemId));
     const isEnough = acceptsPart ? items.length > 0 : items.length === wanted.length;
-    if (!isSelling || !isEnough || totalOf(items) > maxTotal || !mayBuy({ person, items })) return false;
+    const isAccepted = totalOf(wanted) <= maxTotal && totalOf(items) <= maxTotal;
+    if (!isSelling || !isEnough || !isAccepted || !mayBuy({ person, items })) return false;
     for (const { itemId, quantity } of items) this.free.set(itemId, this.freeUnits(itemId) - quantity);
     this.orders.push({ person, items });
     return true;

@@ -8,6 +8,7 @@ const tables = `
     version bigint NOT NULL DEFAULT 0,
     -- joining: newcomers enter the draw. drawing: its list is closed. ranked: every place has a rank. over: nothing is allocated any more.
     phase text NOT NULL DEFAULT 'joining' CHECK (phase IN ('joining', 'drawing', 'ranked', 'over')),
+    created_at timestamptz NOT NULL DEFAULT clock_ms(),
     draw_lead_ms int NOT NULL,
     -- Follows the sale's opening until the list is closed.
     draw_at_ms bigint NOT NULL,
@@ -23,7 +24,9 @@ const tables = `
     priced_version int NOT NULL DEFAULT 0,
     -- How many places have the token 'silent', and which of them have been called.
     silent int NOT NULL DEFAULT 0,
-    calls jsonb
+    calls jsonb,
+    -- Whether any place has ever belonged to an entry token.
+    has_tokens boolean NOT NULL DEFAULT false
   );
   CREATE INDEX queue_running ON queue (sale_id) WHERE phase <> 'over';
 

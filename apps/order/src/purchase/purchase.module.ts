@@ -15,7 +15,22 @@ import { PurchaseService } from './place-order/purchase.service.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseLocks } from './place-order/purchase-locks.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
-import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
+import { Dispatcher } from './queue/dispatch/dispatcher.js';
+import { GrantSender } from './queue/dispatch/grant-sender.js';
+import { QueueRound } from './queue/dispatch/queue-round.js';
+import { LeaveQueue } from './queue/entry/leave-queue.js';
+import { PutEntries } from './queue/entry/put-entries.js';
+import { QueueEntryController } from './queue/entry/queue-entry.controller.js';
+import { QueuePrices } from './queue/entry/queue-prices.js';
+import { QueueSales } from './queue/queue-sales.js';
+import { QueueSettings } from './queue/queue-settings.js';
+import { QueueController } from './queue/queue.controller.js';
+import { QueueJob } from './queue/queue.job.js';
+import { QueueStore } from './queue/queue.store.js';
+import { QueueDraw } from './queue/rank/queue-draw.js';
+import { LineController } from './queue/token-clients/line.controller.js';
+import { WishController } from './queue/token-clients/wish.controller.js';
+import { DueRafflesJob } from './raffle/due-raffles.job.js';
 import { EnterRaffle } from './raffle/enter-raffle.js';
 import { RaffleEntryController } from './raffle/raffle-entry.controller.js';
 import { GrantUnits } from './raffle/grant-units.js';
@@ -43,9 +58,6 @@ import { LimitsLeftStore } from './view/limits-left.store.js';
 import { OrderController } from './view/order.controller.js';
 import { ReservationController } from './view/reservation.controller.js';
 import { SetReference } from './view/set-reference.js';
-import { WaitlistService } from './waitlist/waitlist.service.js';
-import { WaitlistController } from './waitlist/waitlist.controller.js';
-import { WaitlistStore } from './waitlist/waitlist.store.js';
 
 export type PurchaseConfig = DrawConfig;
 
@@ -72,7 +84,10 @@ const exported = [
     SetReference,
     OrderCountryController,
     UnpaidController,
-    WaitlistController,
+    QueueController,
+    QueueEntryController,
+    LineController,
+    WishController,
     RaffleEntryController,
     RaffleController,
     RaffleProofController,
@@ -84,7 +99,6 @@ const exported = [
     ...exported,
     PurchaseLocks,
     PurchaseSaga,
-    ServeKeptUnitsJob,
     SupportLimit,
     AccountUsageStore,
     LimitsLeftStore,
@@ -94,8 +108,17 @@ const exported = [
     CreateOrder,
     HoldStock,
     RefundStock,
-    WaitlistService,
-    WaitlistStore,
+    QueueStore,
+    QueueSales,
+    QueueSettings,
+    QueueJob,
+    QueueDraw,
+    PutEntries,
+    LeaveQueue,
+    QueuePrices,
+    Dispatcher,
+    QueueRound,
+    GrantSender,
     EnterRaffle,
     WithdrawRaffleEntry,
     RaffleDraw,
@@ -103,6 +126,7 @@ const exported = [
     GrantUnits,
     NotifyLosers,
     RaffleJob,
+    DueRafflesJob,
     AdminActs,
   ],
   exports: exported,

@@ -1,8 +1,7 @@
-import type { Allotment, ItemQuantity } from '@floodgate/contracts';
+import type { ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { LedgerEntry } from '../../stock/ledger/ledger-entries.js';
-import { keepForWaitlist } from '../../stock/ledger/kept-units.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { changeRedisAllotments } from '../../stock/ledger/redis-allotments.js';
@@ -15,7 +14,6 @@ import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { limitsOf } from '../steps/hold-stock.js';
 import { purchaseOf, type PurchaseWork } from '../steps/purchase.js';
-import { keepsForWaitlist, servesWaitlist } from '../waitlist/waitlist.service.js';
 
 /** Frees or writes off the refunded units of an order that has not ended: in the ledger, the limits, the inventory and Redis. */
 @Injectable()
@@ -45,7 +43,8 @@ export class RefundStock {
     const entries = [...entriesOf(order, 'BURN', units.writtenOff), ...entriesOf(order, 'RELEASE', units.freed)];
     await this.ledger.record(tx, stock, entries, nowMs);
     await this.usage.move(tx, sale.saleId, limitsOf(work, order.lane), [{ accountId: order.accountId, items }], -1);
-    const allotments = await offerAgain(work, order, units.freed);
+    // In Redis, the reservation holds all of its units until the order ends, so freed units return as a larger allotment.
+    const allotments = await changeRedisAllotments(tx, order, 'raise', units.freed);
     await this.announcer.sync(tx, countedIn(sale, [order]), allotments);
     await this.inventory.returned(work, [purchaseOf(order)]);
   }
@@ -71,15 +70,3 @@ const entriesOf = ({ lane, rid }: OrderRow, entry: 'RELEASE' | 'BURN', units: re
     quantity,
     soldBefore: true,
   }));
-
-/**
- * In Redis, the reservation holds all of its units until the order ends, so freed units return as a larger allotment. If the
- * waitlist wants them, they are kept from Redis, and `ServeKeptUnitsJob` gives them to it.
- */
-async function offerAgain(work: PurchaseWork, order: OrderRow, freed: readonly ItemQuantity[]): Promise<Allotment[]> {
-  const raised = await changeRedisAllotments(work.tx, order, 'raise', freed);
-  if (raised.length === 0 || !(servesWaitlist(work) || keepsForWaitlist(work))) return raised;
-  const units = new Map(freed.map(({ itemId, quantity }) => [itemId, quantity]));
-  const kept = await keepForWaitlist(work.tx, order.saleId, units);
-  return raised.map((allotment) => kept.find(({ itemId }) => itemId === allotment.itemId) ?? allotment);
-}

@@ -1,4 +1,5 @@
-import { isPerson } from '@floodgate/platform';
+import { parseMailbox } from '@floodgate/contracts';
+import { isPerson, type Database, type Transaction } from '@floodgate/platform';
 
 /** Selects the orders of a person in all spellings of the account, as `o`. It needs the values of `bindPerson`, and ends in a condition. */
 export const ordersOfPersonSql = (columns: string): string => `
@@ -25,3 +26,26 @@ export const candidatesSql = (table: string, column: string): string => `(
     UNION ALL
     SELECT :person, :person || chr(1) WHERE NOT :isMail)
   SELECT found.* FROM part, LATERAL (SELECT * FROM ${table} WHERE ${column} >= low AND ${column} < high OFFSET 0) AS found OFFSET 0)`;
+
+/**
+ * Reads the orders of many people in one statement. The result may have duplicates, and orders of the same mailbox name at other
+ * domains, so the caller must compare the person keys.
+ * @param condition on the order `o`; `$1` is the sale
+ */
+export function ordersOfPeople<Row>(
+  from: Database | Transaction,
+  saleId: string,
+  people: readonly { accountId: string }[],
+  { name, columns, condition }: { name: string; columns: string; condition: string },
+): Promise<Row[]> {
+  const values = people.map(({ accountId }) => {
+    const mailbox = parseMailbox(accountId);
+    return { person: accountId, isMail: mailbox !== null, mailName: mailbox?.name, ignoresDots: mailbox?.ignoresDots };
+  });
+  return from.query<Row>({
+    name,
+    text: `SELECT ${columns} FROM json_to_recordset($2) AS wanted (person text, "isMail" boolean, "mailName" text, "ignoresDots" boolean),
+      LATERAL ${candidatesSql('orders', 'account_id').replaceAll(/:(\w+)/g, 'wanted."$1"')} AS o WHERE ${condition}`,
+    values: [saleId, JSON.stringify(values)],
+  });
+}

@@ -21,7 +21,6 @@ import {
   type Purchase,
   type SagaWork,
 } from '../steps/purchase.js';
-import { keepsForWaitlist, servesWaitlist, WaitlistService } from '../waitlist/waitlist.service.js';
 import { PurchaseLocks, type Candidate } from './purchase-locks.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
@@ -46,7 +45,6 @@ export class PurchaseService {
     private readonly locks: PurchaseLocks,
     private readonly orders: OrderStore,
     private readonly sales: SaleStore,
-    private readonly waitlist: WaitlistService,
     private readonly announcer: OrderAnnouncer,
     readonly ending: OrderEnding,
   ) {
@@ -143,7 +141,7 @@ export class PurchaseService {
   /**
    * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and frees the units that are in the house. CLOSING and REFUNDING
    * orders have a reason already and keep it; the others get `reason`. Ignores orders in other states, and returns the
-   * changed ones. If the sale has a waitlist, the next ones get the units at once, or after a pause.
+   * changed ones.
    */
   async closeOrders(
     tx: Transaction,
@@ -155,16 +153,7 @@ export class PurchaseService {
     const locked = await this.locks.lockOrders(tx, saleId, rids, 'close');
     if (!locked) return [];
     const { work, purchases } = locked;
-    if (servesWaitlist(work) || keepsForWaitlist(work)) {
-      const lane = purchases[0]?.order.lane ?? 0; // A sale with a waitlist has one lane.
-      await this.inOneSync(work, lane, async (combined) => {
-        await this.undo(combined, purchases, { reason, cause });
-        if (keepsForWaitlist(work)) await this.waitlist.keep(combined, purchases);
-        else await this.create(combined, lane, await this.waitlist.serve(work, lane, purchases), { kind: 'waitlist' });
-      });
-    } else {
-      await this.undo(work, purchases, { reason, cause });
-    }
+    await this.undo(work, purchases, { reason, cause });
     await this.saga.inventory.returned(work, purchases);
     return ordersOf(purchases);
   }
@@ -204,13 +193,6 @@ export class PurchaseService {
     return order;
   }
 
-  /** Gives the units of these items that were kept for the waitlist to the next entries, and the rest to Redis. */
-  async serveKept(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<void> {
-    await this.inOneSync(await this.locks.lockItems(tx, saleId, itemIds), 0, async (work) =>
-      this.create(work, 0, await this.waitlist.serveKept(work, itemIds), { kind: 'waitlist' }),
-    );
-  }
-
   /**
    * Makes the orders of the winners of a raffle, which has one lane.
    * @param choose picks the winners, if there are any, while the lane and these items are locked
@@ -223,17 +205,11 @@ export class PurchaseService {
   ): Promise<OrderRow[]> {
     const work = await this.locks.lockItems(tx, saleId, itemIds);
     const winners = await choose(work);
-    return winners ? this.create(work, 0, winners.reservations, { kind: 'raffle', passingOn: winners.passingOn }) : [];
-  }
-
-  /** Creates orders for units that Postgres allocates itself, without a reservation in Redis. */
-  private async create(
-    work: SagaWork,
-    lane: number,
-    reservations: readonly AgreedReservation[],
-    origin: Origin,
-  ): Promise<OrderRow[]> {
-    const purchases = await this.decide(work, lane, reservations, origin);
+    if (!winners) return [];
+    const purchases = await this.decide(work, 0, winners.reservations, {
+      kind: 'raffle',
+      passingOn: winners.passingOn,
+    });
     await this.payFree(work, purchases);
     return ordersOf(purchases);
   }
@@ -269,7 +245,10 @@ export class PurchaseService {
     state: 'PENDING' | 'STUCK' = 'PENDING',
   ): Promise<Purchase[]> {
     for (const { items } of reservations) for (const { itemId } of items) work.stock.get(lane, itemId); // throws for an unknown item
-    const purchases = reservations.map((reservation) => newPurchase(work, lane, reservation, origin, state));
+    const ofEntries: Origin = origin.kind === 'reservation' ? { ...origin, fromQueue: true } : origin;
+    const purchases = reservations.map((reservation) =>
+      newPurchase(work, lane, reservation, reservation.fromQueue ? ofEntries : origin, state),
+    );
     const tooExpensive = new Set(purchases.filter((purchase, at) => markIfTooExpensive(purchase, reservations[at]!)));
     const { undone } = await this.runner.start(
       work,

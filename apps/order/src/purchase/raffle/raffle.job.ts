@@ -26,7 +26,7 @@ export class RaffleJob {
     private readonly losers: NotifyLosers,
   ) {}
 
-  /** `ServeKeptUnitsJob` wakes it while a raffle has work. A raffle that fails does not stop the others. */
+  /** `DueRafflesJob` wakes it while a raffle has work. A raffle that fails does not stop the others. */
   @Job({ name: 'raffles' })
   async run(stopping: AbortSignal): Promise<void> {
     const raffles = await unfinishedRaffles(this.database);

@@ -17,7 +17,7 @@ export interface AccountItems {
 export class AccountUsageStore {
   /** Returns a function that looks up how many units an account has under the counter of a {@link Demand}. */
   async read(
-    tx: Transaction,
+    tx: Pick<Transaction, 'query'>,
     saleId: string,
     limits: Limits,
     attempts: readonly AccountItems[],

@@ -15,11 +15,13 @@ export interface Agreement {
 /** Without `agreement`, the buyer has accepted the offer by reserving. */
 export interface AgreedReservation extends Reservation {
   agreement?: Agreement | undefined;
+  /** The dispatcher made it for an entry, so its buyer may not be watching. */
+  fromQueue?: true;
 }
 
 type Agreed = Pick<AgreedReservation, 'agreement' | 'maxTotal'>;
 
-/** Of a buyer who has joined a waitlist or entered a raffle at this time, and has accepted this total. */
+/** Of a buyer who has entered a raffle at this time, and has accepted this total. */
 export const agreementAt = (time: Date, maxTotal: number | null): Agreed => ({
   agreement: { offeredAtMs: time.getTime(), pricedAtMs: time.getTime() },
   maxTotal: maxTotal ?? undefined,

@@ -31,8 +31,7 @@ export interface Purchase {
 /** What brought a purchase into the saga. */
 export type Origin =
   /** Redis reserved the units. `epoch` is the lane's epoch, or null if Redis may have lost the reservation since. */
-  | { kind: 'reservation'; epoch: number | null }
-  | { kind: 'waitlist' }
+  | { kind: 'reservation'; epoch: number | null; fromQueue?: true }
   /** `passingOn` lists the items whose units go to the next entries if these winners do not pay. */
   | { kind: 'raffle'; passingOn: ReadonlySet<string> }
   /** What is left of an order with missing units. Staff have these units in hand. */

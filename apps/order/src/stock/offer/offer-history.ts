@@ -30,7 +30,7 @@ export const termsHistorySql = `(
   SELECT json_agg(json_build_object('fromMs', ${msSql('t.from_at')}, 'terms', t.terms) ORDER BY t.from_at)
   FROM offer_terms t WHERE t.merchant_id = sale.merchant_id AND t.from_at >= coalesce(
     (SELECT max(from_at) FROM offer_terms WHERE merchant_id = sale.merchant_id
-      AND from_at <= to_timestamp(sale.opens_at_ms / 1000.0)), '-infinity'))`;
+       AND from_at <= least(to_timestamp(sale.opens_at_ms / 1000.0), (SELECT created_at FROM queue WHERE sale_id = sale.sale_id))), '-infinity'))`;
 
 /** The price that applied at `atMs`, for an order that is made at `nowMs`. It must have the same rule as `unitPriceSql`. */
 export function priceAt(

@@ -16,7 +16,7 @@ export interface PricedItem extends ChargeTerms {
 
 /** Those of these items that the sale has, by id. */
 export async function readPricedItems(
-  tx: Transaction,
+  tx: Pick<Transaction, 'query'>,
   saleId: string,
   itemIds: readonly string[],
 ): Promise<Map<string, PricedItem>> {

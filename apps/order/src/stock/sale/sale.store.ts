@@ -28,7 +28,7 @@ import { productLimitsSql } from './product-limits-sql.js';
 import { withVersion, type SaleVersion } from './sale-versions.js';
 
 /**
- * The order service's copy of a sale. Only `version`, `state`, the times, the payment window, `armed`, `stockFreed` and
+ * The order service's copy of a sale. Only `version`, `state`, the times, the payment window, `armed`, `hasQueue`, `stockFreed` and
  * `termsHistory` change.
  */
 export interface SaleCopy extends ChargeTerms {
@@ -52,9 +52,10 @@ export interface SaleCopy extends ChargeTerms {
   personRule: PersonRule;
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: number | null;
-  /** Who gets units that come back: the buyers on the page, or those who wished for them. */
+  /** With `list`, the queue still gets returned units for a day after the sale closes. */
   returns: NonNullable<SaleDocument['returns']>;
   armed: boolean;
+  hasQueue: boolean;
   /** The sale is over, and its unsold units are free for other sales. */
   stockFreed: boolean;
   termsHistory: TermsVersion[] | null;
@@ -73,9 +74,12 @@ interface LaneLoadRow extends Omit<LaneLoad, 'unpaidMax' | 'productLimits'> {
   productLimits: ProductLimit[] | null;
 }
 
+const hasQueueSql = (sale: string): string =>
+  `EXISTS (SELECT FROM queue WHERE sale_id = ${sale}.sale_id OFFSET 0) AS "hasQueue"`;
+
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
   ${modeSql('entries_close_at_ms')} AS mode, entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
-  late_payment AS "latePayment", ${termsHistorySql} AS "termsHistory",
+  late_payment AS "latePayment", ${termsHistorySql} AS "termsHistory", ${hasQueueSql('sale')},
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
 /** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */
@@ -236,7 +240,7 @@ export class SaleStore {
          CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
          CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
-         s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
+         s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits", ${hasQueueSql('s')},
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off,
              'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li CROSS JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = li.sale_id AND item_id = li.item_id OFFSET 0) AS i
@@ -245,10 +249,11 @@ export class SaleStore {
       },
       lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
     );
-    return rows.map(({ unpaidMax, productLimits, ...load }) => ({
+    return rows.map(({ unpaidMax, productLimits, hasQueue, ...load }) => ({
       ...load,
       ...(unpaidMax !== null && { unpaidMax }),
       ...(productLimits && { productLimits }),
+      ...(hasQueue && { hasQueue }),
     }));
   }
 

@@ -3,7 +3,6 @@ import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../codes/pool/missing-codes.store.js';
 import type { LedgerEntry } from '../ledger/ledger-entries.js';
-import { keepForWaitlist } from '../ledger/kept-units.js';
 import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
 import { SaleMissingError } from '../sale/sale.store.js';
 import { QuotaRecorder } from './quota-recorder.js';
@@ -37,8 +36,7 @@ export class StockRecorder {
   /**
    * Adds units to all lanes in equal shares. A repeated call with the same id changes nothing and returns the stored
    * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside
-   * already. Throws CodesShortError if the sale needs a code for every unit, and lacks some. If waitlist entries wait
-   * for the item, the units are kept for them.
+   * already. Throws CodesShortError if the sale needs a code for every unit, and lacks some.
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid, delta } = change;
@@ -59,8 +57,6 @@ export class StockRecorder {
       const missing = await this.codes.shortage(tx, saleId, itemId);
       if (missing > 0) throw new CodesShortError(missing);
     }
-    // A sale with a list has one lane.
-    if (lanes === 1) await keepForWaitlist(tx, saleId, new Map([[itemId, delta]]));
     await this.syncAllotments(tx, saleId, entries);
     await this.changes.decide(tx, row, { state: 'BOOKED', answer: response, taken: null });
     return { ...row, state: 'BOOKED', answer: response };

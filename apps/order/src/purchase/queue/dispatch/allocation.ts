@@ -1,0 +1,62 @@
+import type { ItemQuantity } from '@floodgate/contracts';
+
+/** Someone who wants units. A direct buyer without a place has the rank Infinity. */
+export interface Candidate {
+  rank: number;
+  items: readonly ItemQuantity[];
+  allowPartial?: boolean;
+}
+
+/** The free units of one round, which candidates take in the order of their ranks. */
+export class Allocation {
+  /** The best rank for which units were set aside. */
+  deferredFrom: number | null = null;
+  private readonly setAside = new Map<string, number>();
+
+  /** @param unitsAhead what better ranks may still ask for, although their requests are unknown */
+  constructor(
+    readonly free: Map<string, number>,
+    private readonly unitsAhead: (itemId: string, rank: number) => number,
+  ) {}
+
+  /** What the free units can give a candidate: everything, the available items of a partial cart, or nothing. */
+  partOf({ items, allowPartial }: Omit<Candidate, 'rank'>): readonly ItemQuantity[] | null {
+    const part = items.filter(({ itemId, quantity }) => quantity <= (this.free.get(itemId) ?? 0));
+    return part.length === items.length || (allowPartial && part.length > 0) ? part : null;
+  }
+
+  /** Whether this rank can take the units without leaving too few for an undecided better one. */
+  canSpare(items: readonly ItemQuantity[], rank: number): boolean {
+    return items.every(({ itemId, quantity }) => quantity <= this.spare(itemId, rank));
+  }
+
+  /** Whether a candidate who needs these items, at this rank or a worse one, can still affect the round. */
+  matters(items: readonly ItemQuantity[], rank: number): boolean {
+    if (!this.partOf({ items })) return false;
+    if (items.some(({ itemId }) => this.spare(itemId, rank) > 0)) return true;
+    this.defer([], rank);
+    return false;
+  }
+
+  take(items: readonly ItemQuantity[]): void {
+    for (const { itemId, quantity } of items) this.free.set(itemId, this.free.get(itemId)! - quantity);
+  }
+
+  /** Leaves a candidate for a later round, and keeps its units from worse ranks. */
+  defer(items: readonly ItemQuantity[], rank: number): void {
+    if (rank < (this.deferredFrom ?? Infinity)) this.deferredFrom = rank;
+    for (const { itemId, quantity } of items) this.setAside.set(itemId, (this.setAside.get(itemId) ?? 0) + quantity);
+  }
+
+  /** Leaves all units of these items for a later round. */
+  deferAll(items: readonly ItemQuantity[], rank: number): void {
+    this.defer(
+      items.map(({ itemId }) => ({ itemId, quantity: Infinity })),
+      rank,
+    );
+  }
+
+  private spare(itemId: string, rank: number): number {
+    return this.free.get(itemId)! - (this.setAside.get(itemId) ?? 0) - this.unitsAhead(itemId, rank);
+  }
+}

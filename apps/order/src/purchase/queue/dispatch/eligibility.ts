@@ -1,0 +1,89 @@
+import { personKeyInSale, type AttemptResult, type ItemQuantity } from '@floodgate/contracts';
+import type { BlockList } from '@floodgate/platform';
+import { ordersOfPeople } from '../../order/orders-of-person-sql.js';
+import { limitsOf } from '../../steps/hold-stock.js';
+import { offerFieldsOf, type Agreement } from '../../steps/order-offer.js';
+import type { PurchaseWork } from '../../steps/purchase.js';
+import { BuyerLimits, type BrokenLimit, type BuyerRequest } from '../buyer-limits.js';
+import type { Entry, SkipReason } from '../entry/entry-sql.js';
+import type { QueueSale } from '../queue-sales.js';
+import type { DirectAttempt } from './direct-attempts.js';
+
+/** The checks that are repeated when units are allocated. */
+export class Eligibility {
+  readonly limits: BuyerLimits;
+  private readonly boughtInOtherSession = new Set<string>();
+
+  /** @param hasDirectOrders if not, people who have waited since before the opening cannot have any unpaid reservation */
+  constructor(
+    private readonly work: PurchaseWork,
+    private readonly sale: QueueSale,
+    private readonly blockList: BlockList,
+    private readonly hasDirectOrders: boolean,
+  ) {
+    this.limits = new BuyerLimits(sale, limitsOf(work, 0));
+  }
+
+  async loadEntries(entries: readonly Entry[]): Promise<void> {
+    const { sale, work } = this;
+    const mayHoard = entries.filter(({ madeAtMs }) => this.hasDirectOrders || madeAtMs >= sale.opensAtMs);
+    await this.limits.load(work.tx, entries, mayHoard);
+    if (sale.exclusiveActivityId === null) return;
+    const orders = await ordersOfPeople<{ accountId: string }>(work.tx, sale.saleId, entries, {
+      name: 'queue-session-orders',
+      columns: 'o.account_id AS "accountId"',
+      condition: `o.state <> 'CLOSED' AND o.sale_id <> $1
+        AND (SELECT activity_id FROM sale WHERE sale_id = o.sale_id) = (SELECT activity_id FROM sale WHERE sale_id = $1)`,
+    });
+    for (const { accountId } of orders) this.boughtInOtherSession.add(personKeyInSale(sale, accountId));
+  }
+
+  /** Why an entry cannot have these of its items. */
+  skipReasonOf(entry: Entry, items: readonly ItemQuantity[]): SkipReason | null {
+    const { accountId, ipHash } = entry;
+    if (this.blockList.isBlocked(accountId, this.work.nowMs)) return 'buyer-blocked';
+    if (this.boughtInOtherSession.has(personKeyInSale(this.sale, accountId))) return 'other-session';
+    const broken = this.limits.brokenBy({ accountId, ipHash, items });
+    if (broken) return broken.scope === 'unpaid' ? 'unpaid-limit-reached' : 'limit-reached';
+    return this.costsMore({ accountId, ipHash, items }, entry.maxTotal, this.agreementOf(entry))
+      ? 'part-costs-more'
+      : null;
+  }
+
+  /** The gateway has just checked the block list and the sessions. If it has yet to learn of a new price, it will refuse the retry. */
+  refusalOf(attempt: DirectAttempt): AttemptResult | null {
+    const broken = this.limits.brokenBy(attempt, attempt.isReadmitted);
+    if (broken) return limitResult(broken);
+    return this.costsMore(attempt, attempt.maxTotal ?? null) ? { word: 'unavailable' } : null;
+  }
+
+  /** The order gets the offer that its buyer saw, and a price that cannot rise between the grant and the order. */
+  agreementOf({ madeAtMs, keepsPrice }: Entry): Agreement {
+    return { offeredAtMs: madeAtMs, pricedAtMs: keepsPrice ? madeAtMs : this.work.nowMs };
+  }
+
+  private costsMore(
+    { accountId, ipHash, items }: BuyerRequest,
+    maxTotal: number | null,
+    agreement?: Agreement,
+  ): boolean {
+    if (maxTotal === null) return false;
+    const reservation = {
+      rid: '',
+      number: 0,
+      reservedAtMs: this.work.nowMs,
+      accountId,
+      ipHash,
+      items: [...items],
+      maxTotal,
+      agreement,
+    };
+    return offerFieldsOf(this.work, 0, reservation).amount > maxTotal;
+  }
+}
+
+function limitResult({ scope, limit, itemId }: BrokenLimit): AttemptResult {
+  const word = 'limit-reached';
+  if (scope === 'product') return { word, scope: 'item', limit, itemId, ofProduct: true };
+  return scope === 'unpaid' ? { word, scope: 'sale', limit, unpaid: true } : { word, scope, limit };
+}

@@ -1,0 +1,129 @@
+import { randomUUID } from 'node:crypto';
+import type { Transaction } from '@floodgate/platform';
+import type { SkipReason } from '../entry/entry-sql.js';
+import { lineNumberOf } from '../rank/places.js';
+import type { StoredAttempt } from '../token-clients/silent-places.js';
+import type { Allocation } from './allocation.js';
+import { nextEntries, type Need, type RankedEntry } from './candidate-sql.js';
+import { waits, type DirectResult, type RankedAttempt } from './direct-attempts.js';
+import type { Eligibility } from './eligibility.js';
+import type { NewGrant } from './grant-sql.js';
+
+const pageMax = 1_000;
+
+/** Rule of the queue: every free unit goes to the best-ranked eligible candidate that it can satisfy. */
+export class RankWalk {
+  readonly grants: NewGrant[] = [];
+  readonly skipped = new Map<RankedEntry, SkipReason>();
+  /** By reservation. */
+  readonly results = new Map<string, DirectResult>();
+  /** Whether entries were left for the next round only because of the budget. */
+  isCutShort = false;
+  /** Skipped partial carts, with how many of their items were available then. */
+  private readonly skippedCarts = new Map<RankedEntry, number>();
+
+  /** @param budget how many entries may win */
+  constructor(
+    private readonly saleId: string,
+    private readonly allocation: Allocation,
+    private readonly eligibility: Eligibility,
+    private budget: number,
+  ) {}
+
+  /** Merges the stored entries with the direct attempts. It reads only entries that the remaining units can satisfy. */
+  async run(
+    tx: Transaction,
+    allNeeds: readonly Need[],
+    attempts: readonly (RankedAttempt | StoredAttempt)[],
+  ): Promise<void> {
+    const { allocation } = this;
+    const waiting = attempts.toSorted((one, other) => one.rank - other.rank || 0).reverse();
+    let needs = allNeeds;
+    let limit = Math.min(this.budget, this.unitsFor(needs));
+    for (let after = 0; ; limit = Math.min(2 * limit, pageMax)) {
+      needs = needs.filter(({ items, rank }) => allocation.matters(items, Math.max(rank, after + 1)));
+      if (needs.length === 0) break;
+      if (this.budget < 1) limit = Math.min(needs.length, pageMax);
+      const entries = await nextEntries(tx, this.saleId, { needs, after, limit });
+      await this.eligibility.loadEntries(entries);
+      for (const entry of entries) {
+        while (waiting.length > 0 && waiting.at(-1)!.rank < entry.rank) this.decideAttempt(waiting.pop()!);
+        this.decideEntry(entry);
+      }
+      if (entries.length < limit) break;
+      after = entries.at(-1)!.rank;
+    }
+    for (const attempt of waiting.reverse()) this.decideAttempt(attempt);
+  }
+
+  private decideEntry(entry: RankedEntry): void {
+    const { allocation, eligibility } = this;
+    const items = allocation.partOf(entry);
+    if (!items) return;
+    const reason = eligibility.skipReasonOf(entry, items);
+    if (reason) {
+      this.skipped.set(entry, reason);
+      if (entry.allowPartial && items.length > 1) this.skippedCarts.set(entry, items.length);
+      return;
+    }
+    if (!allocation.canSpare(items, entry.rank)) return allocation.defer(items, entry.rank);
+    if (this.budget < 1) {
+      this.isCutShort = true;
+      return allocation.deferAll(items, entry.rank);
+    }
+    this.budget--;
+    const { accountId, ipHash, maxTotal, pseudonym, rank, lineNumber, number: wish } = entry;
+    const { offeredAtMs, pricedAtMs } = eligibility.agreementOf(entry);
+    const rid = newRid(this.saleId);
+    this.grant({ rid, accountId, ipHash, items, maxTotal, pseudonym, rank, lineNumber, wish, offeredAtMs, pricedAtMs });
+  }
+
+  private decideAttempt(attempt: RankedAttempt | StoredAttempt): void {
+    if ('rid' in attempt) this.results.set(attempt.rid, this.resultOf(attempt));
+    else if (this.allocation.partOf(attempt)) this.allocation.defer(attempt.items, attempt.rank);
+  }
+
+  private resultOf(attempt: RankedAttempt): DirectResult {
+    const { allocation } = this;
+    const { rid, accountId, ipHash, items, maxTotal = null, rank, place } = attempt;
+    const refusal = this.eligibility.refusalOf(attempt);
+    if (refusal) return refusal;
+    for (const { itemId, quantity } of items) {
+      const remaining = Math.max(0, allocation.free.get(itemId) ?? 0);
+      if (remaining < quantity) return { word: 'sold-out', itemId, remaining };
+    }
+    if (!allocation.canSpare(items, rank)) {
+      allocation.defer(items, rank);
+      return waits;
+    }
+    const position = {
+      pseudonym: place?.pseudonym ?? null,
+      rank: place && rank,
+      lineNumber: place && lineNumberOf(place),
+    };
+    this.grant({ rid, accountId, ipHash, items, maxTotal, wish: null, ...position });
+    return { word: 'granted' };
+  }
+
+  private grant(grant: NewGrant): void {
+    this.grants.push(grant);
+    this.allocation.take(grant.items);
+    this.eligibility.limits.count(grant);
+    // A cart that was over a limit may qualify now that one of its items has run out.
+    for (const [entry, itemCount] of this.skippedCarts) {
+      if (this.allocation.partOf(entry)?.length === itemCount) continue;
+      this.skippedCarts.delete(entry);
+      this.decideEntry(entry);
+    }
+  }
+
+  /** No more entries than this can win, so a single returned unit costs a single row. */
+  private unitsFor(needs: readonly Need[]): number {
+    const itemIds = new Set(needs.flatMap(({ items }) => items.map(({ itemId }) => itemId)));
+    return itemIds.values().reduce((sum, itemId) => sum + Math.max(0, this.allocation.free.get(itemId) ?? 0), 0);
+  }
+}
+
+/** Node caches the randomness of UUIDs, which makes them far cheaper than `randomBytes`. */
+const newRid = (saleId: string): string =>
+  `${saleId}.${Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')}`;

@@ -1,0 +1,112 @@
+import { letterCaseKeySql, personKeyInSale, type ItemQuantity, type QueueEntryView } from '@floodgate/contracts';
+import { texts, type Database, type Transaction } from '@floodgate/platform';
+import type { QueueSale } from '../queue-sales.js';
+
+export type SkipReason = NonNullable<QueueEntryView['skipReason']>;
+
+/** A row of `wish`: what a person wants, and at which rank. */
+export interface Entry {
+  number: number;
+  accountId: string;
+  pseudonym: string;
+  ipHash: string;
+  items: ItemQuantity[];
+  allowPartial: boolean;
+  maxTotal: number | null;
+  keepsPrice: boolean;
+  rank: number | null;
+  lineNumber: number;
+  skipReason: SkipReason | null;
+  madeAtMs: number;
+}
+
+/** An entry with what it has won. It has `grantedItems` from the allocation until shortly after its `order` is created. */
+export interface FoundEntry extends Entry {
+  rid: string | null;
+  grantedItems: ItemQuantity[] | null;
+  order: { items: ItemQuantity[]; number: number; reservedAtMs: number; isClosed: boolean } | null;
+}
+
+interface Cart {
+  items: readonly ItemQuantity[];
+}
+
+export const hasSameItems = (one: Cart, other: Cart): boolean =>
+  one.items.length === other.items.length &&
+  one.items.every((item) =>
+    other.items.some(({ itemId, quantity }) => itemId === item.itemId && quantity === item.quantity),
+  );
+
+export const entryColumns = `w.number, w.account_id AS "accountId", w.pseudonym, w.ip_hash AS "ipHash", w.items,
+  w.allow_partial AS "allowPartial", w.max_total AS "maxTotal", w.keeps_price AS "keepsPrice", w.rank, w.line_number AS "lineNumber",
+  w.skip_reason AS "skipReason", floor(extract(epoch FROM w.made_at) * 1000)::bigint AS "madeAtMs"`;
+
+/** Whether Postgres refused to give the order `o` its units. The entry then waits again. */
+export const isRefusedSql = `(o.state = 'CLOSED' AND o.version = 1 AND o.reason <> 'cancelled-by-buyer')`;
+
+/** For each account, its person's waiting entry, or else its own latest served one: other spellings may not see its orders. */
+export async function findEntries(
+  from: Database | Transaction,
+  sale: QueueSale,
+  accountIds: readonly string[],
+): Promise<(FoundEntry | null)[]> {
+  const rows = await from.query<FoundEntry & { position: number }>({
+    name: 'entries-find',
+    text: findSql,
+    values: [sale.saleId, texts(accountIds), texts(accountIds.map((accountId) => personKeyInSale(sale, accountId)))],
+  });
+  const found = accountIds.map((): FoundEntry | null => null);
+  for (const row of rows) found[row.position - 1] = row;
+  return found;
+}
+
+/** Adds entries, or replaces the requests of those that are waiting. A replaced entry keeps its rank. */
+export async function writeEntries(tx: Transaction, sale: QueueSale, entries: readonly Entry[]): Promise<void> {
+  if (entries.length === 0) return;
+  const rows = entries.map((entry) => ({ ...entry, person: personKeyInSale(sale, entry.accountId) }));
+  await tx.query({
+    name: 'entries-write',
+    text: `INSERT INTO wish (sale_id, account_id, person, pseudonym, ip_hash, items, item_id, allow_partial, max_total, keeps_price, rank,
+        line_number, made_at, since)
+      SELECT $1, "accountId", person, pseudonym, "ipHash", items, items -> 0 ->> 'itemId', "allowPartial", "maxTotal", "keepsPrice", rank,
+        "lineNumber", to_timestamp("madeAtMs" / 1000.0), nextval('queue_clock')
+      FROM json_to_recordset($2) AS n ("accountId" text, person text, pseudonym text, "ipHash" text, items jsonb, "allowPartial" boolean,
+        "maxTotal" bigint, "keepsPrice" boolean, rank int, "lineNumber" int, "madeAtMs" bigint)
+      ON CONFLICT (pseudonym, sale_id) WHERE rid IS NULL AND pseudonym IS NOT NULL DO UPDATE
+      SET account_id = excluded.account_id, ip_hash = excluded.ip_hash, items = excluded.items, item_id = excluded.item_id,
+        allow_partial = excluded.allow_partial, max_total = excluded.max_total, keeps_price = excluded.keeps_price,
+        made_at = excluded.made_at, since = excluded.since, skip_reason = NULL`,
+    values: [sale.saleId, JSON.stringify(rows)],
+  });
+}
+
+/** Records why entries are passed over, or that they no longer are. */
+export async function writeSkipReasons(
+  tx: Transaction,
+  saleId: string,
+  changes: readonly Pick<Entry, 'number' | 'skipReason'>[],
+): Promise<void> {
+  if (changes.length === 0) return;
+  await tx.query(
+    `UPDATE wish w SET skip_reason = n."skipReason", since = nextval('queue_clock')
+     FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m (number bigint, "skipReason" text) OFFSET 0) AS n
+     WHERE w.sale_id = n.sale_id AND w.number = n.number`,
+    [saleId, JSON.stringify(changes, ['number', 'skipReason'])],
+  );
+}
+
+/** The two conditions are the expressions of the indexes `wish_of_key` and `wish_with_order`. */
+const findSql = `
+SELECT wanted.position, ${entryColumns}, w.rid,
+  (SELECT items FROM queue_grant WHERE sale_id = w.sale_id AND rid = w.rid) AS "grantedItems",
+  (SELECT json_build_object('items', o.items, 'number', o.number, 'reservedAtMs', floor(extract(epoch FROM o.reserved_at) * 1000),
+     'isClosed', o.state = 'CLOSED')
+   FROM orders o WHERE o.sale_id = w.sale_id AND o.rid = w.rid AND NOT ${isRefusedSql}) AS "order"
+FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS u (account, key, position) OFFSET 0) AS wanted,
+LATERAL (
+  SELECT * FROM (
+    SELECT * FROM wish WHERE sale_id = wanted.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = wanted.key AND rid IS NULL
+    UNION ALL
+    SELECT * FROM wish WHERE sale_id = wanted.sale_id AND ${letterCaseKeySql('account_id')} = ${letterCaseKeySql('wanted.account')}
+      AND account_id = wanted.account AND rid IS NOT NULL) AS own
+  ORDER BY rid IS NULL DESC, number DESC LIMIT 1) AS w`;

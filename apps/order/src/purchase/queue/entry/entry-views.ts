@@ -1,0 +1,87 @@
+import type { QueueEntryView, QueueEntryWithOrder } from '@floodgate/contracts';
+import { isoTime, numbers, texts, type Database } from '@floodgate/platform';
+import { readQueue } from '../queue-row.js';
+import { readOffer, servedUntilMs, type QueueSale } from '../queue-sales.js';
+import { firstSilentRanks } from '../token-clients/silent-places.js';
+import type { FoundEntry } from './entry-sql.js';
+
+const undeclaredCountedMax = 1_000;
+
+/** Entries as their buyers see them, in the same order. */
+export async function viewsOf(
+  database: Database,
+  sale: QueueSale,
+  entries: readonly FoundEntry[],
+): Promise<QueueEntryWithOrder[]> {
+  if (entries.length === 0) return [];
+  const { saleId, currency } = sale;
+  const queue = await readQueue(database, saleId);
+  const offer = await readOffer(database, sale, entries);
+  const hasEnded = (queue?.nowMs ?? Date.now()) >= servedUntilMs(sale);
+  // While the draw is ranking the entries, a position would count only some of those ahead.
+  const placed = new Set(queue?.phase === 'ranked' && !hasEnded ? entries.filter(({ rid, rank }) => !rid && rank) : []);
+  const wanted = [...placed].flatMap(({ items, rank }) => items.map(({ itemId }) => ({ itemId, rank: rank! })));
+  const ahead = await countAhead(database, saleId, wanted);
+  const silent =
+    placed.size > 0 && queue?.silent ? await firstSilentRanks(database, saleId, 0, undeclaredCountedMax) : [];
+
+  return entries.map((entry) => {
+    const { maxTotal, order, rank } = entry;
+    const state = stateOf(entry, hasEnded);
+    const total = offer.totalOf(entry.items);
+    const view: QueueEntryView = {
+      saleId,
+      state,
+      items: entry.items.map((item) => ({ ...item, ahead: placed.has(entry) ? ahead(item.itemId, rank!) : null })),
+      allowPartial: entry.allowPartial,
+      maxTotal: maxTotal === null ? null : { amount: maxTotal, currency },
+      total: { amount: total, currency },
+      rank,
+      drawAt: isoTime(queue?.drawAtMs ?? sale.opensAtMs),
+      undeclaredAhead: placed.has(entry) ? silent.filter((other) => other < rank!).length : 0,
+      skipReason: state === 'WAITING' ? skipReasonAt(entry, total) : null,
+      reservationId: entry.rid,
+      orderedItems: order?.items ?? entry.grantedItems,
+      enteredAt: isoTime(entry.madeAtMs),
+    };
+    return { entry: view, order: order && { number: order.number, reservedAtMs: order.reservedAtMs } };
+  });
+}
+
+/** An entry has to accept a new price if its whole request now costs more than it accepted, whatever is in stock. */
+export function skipReasonAt(
+  { keepsPrice, maxTotal, skipReason }: Pick<FoundEntry, 'keepsPrice' | 'maxTotal' | 'skipReason'>,
+  total: number,
+): FoundEntry['skipReason'] {
+  if (!keepsPrice && total > (maxTotal ?? Infinity)) return 'price-changed';
+  return skipReason === 'price-changed' ? null : skipReason;
+}
+
+/** Counts the waiting entries ahead of these ranks, and returns a look-up. The item '' stands for all items. */
+export async function countAhead(
+  database: Database,
+  saleId: string,
+  wanted: readonly { itemId: string; rank: number }[],
+): Promise<(itemId: string, rank: number) => number> {
+  if (wanted.length === 0) return () => 0;
+  const rows = await database.query<{ key: string; ahead: number }>({
+    name: 'entries-ahead',
+    text: `SELECT n.item_id || '/' || n.rank AS key,
+        (SELECT coalesce(sum(entries), 0) FROM queue_demand
+         WHERE sale_id = n.sale_id AND item_id = n.item_id AND block >= 0 AND block < n.rank / 256) +
+        (SELECT count(*) FROM wish w WHERE w.sale_id = n.sale_id AND w.rank >= n.rank / 256 * 256 AND w.rank < n.rank AND w.rid IS NULL
+           AND (n.item_id = '' OR w.items @> n.pattern)) AS ahead
+      FROM (SELECT $1::text AS sale_id, *, jsonb_build_array(jsonb_build_object('itemId', item_id)) AS pattern
+        FROM unnest($2::text[], $3::int[]) AS m (item_id, rank) OFFSET 0) AS n`,
+    values: [saleId, texts(wanted.map(({ itemId }) => itemId)), numbers(wanted.map(({ rank }) => rank))],
+  });
+  const counts = new Map(rows.map(({ key, ahead }) => [key, ahead]));
+  return (itemId, rank) => counts.get(`${itemId}/${rank}`)!;
+}
+
+export const isAllocated = ({ grantedItems, order }: FoundEntry): boolean => grantedItems !== null && order === null;
+
+function stateOf(entry: FoundEntry, hasEnded: boolean): QueueEntryView['state'] {
+  if (entry.rid === null) return hasEnded ? 'ENDED' : 'WAITING';
+  return isAllocated(entry) ? 'ALLOCATED' : 'ORDERED';
+}

@@ -1,0 +1,82 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import {
+  accept,
+  refuse,
+  type Outcome,
+  type QueueEntryWithOrder,
+  type Refusal,
+  type RequestOf,
+  type ResponseOf,
+} from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { Dispatcher } from '../dispatch/dispatcher.js';
+import { QueueSales, type QueueSale } from '../queue-sales.js';
+import { findEntries, type FoundEntry } from './entry-sql.js';
+import { viewsOf } from './entry-views.js';
+import { LeaveQueue } from './leave-queue.js';
+import { PutEntries } from './put-entries.js';
+
+/** How long a new entry's response waits for the dispatcher, so that with enough stock it already names the reservation. */
+const firstRoundMs = 300;
+
+/** The queue's API: put my entry, read it, leave. */
+@Controller()
+export class QueueEntryController {
+  constructor(
+    private readonly database: Database,
+    private readonly sales: QueueSales,
+    private readonly putEntries: PutEntries,
+    private readonly leaveQueue: LeaveQueue,
+    private readonly dispatcher: Dispatcher,
+  ) {}
+
+  @Answers('put-queue-entries')
+  async put({
+    saleId,
+    saleVersion,
+    entries,
+  }: RequestOf<'put-queue-entries'>): Promise<ResponseOf<'put-queue-entries'>> {
+    const sale = await this.sales.find(saleId, saleVersion);
+    if (!sale) return { all: entries.map(() => refuse('SALE_NOT_FOUND', 'sale-not-found')) };
+    const results = await Promise.all(entries.map((entry) => this.putEntries.put(sale, entry)));
+    const isOpen = sale.copy !== null && sale.copy.readAtMs >= sale.opensAtMs;
+    if (!isOpen || !results.some(({ ok }) => ok)) return this.respond(sale, results);
+
+    // The entries are stored. If this round fails, the queue's job repeats it and logs the cause.
+    await Promise.race([this.dispatcher.dispatch(saleId).catch(() => null), wait(firstRoundMs)]);
+    const accountIds = entries.map(({ accountId }) => accountId);
+    const latest = await findEntries(this.database, sale, accountIds);
+    return this.respond(
+      sale,
+      results.map((result, index) => (result.ok ? accept(latest[index] ?? result.value) : result)),
+    );
+  }
+
+  @Answers('get-queue-entries')
+  async get({ saleId, accountIds }: RequestOf<'get-queue-entries'>): Promise<ResponseOf<'get-queue-entries'>> {
+    const sale = await this.sales.find(saleId);
+    if (!sale) return { all: accountIds.map(noEntry) };
+    const entries = await findEntries(this.database, sale, accountIds);
+    return this.respond(
+      sale,
+      entries.map((entry) => (entry ? accept(entry) : noEntry())),
+    );
+  }
+
+  @Answers('leaveQueue')
+  async leave({ actor, path }: RequestOf<'leaveQueue'>): Promise<ResponseOf<'leaveQueue'>> {
+    return accept(await this.leaveQueue.leave(path.saleId, actor.accountId));
+  }
+
+  private async respond(
+    sale: QueueSale,
+    results: readonly Outcome<FoundEntry>[],
+  ): Promise<{ all: Outcome<QueueEntryWithOrder>[] }> {
+    const entries = results.flatMap((result) => (result.ok ? result.value : []));
+    const views = await viewsOf(this.database, sale, entries);
+    return { all: results.map((result) => (result.ok ? accept(views.shift()!) : result)) };
+  }
+}
+
+const noEntry = (): Refusal => refuse('NOT_FOUND', 'queue-entry-not-found');

@@ -1,0 +1,78 @@
+import type { NamedRound } from '@floodgate/contracts';
+import type { Database, Transaction } from '@floodgate/platform';
+import type { Calls } from './token-clients/calls.js';
+
+/** A row of `queue`. Its migration explains the columns. */
+export interface Queue {
+  readonly saleId: string;
+  version: number;
+  phase: 'joining' | 'drawing' | 'ranked' | 'over';
+  drawLeadMs: number;
+  drawAtMs: number;
+  beaconRound: NamedRound | 'none' | 'unknown';
+  digest: string | null;
+  joined: number;
+  lastRank: number;
+  isEnforced: boolean;
+  hasDirectOrders: boolean;
+  pricedVersion: number;
+  hasTokens: boolean;
+  silent: number;
+  calls: Calls | null;
+  /** The database's time at this read. */
+  readonly nowMs: number;
+}
+
+export const nowMsSql = '(extract(epoch FROM clock_ms()) * 1000)::bigint';
+
+export const queueColumns = `sale_id AS "saleId", version, phase, draw_lead_ms AS "drawLeadMs", draw_at_ms AS "drawAtMs",
+  CASE WHEN beacon_round = 'null' THEN '"none"' ELSE coalesce(beacon_round, '"unknown"') END AS "beaconRound", digest, joined,
+  last_rank AS "lastRank", is_enforced AS "isEnforced", has_direct_orders AS "hasDirectOrders", priced_version AS "pricedVersion",
+  has_tokens AS "hasTokens", silent, calls, ${nowMsSql} AS "nowMs"`;
+
+export async function readQueue(from: Database | Transaction, saleId: string): Promise<Queue | null> {
+  const text = `SELECT ${queueColumns} FROM queue WHERE sale_id = $1`;
+  return (await from.query<Queue>({ name: 'queue-read', text, values: [saleId] }))[0] ?? null;
+}
+
+/** Serialises all changes to a sale's queue. Take this lock before those of the lanes. */
+export async function lockQueue(tx: Transaction, saleId: string): Promise<Queue | null> {
+  const text = `SELECT ${queueColumns} FROM (SELECT * FROM queue WHERE sale_id = $1 FOR UPDATE) AS locked`;
+  return (await tx.query<Queue>({ name: 'queue-lock', text, values: [saleId] }))[0] ?? null;
+}
+
+export async function saveQueue(tx: Transaction, queue: Queue): Promise<void> {
+  const { beaconRound } = queue;
+  await tx.query({
+    name: 'queue-save',
+    text: `UPDATE queue SET version = $2, phase = $3, draw_at_ms = $4, beacon_round = $5, digest = $6, joined = $7, last_rank = $8,
+      is_enforced = $9, has_direct_orders = $10, priced_version = $11, silent = $12, calls = $13, has_tokens = $14 WHERE sale_id = $1`,
+    values: [
+      queue.saleId,
+      queue.version,
+      queue.phase,
+      queue.drawAtMs,
+      beaconRound === 'unknown' ? null : JSON.stringify(beaconRound === 'none' ? null : beaconRound),
+      queue.digest,
+      queue.joined,
+      queue.lastRank,
+      queue.isEnforced,
+      queue.hasDirectOrders,
+      queue.pricedVersion,
+      queue.silent,
+      queue.calls && JSON.stringify(queue.calls),
+      queue.hasTokens,
+    ],
+  });
+}
+
+/** Keeps an undrawn draw at its distance from the opening, and closes its list when that time has come. */
+export function followOpening(queue: Queue, opensAtMs: number): void {
+  if (queue.phase !== 'joining') return;
+  const plannedMs = opensAtMs - queue.drawLeadMs;
+  if (plannedMs !== queue.drawAtMs) {
+    queue.drawAtMs = Math.max(plannedMs, queue.nowMs);
+    queue.beaconRound = 'unknown';
+  }
+  if (queue.nowMs >= queue.drawAtMs) queue.phase = queue.joined > 0 ? 'drawing' : 'ranked';
+}

@@ -1,0 +1,148 @@
+import {
+  itemLimitOf,
+  priceOf,
+  productLimitsOf,
+  type ChargeTerms,
+  type ItemQuantity,
+  type PersonRule,
+  type SaleDocument,
+} from '@floodgate/contracts';
+import { Database, InfrastructureError, RequestClient, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import QuickLRU from 'quick-lru';
+import { saleColumns, type SaleCopy } from '../../stock/sale/sale.store.js';
+import type { ItemLimits, Limits } from '../steps/purchase-limits.js';
+import { unlessDown } from './unless-down.js';
+
+/** With `returns: list`, returned units go to the queue for this long after the sale closes. */
+const servedAfterCloseMs = 86_400_000;
+const documentKeptMs = 2_000;
+
+type Shared =
+  | 'saleId'
+  | 'version'
+  | 'state'
+  | 'opensAtMs'
+  | 'closesAtMs'
+  | 'returns'
+  | 'currency'
+  | 'perAccount'
+  | 'perIp';
+
+/** A sale as its queue needs it. It has a `copy` in this service once it is armed, and only promotion's `document` before. */
+export interface QueueSale extends Pick<SaleCopy, Shared>, ChargeTerms {
+  ridSecret: string;
+  personRule: PersonRule;
+  /** The sale's activity, if each buyer may buy in only one of its sessions. */
+  exclusiveActivityId: string | null;
+  copy: SaleCopy | null;
+  document: SaleDocument | null;
+}
+
+/** Some items of a sale, at the prices that its page shows. */
+export interface Offer {
+  limits: Limits;
+  totalOf(items: readonly ItemQuantity[]): number;
+}
+
+type OfferedItem = ItemLimits & { itemId: string; kind: string; price: number };
+
+/** When the queue stops allocating units. */
+export function servedUntilMs({ state, closesAtMs, returns }: QueueSale): number {
+  if (state === 'ENDED' || state === 'WITHDRAWN') return 0;
+  return returns === 'list' ? closesAtMs + servedAfterCloseMs : closesAtMs;
+}
+
+/** Finds the sales of queues. Buyers can enter days before a sale is armed and copied to this service. */
+@Injectable()
+export class QueueSales {
+  private readonly documents = new QuickLRU<string, { sale: QueueSale; readAtMs: number }>({ maxSize: 100 });
+
+  constructor(
+    private readonly database: Database,
+    private readonly client: RequestClient,
+  ) {}
+
+  /** Returns null if the sale is not public. @param version a version that is known to exist */
+  async find(saleId: string, version = 0): Promise<QueueSale | null> {
+    return (await readCopiedSale(this.database, saleId)) ?? this.findAnnounced(saleId, version);
+  }
+
+  private async findAnnounced(saleId: string, version: number): Promise<QueueSale | null> {
+    const known = this.documents.get(saleId);
+    if (known && known.sale.version >= version && performance.now() - known.readAtMs < documentKeptMs)
+      return known.sale;
+    const response = await unlessDown(this.client.request('get-published', { saleId }, { timeoutMs: 2_000 }));
+    if (!response && !known) throw new InfrastructureError(`sale ${saleId} is unknown while promotion is down`);
+    const sale = response ? response.sale && saleOfDocument(response.sale) : known!.sale;
+    if (sale) this.documents.set(saleId, { sale, readAtMs: performance.now() });
+    return sale;
+  }
+}
+
+export async function readCopiedSale(
+  from: Database | Transaction,
+  saleId: string,
+): Promise<(QueueSale & { copy: SaleCopy }) | null> {
+  const [row] = await from.query<SaleCopy & Pick<QueueSale, 'ridSecret' | 'exclusiveActivityId'>>({
+    name: 'queue-sale',
+    text: `SELECT ${saleColumns}, rid_secret AS "ridSecret",
+      CASE WHEN one_session_per_buyer THEN activity_id END AS "exclusiveActivityId" FROM sale WHERE sale_id = $1`,
+    values: [saleId],
+  });
+  return row ? { ...row, copy: row, document: null } : null;
+}
+
+/** The offer for all items of these requests. Items that the sale lacks have no limits and cost nothing. */
+export async function readOffer(
+  from: Database | Transaction,
+  sale: QueueSale,
+  requests: readonly { items: readonly ItemQuantity[] }[],
+): Promise<Offer> {
+  const itemIds = new Set(requests.flatMap(({ items }) => items.map(({ itemId }) => itemId)));
+  const offered = sale.document
+    ? itemsOfDocument(sale.document)
+    : await from.query<OfferedItem>({
+        name: 'queue-offer',
+        text: `SELECT item_id AS "itemId", kind, price, per_account AS "perAccount", product_no AS "productNo",
+          product_limit AS "productLimit" FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)`,
+        values: [sale.saleId, texts([...itemIds])],
+      });
+  const byId = new Map(offered.map((item) => [item.itemId, item]));
+  return {
+    limits: { personRule: sale.personRule, perSale: sale.perAccount, ofItem: (itemId) => byId.get(itemId) },
+    totalOf(items) {
+      const lines = items.flatMap(({ itemId, quantity }) => {
+        const item = byId.get(itemId);
+        return item ? { kind: item.kind, price: item.price, quantity } : [];
+      });
+      return priceOf(sale, lines).amount;
+    },
+  };
+}
+
+const saleOfDocument = (document: SaleDocument): QueueSale => ({
+  ...document,
+  returns: document.returns ?? 'line',
+  personRule: document.personRule ?? 'letter-case',
+  perAccount: document.limits.perAccount,
+  perIp: document.limits.perIp,
+  exclusiveActivityId: null,
+  copy: null,
+  document,
+});
+
+function itemsOfDocument({ items }: SaleDocument): OfferedItem[] {
+  const products = new Map(
+    productLimitsOf(items).flatMap(({ limit, itemIds }, index) =>
+      itemIds.map((itemId) => [itemId, { productNo: index + 1, productLimit: limit }] as const),
+    ),
+  );
+  return items.map((item) => ({
+    itemId: item.itemId,
+    kind: item.kind,
+    price: item.price,
+    perAccount: itemLimitOf(item),
+    ...(products.get(item.itemId) ?? { productNo: null, productLimit: null }),
+  }));
+}

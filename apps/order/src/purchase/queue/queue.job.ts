@@ -1,0 +1,146 @@
+import { randomUUID } from 'node:crypto';
+import type { WaitingLine } from '@floodgate/contracts';
+import { Database, Job, Jobs, Publisher } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { Dispatcher } from './dispatch/dispatcher.js';
+import { GrantSender } from './dispatch/grant-sender.js';
+import type { RoundResult } from './dispatch/queue-round.js';
+import { QueuePrices } from './entry/queue-prices.js';
+import { showQueues } from './queue-metrics.js';
+import { readProgress } from './queue-progress.js';
+import { queueColumns, type Queue } from './queue-row.js';
+import { QueueSales, servedUntilMs, type QueueSale } from './queue-sales.js';
+import { QueueSettings } from './queue-settings.js';
+import { QueueStore } from './queue.store.js';
+import { QueueDraw } from './rank/queue-draw.js';
+
+const broadcastEveryMs = 2_000;
+/** The pause after a round if nothing changes in the queue, the sale or its stock. Blocks and real inventory still can. */
+const pauseMs: Record<RoundResult['state'], number> = { more: 0, waiting: 0, stalled: 0, skipping: 500, idle: 10_000 };
+/** A queue is over this long after its time, because the message that extends the sale may be late. */
+const overAfterMs = 10_000;
+
+interface RunningQueue extends Queue {
+  /** Changes with the queue, its sale and its stock. */
+  fingerprint: string;
+  /** The same for the stock alone. */
+  stock: string;
+  hasGrants: boolean;
+}
+
+/** What this process saw when it last attended to a queue. */
+interface Visit {
+  fingerprint: string;
+  stock: string;
+  state: RoundResult['state'];
+  nextRoundAtMs: number;
+  /** Since when the queue has had work without the stock changing. */
+  stuckSinceMs: number | null;
+  line: WaitingLine | null;
+}
+
+/** Moves every queue on, and tells the gateways about it. All state is in Postgres, so any number of instances can run it. */
+@Injectable()
+export class QueueJob {
+  private readonly visits = new Map<string, Visit>();
+  private readonly source = randomUUID();
+  private seq = 0;
+
+  constructor(
+    private readonly database: Database,
+    private readonly queues: QueueStore,
+    private readonly sales: QueueSales,
+    private readonly settings: QueueSettings,
+    private readonly draw: QueueDraw,
+    private readonly prices: QueuePrices,
+    private readonly dispatcher: Dispatcher,
+    private readonly sender: GrantSender,
+    private readonly publisher: Publisher,
+    private readonly jobs: Jobs,
+  ) {
+    showQueues(() => this.lines, settings);
+  }
+
+  /** The running queues as they were last broadcast. */
+  get lines(): WaitingLine[] {
+    return [...this.visits.values()].flatMap(({ line }) => line ?? []);
+  }
+
+  /** A queue that fails does not stop the others. */
+  @Job({ name: 'queues', everyMs: 250, watches: ['queue'] })
+  async run(stopping: AbortSignal): Promise<boolean> {
+    const running = await this.database.query<RunningQueue>({ name: 'running-queues', text: runningSql });
+    const saleIds = new Set(running.map(({ saleId }) => saleId));
+    for (const saleId of this.visits.keys()) if (!saleIds.has(saleId)) this.visits.delete(saleId);
+    this.dispatcher.busyQueues = [...this.visits.values()].filter(({ state }) => pauseMs[state] === 0).length;
+    const errors: unknown[] = [];
+    for (const queue of running)
+      if (!stopping.aborted) await this.visit(queue).catch((error: unknown) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
+    return running.length > 0;
+  }
+
+  private async visit(queue: RunningQueue): Promise<void> {
+    const { saleId, nowMs, fingerprint, stock, hasGrants } = queue;
+    const last = this.visits.get(saleId);
+    const isDue = last?.fingerprint !== fingerprint || nowMs >= last.nextRoundAtMs || hasGrants;
+    if (!isDue && nowMs < (last.line?.atMs ?? 0) + broadcastEveryMs) return;
+    const sale = await this.sales.find(saleId);
+    if (!sale) return;
+    await this.settings.refreshOldSwitches();
+    await this.prepare(queue, sale);
+
+    let { state = 'idle', nextRoundAtMs = 0 } = last ?? {};
+    if (isDue) {
+      if (hasGrants) await this.sender.resend(sale);
+      if (sale.copy && (queue.phase !== 'joining' || hasGrants)) state = await this.dispatcher.dispatch(saleId);
+      if (state === 'more') this.jobs.wake('queues');
+      const moments = [queue.drawAtMs, sale.opensAtMs, sale.closesAtMs].filter((atMs) => atMs > nowMs);
+      nextRoundAtMs = Math.min(nowMs + pauseMs[state], ...moments);
+    }
+    const isStuck = (state === 'stalled' || hasGrants) && last?.stock === stock;
+    const stuckSinceMs = isStuck ? (last.stuckSinceMs ?? nowMs) : null;
+    const line = await this.broadcast(sale, stuckSinceMs);
+    this.visits.set(saleId, { fingerprint, stock, state, nextRoundAtMs, stuckSinceMs, line });
+  }
+
+  /** Everything but the allocation itself. */
+  private async prepare(queue: RunningQueue, sale: QueueSale): Promise<void> {
+    if (queue.nowMs >= servedUntilMs(sale) + overAfterMs) {
+      if (!queue.hasGrants) await this.end(queue.saleId);
+      return;
+    }
+    if (queue.phase === 'joining') await this.draw.schedule(queue, sale);
+    if (queue.phase === 'drawing') this.jobs.wake('queue-draws');
+    if (!queue.isEnforced) await this.queues.enforce(sale);
+    if (queue.pricedVersion < sale.version) await this.prices.reprice(sale);
+  }
+
+  private end(saleId: string): Promise<void> {
+    return this.queues.change(saleId, async (_, queue) => {
+      queue.phase = 'over';
+    });
+  }
+
+  private async broadcast(sale: QueueSale, stuckSinceMs: number | null): Promise<WaitingLine | null> {
+    const line = await readProgress(this.database, sale, this.settings);
+    if (!line) return null;
+    line.stillSinceMs = stuckSinceMs !== null && line.atMs - stuckSinceMs > broadcastEveryMs ? stuckSinceMs : null;
+    this.publisher.publishStockUpdate({
+      source: this.source,
+      seq: this.seq++,
+      atMs: line.atMs,
+      lanes: [],
+      lines: [line],
+    });
+    return line;
+  }
+}
+
+/** A late payment can get a grant even after the queue is over. */
+const runningSql = `
+SELECT ${queueColumns}, stock, concat_ws(' ', version, (SELECT version FROM sale WHERE sale_id = q.sale_id), stock) AS fingerprint,
+  EXISTS (SELECT FROM queue_grant WHERE sale_id = q.sale_id OFFSET 0) AS "hasGrants"
+FROM queue q, LATERAL (
+  SELECT sum((allotment - held - sold - burned)::bigint * hashtext(item_id))::text AS stock FROM lane_item WHERE sale_id = q.sale_id) AS units
+WHERE sale_id = ANY (ARRAY(SELECT sale_id FROM queue WHERE phase <> 'over' UNION SELECT sale_id FROM queue_grant))`;

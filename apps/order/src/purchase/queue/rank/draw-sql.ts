@@ -1,0 +1,64 @@
+import type { Draw } from '@floodgate/contracts';
+import type { Transaction } from '@floodgate/platform';
+
+/** Long enough for the largest queue. */
+const wholeListMs = 300_000;
+/** Entries that get their rank in one transaction, during which nobody can join. */
+const entriesAtOnce = 5_000;
+
+/** The same result as `joinedDigest`, without loading the list into this process. */
+export async function digestOfList(tx: Transaction, saleId: string): Promise<string> {
+  const [row] = await tx.queryLong<{ digest: string }>(
+    `SELECT encode(sha256(convert_to(string_agg(pseudonym || E'\\n', '' ORDER BY pseudonym), 'UTF8')), 'hex') AS digest
+     FROM line_place WHERE sale_id = $1 AND in_draw`,
+    [saleId],
+    wholeListMs,
+  );
+  return row!.digest;
+}
+
+/** Records the draw and ranks its places by HMAC-SHA256(key, pseudonym). Returns false if another instance does that. */
+export async function rankPlaces(tx: Transaction, saleId: string, draw: Draw, key: string): Promise<boolean> {
+  const recorded = await tx.query(
+    `INSERT INTO sale_draw (sale_id, joined, digest, beacon) SELECT $1::text, $2, $3, $4
+     WHERE pg_try_advisory_xact_lock(hashtextextended('draw ' || $1, 0)) ON CONFLICT DO NOTHING RETURNING 1`,
+    [saleId, draw.joined, draw.digest, draw.beacon && JSON.stringify(draw.beacon)],
+  );
+  if (recorded.length === 0) return false;
+  await tx.query(`SET LOCAL work_mem = '128MB'; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off`);
+  await tx.queryLong(rankSql, [saleId, paddedKey(key, 0x5c), paddedKey(key, 0x36), draw.joined], wholeListMs);
+  return true;
+}
+
+/** Copies the drawn ranks to the next page of entries. Returns the `after` of the following page, or null at the end. */
+export async function rankEntries(tx: Transaction, saleId: string, after: number): Promise<number | null> {
+  await tx.query('SET LOCAL enable_bitmapscan = off');
+  const [page] = await tx.query<{ last: number; entries: number }>(
+    `WITH ranked AS (
+       UPDATE wish w SET (rank, line_number) = (
+         SELECT rank, coalesce(number, drawn_number) FROM line_place WHERE sale_id = w.sale_id AND pseudonym = w.pseudonym)
+       WHERE ctid = ANY (ARRAY(
+         SELECT ctid FROM wish WHERE sale_id = $1 AND number > $2 AND rank IS NULL AND pseudonym IS NOT NULL ORDER BY number LIMIT $3))
+       RETURNING number)
+     SELECT max(number) AS last, count(*) AS entries FROM ranked`,
+    [saleId, after, entriesAtOnce],
+  );
+  return page!.entries < entriesAtOnce ? null : page!.last;
+}
+
+/** Postgres has SHA-256 built in, but HMAC only as an extension. These are the two padded keys of RFC 2104. */
+const paddedKey = (keyHex: string, pad: number): Buffer =>
+  Buffer.from(Buffer.from(keyHex.padEnd(128, '0'), 'hex').map((byte) => byte ^ pad));
+
+const sixtyBits = (start: number): string =>
+  `('x' || substr(encode(ticket, 'hex'), ${start}, 15))::bit(60)::bigint::numeric`;
+
+/** `drawn_number` follows `drawnNumber`. The bits after the first 120 would change it with a probability below 2⁻⁹⁸. */
+const rankSql = `
+UPDATE line_place p SET rank = n.rank, drawn_number = n.number FROM (
+  SELECT sale_id, pseudonym, row_number() OVER (ORDER BY ticket) AS rank,
+    1 + div($4::int * (${sixtyBits(1)} * ${2n ** 60n} + ${sixtyBits(16)}), ${2n ** 120n}) AS number
+  FROM (SELECT sale_id, pseudonym, sha256($2::bytea || sha256($3::bytea || convert_to(pseudonym, 'UTF8'))) AS ticket
+    FROM line_place WHERE sale_id = $1 AND in_draw OFFSET 0) AS tickets
+  ORDER BY pseudonym OFFSET 0) AS n
+WHERE p.sale_id = n.sale_id AND p.pseudonym = n.pseudonym`;

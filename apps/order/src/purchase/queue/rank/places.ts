@@ -1,0 +1,113 @@
+import { queueEntriesMax } from '@floodgate/contracts';
+import { texts, type Transaction } from '@floodgate/platform';
+import type { Queue } from '../queue-row.js';
+
+/** A person's newest rank in a queue. */
+export interface Place {
+  readonly pseudonym: string;
+  readonly inDraw: boolean;
+  /** Null until the draw. */
+  rank: number | null;
+  /** The number that entry-token clients know: by arrival, or else from the draw. */
+  number: number | null;
+  readonly drawnNumber: number | null;
+  token: 'silent' | 'entered' | null;
+  hasEntry: boolean;
+}
+
+/** The pseudonyms under which a person may have a place, from `placePseudonymsOf`. A new place gets the last one. */
+export type Person = readonly string[];
+
+/** The places of some people, loaded and changed under the queue's lock. This is the only code that gives out ranks. */
+export class Places {
+  private readonly changed = new Set<Place>();
+
+  private constructor(
+    private readonly queue: Queue,
+    private readonly known: Map<string, Place>,
+  ) {}
+
+  static async load(tx: Transaction, queue: Queue, people: readonly Person[]): Promise<Places> {
+    if (people.length === 0) return new Places(queue, new Map());
+    const places = await tx.query<Place>({
+      name: 'places-read',
+      text: `SELECT p.pseudonym, p.in_draw AS "inDraw", p.rank, p.number, p.drawn_number AS "drawnNumber", p.token,
+          EXISTS (SELECT FROM wish WHERE pseudonym = p.pseudonym AND sale_id || '' = p.sale_id AND rid IS NULL OFFSET 0) AS "hasEntry"
+        FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS pseudonym OFFSET 0) AS wanted,
+          LATERAL (SELECT * FROM line_place WHERE sale_id = wanted.sale_id AND pseudonym = wanted.pseudonym OFFSET 0) AS p`,
+      values: [queue.saleId, texts(people.flat())],
+    });
+    return new Places(queue, new Map(places.map((place) => [place.pseudonym, place])));
+  }
+
+  find(person: Person): Place | undefined {
+    return person.map((pseudonym) => this.known.get(pseudonym)).find((place) => place !== undefined);
+  }
+
+  /** The person's place, unless its rank was used for an order or given up. */
+  unused(person: Person): Place | undefined {
+    const place = this.find(person);
+    if (!place) return undefined;
+    const awaitsDraw = place.inDraw && this.queue.phase !== 'ranked';
+    return place.hasEntry || place.token !== null || awaitsDraw ? place : undefined;
+  }
+
+  /** Returns the person's unused place, or else a new one: in the draw while that is open, and at the back afterwards. */
+  take(person: Person): Place | 'full' {
+    const { queue } = this;
+    const unused = this.unused(person);
+    if (unused) return unused;
+    if (queue.lastRank >= queueEntriesMax) return 'full';
+    const inDraw = queue.phase === 'joining';
+    const place = this.find(person) ?? newPlace(person.at(-1)!, inDraw);
+    queue.lastRank++;
+    if (inDraw) queue.joined++;
+    else place.rank = place.number = queue.lastRank;
+    this.known.set(place.pseudonym, place);
+    this.changed.add(place);
+    return place;
+  }
+
+  setEntry(place: Place, hasEntry: boolean): void {
+    place.hasEntry = hasEntry;
+    this.setToken(place, place.token !== null);
+  }
+
+  /** Says whether the rank belongs to an entry token. It stops doing so when it is used. */
+  setToken(place: Place, hasToken: boolean): void {
+    const state = place.hasEntry ? 'entered' : 'silent';
+    const token = hasToken ? state : null;
+    if (token === place.token) return;
+    this.queue.silent += Number(token === 'silent') - Number(place.token === 'silent');
+    this.queue.hasTokens = true;
+    place.token = token;
+    this.changed.add(place);
+  }
+
+  async save(tx: Transaction): Promise<void> {
+    if (this.changed.size === 0) return;
+    // The draw writes its ranks without the queue's lock, so a rank may have been added since the read.
+    await tx.query({
+      name: 'places-save',
+      text: `INSERT INTO line_place AS p (sale_id, pseudonym, in_draw, rank, number, token)
+        SELECT $1, * FROM json_to_recordset($2) AS n (pseudonym text, "inDraw" boolean, rank int, number int, token text)
+        ON CONFLICT (sale_id, pseudonym) DO UPDATE
+        SET rank = coalesce(excluded.rank, p.rank), number = excluded.number, token = excluded.token`,
+      values: [this.queue.saleId, JSON.stringify([...this.changed])],
+    });
+    this.changed.clear();
+  }
+}
+
+/** The number of a place in the waiting-line API, which is 0 before the draw. */
+export const lineNumberOf = ({ number, drawnNumber }: Place): number => number ?? drawnNumber ?? 0;
+
+const newPlace = (pseudonym: string, inDraw: boolean): Place => ({
+  pseudonym,
+  inDraw,
+  rank: null,
+  number: null,
+  drawnNumber: null,
+  token: null,
+  hasEntry: false,
+});

@@ -1,0 +1,176 @@
+import {
+  accept,
+  placePseudonymsOf,
+  type Block,
+  type ItemQuantity,
+  type MessageBody,
+  type Outcome,
+  type QueueEntryView,
+  type RequestOf,
+  type ResponseOf,
+  type View,
+} from '@floodgate/contracts';
+import { Publisher, RequestClient, RequestError } from '@floodgate/platform';
+import type { DirectAttempt, DirectResult } from '../purchase/queue/dispatch/direct-attempts.js';
+import { Dispatcher } from '../purchase/queue/dispatch/dispatcher.js';
+import { GrantSender } from '../purchase/queue/dispatch/grant-sender.js';
+import { LeaveQueue } from '../purchase/queue/entry/leave-queue.js';
+import { PutEntries, type EntryRequest } from '../purchase/queue/entry/put-entries.js';
+import { QueueEntryController } from '../purchase/queue/entry/queue-entry.controller.js';
+import { QueuePrices } from '../purchase/queue/entry/queue-prices.js';
+import { readQueue } from '../purchase/queue/queue-row.js';
+import { QueueSales, type QueueSale } from '../purchase/queue/queue-sales.js';
+import { QueueStore } from '../purchase/queue/queue.store.js';
+import { QueueDraw } from '../purchase/queue/rank/queue-draw.js';
+import { LineController } from '../purchase/queue/token-clients/line.controller.js';
+import { StockRecorder } from '../stock/stock-change/stock-recorder.js';
+import { accepted } from './accepted.js';
+import type { PurchaseFixture } from './purchase-fixture.js';
+
+/** Quantities by the position of the item in the sale: `[0, 2]` is two units of the second item. */
+export type Cart = readonly number[];
+
+export const itemsOf = (saleId: string, cart: Cart): ItemQuantity[] =>
+  cart.flatMap((quantity, index) => (quantity > 0 ? { itemId: `${saleId}-${index + 1}`, quantity } : []));
+
+/** Queues on Postgres alone. It stands in for promotion and seckill, and nothing is allocated until a test calls {@link settle}. */
+export class QueueFixture {
+  /** What the other services answer, by request. A missing one is down. */
+  readonly answers: Record<string, ((request: never) => unknown) | undefined> = {
+    'read-switches': () => ({ version: 0, values: {} }),
+    'list-blocks': ({ after }: RequestOf<'list-blocks'>) => ({ entries: this.blocks.slice(after), more: false }),
+    'get-published': () => ({ sale: null }),
+    'get-beacon-chain': () => ({ chain: { hash: 'ab', genesis_time: 0, period: 3 }, isOn: false }),
+    'enforce-queue': () => accept({ isDrained: true }),
+    'reserve-granted': (request: RequestOf<'reserve-granted'>) => this.reserve(request),
+  };
+  /** The sales whose grants do not reach Redis. */
+  readonly cutOff = new Set<string>();
+  private readonly blocks: Block[] = [];
+
+  constructor(private readonly at: PurchaseFixture) {
+    Object.assign(at.get(Publisher), { publishStockUpdate: () => {} });
+    Object.assign(at.get(RequestClient), {
+      request: async (name: string, request: never) => {
+        const answer = this.answers[name];
+        if (!answer) throw new RequestError('TIMEOUT', name);
+        return answer(request);
+      },
+    });
+  }
+
+  async sale(saleId: string): Promise<QueueSale> {
+    return (await this.at.get(QueueSales).find(saleId))!;
+  }
+
+  /** Puts an entry, and returns `ok` or the reason for the refusal. */
+  async put(saleId: string, accountId: string, cart: Cart = [1], more: Partial<EntryRequest> = {}): Promise<string> {
+    const request = {
+      accountId,
+      ipHash: '',
+      items: itemsOf(saleId, cart),
+      allowPartial: false,
+      isVerified: true,
+      ...more,
+    };
+    const result: Outcome<unknown> = await this.at.get(PutEntries).put(await this.sale(saleId), request);
+    return result.ok ? 'ok' : result.reason!;
+  }
+
+  async entry(saleId: string, accountId: string): Promise<QueueEntryView | null> {
+    const [found] = (await this.at.get(QueueEntryController).get({ saleId, accountIds: [accountId] })).all;
+    return found!.ok ? found!.value.entry : null;
+  }
+
+  leave(saleId: string, accountId: string): Promise<View.Schema<'QueueExit'>> {
+    return this.at.get(LeaveQueue).leave(saleId, accountId);
+  }
+
+  /** Joins with an entry token, and returns the number. */
+  async join(saleId: string, accountId: string): Promise<number> {
+    const people = [placePseudonymsOf(await this.sale(saleId), accountId)];
+    return accepted(await this.at.get(LineController).take({ saleId, saleVersion: 0, people })).places[0]!.number;
+  }
+
+  /** A direct reservation. A granted one becomes an order at the next {@link settle}. */
+  attempt(
+    saleId: string,
+    accountId: string,
+    cart: Cart = [1],
+    more: Partial<DirectAttempt> = {},
+  ): Promise<DirectResult> {
+    const { rid } = this.at.reservation(saleId);
+    const attempt = { rid, accountId, ipHash: '', items: itemsOf(saleId, cart), isReadmitted: false, ...more };
+    return this.at.get(Dispatcher).decide(saleId, attempt);
+  }
+
+  block(accountId: string, blocked = true): void {
+    this.blocks.push({ accountId, blocked, untilMs: null, version: this.blocks.length + 1 });
+  }
+
+  async change(saleId: string, change: Partial<MessageBody<'sale.changed'>>): Promise<void> {
+    const { version, state } = await this.sale(saleId);
+    await this.at.tx((tx) => this.at.sales.change(tx, { saleId, version: version + 1, state, ...change }));
+  }
+
+  restock(saleId: string, cart: Cart): Promise<void> {
+    return this.at.tx(async (tx) => {
+      for (const { itemId, quantity } of itemsOf(saleId, cart)) {
+        const { rid } = this.at.reservation(saleId);
+        const change = { saleId, rid, lane: 0, itemId, delta: quantity, accountId: 'operator', reason: 'restock' };
+        await this.at.get(StockRecorder).add(tx, change, 1);
+      }
+    });
+  }
+
+  /** Runs as much of the draw as is due. */
+  async draw(saleId: string): Promise<void> {
+    const draw = this.at.get(QueueDraw);
+    await draw.schedule((await readQueue(this.at.database, saleId))!, await this.sale(saleId));
+    await draw.run(new AbortController().signal);
+  }
+
+  /** Moves the opening to now, and draws. */
+  async open(saleId: string): Promise<void> {
+    await this.change(saleId, { opensAtMs: Date.now() });
+    await this.draw(saleId);
+  }
+
+  /** Does what the queue's job would, until every entry that can win has its order. */
+  async settle(saleId: string): Promise<void> {
+    const { at } = this;
+    const sale = await this.sale(saleId);
+    const queue = await readQueue(at.database, saleId);
+    if (queue && queue.pricedVersion < sale.version) await at.get(QueuePrices).reprice(sale);
+    const leased = await at.database.query('UPDATE queue_grant SET sent_at_ms = 0 WHERE sale_id = $1 RETURNING 1', [
+      saleId,
+    ]);
+    if (leased.length > 0) await at.get(GrantSender).resend(sale);
+    while ((await at.get(Dispatcher).dispatch(saleId)) === 'more');
+  }
+
+  /** Calls all entry-token clients, and ends their time to answer. */
+  endCalls(saleId: string): Promise<void> {
+    return this.at.get(QueueStore).change(saleId, async (_, queue) => {
+      const recalls = Object.fromEntries(Object.entries(queue.calls!.recalls).filter(([, untilMs]) => untilMs === 0));
+      queue.calls = { ...queue.calls!, counter: queue.lastRank, settledTo: queue.lastRank, open: [], recalls };
+    });
+  }
+
+  /** The accounts with an order that got units, oldest first. */
+  async winners(saleId: string): Promise<string[]> {
+    const sql = 'SELECT account_id AS id FROM orders WHERE sale_id = $1 AND pay_by IS NOT NULL ORDER BY number';
+    return (await this.at.database.query<{ id: string }>(sql, [saleId])).map(({ id }) => id);
+  }
+
+  private async reserve({
+    saleId,
+    lane,
+    grants,
+  }: RequestOf<'reserve-granted'>): Promise<ResponseOf<'reserve-granted'>> {
+    if (this.cutOff.has(saleId)) throw new RequestError('TIMEOUT', 'reserve-granted');
+    const reservations = grants.map((grant) => this.at.reservation(saleId, grant));
+    await this.at.place(saleId, reservations, lane);
+    return { results: reservations.map(({ number, reservedAtMs }) => ({ word: 'reserved', number, reservedAtMs })) };
+  }
+}
