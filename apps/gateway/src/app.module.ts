@@ -16,6 +16,7 @@ import { OrderModule } from './order/order.module.js';
 import { PagesModule } from './pages/pages.module.js';
 import { PartnerModule } from './partner/partner.module.js';
 import { PicturesModule } from './pictures/pictures.module.js';
+import { QueueModule } from './queue/queue.module.js';
 import { RaffleModule } from './raffle/raffle.module.js';
 import { ReminderModule } from './remind/reminder.module.js';
 import { ReservationModule } from './reservation/reservation.module.js';
@@ -40,6 +41,7 @@ import { SwitchesModule } from './switches/switches.module.js';
     PagesModule,
     PartnerModule,
     PicturesModule,
+    QueueModule,
     RaffleModule,
     ReminderModule,
     ReservationModule,

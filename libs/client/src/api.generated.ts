@@ -158,7 +158,7 @@ export interface components {
             /** @description Only for a raffle: until when it takes entries. */
             entriesCloseAt?: components["schemas"]["Timestamp"];
             queue?: components["schemas"]["QueueProgress"];
-            /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
+            /** @description Always 0. Clients of earlier releases wait this long before they ask for an entry token. */
             newcomersWaitMs: number;
             /** @description How long a page should wait before it reads the stock again. It grows with the crowd. Add up to half of it at random. */
             lookAgainMs?: number;
@@ -382,7 +382,7 @@ export interface components {
             code: string;
         };
         WishRequest: {
-            /** @description Send it if the buyer has one with a number in the waiting line. Then the buyer keeps that place even if Redis has lost the line. Any other token is ignored. */
+            /** @description Proves that the buyer has solved the sale's challenge, even if the token has expired. A token of another account or sale is ignored. */
             entryToken?: string;
             /** @description Without repeated items. All of them must come back together. */
             items: components["schemas"]["ReservationItemInput"][];
@@ -538,7 +538,7 @@ export interface components {
             allowPartial?: boolean;
             /** @description The most that the buyer agrees to pay. Defaults to the current total. */
             maxTotal?: components["schemas"]["MaxTotal"];
-            /** @description The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry. */
+            /** @description The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry. A retry can send the same solution until it expires. */
             solution?: unknown;
             /** @description To buy again, the `reservationId` of the previous entry. This keeps a retry or a late change from placing a second order. Not needed once that order has been cancelled or has expired. */
             after?: components["schemas"]["Id"];
@@ -594,15 +594,16 @@ export interface components {
             isDrawn: boolean;
             /** @description Waiting entries for all items. */
             waiting: number;
-            /** @description The items that entries are waiting for, or have won. */
-            items: {
-                itemId: components["schemas"]["Id"];
-                /** @description Entries that are waiting for this item. */
-                waiting: number;
-                /** @description The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet. */
-                servedUpToRank: number;
-            }[];
+            items: components["schemas"]["QueueDemand"];
         };
+        /** @description The items that entries are waiting for, or have won. */
+        QueueDemand: {
+            itemId: components["schemas"]["Id"];
+            /** @description Entries that are waiting for this item. */
+            waiting: number;
+            /** @description The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet. */
+            servedUpToRank: number;
+        }[];
         RaffleProblem: components["schemas"]["Problem"] & {
             /** @constant */
             code: "INVALID_TRANSITION";
@@ -3208,7 +3209,7 @@ export interface components {
             calling: boolean;
             items: components["schemas"]["LineStatus"][];
         };
-        /** @description A waiting line. `at`: when its counter was last read, usually less than a second ago. */
+        /** @description A waiting line. `at`: when its counter was last read, usually within the last two seconds. */
         LineStatus: {
             saleId: components["schemas"]["Id"];
             /** @enum {string} */
@@ -3222,8 +3223,9 @@ export interface components {
             counter: number;
             /** @description The last number that was given. */
             last: number;
-            /** @description Numbers that are not called yet; before the draw, accounts that have joined. */
+            /** @description Waiting entries, plus buyers who joined with an entry token and have not ordered yet. */
             waiting: number;
+            items?: components["schemas"]["QueueDemand"];
             /** @description How fast the counter moves. */
             perSecond: number;
             /** @description Since when nobody is called although the sale sells and buyers wait. Null: the counter moves. */
@@ -3283,7 +3285,9 @@ export interface components {
             undecidedMs: number;
             /** @description The waiting line. Null if the sale has none. */
             line: {
+                /** @description As in `LineStatus`. */
                 waiting: number;
+                items?: components["schemas"]["QueueDemand"];
                 /** @description Numbers up to this one are called. */
                 counter: number;
                 /** @description How fast the counter moves. */

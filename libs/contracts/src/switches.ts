@@ -17,12 +17,13 @@ export const switches = {
   'reservations.enabled': {
     type: 'boolean',
     default: true,
-    meaning: 'Off: every reservation is refused as UNAVAILABLE, replays too.',
+    meaning:
+      'Off: every reservation is refused as UNAVAILABLE, replays too. Queues accept entries, but allocate no units.',
   },
   'entry-tokens.enabled': {
     type: 'boolean',
     default: true,
-    meaning: 'Off: no entry tokens are given; those given before stay good.',
+    meaning: 'Off: no entry tokens are issued, and no queue entries are added or changed. Existing ones stay valid.',
   },
   'payments.enabled': {
     type: 'boolean',
@@ -155,7 +156,7 @@ export const switches = {
   'line.calling': {
     type: 'boolean',
     default: true,
-    meaning: 'Off: no further numbers of any waiting line are called; those called stay good.',
+    meaning: 'Off: queues allocate no units and call no more numbers. Entries keep their ranks.',
   },
   'line.reservations-per-second': {
     type: 'integer',
@@ -163,14 +164,14 @@ export const switches = {
     max: 1_000_000,
     default: 0,
     meaning:
-      'Reservations a second for which the waiting lines of all sales together call buyers. 0: as many as the platform carries, which it measures.',
+      'Limits how fast queues place orders and call entry-token numbers. 0: orders are placed as fast as possible, and numbers are called at the pace of the last rehearsal, or else 1,000 per second.',
   },
   'in-flight.reservations-max': {
     type: 'integer',
     min: 1,
     max: 100_000,
     default: 10_000,
-    meaning: 'Reservation and entry requests under way, per gateway.',
+    meaning: 'Reservations, queue entries and requests for entry tokens under way, per gateway.',
   },
   'in-flight.payments-max': {
     type: 'integer',

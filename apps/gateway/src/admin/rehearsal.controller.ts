@@ -36,6 +36,6 @@ export class RehearsalController {
   }: Call<'endRehearsal'>): Promise<OperationResult> {
     const ended = await this.services.request('end-rehearsal', { actor, saleId: path.id, reservationsPerSecond });
     if (!ended.ok) return ended;
-    return reservationsPerSecond === null ? ended : this.services.request('set-line-pace', { reservationsPerSecond });
+    return reservationsPerSecond === null ? ended : this.services.request('set-call-pace', { reservationsPerSecond });
   }
 }

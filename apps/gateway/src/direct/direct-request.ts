@@ -11,8 +11,6 @@ const anonymous: Actor = { accountId: '', roles: [] };
 export class DirectRequest implements IncomingCall {
   readonly id: string;
   readonly query = {};
-  /** Monotonic milliseconds. */
-  readonly arrivedMs: number;
   heldMs = 0;
   actor: Actor = anonymous;
   limited: Limited | null = null;
@@ -24,7 +22,6 @@ export class DirectRequest implements IncomingCall {
     readonly waitedMs: number,
   ) {
     this.id = requestId(raw);
-    this.arrivedMs = performance.now() - waitedMs;
   }
 
   get headers(): IncomingMessage['headers'] {

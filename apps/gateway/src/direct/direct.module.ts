@@ -5,12 +5,12 @@ import { LimitsModule } from '../limits/limits.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
 import { ResponseWriter } from './response-writer.js';
 import { DirectEndpoints } from './direct-endpoints.js';
-import { NewcomerRoute } from './newcomer-route.js';
+import { EntryTokenRoute } from './entry-token-route.js';
 
 /** Serves the most frequent requests without Fastify. */
 @Module({
   imports: [EntryModule, HttpModule, LimitsModule, SwitchesModule],
-  providers: [ResponseWriter, DirectEndpoints, NewcomerRoute],
-  exports: [ResponseWriter, DirectEndpoints, NewcomerRoute],
+  providers: [ResponseWriter, DirectEndpoints, EntryTokenRoute],
+  exports: [ResponseWriter, DirectEndpoints, EntryTokenRoute],
 })
 export class DirectModule {}

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** Requests that can wait: polls and pages, buyers who need a number, and attempts before the buyer's turn. */
-export type Patient = 'reads' | 'newcomers' | 'early';
+/** Requests that can wait: polls and pages, and buyers who need an entry token. */
+export type Patient = 'reads' | 'newcomers';
 
 /**
  * What a route has done with a request. `refused`: from memory, without reading it. `unusual`: the request was neither
@@ -20,8 +20,8 @@ export interface Arrival {
 export interface RushRoute {
   /** The sale in the path of a request. Null for requests to other routes. */
   saleIdOf(raw: IncomingMessage): string | null;
-  /** Null for a request that should be served soon. @param isBusy whether other requests wait */
-  patienceOf(arrival: Arrival, isBusy: boolean): Patient | null;
+  /** Null for a request that should be served soon. */
+  patienceOf(arrival: Arrival): Patient | null;
   /** @param waitedMs Infinity if the request is late, or too many others wait */
   serve(arrival: Arrival, waitedMs: number): Served;
 }

@@ -7,8 +7,6 @@ export const turnLimits = {
   perTurn: 48,
   /** A turn accepts a few connections at most, so turns are shorter while buyers connect. */
   perTurnWhileConnecting: 16,
-  /** In a crowd, hardly any turn is without a reservation. */
-  restsBelow: 12,
   /**
    * A request that waited longer is refused unread, unless it may be a replay. With a shorter limit more buyers retry,
    * which costs more CPU than their purchases.
@@ -16,30 +14,20 @@ export const turnLimits = {
   waitedMaxMs: 800,
   /** A request that would wait longer is refused at once. Less than `waitedMaxMs`, so that few wait only to be refused. */
   expectedWaitMaxMs: 600,
-  /** Called buyers may wait this much longer, because higher numbers could get their units after a refusal. A line allows for 2 s. */
+  /** Called buyers may wait this much longer, because higher numbers could get their units after a refusal. */
   firstExtraMs: 1_200,
   /**
    * Late requests handled for each one in time. With fewer, late requests wait longer for their refusal; with more,
    * less time is left for sales.
    */
   latePerServed: 4,
-  /**
-   * While waiting lines call buyers, the gateway sleeps this long after a turn. The buyers have waited for much longer,
-   * and the platform serves more of them.
-   */
-  gatherMs: 25,
   /** The memory limit in k8s/base allows for this many. */
   waitingMax: 10_000,
-  /** What waits patiently while reservations wait, or while the gateway sleeps between its turns. */
+  /** What waits patiently while reservations or queue entries wait. */
   patient: {
     /** Polls and pages, only while reservations wait. They take at most a fifth of the gateway's time, even if they ignore its pace. */
     reads: { perMs: 4, waitingMax: 2_000 },
-    /**
-     * Attempts before the buyer's turn. Machines make thousands of them per second, and most wait for the response before
-     * they try again. So late answers leave more time for sales.
-     */
-    early: { perMs: 1, waitingMax: 5_000 },
-    /** Buyers who come after the opening and need a number. They take about a tenth of the gateway's time. */
+    /** Buyers who need an entry token. They take about a tenth of the gateway's time. */
     newcomers: { perMs: 1.5, waitingMax: 1_500 },
   },
 } as const;

@@ -5,8 +5,6 @@ export interface TurnLimits<Kind extends string> {
   readonly perTurn: number;
   /** The same, if a client has connected since the last turn. */
   readonly perTurnWhileConnecting: number;
-  /** The process sleeps only after a turn that has served fewer requests than this, because more are coming otherwise. */
-  readonly restsBelow: number;
   /** A request that has waited longer is late, and is served with an infinite waiting time. */
   readonly waitedMaxMs: number;
   /** A request is late from the start if it would probably have to wait for longer than this. */
@@ -22,7 +20,7 @@ export interface TurnLimits<Kind extends string> {
 }
 
 export interface Patience {
-  /** While other requests wait, or this process sleeps between turns, this many are served per millisecond. */
+  /** While other requests wait, this many are served per millisecond. */
   readonly perMs: number;
   /** Further ones are served at once, with an infinite waiting time. */
   readonly waitingMax: number;
@@ -33,9 +31,6 @@ const passedMaxMs = 50;
 
 /** The speed of the queue is an average of about this many turns, so that one slow turn refuses no request. */
 const measuredTurns = 16;
-
-/** Shared memory that nobody changes: waiting for a change of it is a sleep. */
-const nothing = new Int32Array(new SharedArrayBuffer(4));
 
 interface Waiting<T> {
   readonly item: T;
@@ -60,15 +55,10 @@ export class TurnQueue<T, Kind extends string> {
   private connecting = false;
   private isScheduled = false;
 
-  /**
-   * @param serve must not throw. Returns false if it has only refused the request, which takes little time
-   * @param gatherMs how long to sleep after a turn, so that the next requests share one. Waking up for each of them
-   * costs more CPU, because other processes use the core's caches meanwhile. 0: no sleep
-   */
+  /** @param serve must not throw. Returns false if it has only refused the request, which takes little time */
   constructor(
     private readonly limits: TurnLimits<Kind>,
     private readonly serve: (item: T, waitedMs: number) => boolean,
-    private readonly gatherMs: () => number = () => 0,
   ) {
     for (const [kind, patience] of Object.entries(limits.patient) as [Kind, Patience][])
       this.patient.set(kind, new PatientLane(patience));
@@ -77,10 +67,6 @@ export class TurnQueue<T, Kind extends string> {
   /** Without the patient requests. */
   get waitingCount(): number {
     return this.inTimeCount + this.late.length;
-  }
-
-  get isBusy(): boolean {
-    return this.waitingCount > 0 || this.arePatientWaiting;
   }
 
   private get inTimeCount(): number {
@@ -133,11 +119,9 @@ export class TurnQueue<T, Kind extends string> {
     this.served = Math.min(this.inTimeCount, most);
     this.serveInTime(nowMs);
     const lateServed = this.serveLate(most * this.limits.latePerServed);
-    const isLimited = this.waitingCount > 0 || this.gatherMs() > 0;
+    const isLimited = this.waitingCount > 0;
     for (const lane of this.patient.values())
       for (let left = lane.due(turnMs, isLimited); left > 0; left--) this.serve(lane.waiting.shift()!, 0);
-    // While clients connect, turns are short: a turn accepts only a few of them.
-    if (this.served + lateServed < this.limits.restsBelow && !connecting) this.rest();
     this.isScheduled = this.served + lateServed > 0 || this.arePatientWaiting;
     if (this.isScheduled) setImmediate(() => this.next());
   }
@@ -150,15 +134,6 @@ export class TurnQueue<T, Kind extends string> {
   private measure(turnMs: number): void {
     if (!this.hadBacklog) this.msPerRequest = 0;
     else this.msPerRequest += (turnMs / this.served - this.msPerRequest) / measuredTurns;
-  }
-
-  /** Sleeps once everything that this turn has to send is sent, unless further requests wait already. */
-  private rest(): void {
-    const gatherMs = this.gatherMs();
-    if (gatherMs === 0) return;
-    setImmediate(() => {
-      if (this.waitingCount === 0) Atomics.wait(nothing, 0, 0, gatherMs);
-    });
   }
 
   private serveInTime(nowMs: number): void {

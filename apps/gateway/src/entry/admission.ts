@@ -21,11 +21,9 @@ import { bearerToken, claimedAccount, type Identity } from '../identity/jwt.js';
 import { InFlight } from '../limits/in-flight.js';
 import { limitedRoute } from '../limits/request-class.js';
 import { RequestLimits } from '../limits/request-limits.js';
-import { Turns } from './waiting-line/turns.js';
 import type { OperationRoute } from '../openapi/operation.decorator.js';
 import { document, type Operation } from '../openapi/openapi-document.js';
 import { compileRequest } from '../openapi/request-validator.js';
-import { isRefusal } from '../services.js';
 import { Switches } from '../switches/switches.js';
 
 /**
@@ -53,10 +51,7 @@ export class EarlyRefusal {
   private readonly refusals = new Map<string, Refusal | null>();
   private refusalsSinceMs = 0;
 
-  constructor(
-    private readonly sales: Sales,
-    private readonly turns: Turns,
-  ) {}
+  constructor(private readonly sales: Sales) {}
 
   /**
    * @param otherwise the refusal to return if the sale itself gives no reason for one
@@ -73,28 +68,8 @@ export class EarlyRefusal {
       }
       this.refusals.set(saleId, (refusal = this.sales.refusalForAll(saleId)));
     }
-    refusal ??= this.turns.refusalUnread(saleId, authorization) ?? otherwise;
+    refusal ??= otherwise;
     return refusal && !this.wasAdmitted(saleId, authorization) ? refusal : null;
-  }
-
-  /**
-   * Whether the account's number in the waiting line is not called yet, as far as the header shows.
-   * @param isBusy whether other requests wait. Only then is an unknown number computed, because that takes time, which
-   * is lost if the buyer is called
-   */
-  isBeforeTurn(saleId: string, authorization: string | undefined, isBusy: boolean): boolean {
-    if (authorization === undefined) return false;
-    const isEarly =
-      this.turns.refusalUnread(saleId, authorization) !== null || (isBusy && this.isBeforeDrawn(saleId, authorization));
-    return isEarly && !this.wasAdmitted(saleId, authorization);
-  }
-
-  private isBeforeDrawn(saleId: string, authorization: string): boolean {
-    if (!this.turns.isDrawn(saleId) || authorization.length > rememberedCharactersMax) return false;
-    const sale = this.sales.catalogue.get(saleId);
-    const token = bearerToken(authorization);
-    const account = token === null ? null : claimedAccount(token);
-    return !!sale && account !== null && !isRefusal(sale) && this.turns.isBeforeDrawn(sale, account, authorization);
   }
 
   /** Whether the account that the request claims was admitted in its sale. Only such an account can get a replay. */
@@ -125,6 +100,7 @@ const switchOf: Partial<Record<string, SwitchName>> = {
   createReservation: 'reservations.enabled',
   createEntryToken: 'entry-tokens.enabled',
   createChallenge: 'entry-tokens.enabled',
+  putQueueEntry: 'entry-tokens.enabled',
   startPayment: 'payments.enabled',
   streamReservation: 'streams.enabled',
 };

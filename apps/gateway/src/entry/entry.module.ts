@@ -2,7 +2,6 @@ import { BlockList } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { FiguresModule } from '../figures/figures.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
@@ -30,16 +29,14 @@ import { MailLoginController } from './mail-login/mail-login.controller.js';
 import { StaffLoginController } from './mail-login/staff-login.controller.js';
 import { RefusalReport } from './refusal-report.js';
 import { SessionBuyers } from './session-buyers.js';
-import { Newcomers } from './waiting-line/newcomers.js';
 import { PublicWaitingLines } from './waiting-line/public-waiting-lines.js';
 import { Turns } from './waiting-line/turns.js';
 import { WaitingLineClient } from './waiting-line/waiting-line.client.js';
 import { WaitingLineController } from './waiting-line/waiting-line.controller.js';
-import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-line-reporter.js';
 
 /** What a buyer passes before a reservation: login, challenge, audience, block list and waiting line. */
 @Module({
-  imports: [FiguresModule, IdentityModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
+  imports: [IdentityModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
   controllers: [
     AudienceController,
     ChallengeController,
@@ -62,15 +59,12 @@ import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-lin
     LoginFlow,
     LoginLimits,
     LoginPuzzles,
-    Newcomers,
     PublicWaitingLines,
     RefusalReport,
     SessionBuyers,
     SolutionCheck,
     Turns,
     WaitingLineClient,
-    WaitingLineLoad,
-    WaitingLineReporter,
     WrongCodes,
     {
       provide: EntryTokens,
@@ -98,11 +92,10 @@ import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-lin
     EntryTokens,
     Gates,
     IssueEntryToken,
-    Newcomers,
     PublicWaitingLines,
     RefusalReport,
+    SolutionCheck,
     Turns,
-    WaitingLineClient,
   ],
 })
 export class EntryModule {}

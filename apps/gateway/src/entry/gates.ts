@@ -88,11 +88,6 @@ export class Gates {
     return exceeded ? overLimit(exceeded) : clear;
   }
 
-  /** Remembers the number of an account that came before its turn, so that its next early attempts are refused at once. */
-  cameEarly({ saleId }: SaleDocument, authorization: string | undefined, { extra }: Refusal): void {
-    if (typeof extra?.['number'] === 'number') this.turns.remember(saleId, authorization, extra['number']);
-  }
-
   /** Reports attempts with a forged entry token as abuse. */
   refused({ saleId }: SaleDocument, accountId: string, gate: Gate): void {
     if (gate === 'entry-token-forged') this.report.noteAbuse(saleId, accountId);

@@ -7,9 +7,8 @@ import { Sales } from '../sale-cache/sales.js';
 import type { OperationResult, DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SolutionCheck } from './challenge/solution-check.js';
-import { entryTokenLifeMs } from './entry-token.js';
+import { entryTokenLifeMs, EntryTokens } from './entry-token.js';
 import { WaitingLineClient } from './waiting-line/waiting-line.client.js';
-import { Turns } from './waiting-line/turns.js';
 
 /** Gives buyers the token that a reservation needs, with a number in the waiting line if they must wait. */
 @Injectable()
@@ -17,17 +16,17 @@ export class IssueEntryToken {
   constructor(
     private readonly sales: Sales,
     private readonly refresher: SaleCacheRefresher,
-    private readonly turns: Turns,
+    private readonly entryTokens: EntryTokens,
     private readonly solutions: SolutionCheck,
     private readonly waitingLine: WaitingLineClient,
   ) {}
 
   /**
-   * All buyers request an entry token at the same time, so the gateway makes it from data in memory. It asks seckill
+   * All buyers request an entry token at the same time, so the gateway makes it from data in memory. It asks other services
    * only for sales with challenges or a waiting line, in batches.
    */
   async issue(call: DirectCall<'createEntryToken'>): Promise<OperationResult> {
-    const { path, actor, body, request } = call;
+    const { path, actor, body } = call;
     const saleId = path.saleId;
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
     if (isRefusal(document)) return document;
@@ -47,12 +46,17 @@ export class IssueEntryToken {
       (joinsEarly ? null : closed) ??
       (document.challenge === 'none'
         ? null
-        : await this.solutions.refusal(body?.solution, saleId, actor.accountId, nowMs));
+        : await this.solutions.refusalInSale(body?.solution, document, actor.accountId, nowMs));
     if (refusal) return refusal;
     if (joinsEarly || (isRace && this.waitingLine.mustWait(saleId, joins)))
-      return this.giveNumber(document, actor.accountId, request.headers.authorization, nowMs);
+      return this.giveNumber(document, actor.accountId, nowMs);
     const expiresMs = Math.min(nowMs + entryTokenLifeMs, document.closesAtMs);
-    const token = this.turns.issue(document, actor.accountId, expiresMs, null);
+    const token = this.entryTokens.issue({
+      saleId,
+      accountId: actor.accountId,
+      notBeforeMs: document.opensAtMs,
+      expiresMs,
+    });
     return { ok: true, value: { token, expiresAt: isoTime(expiresMs), line: null, now: this.now() } };
   }
 
@@ -60,18 +64,21 @@ export class IssueEntryToken {
    * Gives the account a number in the waiting line. The token is valid for the whole wait: its number says when the
    * account may reserve.
    */
-  private async giveNumber(
-    document: SaleDocument,
-    accountId: string,
-    authorization: string | undefined,
-    nowMs: number,
-  ): Promise<OperationResult> {
+  private async giveNumber(document: SaleDocument, accountId: string, nowMs: number): Promise<OperationResult> {
     const place = await this.waitingLine.join(document, accountId);
     if (isRefusal(place)) return place;
-    const { number, pseudonym } = place;
-    this.turns.remember(document.saleId, authorization, number);
-    const token = this.turns.issue(document, accountId, document.closesAtMs, { ...place, joinedAtMs: nowMs });
-    const waitingLine = { number: number || null, pseudonym, drawAt: isoTime(this.waitingLine.drawAtMs(document)) };
+    const { number, pseudonym, drawAtMs } = place;
+    const { saleId, opensAtMs: notBeforeMs, closesAtMs: expiresMs } = document;
+    const token = this.entryTokens.issue({
+      saleId,
+      accountId,
+      notBeforeMs,
+      expiresMs,
+      number,
+      pseudonym,
+      joinedAtMs: nowMs,
+    });
+    const waitingLine = { number: number || null, pseudonym, drawAt: isoTime(drawAtMs) };
     return { ok: true, value: { token, expiresAt: isoTime(document.closesAtMs), line: waitingLine, now: this.now() } };
   }
 

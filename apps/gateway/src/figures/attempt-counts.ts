@@ -73,12 +73,12 @@ export class AttemptCounts {
     this.watched.set(saleId, this.now() + watchedMs);
   }
 
-  /** What seckill should learn. @param isDue whether the gateway reports anyway. @returns null if there is nothing to report */
-  nextReport(isDue: boolean): AttemptReport | null {
+  /** What seckill should learn. @returns null if there is nothing to report */
+  nextReport(): AttemptReport | null {
     for (const [saleId, untilMs] of this.watched) if (untilMs < this.now()) this.watched.delete(saleId);
     const agoMs = this.now() - this.reportedMs;
     const isOld = (this.sales.size > 0 && agoMs >= repeatMs) || (this.watched.size > 0 && agoMs >= requestTimeoutMs);
-    if (!isDue && !this.isNew && !isOld) return null;
+    if (!this.isNew && !isOld) return null;
     const report = {
       sales: [...this.sales.keys()].map((saleId) => this.sumOf(saleId)),
       watched: [...this.watched.keys()],

@@ -13,7 +13,13 @@ import type { Operation } from '../openapi/openapi-document.js';
 import { bearerToken } from './jwt.js';
 
 /** The only operations that a virtual buyer may call. */
-const forVirtualBuyers: ReadonlySet<string> = new Set(['createEntryToken', 'createReservation']);
+const forVirtualBuyers: ReadonlySet<string> = new Set([
+  'createEntryToken',
+  'createReservation',
+  'putQueueEntry',
+  'getQueueEntry',
+  'leaveQueue',
+]);
 
 /** Recognises the virtual buyers of a rehearsal. */
 @Injectable()

@@ -4,24 +4,12 @@ import { rememberedCharactersMax } from '../http/readable-request.js';
 
 /** The rate that is assumed before the first reservation was decided. */
 const perSecondFirst = 500;
-/** Short, because the pace of the waiting lines follows these figures. */
 const periodMs = 250;
 /** Reservations are decided in batches, so a single period says little about their rate. */
 const ratePeriods = 4;
 
 /** Number of remembered clients that were refused. quick-lru keeps up to twice as many. */
 const clientsMax = 10_000;
-
-/** The reservations that a gateway has decided lately, and the number of buyers who still wait for it. */
-export interface Served {
-  judged: number;
-  waitedMs: number;
-  /** Buyers who wait in this gateway, or will retry in this second or the next (`soon`). */
-  waiting: number;
-  soon: number;
-  /** Refused buyers who will retry later. */
-  away: number;
-}
 
 /** Measures how fast this gateway's reservations are decided, so that a refusal can say when a retry can succeed. */
 @Injectable()
@@ -36,15 +24,13 @@ export class Backlog {
   private readonly away = new Map<number, number>();
   /** When each refused client may retry. */
   private readonly due = new QuickLRU<string, number>({ maxSize: clientsMax });
-  private period = { startedMs: -Infinity, judged: 0, waitedMs: 0 };
+  private period = { startedMs: -Infinity, judged: 0 };
   private perSecond = 0;
-  private waitedMs = 0;
 
-  /** Counts a decided reservation. @param waitedMs time since its arrival */
-  decided(waitedMs: number): void {
+  /** Counts a decided reservation, or a stored queue entry. */
+  decided(): void {
     this.turn();
     this.period.judged++;
-    this.period.waitedMs += waitedMs;
   }
 
   /**
@@ -71,29 +57,16 @@ export class Backlog {
     return this.countAway() > 0;
   }
 
-  /** The rate of the last second, and the wait in the last period. */
-  read(): Served {
-    this.turn();
-    const soon = this.countAway(1);
-    return {
-      judged: this.perSecond,
-      waitedMs: this.waitedMs,
-      waiting: this.waitingHere() + soon,
-      soon,
-      away: this.countAway() - soon,
-    };
-  }
-
   private waiting(): number {
     return this.waitingHere() + this.countAway();
   }
 
-  private countAway(withinSeconds = Infinity): number {
+  private countAway(): number {
     const now = Math.floor(this.now() / 1_000);
     let count = 0;
     for (const [second, buyers] of this.away) {
       if (second < now) this.away.delete(second);
-      else if (second <= now + withinSeconds) count += buyers;
+      else count += buyers;
     }
     return count;
   }
@@ -103,10 +76,9 @@ export class Backlog {
     const nowMs = this.now();
     const seconds = (nowMs - this.period.startedMs) / 1_000;
     if (seconds < periodMs / 1_000) return;
-    const { judged, waitedMs } = this.period;
-    this.waitedMs = judged === 0 ? 0 : waitedMs / judged;
+    const { judged } = this.period;
     const isKnown = this.perSecond > 0 && seconds < (this.retryMs.max * 1.5) / 1_000;
     this.perSecond = isKnown ? this.perSecond + (judged / seconds - this.perSecond) / ratePeriods : judged / seconds;
-    this.period = { startedMs: nowMs, judged: 0, waitedMs: 0 };
+    this.period = { startedMs: nowMs, judged: 0 };
   }
 }

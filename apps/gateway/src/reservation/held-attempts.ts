@@ -25,12 +25,12 @@ export class HeldAttempts {
     const refused = { result: { word: 'waits' }, heldMs: 0 } as const;
     if (this.holders.has(holder)) return refused;
     let result = await send(true);
-    if (result?.word !== 'waits' || this.holders.has(holder)) return { ...refused, ...(result && { result }) };
+    if (result?.word !== 'waits' || this.holders.has(holder)) return result ? { result, heldMs: 0 } : refused;
     this.holders.add(holder);
     const sinceMs = this.now();
     try {
       while (result?.word === 'waits' && this.now() - sinceMs < heldMaxMs) {
-        await this.wait(result.waitMs ?? 0);
+        await this.wait(Math.min(result.waitMs ?? 0, sinceMs + heldMaxMs - this.now()));
         result = await send(false);
       }
       return { result: result ?? refused.result, heldMs: this.now() - sinceMs };

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { AttemptCounts } from '../figures/attempt-counts.js';
 import { DirectEndpoints } from '../direct/direct-endpoints.js';
 import { DirectRequest } from '../direct/direct-request.js';
-import type { Arrival, Patient, RushRoute, Served } from '../direct/rush-route.js';
+import type { Arrival, RushRoute, Served } from '../direct/rush-route.js';
 import { EarlyRefusal } from '../entry/admission.js';
 import { rawHeader, requestId, unreadableStatus } from '../http/readable-request.js';
 import { Switches } from '../switches/switches.js';
@@ -28,9 +28,9 @@ export class ReservationRoute implements RushRoute {
     const { backlog } = endpoints.responses;
     this.reserve = endpoints.of(
       reservations,
-      async (call, request) => {
+      async (call) => {
         const response = await reserveItems.reserve(call);
-        if (response.ok) backlog.decided(performance.now() - request.arrivedMs - request.heldMs);
+        if (response.ok) backlog.decided();
         return response;
       },
       ({ params }, response) => attempts.count(params['saleId']!, response.ok ? null : response),
@@ -46,8 +46,8 @@ export class ReservationRoute implements RushRoute {
     return reservations.saleIdOf(raw);
   }
 
-  patienceOf({ raw, saleId }: Arrival, isBusy: boolean): Patient | null {
-    return this.early.isBeforeTurn(saleId, rawHeader(raw.rawHeaders, 'authorization'), isBusy) ? 'early' : null;
+  patienceOf(): null {
+    return null;
   }
 
   serve({ raw, response, saleId }: Arrival, waitedMs: number): Served {

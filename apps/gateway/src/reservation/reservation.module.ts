@@ -8,21 +8,17 @@ import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
 import { AttemptSender } from './attempt-sender.js';
-import { LineNumbers } from './line-numbers.js';
 import { ReservationController } from './reservation.controller.js';
 import { ReservationRoute } from './reservation-route.js';
 import { Receipts, ReserveItems } from './reserve-items.js';
 import { SeckillClient } from './seckill.client.js';
-import { WaitlistEntryController } from './waitlist-entry.controller.js';
-import { WaitlistController } from './waitlist.controller.js';
 
-/** Reservations and the waitlist. */
+/** Direct reservations. */
 @Module({
   imports: [DirectModule, EntryModule, FiguresModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
-  controllers: [ReservationController, WaitlistController, WaitlistEntryController],
+  controllers: [ReservationController],
   providers: [
     AttemptSender,
-    LineNumbers,
     ReservationRoute,
     ReserveItems,
     SeckillClient,

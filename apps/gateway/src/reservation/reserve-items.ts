@@ -115,13 +115,12 @@ export class ReserveItems {
     const refusedHere = this.refusalHere(document, call, checked);
     if (refusedHere) {
       this.gates.refused(document, accountId, checked.gate);
-      this.gates.cameEarly(document, call.request.headers.authorization, refusedHere);
       return refusedHere;
     }
     const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
     const attempt = this.attemptOf(document, call, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid });
-    const result = await this.sender.send(document, call, attempt, checked.gate === 'clear');
+    const result = await this.sender.send(document, call, attempt);
     if (isRefusal(result)) return result;
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
     return this.respond(document, attempt, { ...result, verdict });

@@ -24,10 +24,6 @@ export const batching = {
   paceMs: 8,
   /** The same on a busy machine, where a batch takes long. */
   paceSlowMs: 40,
-  /**
-   * The same for buyers who have waited in line: they do not notice the delay, and the platform serves more of them.
-   */
-  paceFromWaitingLineMs: 120,
   attemptsPerEarlyBatch: 128,
   attemptsPerBatchMax: 256,
   /** More than a lane decides in 0.1 s. Further attempts would only wait to be refused. */
@@ -53,17 +49,10 @@ interface Sent {
   sinceMs: number;
 }
 
-/** The attempts of one lane. */
-interface LaneTraffic {
-  batcher: Batcher<Sent, AttemptResult>;
-  /** Shortest time between two batches; the latest attempt sets it. */
-  paceMs: number;
-}
-
 /** Sends reservation attempts to seckill: the first of a lane at once, later ones in batches. */
 @Injectable()
 export class SeckillClient {
-  private readonly lanes = new Map<string, LaneTraffic>();
+  private readonly lanes = new Map<string, Batcher<Sent, AttemptResult>>();
   /** Time until the last batch was answered. */
   private tookMs = 0;
 
@@ -76,7 +65,7 @@ export class SeckillClient {
 
   /** Attempts that are not sent yet. */
   get waitingCount(): number {
-    return [...this.lanes.values()].reduce((sum, { batcher }) => sum + batcher.waitingCount, 0);
+    return [...this.lanes.values()].reduce((sum, batcher) => sum + batcher.waitingCount, 0);
   }
 
   /**
@@ -91,37 +80,32 @@ export class SeckillClient {
     attempt: Attempt,
     { waitedMs = 0, fromWaitingLine = false } = {},
   ): Promise<AttemptResult> {
-    const traffic = this.trafficOf(saleId, lane);
-    if (traffic.batcher.waitingCount >= batching.attemptsWaitingMax) return Promise.resolve({ word: 'overloaded' });
-    traffic.paceMs = fromWaitingLine ? batching.paceFromWaitingLineMs : this.paceMs;
+    const batcher = this.batcherOf(saleId, lane);
+    if (batcher.waitingCount >= batching.attemptsWaitingMax) return Promise.resolve({ word: 'overloaded' });
     const countedMs = fromWaitingLine ? waitedMs - turnLimits.firstExtraMs : waitedMs;
     // Sending never rejects, so the attempt has waited too long: seckill is slow or does not answer.
-    return traffic.batcher
+    return batcher
       .request({ attempt, requestId: currentWork()?.requestId, sinceMs: performance.now() - waitedMs }, countedMs)
       .catch(() => ({ word: 'overloaded' }));
   }
 
-  private trafficOf(saleId: string, lane: number): LaneTraffic {
+  private batcherOf(saleId: string, lane: number): Batcher<Sent, AttemptResult> {
     const key = `${saleId}:${lane}`;
-    let traffic = this.lanes.get(key);
-    if (!traffic) {
+    let batcher = this.lanes.get(key);
+    if (!batcher) {
       if (this.lanes.size >= lanesMax) this.lanes.clear(); // Attempts under way still get their results.
-      const created: LaneTraffic = {
-        paceMs: batching.paceMs,
-        batcher: new Batcher((batch) => this.send(saleId, lane, batch), {
-          sizeMax: batching.attemptsPerBatchMax,
-          sizeEarly: batching.attemptsPerEarlyBatch,
-          batchesInFlightMax: batching.batchesInFlightMax,
-          waitMaxMs: batching.waitingMaxMs,
-          gathers: true,
-          name: 'vector of attempts',
-          paceMs: () => created.paceMs,
-        }),
-      };
-      traffic = created;
-      this.lanes.set(key, traffic);
+      batcher = new Batcher((batch) => this.send(saleId, lane, batch), {
+        sizeMax: batching.attemptsPerBatchMax,
+        sizeEarly: batching.attemptsPerEarlyBatch,
+        batchesInFlightMax: batching.batchesInFlightMax,
+        waitMaxMs: batching.waitingMaxMs,
+        gathers: true,
+        name: 'vector of attempts',
+        paceMs: () => this.paceMs,
+      });
+      this.lanes.set(key, batcher);
     }
-    return traffic;
+    return batcher;
   }
 
   /** A batch that takes long shows that the machine is busy. Fewer and larger batches then need less of its CPU. */

@@ -22,6 +22,7 @@ const pollMs = 500;
 export class SaleCacheRefresher implements OnApplicationBootstrap {
   private requesting: Promise<void> | null = null;
   private readonly refreshing = new Map<string, Promise<boolean>>();
+  private hasListedQueues = false;
   private stopped = false;
 
   constructor(
@@ -39,6 +40,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     void this.closeGap();
     repeat(this.shutdown, 'listing', () => this.list());
     repeat(this.shutdown, 'silent board', () => this.refreshIfSilent());
+    repeat(this.shutdown, 'queues', () => this.listQueues());
   }
 
   /** Requests the whole stock update, one request at a time, until no broadcast is missing. */
@@ -81,10 +83,23 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     }
   }
 
-  /** Only the broker carries broadcasts. Without it, sale cache, clock and waiting lines come from these requests. */
+  /** Only the broker carries broadcasts. Without it, sale cache, clock and waiting lines come from requests. */
+  private get mustPoll(): boolean {
+    return performance.now() - this.saleCache.heardAtMs > silentMs && this.services.hasFallback;
+  }
+
   private async refreshIfSilent(): Promise<{ pauseMs: number }> {
-    const isSilent = performance.now() - this.saleCache.heardAtMs > silentMs;
-    if (isSilent && !this.requesting && this.services.hasFallback) await this.fetchAll();
+    if (this.mustPoll && !this.requesting) await this.fetchAll();
+    return { pauseMs: pollMs };
+  }
+
+  /** The gateway sells without waiting for this: Redis enforces a queue, whether or not the gateway knows of it. */
+  private async listQueues(): Promise<{ pauseMs: number }> {
+    if (this.mustPoll || !this.hasListedQueues) {
+      const response = await this.services.request('list-queues', {});
+      this.hasListedQueues = !isRefusal(response);
+      if (!isRefusal(response)) this.waitingLines.apply(response.lines);
+    }
     return { pauseMs: pollMs };
   }
 
@@ -93,9 +108,6 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     const gaps = this.saleCache.gapCount;
     const response = await this.services.request('get-board', { saleIds: null, known: this.saleCache.known() });
     if (isRefusal(response) || !hasClock(response)) return false;
-    // The waiting lines come first, because `applyWhole` sets the clock and so makes a new gateway ready. A ready
-    // gateway that does not know a line would let new buyers in ahead of it.
-    this.waitingLines.apply(response.lines ?? []);
     this.saleCache.applyWhole(response, gaps);
     return true;
   }

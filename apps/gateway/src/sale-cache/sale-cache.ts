@@ -36,9 +36,9 @@ export class SaleCache {
 
   /**
    * Sets the clock, except before the whole stock update was received for the first time. Without the clock, a gateway serves
-   * nobody: it would refuse buyers whose waiting line it does not know yet.
+   * nobody: it does not know the lanes of all sales yet.
    */
-  see(atMs: number): void {
+  private see(atMs: number): void {
     if (this.gapsClosed > 0) this.clock.see(atMs);
   }
 

@@ -6,7 +6,7 @@ import type { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
 import { SaleCatalogue } from './sale-catalogue.js';
 import { nextUnits, nextUnitsOf, soldOut } from './next-units.js';
-import { ended, refusalIfClosed } from './sale-window.js';
+import { ended, refusalIfClosed, refusalOutsideWindow } from './sale-window.js';
 
 /**
  * The gateway's clock is an estimate. This close to the opening or the end, only Redis knows whether the sale is open.
@@ -51,6 +51,14 @@ export class Sales {
     const item = document.items.find(({ itemId }) => itemId === empty.itemId);
     const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
     return soldOut('item-sold-out', { itemId: empty.itemId, remaining: 0, mayReturn, nextUnitsAt });
+  }
+
+  /** A race takes queue entries until it ends: before the opening, and while it is paused or sold out. */
+  refusalForQueue(document: SaleDocument): Refusal | null {
+    if (document.archived) return ended();
+    if (isRaffle(document)) return onlyByDraw();
+    const closed = refusalOutsideWindow(document, this.saleCache.lanesOf(document.saleId), this.clock.nowOrLocalMs());
+    return closed?.code === 'SALE_ENDED' ? closed : null;
   }
 
   /** Buyers may join the waitlist for units that come back only while they cannot buy them. Null: they may. */

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import {
   drawKey,
@@ -11,9 +12,10 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 
-/** A line that seckill has not named for this long is over. */
+/** A line that has not been broadcast for this long is over. */
 const keptMs = 3_600_000;
-const longSeconds = 30;
+/** A line that was read this much later is newer whatever its version, which falls when Postgres is restored from a backup. */
+const surelyNewerMs = 5_000;
 /** A guess: this long before or after an opening, half of its buyers have their page open. */
 const halfLeaveMs = 600_000;
 
@@ -23,7 +25,7 @@ export interface DrawView extends Draw {
   seed: string;
 }
 
-/** The waiting lines of all sales, from seckill's broadcasts. */
+/** The state of each sale's queue, from the order service's broadcasts. */
 @Injectable()
 export class WaitingLines {
   private readonly known = new Map<string, WaitingLine>();
@@ -32,17 +34,11 @@ export class WaitingLines {
   apply(waitingLines: readonly WaitingLine[]): void {
     for (const waitingLine of waitingLines) {
       const known = this.known.get(waitingLine.saleId);
-      if (known && known.version > waitingLine.version) continue;
-      // A draw never changes, even if Redis has lost it. The known object is kept, so that its key is computed only
-      // once.
-      waitingLine.draw = known?.draw ?? waitingLine.draw;
+      if (known && !replaces(waitingLine, known)) continue;
+      // The known object is kept, so that the draw's key is computed only once.
+      if (known && isDeepStrictEqual(known.draw, waitingLine.draw)) waitingLine.draw = known.draw;
       this.known.set(waitingLine.saleId, waitingLine);
     }
-  }
-
-  /** Whether any line calls buyers at the moment. */
-  get areCalling(): boolean {
-    return this.known.values().some(isCalling);
   }
 
   /** Whether the line of this sale calls buyers at the moment. */
@@ -51,33 +47,12 @@ export class WaitingLines {
     return waitingLine !== undefined && isCalling(waitingLine);
   }
 
-  /** How many buyers wait in lines that are longer than half a minute. */
-  get waitingLong(): number {
-    let count = 0;
-    for (const waitingLine of this.known.values()) {
-      const waiting = waitingLine.last - waitingLine.counter;
-      if (isCalling(waitingLine) && waiting > longSeconds * waitingLine.perSecond) count += waiting;
-    }
-    return count;
-  }
-
-  /** Whether any line has its draw within this time. */
-  drawsWithin(ms: number): boolean {
-    return this.known.values().some(({ atMs, drawAtMs }) => atMs < drawAtMs && drawAtMs - atMs <= ms);
-  }
-
   /** An estimate of the open pages of all buyers who have joined a line. */
   get openPages(): number {
     let pages = 0;
     for (const { joined, last, atMs, opensAtMs, closesAtMs } of this.known.values())
       if (atMs < closesAtMs) pages += Math.max(joined, last) / 2 ** (Math.abs(atMs - opensAtMs) / halfLeaveMs);
     return pages;
-  }
-
-  /** Whether the sale has a line and is open. */
-  isOpen(saleId: string): boolean {
-    const waitingLine = this.known.get(saleId);
-    return waitingLine !== undefined && isOpen(waitingLine);
   }
 
   /** Undefined for a sale without a line. */
@@ -89,7 +64,7 @@ export class WaitingLines {
     return [...this.known.values()];
   }
 
-  /** The time of the draw, fixed when the first buyer joins. @param drawSeconds time between draw and opening until then */
+  /** The time of the draw. @param drawSeconds time between draw and opening, for a sale that has no queue yet */
   drawAtMs({ saleId, opensAtMs }: Pick<SaleDocument, 'saleId' | 'opensAtMs'>, drawSeconds: number): number {
     return this.of(saleId)?.drawAtMs ?? opensAtMs - (isRehearsal(saleId) ? rehearsalDrawMs : drawSeconds * 1_000);
   }
@@ -112,10 +87,28 @@ export class WaitingLines {
     return draw ? drawnNumber(draw.key, pseudonym, draw.joined) : null;
   }
 
-  /** Drops lines that seckill no longer has. @param nowMs by the platform's clock */
+  /** Drops lines that are no longer broadcast. @param nowMs by the platform's clock */
   forgetOld(nowMs: number): void {
     for (const [saleId, { atMs }] of this.known) if (atMs < nowMs - keptMs) this.known.delete(saleId);
   }
+}
+
+/** During an upgrade, the seckill service of an earlier release still broadcasts its line, which has versions of its own. */
+function replaces(next: WaitingLine, known: WaitingLine): boolean {
+  if (!next.queue !== !known.queue) return next.queue !== undefined;
+  if (next.version === known.version) return next.atMs >= known.atMs;
+  return next.version > known.version || next.atMs > known.atMs + surelyNewerMs;
+}
+
+/** What staff see of a queue: everyone who waits, whether or not their request is known, and the entries per item. */
+export function demandOf({
+  queue,
+  last,
+  joined,
+  counter,
+}: WaitingLine): Pick<NonNullable<WaitingLine['queue']>, 'waiting' | 'items'> {
+  if (!queue) return { waiting: Math.max(0, (last || joined) - counter), items: [] };
+  return { waiting: queue.waiting + queue.silent, items: queue.items };
 }
 
 const isOpen = ({ atMs, opensAtMs, closesAtMs }: WaitingLine): boolean => atMs >= opensAtMs && atMs < closesAtMs;

@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { accept, refuse, type SaleDocument } from '@floodgate/contracts';
+import { accept, refuse, type SaleDocument, type Schema } from '@floodgate/contracts';
+import { isoTime } from '@floodgate/platform';
 import { cachedFor, neverCached } from '../http/caching.js';
 import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { RecentLanes } from '../sale-cache/recent-lanes.js';
 import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '../sale-cache/recent-responses.js';
-import { Newcomers } from '../entry/waiting-line/newcomers.js';
+import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { PollPace } from '../sale-cache/poll-pace.js';
 import { preparedJson, tagged } from '../openapi/tagged-response.js';
@@ -34,7 +35,7 @@ export class SaleParts {
   constructor(
     private readonly clock: PlatformClock,
     private readonly lanes: RecentLanes,
-    private readonly newcomers: Newcomers,
+    private readonly waitingLines: WaitingLines,
     private readonly pace: PollPace,
   ) {
     this.stocks = new RecentResponses(lanes, (document, known) => this.stockContent(document, known, null));
@@ -87,8 +88,21 @@ export class SaleParts {
     return {
       ...saleStockOf(document, lanes, nowMs, itemIds),
       revision: this.describe(document).revision,
-      newcomersWaitMs: this.newcomers.waitMsOf(document.saleId),
+      queue: this.queueProgress(document.saleId, itemIds),
+      newcomersWaitMs: 0,
       lookAgainMs: this.pace.pauseMs,
+    };
+  }
+
+  private queueProgress(saleId: string, itemIds: ReadonlySet<string> | null): Schema<'QueueProgress'> | undefined {
+    const waitingLine = this.waitingLines.of(saleId);
+    if (!waitingLine?.queue) return undefined;
+    const { isDrawn, waiting, items } = waitingLine.queue;
+    return {
+      drawAt: isoTime(waitingLine.drawAtMs),
+      isDrawn,
+      waiting,
+      items: itemIds ? items.filter(({ itemId }) => itemIds.has(itemId)) : items,
     };
   }
 }

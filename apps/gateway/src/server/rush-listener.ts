@@ -1,7 +1,7 @@
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import { WaitingLines } from '../sale-cache/waiting-lines.js';
-import { NewcomerRoute } from '../direct/newcomer-route.js';
+import { EntryTokenRoute } from '../direct/entry-token-route.js';
 import { requestsWaiting } from '../metrics.js';
 import { ReservationRoute } from '../reservation/reservation-route.js';
 import type { ResponseWriter } from '../direct/response-writer.js';
@@ -9,6 +9,7 @@ import type { Patient, RushRoute } from '../direct/rush-route.js';
 import { turnLimits } from '../direct/turn-limits.js';
 import { TurnQueue } from '../direct/turn-queue.js';
 import { PaymentRoutes } from '../order/payment-routes.js';
+import { QueueRoute } from '../queue/queue-route.js';
 import { PublicReads } from './public-reads.js';
 
 /** Serves a request that has waited. @returns false if that took hardly any time, as a refusal from memory does */
@@ -16,16 +17,16 @@ type Waiting = (waitedMs: number) => boolean;
 type Queue = TurnQueue<Waiting, Patient>;
 
 /**
- * Serves the requests of a rush before Fastify sees them: reservations, entry tokens, payments, and all that is the same for
+ * Serves the requests of a rush before Fastify sees them: reservations, queue entries, entry tokens, payments, and all that is the same for
  * everybody. Fastify's hooks and serializers would double their cost. Admission, validation and decisions are the same as
  * for Fastify's routes. Requests in an unusual form (no length, another content type, a path with escapes) are passed on
  * to Fastify untouched.
  *
  * Under overload, this is the order:
  * 1. Buyers who have a unit, their payments, and providers' webhooks. They never wait here.
- * 2. Reservations of buyers whose number is called.
- * 3. Other reservations.
- * 4. Polls and pages, newcomers who need an entry token, and attempts before the buyer's turn, each at a limited rate.
+ * 2. Reservations and queue entries of a sale that is calling entry-token numbers.
+ * 3. Other reservations and queue entries.
+ * 4. Polls and pages, and newcomers who need an entry token, each at a limited rate.
  */
 @Injectable()
 export class RushListener {
@@ -37,10 +38,11 @@ export class RushListener {
     private readonly payments: PaymentRoutes,
     private readonly waitingLines: WaitingLines,
     private readonly reservations: ReservationRoute,
-    newcomers: NewcomerRoute,
+    queueEntries: QueueRoute,
+    entryTokens: EntryTokenRoute,
     private readonly reads: PublicReads,
   ) {
-    this.routes = [reservations, newcomers];
+    this.routes = [reservations, queueEntries, entryTokens];
     this.responses = payments.responses;
   }
 
@@ -52,11 +54,7 @@ export class RushListener {
     this.passOn = (raw, response) => {
       for (const other of others) other.call(server, raw, response);
     };
-    const queue: Queue = new TurnQueue(
-      turnLimits,
-      (serve, waitedMs) => serve(waitedMs),
-      () => (this.waitingLines.areCalling && server.listening ? turnLimits.gatherMs : 0),
-    );
+    const queue: Queue = new TurnQueue(turnLimits, (serve, waitedMs) => serve(waitedMs));
     server.on('connection', () => queue.connected());
     requestsWaiting.read = () => [[{}, queue.waitingCount]];
     this.responses.backlog.waitingHere = () => queue.waitingCount + this.reservations.waitingForSeckill;
@@ -90,7 +88,7 @@ export class RushListener {
         if (served === 'unusual') this.passOn(raw, response);
         return served !== 'refused';
       };
-      const patience = route.patienceOf(arrival, queue.isBusy);
+      const patience = route.patienceOf(arrival);
       if (patience) queue.enterPatiently(patience, serve);
       else queue.enter(serve, { isFirst: this.waitingLines.isCalling(saleId) });
       return true;

@@ -20,7 +20,7 @@ export class SaleCacheConsumer {
   @ConsumeStockUpdates()
   onStockUpdate(message: StockUpdate): void {
     if (message.lines) {
-      this.sales.saleCache.see(message.atMs);
+      // These messages carry Postgres's time, so they must not set the platform's clock.
       this.refresher.waitingLines.apply(message.lines);
       return;
     }

@@ -6,6 +6,7 @@ import { IdentityModule } from '../identity/identity.module.js';
 import { OrderModule } from '../order/order.module.js';
 import { PagesModule } from '../pages/pages.module.js';
 import { PicturesModule } from '../pictures/pictures.module.js';
+import { QueueModule } from '../queue/queue.module.js';
 import { RaffleModule } from '../raffle/raffle.module.js';
 import { ReservationModule } from '../reservation/reservation.module.js';
 import { SaleModule } from '../sale/sale.module.js';
@@ -26,6 +27,7 @@ import { SaleReads } from './sale-reads.js';
     OrderModule,
     PagesModule,
     PicturesModule,
+    QueueModule,
     RaffleModule,
     ReservationModule,
     SaleCacheModule,

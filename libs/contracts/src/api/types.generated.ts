@@ -155,7 +155,7 @@ export interface Schemas {
         /** @description Only for a raffle: until when it takes entries. */
         entriesCloseAt?: Schemas["Timestamp"];
         queue?: Schemas["QueueProgress"];
-        /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
+        /** @description Always 0. Clients of earlier releases wait this long before they ask for an entry token. */
         newcomersWaitMs: number;
         /** @description How long a page should wait before it reads the stock again. It grows with the crowd. Add up to half of it at random. */
         lookAgainMs?: number;
@@ -379,7 +379,7 @@ export interface Schemas {
         code: string;
     };
     WishRequest: {
-        /** @description Send it if the buyer has one with a number in the waiting line. Then the buyer keeps that place even if Redis has lost the line. Any other token is ignored. */
+        /** @description Proves that the buyer has solved the sale's challenge, even if the token has expired. A token of another account or sale is ignored. */
         entryToken?: string;
         /** @description Without repeated items. All of them must come back together. */
         items: Schemas["ReservationItemInput"][];
@@ -535,7 +535,7 @@ export interface Schemas {
         allowPartial?: boolean;
         /** @description The most that the buyer agrees to pay. Defaults to the current total. */
         maxTotal?: Schemas["MaxTotal"];
-        /** @description The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry. */
+        /** @description The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry. A retry can send the same solution until it expires. */
         solution?: unknown;
         /** @description To buy again, the `reservationId` of the previous entry. This keeps a retry or a late change from placing a second order. Not needed once that order has been cancelled or has expired. */
         after?: Schemas["Id"];
@@ -591,15 +591,16 @@ export interface Schemas {
         isDrawn: boolean;
         /** @description Waiting entries for all items. */
         waiting: number;
-        /** @description The items that entries are waiting for, or have won. */
-        items: {
-            itemId: Schemas["Id"];
-            /** @description Entries that are waiting for this item. */
-            waiting: number;
-            /** @description The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet. */
-            servedUpToRank: number;
-        }[];
+        items: Schemas["QueueDemand"];
     };
+    /** @description The items that entries are waiting for, or have won. */
+    QueueDemand: {
+        itemId: Schemas["Id"];
+        /** @description Entries that are waiting for this item. */
+        waiting: number;
+        /** @description The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet. */
+        servedUpToRank: number;
+    }[];
     RaffleProblem: Schemas["Problem"] & {
         /** @constant */
         code: "INVALID_TRANSITION";
@@ -3205,7 +3206,7 @@ export interface Schemas {
         calling: boolean;
         items: Schemas["LineStatus"][];
     };
-    /** @description A waiting line. `at`: when its counter was last read, usually less than a second ago. */
+    /** @description A waiting line. `at`: when its counter was last read, usually within the last two seconds. */
     LineStatus: {
         saleId: Schemas["Id"];
         /** @enum {string} */
@@ -3219,8 +3220,9 @@ export interface Schemas {
         counter: number;
         /** @description The last number that was given. */
         last: number;
-        /** @description Numbers that are not called yet; before the draw, accounts that have joined. */
+        /** @description Waiting entries, plus buyers who joined with an entry token and have not ordered yet. */
         waiting: number;
+        items?: Schemas["QueueDemand"];
         /** @description How fast the counter moves. */
         perSecond: number;
         /** @description Since when nobody is called although the sale sells and buyers wait. Null: the counter moves. */
@@ -3280,7 +3282,9 @@ export interface Schemas {
         undecidedMs: number;
         /** @description The waiting line. Null if the sale has none. */
         line: {
+            /** @description As in `LineStatus`. */
             waiting: number;
+            items?: Schemas["QueueDemand"];
             /** @description Numbers up to this one are called. */
             counter: number;
             /** @description How fast the counter moves. */

@@ -118,8 +118,19 @@ export const busyFrom = 100;
 export const reserveRequests = {
   /** Marks solved challenges as used until they expire. `fresh` says of each, in the same order, whether this was its first use. */
   'use-challenges': toSeckill({
-    challenges: listOf(z.object({ saleId, id: z.string().regex(/^[0-9a-f]{16,64}$/), expiresMs: z.int().min(1) }), 256),
+    challenges: listOf(
+      z.object({
+        saleId,
+        id: z.string().regex(/^[0-9a-f]{16,64}$/),
+        expiresMs: z.int().min(1),
+        /** Who solved it, if that is to be remembered for the rest of the sale. */
+        solver: z.object({ pseudonym, closesAtMs: nowMs }).optional(),
+      }),
+      256,
+    ),
   }).outcome<{ fresh: boolean[] }>(),
+  /** Whether this account was the `solver` of any challenge of the sale. */
+  'has-solved-challenge': toSeckill({ saleId, pseudonym }).outcome<boolean>(),
   /**
    * Adds persons to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in the draw. `joined`
    * and `last` are the values that the gateway knows. They are used if Redis has lost the line.

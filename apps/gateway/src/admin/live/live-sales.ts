@@ -12,7 +12,7 @@ import { isoTime } from '@floodgate/platform';
 import { nextUnits } from '../../sale-cache/next-units.js';
 import { publicState } from '../../sale-cache/sale-window.js';
 import { Sales } from '../../sale-cache/sales.js';
-import { WaitingLines } from '../../sale-cache/waiting-lines.js';
+import { demandOf, WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { stockOf } from '../../sale/public-sale.js';
 import { Switches } from '../../switches/switches.js';
 import { LiveFigures } from '../../figures/live-figures.js';
@@ -104,7 +104,7 @@ export class LiveSales {
     // The first numbers are called a little before the opening, but nobody can buy yet.
     const counter = nowMs < opensAtMs ? 0 : line.counter;
     return {
-      waiting: Math.max(0, (line.last || line.joined) - counter),
+      ...demandOf(line),
       counter,
       perSecond: line.perSecond,
       stillSince: line.stillSinceMs ? isoTime(line.stillSinceMs) : null,

@@ -1,21 +1,31 @@
 import { Injectable } from '@nestjs/common';
-import { refuse, type Refusal } from '@floodgate/contracts';
+import {
+  pseudonymOf,
+  refuse,
+  type Outcome,
+  type Refusal,
+  type RequestOf,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { Batcher } from '@floodgate/platform';
+import QuickLRU from 'quick-lru';
 import { isRefusal, Services, NoResponseError } from '../../services.js';
 import { ChallengeDifficulty } from './challenge-difficulty.js';
-import { Challenges, type Solved } from './challenge.js';
+import { Challenges } from './challenge.js';
 
 /** The most solutions that are checked at the same time. If there are more, seckill is too slow, and they are refused. */
 const inFlightMax = 4_096;
 
-interface Use extends Solved {
-  saleId: string;
-}
+/** Enough to recognise the retries of a rush. quick-lru keeps up to twice as many. */
+const countedMax = 20_000;
 
-/** Accepts each solved puzzle only once, across all gateways. Seckill records the used puzzles, in batches. */
+type Use = RequestOf<'use-challenges'>['challenges'][number];
+
+/** Checks solved puzzles. Each buys only one entry token, across all gateways: seckill records the used puzzles, in batches. */
 @Injectable()
 export class SolutionCheck {
   private inFlight = 0;
+  private readonly counted = new QuickLRU<string, true>({ maxSize: countedMax });
   private readonly uses = new Batcher<Use, boolean>((requests) => this.markUsed(requests), {
     sizeMax: 256,
     batchesInFlightMax: 2,
@@ -32,14 +42,27 @@ export class SolutionCheck {
     return this.challenges.create(saleId, accountId, this.difficulty.request(accountId, nowMs), nowMs);
   }
 
+  /** As {@link refusal}. In a sale with a waitlist, the account is remembered for {@link hasSolved}. */
+  refusalInSale(solution: unknown, document: SaleDocument, accountId: string, nowMs: number): Promise<Refusal | null> {
+    const { saleId, ridSecret, closesAtMs, returns } = document;
+    const solver = returns === 'list' ? { pseudonym: pseudonymOf(ridSecret, accountId), closesAtMs } : undefined;
+    return this.refusal(solution, saleId, accountId, nowMs, solver);
+  }
+
   /** @returns the refusal, or null if the solution is accepted; it cannot be used again then */
-  async refusal(solution: unknown, saleId: string, accountId: string, nowMs: number): Promise<Refusal | null> {
+  async refusal(
+    solution: unknown,
+    saleId: string,
+    accountId: string,
+    nowMs: number,
+    solver?: Use['solver'],
+  ): Promise<Refusal | null> {
     const solved = await this.challenges.check(solution, saleId, accountId, nowMs);
     if (!solved) return refuse('CHALLENGE_FAILED', 'solution-needed');
     if (this.inFlight >= inFlightMax) return refuse('OVERLOADED', 'too-many-solutions');
     this.inFlight++;
     try {
-      if (!(await this.uses.request({ saleId, ...solved }))) return refuse('CHALLENGE_FAILED', 'solution-used');
+      if (!(await this.uses.request({ saleId, ...solved, solver }))) return refuse('CHALLENGE_FAILED', 'solution-used');
     } catch (error) {
       if (!(error instanceof NoResponseError)) throw error;
       return error.refusal;
@@ -48,6 +71,23 @@ export class SolutionCheck {
     }
     this.difficulty.solved(nowMs);
     return null;
+  }
+
+  /**
+   * Checks a solution without using it up, so that a queue entry can be retried or corrected. Like an entry token, it serves one
+   * account in one sale for a few minutes.
+   */
+  async isValid(solution: unknown, saleId: string, accountId: string, nowMs: number): Promise<boolean> {
+    const solved = await this.challenges.check(solution, saleId, accountId, nowMs);
+    if (!solved) return false;
+    if (!this.counted.has(solved.id)) this.difficulty.solved(nowMs);
+    this.counted.set(solved.id, true);
+    return true;
+  }
+
+  /** Whether the account has solved a puzzle for an entry token. This is only recorded in sales with a waitlist. */
+  hasSolved({ saleId, ridSecret }: SaleDocument, accountId: string): Promise<Outcome<boolean>> {
+    return this.services.request('has-solved-challenge', { saleId, pseudonym: pseudonymOf(ridSecret, accountId) });
   }
 
   private async markUsed(challenges: Use[]): Promise<boolean[]> {

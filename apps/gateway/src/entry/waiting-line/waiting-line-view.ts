@@ -9,7 +9,7 @@ import { isoTime } from '@floodgate/platform';
 import type { LaneSnapshot } from '../../sale-cache/lane-snapshot.js';
 import { nextUnits } from '../../sale-cache/next-units.js';
 import { publicState } from '../../sale-cache/sale-window.js';
-import { seedHashOf, type DrawView } from '../../sale-cache/waiting-lines.js';
+import { demandOf, seedHashOf, type DrawView } from '../../sale-cache/waiting-lines.js';
 
 /** The speed is shown only after it has been measured for this long. */
 const speedAfterMs = 15_000;
@@ -66,7 +66,7 @@ export function waitingLineStatus(facts: WaitingLineFacts & { waitingLine: Waiti
     joined,
     counter,
     last,
-    waiting: Math.max(0, (last || joined) - counter),
+    ...demandOf(facts.waitingLine),
     perSecond,
     stillSince: stillSinceMs ? isoTime(stillSinceMs) : null,
     unitsLeft,

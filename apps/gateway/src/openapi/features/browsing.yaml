@@ -357,7 +357,7 @@ components:
         newcomersWaitMs:
           type: integer
           minimum: 0
-          description: How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value.
+          description: Always 0. Clients of earlier releases wait this long before they ask for an entry token.
         lookAgainMs:
           type: integer
           minimum: 0

@@ -7,7 +7,7 @@ paths:
     get:
       operationId: getSaleLine
       summary: The waiting line of a sale
-      description: The same for all buyers, so caches may keep it for a second. Ask again after half of the time until your turn, or after `lookAgainMs` if that is unknown.
+      description: The draw, and the counter for clients that join with an entry token. Buyers with a queue entry do not need it. The same for all buyers, so caches may keep it for a second. Ask again after half of the time until your turn, or after `lookAgainMs` if that is unknown.
       security: []
       x-roles: []
       parameters:
@@ -54,8 +54,8 @@ paths:
       operationId: createChallenge
       summary: Get a proof-of-work puzzle
       description: |-
-        An ALTCHA (version 2) puzzle. It is valid for this account and sale, once, for three minutes, also before the opening. If
-        the answer to a solution is lost, get a new puzzle.
+        An ALTCHA (version 2) puzzle. It is valid for this account and sale for three minutes, even before the opening. Its
+        solution gets one entry token, so get a new puzzle if that response is lost. A queue entry can be retried with the same solution.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       responses:
@@ -70,11 +70,12 @@ paths:
       summary: Get the token that is needed to reserve
       description: |-
         Available from the opening on. Valid for this account and sale, for 120 s or until the sale closes, with any number of
-        idempotency keys. Never refused with `SOLD_OUT`. Late buyers beyond 1,500 a second for each gateway get `OVERLOADED`, with a
-        `Retry-After` of 5 to 60 s.
+        idempotency keys. Never refused with `SOLD_OUT`.
 
-        With `join` it also joins the sale's waiting line, before and after the opening: the token is then valid for the whole wait.
-        A person has one place, and gets a new one at the end after it has got a reservation.
+        With `join`, the buyer also gets a place in the sale's queue, before or after the opening, and the token is valid for the whole
+        wait. The client must then reserve within three seconds of its number being called. New programs should use `putQueueEntry`
+        instead, which needs no token and no timing. Without `join`, the token has a number only while others have yet to be called.
+        A person has one place, and gets a new one at the end after using it for a reservation.
         See `docs/build/waiting-room.md`. A raffle has no line, and gives tokens also during a pause.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]

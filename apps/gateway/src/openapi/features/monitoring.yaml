@@ -86,13 +86,14 @@ components:
         waiting:
           type: integer
           minimum: 0
-          description: 'Numbers that are not called yet; before the draw, accounts that have joined.'
+          description: Waiting entries, plus buyers who joined with an entry token and have not ordered yet.
+        items: { $ref: 'queue.yaml#/components/schemas/QueueDemand' }
         perSecond: { type: number, minimum: 0, description: How fast the counter moves. }
         stillSince:
           oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
           description: 'Since when nobody is called although the sale sells and buyers wait. Null: the counter moves.'
         unitsLeft: { type: integer, minimum: 0 }
-      description: 'A waiting line. `at`: when its counter was last read, usually less than a second ago.'
+      description: 'A waiting line. `at`: when its counter was last read, usually within the last two seconds.'
     LiveSale:
       type: object
       required:
@@ -199,7 +200,8 @@ components:
           type: [object, 'null']
           required: [waiting, counter, perSecond, stillSince, calling, pace, limitedBy]
           properties:
-            waiting: { type: integer, minimum: 0 }
+            waiting: { type: integer, minimum: 0, description: As in `LineStatus`. }
+            items: { $ref: 'queue.yaml#/components/schemas/QueueDemand' }
             counter: { type: integer, minimum: 0, description: Numbers up to this one are called. }
             perSecond: { type: number, minimum: 0, description: How fast the counter moves. }
             stillSince: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }

@@ -97,7 +97,7 @@ components:
           $ref: 'common.yaml#/components/schemas/MaxTotal'
           description: The most that the buyer agrees to pay. Defaults to the current total.
         solution:
-          description: The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry.
+          description: The solved challenge, as for an entry token. Required to join a sale that has a challenge, but not to change a waiting entry. A retry can send the same solution until it expires.
           x-open: true
         after:
           $ref: 'common.yaml#/components/schemas/Id'
@@ -179,17 +179,18 @@ components:
         drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         isDrawn: { type: boolean, description: Whether every entry has its rank. }
         waiting: { type: integer, minimum: 0, description: Waiting entries for all items. }
-        items:
-          type: array
-          description: The items that entries are waiting for, or have won.
-          items:
-            type: object
-            required: [itemId, waiting, servedUpToRank]
-            properties:
-              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
-              waiting: { type: integer, minimum: 0, description: Entries that are waiting for this item. }
-              servedUpToRank:
-                type: integer
-                minimum: 0
-                description: The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet.
+        items: { $ref: '#/components/schemas/QueueDemand' }
       description: Present once the sale has a queue. From then on, buyers should join it instead of reserving directly.
+    QueueDemand:
+      type: array
+      description: The items that entries are waiting for, or have won.
+      items:
+        type: object
+        required: [itemId, waiting, servedUpToRank]
+        properties:
+          itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+          waiting: { type: integer, minimum: 0, description: Entries that are waiting for this item. }
+          servedUpToRank:
+            type: integer
+            minimum: 0
+            description: The highest rank that has won this item, or 0. An entry with a higher rank has not won it yet.

@@ -602,6 +602,7 @@ components:
         waiting-line-unavailable: []
         waitlist-entry-just-removed: []
         waitlist-entry-not-found: []
+        waitlist-needs-entry-token: []
         wave-before-opening: [wave, skuId, opensAt]
         wave-too-late: [wave, skuId, seconds, closesAt]
         waves-sum-differs: [quota, skuId, sum]

@@ -127,12 +127,11 @@ paths:
         Only in sales with `returns: list`, while fewer units are left than wished for. A person has one wish in a sale. The same
         request again changes nothing; a wish for other items replaces the first one.
 
-        If the sale has a waiting line, the buyer's number in it decides the place on the list, and a buyer without a number gets the
-        next one. A buyer who has had a reservation in the sale goes to the end. Without a line, each new wish goes to the end.
+        A wish is an entry in the sale's queue, and keeps the price at which it was made. A buyer who has an unused rank keeps it, and
+        everyone else goes to the end. New programs should use `putQueueEntry`, which works in every race sale.
 
-        If a buyer reserves something else at the moment when the wish is served, and both together break a limit, the wish's order
-        stays, and the reservation is released as `order-rejected`. `NO_WISHES`: the sale has no waitlist. `NOT_SOLD_OUT`: there are
-        enough units, so reserve them. See `docs/build/sales.md#waitlist`.
+        If the sale has a challenge, the buyer must have solved it for an entry token, or the response is `NOT_ELIGIBLE`. `NO_WISHES`: the
+        sale has no waitlist. `NOT_SOLD_OUT`: there are enough units, so reserve them. See `docs/build/sales.md#waitlist`.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       requestBody:
@@ -272,7 +271,7 @@ components:
         entryToken:
           type: string
           minLength: 1
-          description: Send it if the buyer has one with a number in the waiting line. Then the buyer keeps that place even if Redis has lost the line. Any other token is ignored.
+          description: Proves that the buyer has solved the sale's challenge, even if the token has expired. A token of another account or sale is ignored.
         items:
           type: array
           minItems: 1

@@ -19,6 +19,8 @@ export const buyerReasons = {
     'This entry already has an order, so it cannot be changed. To buy again, send its `reservationId` as `after`.',
   'order-queued': 'The order is still being made.',
   'entry-token-needed': 'This raffle has a challenge, so an entry needs an entry token.',
+  'waitlist-needs-entry-token':
+    'This sale has a challenge. Solve it to get an entry token, and send that as `entryToken`.',
   'key-has-other-items': 'The key is bound to other items.',
   'total-not-accepted': 'The order would cost more than `maxTotal`.',
   'total-in-other-currency': withParams(

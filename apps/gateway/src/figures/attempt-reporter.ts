@@ -1,0 +1,47 @@
+import { randomUUID } from 'node:crypto';
+import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Shutdown } from '@floodgate/platform';
+import { isRefusal, Services } from '../services.js';
+import { Switches } from '../switches/switches.js';
+import { AttemptCounts } from './attempt-counts.js';
+
+const everyMs = 250;
+/** Longer than a busy seckill takes. An unanswered report is not repeated, because the next one has newer numbers. */
+const timeoutMs = 900;
+
+/** Reports this gateway's attempts and refusals to seckill, which responds with the sums of all gateways for the live pages. */
+@Injectable()
+export class AttemptReporter implements OnApplicationBootstrap {
+  private readonly gateway = randomUUID();
+
+  constructor(
+    private readonly services: Services,
+    private readonly shutdown: Shutdown,
+    private readonly attempts: AttemptCounts,
+    private readonly switches: Switches,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    const timer = setInterval(() => void this.report(), everyMs).unref();
+    this.shutdown.onDrain('attempt report', () => clearInterval(timer));
+  }
+
+  async report(): Promise<void> {
+    const attempts = this.attempts.nextReport();
+    if (!attempts) return;
+    const { 'line.calling': calling, 'line.reservations-per-second': pace } = this.switches.values;
+    const requiredByEarlierReleases = {
+      judged: 0,
+      waitedMs: 0,
+      waiting: 0,
+      soon: 0,
+      away: 0,
+      calling,
+      pace,
+      lines: [],
+    };
+    const report = { gateway: this.gateway, ...attempts, ...requiredByEarlierReleases };
+    const response = await this.services.request('report-line', report, timeoutMs);
+    if (!isRefusal(response)) this.attempts.hear(response.value);
+  }
+}

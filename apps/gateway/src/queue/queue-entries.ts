@@ -1,0 +1,73 @@
+import { Injectable } from '@nestjs/common';
+import {
+  accept,
+  packItems,
+  refuse,
+  type Outcome,
+  type QueueEntryView,
+  type QueueEntryWithOrder,
+} from '@floodgate/contracts';
+import { SolutionCheck } from '../entry/challenge/solution-check.js';
+import { MailAddresses } from '../identity/mail-addresses.js';
+import { ClientAddresses } from '../limits/client-address.js';
+import type { DirectCall } from '../openapi/operation.decorator.js';
+import { refusalForCurrency } from '../reservation/reservation-request.js';
+import { Receipts } from '../reservation/reserve-items.js';
+import { Sales } from '../sale-cache/sales.js';
+import { isRefusal } from '../services.js';
+import { QueueEntryChecks } from './queue-entry-checks.js';
+import { QueueClient } from './queue.client.js';
+
+/** Stores and reads a buyer's queue entry. Neither needs Redis or seckill. */
+@Injectable()
+export class QueueEntries {
+  constructor(
+    private readonly sales: Sales,
+    private readonly checks: QueueEntryChecks,
+    private readonly solutions: SolutionCheck,
+    private readonly addresses: ClientAddresses,
+    private readonly queue: QueueClient,
+    private readonly receipts: Receipts,
+    private readonly mailAddresses: MailAddresses,
+  ) {}
+
+  async put({ path, actor, body, request }: DirectCall<'putQueueEntry'>): Promise<Outcome<QueueEntryView>> {
+    const { accountId } = actor;
+    const { items, allowPartial = false, maxTotal, solution, after } = body;
+    const document = await this.sales.catalogue.find(path.saleId);
+    if (isRefusal(document)) return document;
+    const refusal =
+      refusalForCurrency(document, maxTotal) ??
+      this.sales.refusalForQueue(document) ??
+      (await this.checks.refusal(document, accountId, items));
+    if (refusal) return refusal;
+    const isVerified =
+      document.challenge === 'none' ||
+      (await this.solutions.isValid(solution, document.saleId, accountId, this.sales.clock.nowOrLocalMs()));
+    const stored = await this.queue.put(document, {
+      accountId,
+      ipHash: document.limits.perIp === null ? '' : this.addresses.hashOf(request, document.ridSecret),
+      items,
+      allowPartial,
+      maxTotal: maxTotal?.amount,
+      after,
+      isVerified,
+    });
+    return stored.ok ? accept(this.handOut(stored.value, accountId)) : stored;
+  }
+
+  async get({ path, actor: { accountId } }: DirectCall<'getQueueEntry'>): Promise<Outcome<QueueEntryView>> {
+    const document = await this.sales.catalogue.find(path.saleId);
+    const found = isRefusal(document) ? document : await this.queue.get(document.saleId, accountId);
+    if (found.ok) return accept(this.handOut(found.value, accountId));
+    return found.code === 'SALE_NOT_FOUND' ? refuse('NOT_FOUND', 'queue-entry-not-found') : found;
+  }
+
+  private handOut({ entry, order }: QueueEntryWithOrder, accountId: string): QueueEntryView {
+    // The order may be placed days later, when no gateway remembers the email address from the buyer's token.
+    this.mailAddresses.haveOrdered([accountId]);
+    const { reservationId: rid, orderedItems } = entry;
+    if (!rid || !order || !orderedItems) return entry;
+    return { ...entry, receipt: this.receipts.write({ rid, accountId, items: packItems(orderedItems), ...order }) };
+  }
+}

@@ -1,0 +1,37 @@
+import { Injectable } from '@nestjs/common';
+import {
+  isRehearsal,
+  isVirtualBuyer,
+  refuse,
+  type ItemQuantity,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
+import { Eligibility } from '../entry/eligibility.js';
+import { refusalAt } from '../entry/gates.js';
+import { rateLimited } from '../http/rate-limited.js';
+import { AttemptLimits } from '../limits/attempt-limits.js';
+
+/** Decides who may join a queue: the same people who may reserve. The order service checks purchase limits and the total. */
+@Injectable()
+export class QueueEntryChecks {
+  constructor(
+    private readonly eligibility: Eligibility,
+    private readonly limits: AttemptLimits,
+  ) {}
+
+  /** Checks in the same order as for a reservation. A request that passes counts towards the sale's rate limits. */
+  async refusal(document: SaleDocument, accountId: string, items: readonly ItemQuantity[]): Promise<Refusal | null> {
+    if (isRehearsal(document.saleId) && !isVirtualBuyer(document.saleId, accountId))
+      return refuse('SALE_NOT_FOUND', 'sale-not-found');
+    const notReady = await this.eligibility.ready(document, accountId);
+    if (notReady) return notReady;
+    const eligible = this.eligibility.check(document, accountId);
+    // Earlier sessions may still be running. The order service checks their buyers when it allocates units.
+    if (eligible !== 'clear' && eligible !== 'not-settled') return refusalAt(eligible);
+    const unknown = items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId));
+    if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
+    const exceeded = this.limits.count(document, accountId);
+    return exceeded && rateLimited(exceeded);
+  }
+}

@@ -1,0 +1,31 @@
+import { Module } from '@nestjs/common';
+import { DirectModule } from '../direct/direct.module.js';
+import { EntryModule } from '../entry/entry.module.js';
+import { IdentityModule } from '../identity/identity.module.js';
+import { LimitsModule } from '../limits/limits.module.js';
+import { ReservationModule } from '../reservation/reservation.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
+import { ServicesModule } from '../services.module.js';
+import { QueueEntries } from './queue-entries.js';
+import { QueueEntryChecks } from './queue-entry-checks.js';
+import { QueueEntryController } from './queue-entry.controller.js';
+import { QueueRoute } from './queue-route.js';
+import { QueueClient } from './queue.client.js';
+import { WaitlistController } from './waitlist.controller.js';
+
+/** Entries in the queue of a sale. The queue itself is in the order service. */
+@Module({
+  imports: [
+    DirectModule,
+    EntryModule,
+    IdentityModule,
+    LimitsModule,
+    ReservationModule,
+    SaleCacheModule,
+    ServicesModule,
+  ],
+  controllers: [QueueEntryController, WaitlistController],
+  providers: [QueueClient, QueueEntries, QueueEntryChecks, QueueRoute],
+  exports: [QueueRoute],
+})
+export class QueueModule {}
