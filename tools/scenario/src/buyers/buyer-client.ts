@@ -27,14 +27,9 @@ const withoutStream = tabs(false);
 /**
  * The client that shops use, over the connections of the run.
  * @param byEvents true: follows reservations by an event stream; false: polls
- * @param send sends each request that is no event stream
  */
-export function buyerClient(
-  stage: Stage,
-  buyer: string,
-  byEvents: boolean,
-  send = (call: Call): Promise<HttpResult> => (call.method === 'GET' ? stage.calm : stage.till).call(call),
-): Client {
+export function buyerClient(stage: Stage, buyer: string, byEvents: boolean): Client {
+  const send = (call: Call): Promise<HttpResult> => (call.method === 'GET' ? stage.calm : stage.till).call(call);
   const { token = '', from } = stage.as(buyer);
   return createClient({
     url: stage.run.gatewayUrl,

@@ -22,8 +22,6 @@ export interface Exchange {
   remaining?: number;
   /** For LIMIT_REACHED: the account has too many unpaid reservations. */
   unpaid?: boolean;
-  /** For RATE_LIMITED in a waiting line: the account's number, and the last number that is called. A called number waits for lower ones. */
-  early?: { number: number; counter: number };
 }
 
 /** All answers to one idempotency key. */

@@ -73,7 +73,5 @@ export function toExchange(response: HttpResult): Exchange {
   if (exchange.word === 'SOLD_OUT' && typeof body.itemId === 'string') exchange.itemId = body.itemId;
   if (exchange.word === 'SOLD_OUT' && typeof body.remaining === 'number') exchange.remaining = body.remaining;
   if (body.unpaidReservations === true) exchange.unpaid = true;
-  if (exchange.word === 'RATE_LIMITED' && typeof body.number === 'number')
-    exchange.early = { number: body.number, counter: Number(body.counter) };
   return exchange;
 }

@@ -19,11 +19,11 @@ export interface Press {
 
 /** How a buyer waits in line. Times count from the opening, or from joining after it. */
 export interface Stay {
-  /** Until the first attempt. */
+  /** Until the buyer first reads the entry. */
   reactsMs: number;
   /** Until the buyer leaves without a unit. */
   staysMs: number;
-  /** Sends attempts repeatedly before the buyer's number is called. */
+  /** Keeps resending the entry while waiting. */
   impatient: boolean;
   /** Opens the sale on another device too. */
   secondDevice: boolean;

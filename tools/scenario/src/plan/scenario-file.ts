@@ -92,11 +92,11 @@ const attemptsSchema = z.discriminatedUnion('rule', [
     earlyMs: rangeMs,
     lateMs: rangeMs,
     lateShare: share,
-    /** From the opening, or from joining after it, to the first attempt. */
+    /** From the opening, or from joining after it, until the buyer first reads the entry. */
     reactsMs: rangeMs,
     /** From the opening, or from joining after it, until a buyer without a unit leaves. */
     staysMs: rangeMs,
-    /** The share of buyers who send attempts repeatedly before their number is called. */
+    /** The share of buyers who keep resending their entry while they wait. */
     impatientShare: share,
     /** The share of buyers who open the sale on another device too. */
     secondDeviceShare: share,

@@ -152,7 +152,7 @@ export function makeReport(
         due: peak(stage.plan.presses.map((press) => press.atMs)),
         sent: peak(exchanges.map(({ sentAtMs }) => sentAtMs)),
       },
-      ...(line ? { line: waitingLineReport(line, stage, sale) } : {}),
+      ...(line ? { line: waitingLineReport(line, sale) } : {}),
       ...(raffle ? { raffle } : {}),
       findings: evaluation.findings.slice(0, 200),
     },

@@ -1,8 +1,6 @@
-import type { SaleLine } from '@floodgate/client';
 import { drawKey, joinedDigest, seedHash, type View } from '@floodgate/contracts';
 
-import type { Evidence, SeenPlace } from '../verdict/evidence.js';
-import { numberOf } from '../verdict/waiting-line-rules.js';
+import type { Evidence, QueueLook, SeenEntry } from '../verdict/evidence.js';
 import type { Attempt, Exchange, Purchase } from '../buyers/history.js';
 
 /** The records of one sale, which tests change before checking them. */
@@ -10,7 +8,7 @@ export type SaleRecords = { -readonly [K in keyof Evidence]: Evidence[K] } & {
   attempts: Map<string, Attempt>;
   purchases: Map<string, Purchase>;
   orders: View.OrderView[];
-  line: { places: Map<string, SeenPlace>; looks: { atMs: number; line: SaleLine }[] };
+  line: { entries: Map<string, SeenEntry>; looks: QueueLook[] };
 };
 
 export const itemA = { itemId: 'S-1', quota: 3, perAccount: 2, price: 425 };
@@ -64,13 +62,13 @@ export function cleanSale(): SaleRecords {
 
 /** The waiting line: ann, bob and cid took part in the draw, eve came later. */
 function cleanLine(): SaleRecords['line'] {
-  const place = (name: string, ...numbers: number[]): [string, SeenPlace] => [
+  const entry = (name: string, rank: number, end: Partial<SeenEntry>): [string, SeenEntry] => [
     name,
-    { pseudonym: `p ${name}`, joinedAtMs: 0, inDraw: numbers.length === 0, numbers: new Set(numbers) },
+    { items: [{ itemId: 'S-1', quantity: 1 }], pseudonym: `p ${name}`, joinedAtMs: 0, ranks: new Set([rank]), ...end },
   ];
-  const seed = '5eed';
+  const seed = '5eed0a'; // It ranks them alphabetically.
   const made = { joined: 3, digest: joinedDigest(['p ann', 'p bob', 'p cid']), beacon: null };
-  const line: SaleLine = {
+  const line: QueueLook['line'] = {
     saleId: 'S',
     at: '',
     state: 'calling',
@@ -90,10 +88,15 @@ function cleanLine(): SaleRecords['line'] {
     unitsUnpaid: 0,
   };
   return {
-    places: new Map([place('ann'), place('bob'), place('cid'), place('eve', 5)]),
+    entries: new Map([
+      entry('ann', 1, { wonAtMs: 10 }),
+      entry('bob', 2, { wonAtMs: 10 }),
+      entry('cid', 3, { leftAtMs: 20 }),
+      entry('eve', 5, { leftAtMs: 40 }),
+    ]),
     looks: [
-      { atMs: 0, line: { ...line, draw: null } },
-      { atMs: 1_000, line: { ...line, counter: 2 } },
+      { atMs: 0, line: { ...line, draw: null }, servedUpToRank: 0 },
+      { atMs: 1_000, line, servedUpToRank: 2 },
     ],
   };
 }
@@ -186,8 +189,6 @@ export function order(
   };
 }
 
-/** The number of an account in the line. */
-export const lineNumberOf = ({ line }: SaleRecords, buyer: string): number => numberOf(line, line.places.get(buyer)!)!;
 export const orderOf = (sale: SaleRecords, rid: string): View.OrderView =>
   sale.orders.find((one) => one.reservationId === rid)!;
 export const addResponses = (sale: SaleRecords, key: string, ...exchanges: Exchange[]): unknown =>

@@ -9,7 +9,6 @@ import {
   bought,
   itemA,
   itemB,
-  lineNumberOf,
   order,
   orderOf,
   setItem,
@@ -201,13 +200,21 @@ export const violations: {
     found: { unexplained: 1 },
   },
   {
-    name: 'an account with two numbers in line',
-    apply: (w) => w.line.places.get('eve')!.numbers.add(6),
+    name: 'an account with two ranks',
+    apply: (w) => w.line.entries.get('eve')!.ranks.add(6),
     found: { duplicated: 1 },
   },
   {
-    name: 'a number that does not follow from the draw',
-    apply: (w) => w.line.places.get('ann')!.numbers.add((lineNumberOf(w, 'ann') % 3) + 1),
+    name: 'two accounts with the same rank',
+    apply: (w) => w.line.entries.set('zoe', w.line.entries.get('eve')!),
+    found: { duplicated: 1 },
+  },
+  {
+    name: 'ranks that do not follow from the draw',
+    apply: (w) => {
+      w.line.entries.get('ann')!.ranks = new Set([2]);
+      w.line.entries.get('bob')!.ranks = new Set([1]);
+    },
     found: { unexplained: 1 },
   },
   {
@@ -218,28 +225,14 @@ export const violations: {
     found: { unexplained: 1 },
   },
   {
-    name: 'a draw without an account that had joined',
-    apply: (w) => w.line.places.set('zoe', { pseudonym: 'p zoe', joinedAtMs: 0, inDraw: true, numbers: new Set() }),
+    name: 'a draw with an entry that no buyer made',
+    apply: (w) => w.line.entries.delete('cid'),
     found: { unexplained: 1 },
   },
   {
-    name: 'a later number that was served while an earlier one had to wait',
+    name: 'a worse rank that was served while a better one waited',
     apply: (w) => {
-      attempt(w, 'k5', 'eve', [['S-2', 1]], [accepted('S.r5', 5)]);
-      bought(w, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
-      addResponses(w, 'k3', responseOf('RATE_LIMITED', { early: { number: lineNumberOf(w, 'cid'), counter: 0 } }));
-    },
-    found: { unexplained: 1 },
-  },
-  {
-    name: 'a buyer who asked in time, and whose unit went to a higher number',
-    apply: (w) => {
-      w.line.places.set('dan', { pseudonym: 'p dan', joinedAtMs: 0, inDraw: false, numbers: new Set([4]) });
-      w.line.looks.at(-1)!.line.counter = 5;
-      attempt(w, 'k5', 'eve', [['S-1', 1]], [accepted('S.r5', 5)]);
-      bought(w, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
-      const soldOut = responseOf('SOLD_OUT', { itemId: 'S-1', remaining: 0 });
-      attempt(w, 'k6', 'dan', [['S-1', 1]], [{ ...soldOut, sentAtMs: 2_000 }]);
+      w.line.entries.get('eve')!.wonAtMs = 15;
     },
     found: { unexplained: 1 },
   },

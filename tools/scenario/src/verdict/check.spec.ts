@@ -2,9 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 
 import {
   attempt,
-  bought,
   cleanSale,
-  lineNumberOf,
   order,
   responseOf,
   addResponses,
@@ -107,27 +105,17 @@ describe('the checker accepts', () => {
 describe('the checker accepts in a waiting line', () => {
   it('people in the draw who joined in the browser, only if the run allowed this', () => {
     const sale = cleanSale();
-    sale.line.places.delete('cid');
+    sale.line.entries.delete('cid');
     expect(findViolations({ ...sale, visitors: true })).toEqual([]);
     expect(findViolations(sale)).toMatchObject([{ kind: 'unexplained', subject: 'draw' }]);
   });
 
-  it('a new number of a buyer who has reserved', () => {
+  it.each([
+    ['after the better one has left', { wonAtMs: 30 }],
+    ['with another item', { wonAtMs: 15, items: [{ itemId: 'S-2', quantity: 1 }] }],
+  ])('a worse rank that is served %s', (_, change) => {
     const sale = cleanSale();
-    sale.line.places.get('ann')!.numbers.add(lineNumberOf(sale, 'ann')).add(9);
-    expect(findViolations(sale)).toEqual([]);
-  });
-
-  it('a number that is reached within a second, and a new number of a buyer who came too late', () => {
-    const sale = cleanSale();
-    attempt(sale, 'k5', 'eve', [['S-2', 1]], [accepted('S.r5', 5)]);
-    bought(sale, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
-    addResponses(sale, 'k3', responseOf('RATE_LIMITED', { early: { number: lineNumberOf(sale, 'cid'), counter: 4 } }));
-    expect(findViolations(sale)).toEqual([]);
-    const late = { pseudonym: 'p fay', joinedAtMs: 0, inDraw: false, numbers: new Set([4, 9]) };
-    sale.line.places.set('fay', late);
-    expect(findViolations(sale)).toMatchObject([{ kind: 'duplicated', subject: 'fay' }]);
-    sale.line.looks.at(-1)!.line.validFrom = 5;
+    Object.assign(sale.line.entries.get('eve')!, change);
     expect(findViolations(sale)).toEqual([]);
   });
 });

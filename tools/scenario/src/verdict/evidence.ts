@@ -1,5 +1,5 @@
-import type { SaleLine } from '@floodgate/client';
 import type { ListedRaffleEntry, View } from '@floodgate/contracts';
+import type { OperationResponse } from '@floodgate/contracts/api';
 import type { Attempt, Purchase } from '../buyers/history.js';
 
 export const violationKinds = ['oversold', 'lost', 'duplicated', 'unexplained'] as const;
@@ -31,22 +31,33 @@ export interface CheckedItem {
   price: number;
 }
 
-/** An account's place in the waiting line, from the responses that the buyer got. */
-export interface SeenPlace {
-  pseudonym: string;
+/** An entry in the queue, from the responses that its buyer got. */
+export interface SeenEntry {
+  items: Attempt['items'];
+  pseudonym?: string;
   joinedAtMs: number;
-  /** The account joined before the draw, so its number is calculated from the key of the draw. */
-  inDraw: boolean;
-  /** The numbers that the account got when it joined, from any device. Empty before the draw. */
-  numbers: Set<number>;
+  /** Every rank that the buyer was told, on any device. Empty before the draw. */
+  ranks: Set<number>;
+  /** When the buyer learned of the order. */
+  wonAtMs?: number;
+  /** When the buyer asked to leave. */
+  leftAtMs?: number;
 }
 
-/** What the buyers have learned about the waiting line. */
+/** The public state of the queue at one moment. */
+export interface QueueLook {
+  atMs: number;
+  line: OperationResponse<'getSaleLine'>;
+  /** The highest rank that has won any item. */
+  servedUpToRank: number;
+}
+
+/** What the buyers have learned about the queue. */
 export interface SeenWaitingLine {
   /** By account. */
-  places: ReadonlyMap<string, SeenPlace>;
-  /** The line as the buyers' pages saw it, at most once a second. */
-  looks: readonly { atMs: number; line: SaleLine }[];
+  entries: ReadonlyMap<string, SeenEntry>;
+  /** At most one per second. */
+  looks: readonly QueueLook[];
 }
 
 /** What the buyers have learned about the draw of a raffle. */

@@ -1,11 +1,11 @@
 import { Purchases } from '../buyers/purchase.js';
 import type { Progress } from '../report/progress.js';
 import type { StagedSale, Stage } from '../stage.js';
-import { waitInLine } from './waiting-line-buyer.js';
+import { QueueBuyer } from './waiting-line-buyer.js';
 import { WaitingLineRecords } from './waiting-line-records.js';
 
 /**
- * Plays buyers who join the waiting line of a sale, before its opening and after it. Resolves with what they have learned about the
+ * Plays buyers who join the queue of a sale, before its opening and after it. Resolves with what they have learned about the
  * line when all have bought something, or have left.
  */
 export async function playWaitingLine(
@@ -16,19 +16,25 @@ export async function playWaitingLine(
   const line = new WaitingLineRecords(stage, sale);
   const purchases = new Purchases(stage, sale);
   const scene = { stage, sale, line, onAccepted: purchases.begin };
-  progress.phase = 'buyers join the waiting line';
+  const ignoreIfStopped = (error: unknown): void => {
+    if (!pauses.stopped) throw error;
+  };
+  progress.phase = 'buyers join the queue';
   progress.line = () => line.summary;
-  void pauses.sleep(sale.opensAtMs - Date.now()).then(() => (progress.phase = 'the sale is open; the line moves'));
+  void pauses
+    .sleep(sale.opensAtMs - Date.now())
+    .then(() => (progress.phase = 'the sale is open; entries become orders'));
   await Promise.all(
     plan.presses.map(async (press) => {
       await pauses.sleep(sale.opensAtMs + press.atMs - Date.now());
       if (pauses.stopped || !press.stay) return;
       tally.waiting++;
-      await waitInLine(scene, press, press.stay);
+      await new QueueBuyer(scene, press).play(press.stay).catch(ignoreIfStopped);
       tally.waiting--;
     }),
   );
   progress.phase = 'all buyers have a unit or have left; they pay or cancel';
   await purchases.end();
+  await line.look().catch(ignoreIfStopped);
   return line;
 }
