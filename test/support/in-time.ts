@@ -6,8 +6,8 @@ const leadMs = { first: 3_000, longest: 48_000 };
  * again with twice the lead time. Assert what the test is about afterwards: only errors that come in time are thrown at once.
  * @param prepare gets the time by which it must have ended
  */
-export async function inTime<T>(prepare: (byMs: number) => Promise<T>): Promise<T> {
-  for (let lead = leadMs.first; ; lead *= 2) {
+export async function inTime<T>(prepare: (byMs: number) => Promise<T>, firstLeadMs = leadMs.first): Promise<T> {
+  for (let lead = firstLeadMs; ; lead *= 2) {
     const byMs = Date.now() + lead;
     const preparing = prepare(byMs);
     const [outcome] = await Promise.allSettled([preparing]);

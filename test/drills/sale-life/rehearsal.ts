@@ -74,11 +74,7 @@ async function expectRemoved({ run }: Platform, id: string): Promise<void> {
   );
   const redis = new Redis(run.redis.url);
   try {
-    // Pages may still request the line, so its keys expire two minutes after the end.
-    for (const key of await redis.keys(`*${id}*`)) {
-      expect(key).toMatch(/:line}:\w+$/);
-      expect(await redis.pttl(key)).toBeLessThan(180_000);
-    }
+    expect(await redis.keys(`*${id}*`)).toEqual([]);
   } finally {
     redis.disconnect();
   }

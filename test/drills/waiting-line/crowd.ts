@@ -13,9 +13,9 @@ import { eventually } from '../../support/eventually.js';
 
 /** What a buyer wants, and how the buyer asks for it. */
 export type Habit = { readonly itemId: string } &
-  /** Asks this long after the call. A person who `stays` after SOLD_OUT asks again when the line shows units. */
+  /** Asks this long after the call. */
   (
-    | { readonly kind: 'person'; readonly delayMs: number; readonly stays?: boolean }
+    | { readonly kind: 'person'; readonly delayMs: number }
     /** Asks from the opening on, whatever the counter is. Each connection has its own key, and one request at a time. */
     | { readonly kind: 'bot'; readonly everyMs: number; readonly connections: number }
     /** Joins, and never asks. */
@@ -29,7 +29,6 @@ export interface Waiting extends Contender {
   readonly from: string;
   readonly entryToken: string;
   readonly pseudonym: string;
-  readonly reservationIds: Set<string>;
   number: number;
   askedAtMs: number;
   hasUnit: boolean;
@@ -52,7 +51,7 @@ const connectionsMax = 2_000;
 const lookEveryMs = 100;
 const retryMs = 1_000;
 
-/** Buyers in the waiting line of a sale. They share one poll of the line, and use the gateways in turn. Every response is recorded. */
+/** Clients that join with an entry token. They share one poll of the line, and use the gateways in turn. Every response is recorded. */
 export class WaitingLineCrowd {
   /** Those in the draw. */
   readonly buyers: Waiting[] = [];
@@ -65,7 +64,6 @@ export class WaitingLineCrowd {
   /** Those whose last request had no response or an unknown outcome. */
   private readonly unsure = new Set<Attempt>();
   private uncalled: Waiting[] = [];
-  private staying: Waiting[] = [];
   private turn = 0;
 
   constructor(
@@ -89,7 +87,7 @@ export class WaitingLineCrowd {
       const { token: entryToken, line } = await eventually(() => this.enter(account));
       isDrawn ||= line?.number !== null;
       if (isDrawn) return;
-      const seen = { number: Infinity, askedAtMs: Infinity, hasUnit: false, reservationIds: new Set<string>() };
+      const seen = { number: Infinity, askedAtMs: Infinity, hasUnit: false };
       this.buyers.push({ ...account, ...seen, habit, itemId: habit.itemId, entryToken, pseudonym: line.pseudonym });
     });
   }
@@ -114,13 +112,6 @@ export class WaitingLineCrowd {
       for (let nth = 0; nth < habit.connections; nth++)
         this.running.push(this.insist({ buyer, key: `bot-${nth}`, entryToken }, habit.everyMs * habit.connections));
     }
-  }
-
-  /** A winner asks for another unit like a bot: with the old entry token, and with the one from joining again. */
-  async askAgain(buyer: Waiting, everyMs: number): Promise<void> {
-    this.running.push(this.insist({ buyer, key: 'old-token', entryToken: buyer.entryToken }, everyMs));
-    const { token: entryToken } = await eventually(() => this.enter(buyer));
-    this.running.push(this.insist({ buyer, key: 'new-token', entryToken }, everyMs));
   }
 
   /** Lets the called buyers ask once, stops all requests, and repeats those with an unknown outcome until the outcome is known. */
@@ -151,23 +142,21 @@ export class WaitingLineCrowd {
       isLast = this.pauses.stopped;
       const response = await this.send({ method: 'GET', path: `/v1/sales/${this.saleId}/line` });
       if (response.kind === 'lost' || response.status !== 200) continue;
-      const { counter, unitsLeft } = response.body as { counter: number; unitsLeft: number };
+      const { counter } = response.body as { counter: number };
       this.looks.push({ atMs, counter });
       atMs = response.sentAtMs;
       const called = this.uncalled.filter(({ number }) => number <= counter);
       this.uncalled = this.uncalled.filter(({ number }) => number > counter);
-      if (unitsLeft > 0) called.push(...this.staying.splice(0));
       for (const buyer of called) this.running.push(this.takeTurn(buyer));
     }
   }
 
   private async takeTurn(buyer: Waiting): Promise<void> {
-    const { delayMs, stays } = buyer.habit as Habit & { kind: 'person' };
+    const { delayMs } = buyer.habit as Habit & { kind: 'person' };
     const attempt = { buyer, key: 'once', entryToken: buyer.entryToken };
     await pause(delayMs);
     do {
       const { word } = await this.press(attempt);
-      if (word === 'SOLD_OUT' && stays) this.staying.push(buyer);
       if (word === 'SOLD_OUT' || word === 'ACCEPTED') return;
       await this.pauses.sleep(retryMs);
     } while (!this.pauses.stopped);
@@ -194,10 +183,7 @@ export class WaitingLineCrowd {
     buyer.askedAtMs = Math.min(buyer.askedAtMs, exchange.sentAtMs);
     if (isUncertain(exchange)) this.unsure.add(attempt);
     else if (exchange.word !== 'LOST') this.unsure.delete(attempt);
-    if (exchange.word === 'ACCEPTED') {
-      buyer.hasUnit = true;
-      buyer.reservationIds.add(exchange.rid!);
-    }
+    if (exchange.word === 'ACCEPTED') buyer.hasUnit = true;
     return exchange;
   }
 

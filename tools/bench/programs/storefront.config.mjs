@@ -10,7 +10,7 @@ const entry = {
   load: (id) =>
     id === '\0storefront'
       ? `export { createClient, openSale } from ${from('libs/client/src/index.ts')};
-         export { laterIn } from ${from('apps/storefront/src/sale/choice.ts')};`
+         export * from ${from('apps/storefront/src/sale/choice.ts')};`
       : null,
 };
 

@@ -204,9 +204,10 @@ const testing = {
       '--rounds N': 'How often each subject is measured. Default: 5.',
       '--seconds N': 'The length of one measurement. Default: 5.',
       '--connections N': 'The connections of the load generator. Default: 256.',
-      '--machines N': 'For `crowd`: the bots that send an attempt every second. Default: none.',
-      '--late': 'For `crowd`: a tenth of the buyers join the waiting line after the opening.',
-      '--visitors N': 'For `opening`: tries only this crowd. Default: it searches the largest, for about four minutes.',
+      '--machines N': 'For `crowd`: the bots that resend their entry every second. Default: none.',
+      '--late': 'For `crowd`: a tenth of the buyers join the queue after the opening.',
+      '--visitors N':
+        'For `opening`: tries only this crowd. Default: it searches the largest, for about four minutes. For `crowd`: the number of entries. Default: 20,000 units times the subject.',
       '--against FOLDER':
         'Compares this version with another checkout, which it installs and builds. Most comparisons load both at the same time.',
       '--profile SERVICE':

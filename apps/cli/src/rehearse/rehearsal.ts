@@ -4,7 +4,7 @@ import type { Call } from '../command/command.js';
 import { pause } from '../command/pause.js';
 import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
-import type { Figures } from './verdict.js';
+import { paceOf, type Figures } from './verdict.js';
 
 export interface Rehearsal {
   readonly sale: SaleView;
@@ -15,7 +15,7 @@ export interface Rehearsal {
 }
 
 const pollMs = 500;
-const paceEveryMs = 1_000;
+const connections = 128;
 const progressEveryMs = 5_000;
 /** How long to wait after the last response until all orders exist and the records are compared. */
 const settleMs = 60_000;
@@ -23,54 +23,48 @@ const rateSeconds = 5;
 /** Spreads the buyers' choices evenly over all units, with multiples of the golden ratio. */
 const spread = (buyer: number): number => (buyer * 0.618_033_988_75) % 1;
 
-/** Lets the virtual buyers join, wait and reserve, then reads from the platform how many orders there are and how fast they came. */
+/** Enters the virtual buyers before the draw, then reads from the platform how many orders there are and how fast they came. */
 export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
   const { gateway, stop } = call;
-  const { sale, copy, buyers, seconds, print } = rehearsal;
+  const { sale, copy, buyers, print } = rehearsal;
   await untilArmed(call, copy);
-  const crowd = new Crowd({
-    sale: {
-      ...copy,
-      ...(await localTimes(gateway, copy)),
-      origin: gateway.url,
-      tokenOf: (buyer) => virtualBuyerToken(copy.id, copy.buyerKey, buyer),
-      itemOf: itemOf(copy),
-    },
-    buyers,
-    late: 0,
-    machines: 0,
-    seconds,
-    untilServed: true,
-    signal: stop,
-  });
-  const progress = setInterval(() => {
-    const { joined, reserved } = crowd.progress;
-    print(`${joined} of ${buyers} virtual buyers have joined, ${reserved} have reserved`);
-  }, progressEveryMs);
-  const pace = watchPace(gateway);
+  const tokenOf = (buyer: number): string => virtualBuyerToken(copy.id, copy.buyerKey, buyer);
+  const crowd = new Crowd({ origin: gateway.url, id: copy.id, tokenOf, itemOf: itemOf(copy) }, connections);
+  let reserved = 0;
+  const progress = setInterval(
+    () => print(`${crowd.entered.length} of ${buyers} virtual buyers have joined, ${reserved} have reserved`),
+    progressEveryMs,
+  );
   try {
-    await crowd.join();
+    const draw = AbortSignal.timeout(await msUntil(gateway, copy.drawAt));
     const busy = performance.eventLoopUtilization();
-    const { answers, errors, answerMs } = await crowd.play();
+    await crowd.enter(0, buyers, AbortSignal.any([stop, draw]));
     const { utilization } = performance.eventLoopUtilization(busy);
     if (stop.aborted) throw new Failure('interrupted', 'stopped; the platform removes the copy of the sale');
-    const reserved = answers.get(202) ?? 0;
+    await pause(await msUntil(gateway, copy.opensAt), stop);
+    const closesAtMs = performance.now() + rehearsal.seconds * 1_000;
+    const lines = await gateway.call('listLines');
+    const winners = winnersAmong(crowd.entered, copy);
+    while (reserved < winners && performance.now() < closesAtMs && !stop.aborted) {
+      await pause(pollMs, stop);
+      reserved = Math.max(reserved, await reservedUnits(gateway, copy));
+    }
+    const records = await recorded(call, copy.id, reserved);
+    const { p50, p99 } = crowd.responseMs;
     return {
-      units: copy.items.reduce((sum, { quota }) => sum + quota, 0),
+      units: unitsOf(copy),
       saleSeconds: Math.round((Date.parse(sale.closesAt) - Date.parse(sale.opensAt)) / 1_000),
-      joined: crowd.progress.joined,
-      reserved,
-      requests: [...answers.values()].reduce((sum, count) => sum + count, 0),
-      errors: Object.fromEntries(errors),
-      answerMs: { p50: answerMs.p50, p99: answerMs.p99 },
-      ...(await recorded(call, copy.id, reserved)),
-      pace: pace.seen,
+      joined: crowd.entered.length,
+      reserved: Math.max(reserved, records.ordered),
+      requests: [...crowd.responses.values()].reduce((sum, count) => sum + count, 0),
+      errors: Object.fromEntries(crowd.errors),
+      answerMs: { p50, p99 },
+      ...records,
+      pace: paceOf(lines, records),
       commandBusy: utilization,
     };
   } finally {
-    pace.stop();
     clearInterval(progress);
-    crowd.close();
   }
 }
 
@@ -86,13 +80,13 @@ async function untilArmed({ gateway, stop }: Call, { id, opensAt }: RehearsalVie
   }
 }
 
-/** The times of the copy by this machine's clock. */
-async function localTimes(gateway: Gateway, { opensAt, drawAt }: RehearsalView) {
-  const sentAtMs = Date.now();
+/** By the platform's clock. 0 if the time has passed. */
+async function msUntil(gateway: Gateway, time: string): Promise<number> {
   const { now } = await gateway.call('getTime');
-  const aheadMs = Date.parse(now) - (sentAtMs + Date.now()) / 2;
-  return { opensAtMs: Date.parse(opensAt) - aheadMs, drawAtMs: Date.parse(drawAt) - aheadMs };
+  return Math.max(0, Date.parse(time) - Date.parse(now));
 }
+
+const unitsOf = ({ items }: RehearsalView): number => items.reduce((sum, { quota }) => sum + quota, 0);
 
 /** Chooses an item for each buyer. An item with more units is chosen more often. */
 function itemOf({ items }: RehearsalView): (buyer: number) => string {
@@ -104,17 +98,16 @@ function itemOf({ items }: RehearsalView): (buyer: number) => string {
   };
 }
 
-/** Reads the pace each second, because the platform knows only while buyers come what limits the pace. */
-function watchPace(gateway: Gateway): { seen: Figures['pace']; stop: () => void } {
-  const seen: Figures['pace'] = { reservationsPerSecond: 0, limitedBy: 'demand' };
-  const look = async (): Promise<void> => {
-    const { reservationsPerSecond, limitedBy } = await gateway.call('listLines');
-    seen.reservationsPerSecond = Math.round(reservationsPerSecond ?? seen.reservationsPerSecond);
-    if (limitedBy !== null && limitedBy !== 'demand') seen.limitedBy = limitedBy;
-  };
-  // A failed request does not matter, because the next one follows in a second.
-  const timer = setInterval(() => void look().catch(() => undefined), paceEveryMs);
-  return { seen, stop: () => clearInterval(timer) };
+/** How many of these buyers the stock can serve. */
+function winnersAmong(buyers: readonly number[], copy: RehearsalView): number {
+  const demand = Map.groupBy(buyers, itemOf(copy));
+  return copy.items.reduce((sum, { id, quota }) => sum + Math.min(quota, demand.get(id)?.length ?? 0), 0);
+}
+
+/** The units that Redis has deducted, or 0 if the platform cannot tell right now. */
+async function reservedUnits(gateway: Gateway, copy: RehearsalView): Promise<number> {
+  const stock = await gateway.call('getSaleStock', { path: { saleId: copy.id } }).catch(() => null);
+  return (stock?.items ?? []).reduce((sum, { unpaid }) => sum + unpaid, 0);
 }
 
 /** Waits until all orders are in Postgres, but not longer than `settleMs`, and returns the records. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { rateOf } from './rehearsal.js';
-import { evaluate, type Figures } from './verdict.js';
+import { evaluate, paceOf, type Figures } from './verdict.js';
 
 /** A platform that was kept busy for half a minute. */
 const found: Figures = {
@@ -33,6 +33,7 @@ describe('the verdict of a rehearsal', () => {
   it.each<[string, Partial<Figures>, RegExp]>([
     ['requests failed', { errors: { UNAVAILABLE: 200 } }, /^200 of 15000 requests failed: UNAVAILABLE 200$/],
     ['reservations got no order', { ordered: 14_990 }, /^10 of 15000 reservations have no order$/],
+    ['the queue stood still', { reserved: 0, ordered: 0 }, /^none of the 90000 entries got a unit$/],
     ['Redis and Postgres differ', { differences: 2 }, /^Redis and Postgres differ in 2 records$/],
     ['answers were slow', { answerMs: { p50: 300, p99: 2_400 } }, /more than 2400 ms$/],
     ['the sale is too short', { saleSeconds: 59 }, /takes 60 s, and the sale is open for 59 s$/],
@@ -75,7 +76,7 @@ describe('the verdict of a rehearsal', () => {
     const rush = {
       sellingSeconds: 2,
       ordersPerSecond: 40,
-      pace: { reservationsPerSecond: 1_000, limitedBy: 'gateways' },
+      pace: { reservationsPerSecond: 1_000, limitedBy: 'demand' },
     };
     expect(evaluate({ ...found, ...rush } as Figures)).toMatchObject({
       verdict: 'go',
@@ -84,6 +85,20 @@ describe('the verdict of a rehearsal', () => {
     });
   });
 });
+
+it.each([
+  ['demand', 2, 40, 'demand'],
+  ['demand', 30, 2_000, 'postgres'],
+  ['operator', 2, 40, 'operator'],
+  ['operator', 30, 990, 'operator'],
+  ['operator', 30, 500, 'postgres'],
+] as const)(
+  'with a pace of 1,000 (%s), %d s at %d orders per second are limited by %s',
+  (limitedBy, sellingSeconds, ordersPerSecond, limit) => {
+    const pace = paceOf({ reservationsPerSecond: 1_000, limitedBy }, { sellingSeconds, ordersPerSecond });
+    expect(pace.limitedBy).toBe(limit);
+  },
+);
 
 describe('the rate of orders', () => {
   const seconds = (...ordered: number[]) => ({

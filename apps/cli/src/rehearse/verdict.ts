@@ -6,7 +6,7 @@ export interface Figures {
   units: number;
   /** For how long the real sale is open. */
   saleSeconds: number;
-  /** Virtual buyers in the waiting line. */
+  /** Virtual buyers in the queue. */
   joined: number;
   /** Reservations that the buyers got, and how many of these have an order in Postgres. */
   reserved: number;
@@ -14,9 +14,9 @@ export interface Figures {
   /** The time from the first to the last order, and the rate in the best five seconds in a row. */
   sellingSeconds: number;
   ordersPerSecond: number;
-  /** The pace of the waiting lines at the end, and what has limited it during the rehearsal. */
+  /** The pace at which entry-token clients are called, and what limited the orders during the rehearsal. */
   pace: { reservationsPerSecond: number; limitedBy: PaceLimit };
-  /** The number of reservation requests, and of those that failed, by problem code. */
+  /** The number of requests to join the queue, and of those that failed, by problem code. */
   requests: number;
   errors: Record<string, number>;
   answerMs: { p50: number; p99: number };
@@ -33,7 +33,7 @@ export interface Evaluation {
   limitedBy: PaceLimit | 'this command';
   /** How long the real sale will take to sell out, if its buyers come fast enough. */
   secondsToSellOut: number;
-  /** Reservations a second with which waiting lines should begin. Null: no limit was found, so they keep their pace. */
+  /** How many entry-token clients to call per second from now on. Null: no limit was found, so the pace stays. */
   beginWith: number | null;
 }
 
@@ -43,14 +43,27 @@ const responseMsMax = 1_000;
 const busyMax = 0.9;
 /** A shorter rush says nothing about the pace that the platform can keep. */
 const measuredSecondsMin = 10;
-/** The share of the measured rate with which waiting lines begin. It is below 1, because real buyers also follow their orders and pay. */
+/** The share of the measured rate at which entry-token clients are called. It is below 1, because real buyers also follow their orders and pay. */
 const beginShare = 0.8;
+/** An operator's pace is the limit only if the platform reaches this share of it. */
+const pacedShareMin = 0.8;
+
+/** Entries become orders without passing a gateway, so a lasting backlog means that the order path is the limit, or an operator. */
+export function paceOf(
+  set: { reservationsPerSecond: number | null; limitedBy: PaceLimit | null },
+  { sellingSeconds, ordersPerSecond }: Pick<Figures, 'sellingSeconds' | 'ordersPerSecond'>,
+): Figures['pace'] {
+  const reservationsPerSecond = Math.round(set.reservationsPerSecond ?? 0);
+  const isLong = sellingSeconds >= measuredSecondsMin;
+  const isBehindPace = isLong && ordersPerSecond < pacedShareMin * reservationsPerSecond;
+  if (set.limitedBy === 'operator' && !isBehindPace) return { reservationsPerSecond, limitedBy: 'operator' };
+  return { reservationsPerSecond, limitedBy: isLong ? 'postgres' : 'demand' };
+}
 
 /** Whether the platform is ready for the real sale. */
 export function evaluate(found: Figures): Evaluation {
   const { units, saleSeconds, pace, answerMs } = found;
-  const isMeasured =
-    (pace.limitedBy === 'gateways' || pace.limitedBy === 'postgres') && found.sellingSeconds >= measuredSecondsMin;
+  const isMeasured = pace.limitedBy === 'postgres';
   const isBusy = found.commandBusy > busyMax;
   const secondsToSellOut = Math.ceil(units / perSecondOf(found, isMeasured));
   const isSlow = answerMs.p99 > responseMsMax;
@@ -77,18 +90,19 @@ export function evaluate(found: Figures): Evaluation {
 
 /**
  * Orders per second that the platform can process. If the rehearsal did not reach the platform's limit, the result is at least the rate at
- * which waiting lines admit buyers.
+ * which entry-token clients are called.
  */
 function perSecondOf({ ordersPerSecond, pace }: Figures, isMeasured: boolean): number {
   if (pace.limitedBy === 'operator') return pace.reservationsPerSecond;
   return isMeasured ? ordersPerSecond : Math.max(ordersPerSecond, pace.reservationsPerSecond);
 }
 
-function errorsOf({ requests, errors, reserved, ordered, differences }: Figures): string[] {
+function errorsOf({ joined, requests, errors, reserved, ordered, differences }: Figures): string[] {
   const failed = Object.values(errors).reduce((sum, count) => sum + count, 0);
   const kinds = Object.entries(errors).map(([code, count]) => `${code} ${count}`);
   return [
     ...(failed > errorShareMax * requests ? [`${failed} of ${requests} requests failed: ${kinds.join(', ')}`] : []),
+    ...(joined > 0 && reserved === 0 ? [`none of the ${joined} entries got a unit`] : []),
     ...(ordered < reserved ? [`${reserved - ordered} of ${reserved} reservations have no order`] : []),
     ...(differences > 0 ? [`Redis and Postgres differ in ${differences} records`] : []),
   ];

@@ -1,3 +1,3 @@
-export { Crowd, type CrowdResult } from './crowd.js';
+export { Crowd, entryRequest, type CrowdSale } from './crowd.js';
 export { LatencyRecorder, type Latency } from './latency-recorder.js';
-export { heldMsOf, LoadConnection } from './load-connection.js';
+export { LoadConnection } from './load-connection.js';

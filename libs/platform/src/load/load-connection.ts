@@ -7,9 +7,6 @@ import { connect as connectTls } from 'node:tls';
  */
 export type OnResponse = (status: number, response: Buffer) => void;
 
-/** For how long the gateway says that it has held a reservation open for lower numbers of the waiting line. */
-export const heldMsOf = (head: string): number => Number(/\r\nserver-timing: *held;dur=(\d+)/i.exec(head)?.[1] ?? 0);
-
 const nothing = Buffer.alloc(0);
 const headEnd = '\r\n\r\n';
 

@@ -12,6 +12,7 @@ const designs = ['tutorial', 'tuned', 'floor'];
  */
 export function betweenVersions(comparison: Comparison): Comparison | null {
   if (comparison.programs) return null;
+  if (comparison.ownVersion) return comparison;
   const { subjects } = comparison;
   const own = subjects.includes('floodgate') ? ['floodgate'] : subjects.filter((name) => !designs.includes(name));
   if (own.length === 0) return null;

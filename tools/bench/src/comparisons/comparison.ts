@@ -10,11 +10,11 @@ export interface RoundOptions {
   readonly connections: number;
   /** The load continues until this many requests are answered, up to a time limit. */
   readonly responsesMin: number;
-  /** For the comparison `crowd`: the number of accounts that send an attempt every second. */
+  /** For the comparison `crowd`: the number of accounts that resend their entry every second. */
   readonly machines: number;
-  /** For the comparison `crowd`: whether a tenth of the buyers joins the waiting line only after the opening. */
+  /** For the comparison `crowd`: whether a tenth of the buyers joins the queue only after the opening. */
   readonly late: boolean;
-  /** For the comparison `opening`: the only crowd to try; null: it searches the largest. */
+  /** For the comparison `opening`: the only crowd to try; null: it searches the largest. For `crowd`: the entries. */
   readonly visitors: number | null;
   readonly signal: AbortSignal;
   /** Shows the progress of a long measurement. */
@@ -55,6 +55,8 @@ export interface Comparison {
   readonly onOneServer?: true;
   /** True if it measures programs that are built from this checkout, not a platform. */
   readonly programs?: true;
+  /** True if it compares this version with itself, even when another version is running. */
+  readonly ownVersion?: true;
   /** True if two versions can be measured at the same time: `measure` keeps in step with `options.duet`. */
   readonly duet?: true;
   /** Pairs of subjects that differ only in the version. The report divides their figures. */

@@ -2,6 +2,7 @@ import { accepted } from './accepted-comparison.js';
 import type { Comparison } from './comparison.js';
 import { crowd } from './crowd-comparison.js';
 import { database } from './database-comparison.js';
+import { entry } from './entry-comparison.js';
 import { idle } from './idle-comparison.js';
 import { lanes } from './lanes-comparison.js';
 import { opening } from './opening-comparison.js';
@@ -33,6 +34,7 @@ export const comparisons: readonly Comparison[] = [
   storage,
   rebuild,
   overload,
+  entry,
   crowd,
   opening,
 ];

@@ -92,8 +92,8 @@ export async function warmUp(subject: Subject, options: RoundOptions): Promise<v
  * Waits until at least `accepted` orders are stored, and their number stops growing. Buyers who lost their connection may have orders
  * too.
  */
-async function settled(
-  { persisted }: Offering,
+export async function settled(
+  { persisted }: Pick<Offering, 'persisted'>,
   accepted: number,
   { signal }: RoundOptions,
 ): Promise<{ rows: number; atMs: number }> {

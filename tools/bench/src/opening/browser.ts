@@ -15,6 +15,8 @@ export interface SentRequest {
 export const isReservation = ({ method, path }: SentRequest): boolean =>
   method === 'POST' && path.endsWith('/reservations');
 
+export const isQueueEntry = ({ path }: SentRequest): boolean => path.endsWith('/queue-entry');
+
 /** Hears of all requests of a crowd. */
 export interface Observer {
   sent(request: SentRequest): void;

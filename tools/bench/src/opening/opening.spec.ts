@@ -65,3 +65,16 @@ it('the line that a crowd sees shows who was overtaken, and who was late', () =>
   }
   expect(line.passed).toEqual({ overtaken: 1, late: 1 });
 });
+
+it('an entry is overtaken only if it still waits after a worse rank has won', () => {
+  const line = new SeenLine();
+  const read = (rank: number, state: string): void =>
+    line
+      .observer(() => null, 'item', new ResponseTimes())
+      .received({ method: 'GET', path: '/queue-entry', headers: {} }, 200, JSON.stringify({ rank, state }), 0);
+  read(1, 'WAITING');
+  read(3, 'ORDERED');
+  read(2, 'WAITING');
+  read(4, 'WAITING');
+  expect(line.passed).toEqual({ overtaken: 1, late: 0 });
+});

@@ -1,5 +1,5 @@
 import { LatencyRecorder, type Latency } from '@floodgate/platform/load';
-import { isReservation, type Observer, type SentRequest } from './browser.js';
+import { isQueueEntry, isReservation, type Observer, type SentRequest } from './browser.js';
 
 const slowMs = 1_000;
 /** The longest that a gateway may hold a reservation open. A longer wait counts as response time. */
@@ -34,7 +34,8 @@ export class ResponseTimes implements Observer {
     }
     const ms = allMs - Math.min(heldMs, heldMaxMs);
     this.times.add(ms);
-    const isFailure = !isExpected(status, text);
+    const hasNoEntry = status === 404 && request.method === 'GET' && isQueueEntry(request);
+    const isFailure = !hasNoEntry && !isExpected(status, text);
     if (isFailure) this.failures.set(status, (this.failures.get(status) ?? 0) + 1);
     if (isFailure || ms >= slowMs) this.slowResponses++;
   }

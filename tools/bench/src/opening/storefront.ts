@@ -14,8 +14,10 @@ export type Moment = 'loaded' | 'waiting' | 'reserved' | 'address typed' | 'retu
 
 /** What a version's page does beside its client's session. A drill compares it with Chromium. */
 interface Table {
+  /** Whether the server keeps the request. In earlier versions, the page keeps it until the buyer's turn. */
+  readonly entersQueue?: boolean;
   /** Whether a page that waits for its turn sends the reservation when the line is over. */
-  readonly reservesWhenOver: boolean;
+  readonly reservesWhenOver?: boolean;
   /** Paths of files, and calls such as `GET /v1/orders/{order}`. */
   readonly requests: Record<Moment, readonly string[]>;
 }
@@ -23,7 +25,7 @@ interface Table {
 interface Code {
   readonly createClient: typeof createClient;
   readonly openSale: typeof openSale;
-  /** What the buyer waits for; null at the buyer's turn. */
+  /** What the buyer waits for; null at the buyer's turn. Only used without `entersQueue`. */
   readonly laterIn: (view: SaleView) => 'opening' | 'turn' | null;
 }
 

@@ -17,18 +17,24 @@ export interface BenchSale {
   readonly closeSale: () => Promise<unknown>;
 }
 
+interface BenchTerms extends SaleShape {
+  readonly opensInSeconds?: number;
+  /** Makes the sale a raffle. */
+  readonly entriesCloseAfterSeconds?: number;
+}
+
 /** Makes a sale whose first item has `quota` units. Waits for its opening, unless `opensInSeconds` is set. */
 export async function makeBenchSale(
   run: RunFile,
   quota: number,
-  { lanes = 1, opensInSeconds = 0 }: SaleShape & { opensInSeconds?: number } = {},
+  { lanes = 1, opensInSeconds = 0, entriesCloseAfterSeconds }: BenchTerms = {},
 ): Promise<BenchSale> {
   const item = (sku: string, units: number) => ({
     sku,
     title: 'Measured',
     price: 100,
     quota: units,
-    perAccount: units,
+    perAccount: entriesCloseAfterSeconds === undefined ? units : 1,
     weight: 1,
   });
   // A sale has at most one lane per hundred units of its scarcest item, so this many units give all lanes.
@@ -39,7 +45,12 @@ export async function makeBenchSale(
   });
   const staff = await logInStaff(stage);
   // The time to pay is long, so that orders stay unpaid until the measurement is over.
-  const terms = { ...openTerms, opensInSeconds: opensInSeconds || 1, paymentWindowSeconds: 86_400 };
+  const terms = {
+    ...openTerms,
+    opensInSeconds: opensInSeconds || 1,
+    paymentWindowSeconds: 86_400,
+    entriesCloseAfterSeconds,
+  };
   const sale = await makeSale(stage, { title: 'Bench', sale: terms }, staff);
   if (opensInSeconds === 0) await waitForOpening(stage, sale);
   return {

@@ -2,7 +2,6 @@ import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
 import type { Client } from 'pg';
 
 import { Admission } from '@floodgate/scenario/buyers/admission.js';
-import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
 import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
@@ -10,7 +9,7 @@ import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
 import { codeOf, type HttpResult } from '@floodgate/scenario/buyers/http-client.js';
 import { signedIn } from '@floodgate/scenario/caller.js';
 import type { Roots } from '../process-cpu.js';
-import { makeBenchSale, setDraw, type BenchSale } from './bench-sale.js';
+import { makeBenchSale, type BenchSale } from './bench-sale.js';
 import { floodgateShop, rowsOfSale } from './floodgate-shop.js';
 import { buyAndPay, grab, paidWithinMs, pollMs } from './one-purchase.js';
 import type { Shop } from './shop.js';
@@ -19,7 +18,6 @@ import {
   addressOf,
   buyersMax,
   grabsInTurn,
-  type AnnouncedSale,
   type Grab,
   type Offering,
   type SaleShape,
@@ -28,9 +26,6 @@ import {
 } from './subject.js';
 
 /** These queries use the tables of the order service. */
-const rowsUntil = `SELECT array_agg((SELECT count(*)::int FROM orders.orders
-      WHERE sale_id = $1 AND created_at <= to_timestamp(t.ms / 1000)) ORDER BY t.nth) AS rows
-  FROM unnest($2::float8[]) WITH ORDINALITY AS t (ms, nth)`;
 const delaysOfSale = `SELECT percentile_disc(ARRAY[0.5, 0.99]) WITHIN GROUP (ORDER BY extract(epoch FROM created_at
       - reserved_at) * 1000)::float8[] AS ms FROM orders.orders WHERE sale_id = $1`;
 /** $3 unpaid orders of sale $1 and item $2. */
@@ -49,8 +44,6 @@ const payersMax = 64;
 const unlimitedUnits = 1_000_000;
 /** Number of buyers who poll. With this many, each stays below the rate limit. */
 const pollersMax = 100;
-/** How long after the opening the tokens of a crowd are valid. */
-const loginSeconds = 3_600;
 const sellOutWithinMs = 30_000;
 
 /** The whole platform with production settings. */
@@ -126,33 +119,6 @@ export class FloodgateSubject implements Subject {
     return floodgateShop(await this.makeSale(unlimitedUnits), this.database, buyers);
   }
 
-  /** Announces a sale with a waiting line that buyers can join at once. Their numbers are drawn `drawSeconds` before the opening. */
-  async announce(opensInSeconds: number, drawSeconds: number): Promise<AnnouncedSale> {
-    await this.stage?.close();
-    const { staff, stage, sale, audit, closeSale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
-    this.stage = stage;
-    const drawAtMs = sale.opensAtMs - drawSeconds * 1_000;
-    await setDraw(stage, sale, drawSeconds, staff.operator);
-    const exp = Math.floor(sale.opensAtMs / 1_000) + loginSeconds;
-    return {
-      origin: this.origin,
-      id: sale.id,
-      itemId: sale.items[0]!.id,
-      opensAtMs: sale.opensAtMs,
-      drawAtMs,
-      // Buyers log in once, so each keeps its token.
-      tokenOf: (buyer) => signToken(this.run.jwtSecret, `bench-${buyer}`, ['buyer'], { exp }),
-      persistedUntil: (seconds) => this.rowsUntil(sale, seconds),
-      audit,
-      polls: (buyers) => this.polls(buyers),
-      end: async () => {
-        await closeSale();
-        // Recording the numbers of a million buyers takes minutes, and would slow the next measurement.
-        await inRedis(this.run.redis.url, (redis) => redis.unlink(`{${sale.id}:line}:numbers`));
-      },
-    };
-  }
-
   /**
    * Stores that many closed orders of one sale.
    * @returns a function that removes Redis's scripts, and resolves when a buyer gets a unit in that sale again
@@ -208,6 +174,11 @@ export class FloodgateSubject implements Subject {
     return makeBenchSale(this.run, quota, shape);
   }
 
+  /** The number of orders in a sale. */
+  async rows(saleId: string): Promise<number> {
+    return (await this.database.query<{ rows: number }>(rowsOfSale, [saleId])).rows[0]!.rows;
+  }
+
   private async requests(stage: Stage, sale: StagedSale, buyers: number): Promise<Offering['request']> {
     const entry = new Admission(stage, sale, 'none');
     const path = `/v1/sales/${sale.id}/reservations`;
@@ -252,18 +223,6 @@ export class FloodgateSubject implements Subject {
       withinMs: sellOutWithinMs,
     });
     if (!isSoldOut(last)) throw new Error('the gateway does not report the sale as sold out');
-  }
-
-  private async rows(saleId: string): Promise<number> {
-    return (await this.database.query<{ rows: number }>(rowsOfSale, [saleId])).rows[0]!.rows;
-  }
-
-  private async rowsUntil<T extends readonly number[]>(
-    { id, opensAtMs }: StagedSale,
-    seconds: T,
-  ): Promise<{ [K in keyof T]: number }> {
-    const times = seconds.map((second) => opensAtMs + second * 1_000);
-    return (await this.database.query<{ rows: { [K in keyof T]: number } }>(rowsUntil, [id, times])).rows[0]!.rows;
   }
 
   private async delays(saleId: string): Promise<{ p50: number; p99: number }> {

@@ -34,20 +34,6 @@ export interface Offering {
   readonly reservedToRowMs?: () => Promise<{ readonly p50: number; readonly p99: number }>;
 }
 
-/** A sale that has not opened yet. */
-export interface AnnouncedSale extends Pick<Offering, 'origin'>, Required<Pick<Offering, 'audit' | 'polls'>> {
-  readonly id: string;
-  readonly itemId: string;
-  readonly opensAtMs: number;
-  readonly drawAtMs: number;
-  /** The access token of the buyer with this number, from 0. */
-  readonly tokenOf: (buyer: number) => string;
-  /** The number of orders that existed at each of these times, in seconds after the opening. */
-  readonly persistedUntil: <T extends readonly number[]>(seconds: T) => Promise<{ [K in keyof T]: number }>;
-  /** Ends the sale. Otherwise its waiting line would slow down the next one, because all lines share the rate of the platform. */
-  readonly end: () => Promise<void>;
-}
-
 /** Enough buyers to stay below the rate limits per account at any speed. */
 export const buyersMax = 4_000;
 /**

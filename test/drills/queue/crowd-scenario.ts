@@ -43,5 +43,5 @@ export async function expectCrowdScenario(platform: Platform): Promise<void> {
   expect(served).toBeGreaterThanOrEqual(20);
   expect(called).toBeGreaterThanOrEqual(served);
   expect(called).toBeLessThan(150);
-  expect(lines.join('\n')).toMatch(/joined before the draw.*were called.*got a unit/);
+  expect(lines.join('\n')).toMatch(/joined before the draw.*got a unit/);
 }
