@@ -20,15 +20,17 @@ import { LoginCodeStore } from '../../apps/notification/src/login/login-code.sto
 import { ReminderStore } from '../../apps/notification/src/remind/reminder.store.js';
 import { UnpaidStore } from '../../apps/order/src/purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../apps/order/src/purchase/view/order-list.store.js';
-import { WaitlistStore } from '../../apps/order/src/purchase/waitlist/waitlist.store.js';
 import { PurchaseFixture } from '../../apps/order/src/support/purchase-fixture.js';
+import { QueueFixture } from '../../apps/order/src/support/queue-fixture.js';
 import { LaneFixture } from '../../apps/seckill/src/support/lane-fixture.js';
 import { lane, redis } from '../../apps/seckill/src/support/test-lane.js';
 
 let at: PurchaseFixture;
+let queue: QueueFixture;
 let notification: RunningService;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
+  queue = new QueueFixture(at);
   notification = await startService((urls) => Notification.with(urls));
 }, 30_000);
 afterAll(() => Promise.all([at.drop(), notification.stop()]));
@@ -100,14 +102,12 @@ async function rulesOfPostgres(personRule: PersonRule, one: string, other: strin
   await at.place(saleId, [at.reservation(saleId, { accountId: one })]);
   const unpaid = await at.get(UnpaidStore).inSale(at.database, saleId, other);
   const [second] = await at.place(saleId, [at.reservation(saleId, { accountId: other })]);
-  const items = [{ itemId: `${saleId}-1`, quantity: 1 }];
-  for (const accountId of [one, other])
-    await at.get(WaitlistStore).add(at.database, saleId, { accountId, ipHash: '', items });
-  const waitlistEntry = await at.get(WaitlistStore).find(at.database, saleId, other);
+  const queued = await at.sale({ more: { personRule } });
+  for (const accountId of [one, other]) await queue.put(queued, accountId);
   const found = await at.get(OrderListStore).ofPerson(other, saleId, 2);
   return {
     limit: second!.state === 'CLOSED',
-    waitlist: waitlistEntry!.accountId === one,
+    waitlist: (await queue.entry(queued, other))!.rank === 1,
     ...(personRule === 'mailbox' && { hoarding: unpaid!.left === 0, search: found.length === 2 }),
   };
 }

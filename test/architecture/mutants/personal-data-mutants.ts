@@ -72,8 +72,8 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'wish-shows-order-of-other-spelling',
     guard: 'only its own account sees the order of a waitlist entry',
-    file: 'apps/order/src/purchase/waitlist/waitlist.store.ts',
-    find: ' AND account_id = $2 AND rid IS NOT NULL',
+    file: 'apps/order/src/purchase/queue/entry/entry-sql.ts',
+    find: ' AND account_id = wanted.account AND rid IS NOT NULL',
     replace: ' AND rid IS NOT NULL',
     test: {
       path: 'apps/order/src/records/person/spellings.int-spec.ts',

@@ -45,9 +45,9 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'waitlist-pays-raised-price',
     guard: 'a buyer on the waitlist pays no more than was agreed',
-    file: 'apps/order/src/purchase/waitlist/waitlist.service.ts',
-    find: 'agreementAt(madeAt, maxTotal)',
-    replace: 'agreementAt(madeAt && new Date(nowMs), maxTotal)',
+    file: 'apps/order/src/purchase/queue/dispatch/eligibility.ts',
+    find: 'keepsPrice ? madeAtMs',
+    replace: '!keepsPrice ? madeAtMs',
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'the agreed price, if it has risen' },
   },
   {

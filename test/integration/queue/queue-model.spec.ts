@@ -62,9 +62,9 @@ describe('the reference model of the queue', () => {
     expect(winners()).toEqual(['cat', 'ann', 'bob']);
   });
 
-  it('serves a cart that becomes affordable when its add-on sells out, before anyone behind it', () => {
-    queue.change({ totalOf: (items) => 50 * items.length });
-    queue.enter('ann', { items: units({ ticket: 1, parking: 1 }), acceptsPart: true, maxTotal: 90 });
+  it('serves a cart that fits a limit only when its add-on sells out, before anyone behind it', () => {
+    queue.change({ mayBuy: ({ items }) => items.length === 1 });
+    queue.enter('ann', { items: units({ ticket: 1, parking: 1 }), acceptsPart: true });
     queue.enter('bob', { items: units({ parking: 1 }) });
     queue.enter('cat', ticket);
     open({ ticket: 1, parking: 1 });

@@ -77,6 +77,19 @@ export class QueueFixture {
     return result.ok ? 'ok' : result.reason!;
   }
 
+  /** Enters the buyers `b0`, `b1`, … in this order. */
+  async putCrowd(saleId: string, size: number, cartOf: (index: number) => Cart): Promise<void> {
+    const sale = await this.sale(saleId);
+    const request = { ipHash: '', allowPartial: false, isVerified: true };
+    const put = async (index: number): Promise<unknown> =>
+      accepted(
+        await this.at
+          .get(PutEntries)
+          .put(sale, { ...request, accountId: `b${index}`, items: itemsOf(saleId, cartOf(index)) }),
+      );
+    await Promise.all(Array.from({ length: size }, (_, index) => put(index)));
+  }
+
   async entry(saleId: string, accountId: string): Promise<QueueEntryView | null> {
     const [found] = (await this.at.get(QueueEntryController).get({ saleId, accountIds: [accountId] })).all;
     return found!.ok ? found!.value.entry : null;

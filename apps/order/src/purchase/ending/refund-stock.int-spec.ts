@@ -12,7 +12,6 @@ import { accepted } from '../../support/accepted.js';
 import { price, type OrderHarness, type Placed } from '../../support/order-harness.js';
 import { payOrder, SaleExportHarness, saleOfTwoItems, type Export } from '../../support/sale-export-harness.js';
 import { addMoves } from '../order/order-lines.store.js';
-import { WaitlistStore } from '../waitlist/waitlist.store.js';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;
@@ -168,23 +167,6 @@ describe('a refunded unit', () => {
     expect(await refundLamps(order, 1)).toMatchObject({ units: 'sell' });
     await ended(order);
     await expectLamps(order, { free: 3, sold: 0, burned: 0 });
-  });
-
-  it('goes to the waitlist without being offered in Redis, and only once', async () => {
-    const order = await buyAll({ returns: 'list' });
-    for (const accountId of ['ann', 'bob'])
-      await at.database.transaction((tx) =>
-        at.service.get(WaitlistStore).add(tx, order.saleId, { accountId, ipHash: '', items: lamps(order, 1) }),
-      );
-    const served = () =>
-      at.database.query(`SELECT account_id AS id FROM orders WHERE sale_id = $1 AND state = 'PENDING'`, [order.saleId]);
-    await refundLamps(order, 1);
-    await eventually(async () => expect(await served()).toEqual([{ id: 'ann' }]), 20_000);
-    await ship(order);
-    accepted(await refund(order, { units: 'missing' }));
-    await ended(order);
-    await expectLamps(order, { free: 0, sold: 0, burned: 2 });
-    expect([await served(), Math.max(...offered(order))]).toEqual([[{ id: 'ann' }], 0]);
   });
 });
 

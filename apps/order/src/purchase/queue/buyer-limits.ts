@@ -1,6 +1,6 @@
 import { personKeyInSale, type ItemQuantity } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
-import { countedColumns, countsAsUnpaid, type CountedOrder } from '../order/abandoned.js';
+import { countedColumns, countsAsUnpaid, isAbandoned, type CountedOrder } from '../order/abandoned.js';
 import { orderColumns } from '../order/order-row.js';
 import { isBurnedSql } from '../order/order-transitions.js';
 import { ordersOfPeople } from '../order/orders-of-person-sql.js';
@@ -47,16 +47,19 @@ export class BuyerLimits {
     if (sale.copy?.unpaidMax && mayHoard.length > 0) await this.loadUnpaid(from, mayHoard);
   }
 
-  /** @param hasPaid a buyer with a late payment, who is exempt from the limit of unpaid reservations */
-  brokenBy({ accountId, ipHash, items }: BuyerRequest, hasPaid = false): BrokenLimit | null {
+  /** @param hoarding which orders count towards the limit of unpaid reservations: all unpaid ones, only abandoned ones, or none */
+  brokenBy(
+    { accountId, ipHash, items }: BuyerRequest,
+    hoarding: 'unpaid' | 'abandoned' | 'none' = 'unpaid',
+  ): BrokenLimit | null {
     const exceeds = (key: string, more: number, limit: number): boolean =>
       (this.ordered.get(key) ?? 0) + (this.granted.get(key) ?? 0) + more > limit;
     const demand = demandsOf(this.limits, items).find(({ counter, units, limit }) =>
       exceeds(this.keyOf(accountId, counter), units, limit),
     );
     if (demand) return demand;
-    const unpaidMax = hasPaid || accountId.startsWith('partner:') ? null : this.sale.copy?.unpaidMax;
-    if (unpaidMax && exceeds(this.keyOf(accountId, 'unpaid'), 1, unpaidMax))
+    const unpaidMax = hoarding === 'none' || accountId.startsWith('partner:') ? null : this.sale.copy?.unpaidMax;
+    if (unpaidMax && exceeds(this.keyOf(accountId, hoarding), 1, unpaidMax))
       return { scope: 'unpaid', limit: unpaidMax };
     const { perIp } = this.sale;
     return perIp && ipHash !== '' && exceeds(ipHash, unitsOf(items), perIp) ? { scope: 'ip', limit: perIp } : null;
@@ -93,7 +96,9 @@ export class BuyerLimits {
     const byPerson = Map.groupBy(orders.filter(countsAsUnpaid), ({ accountId }) => this.keyOf(accountId, 'unpaid'));
     for (const { accountId } of buyers) {
       const key = this.keyOf(accountId, 'unpaid');
-      this.ordered.set(key, new Set(byPerson.get(key)?.map(({ rid }) => rid)).size);
+      const unpaid = [...new Map(byPerson.get(key)?.map((order) => [order.rid, order])).values()];
+      this.ordered.set(key, unpaid.length);
+      this.ordered.set(this.keyOf(accountId, 'abandoned'), unpaid.filter(isAbandoned).length);
     }
   }
 }

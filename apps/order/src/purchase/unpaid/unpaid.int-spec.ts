@@ -3,13 +3,16 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
-import { WaitlistController } from '../waitlist/waitlist.controller.js';
+import { QueueFixture } from '../../support/queue-fixture.js';
+import { WishController } from '../queue/token-clients/wish.controller.js';
 import { UnpaidController } from './unpaid.controller.js';
 import { UnpaidStore } from './unpaid.store.js';
 
 let at: PurchaseFixture;
+let queue: QueueFixture;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
+  queue = new QueueFixture(at);
 });
 afterAll(() => at.drop());
 
@@ -21,7 +24,9 @@ const freeSale = (more: Partial<SaleDocument>) =>
     more: { limits: { perAccount: null, perIp: null, unpaidReservations: 3 }, ...more },
   });
 const waitlistEntryIn = (saleId: string, accountId: string) =>
-  at.get(WaitlistController).make({ saleId, accountId, ipHash: '', items: [{ itemId: `${saleId}-1`, quantity: 1 }] });
+  at
+    .get(WishController)
+    .make({ saleId, accountId, ipHash: '', isVerified: true, items: [{ itemId: `${saleId}-1`, quantity: 1 }] });
 async function order(saleId: string, accountId: string): Promise<string> {
   return (await at.place(saleId, [at.reservation(saleId, { accountId })]))[0]!.rid;
 }
@@ -138,7 +143,8 @@ describe('unpaid reservations', () => {
     expect(await waitlistEntryIn(saleId, 'ann')).toMatchObject({ ok: true });
     await order(saleId, 'ann');
     await at.close(saleId, [other]);
-    const found = await at.get(WaitlistController).get({ saleId, accountId: 'ann' });
+    await queue.settle(saleId);
+    const found = await at.get(WishController).get({ saleId, accountId: 'ann' });
     expect(found).toMatchObject({ value: { wish: { state: 'SERVED' } } });
   });
 
@@ -190,6 +196,7 @@ describe('unpaid reservations', () => {
     await cancelledEarly(saleId, at.reservation(saleId, { accountId: 'hoarder' }));
     await at.close(saleId, [second]);
     expect(await sentToRedis(saleId, second)).toEqual([true, true, true]);
+    await queue.settle(saleId);
     const holders = `SELECT account_id FROM orders WHERE sale_id = $1 AND state = 'PENDING'`;
     expect(await at.database.query(holders, [saleId])).toEqual([{ account_id: 'bob' }]);
   });

@@ -1,7 +1,6 @@
 import { personKeyInSale, type PersonRule, type View } from '@floodgate/contracts';
 import { bindPerson, Database, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { countedColumns, countsAsUnpaid, isAbandoned, type CountedOrder } from '../order/abandoned.js';
 import { orderColumns, type OrderRow } from '../order/order-row.js';
 import { ordersOfPersonSql } from '../order/orders-of-person-sql.js';
@@ -37,16 +36,6 @@ export class UnpaidStore {
       [texts(orders.map(({ saleId }) => saleId))],
     );
     return sales.map((sale) => viewOf(sale, orders));
-  }
-
-  /** Whether the person can get no further order. Costs no statement in a sale without the limit. */
-  async hasTooMany(tx: Transaction, { saleId, unpaidMax }: SaleCopy, accountId: string): Promise<boolean> {
-    return unpaidMax !== null && (await this.ordersOf(tx, accountId, saleId)).length >= unpaidMax;
-  }
-
-  /** Whether the person is at the limit even after paying all open orders. Costs no statement in a sale without the limit. */
-  async hasAbandonedTooMany(tx: Transaction, { saleId, unpaidMax }: SaleCopy, accountId: string): Promise<boolean> {
-    return unpaidMax !== null && (await this.ordersOf(tx, accountId, saleId)).filter(isAbandoned).length >= unpaidMax;
   }
 
   /** Takes the person's abandoned orders out of the count. Returns those that no other transaction has forgiven. */

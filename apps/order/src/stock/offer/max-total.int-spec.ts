@@ -5,13 +5,16 @@ import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { EnterRaffle } from '../../purchase/raffle/enter-raffle.js';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';
 import { reservationView } from '../../purchase/view/order-views.js';
-import { WaitlistController } from '../../purchase/waitlist/waitlist.controller.js';
+import { WishController } from '../../purchase/queue/token-clients/wish.controller.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
+import { QueueFixture } from '../../support/queue-fixture.js';
 import { readOffer } from './read-offers.js';
 
 let at: PurchaseFixture;
+let queue: QueueFixture;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
+  queue = new QueueFixture(at);
 });
 afterAll(() => at.drop());
 
@@ -83,11 +86,11 @@ describe.each([
     open: async (price?: number) => {
       const saleId = await newSale({ returns: 'list' }, price);
       const [holder] = await at.place(saleId, [at.reservation(saleId)]);
-      const wish = { saleId, accountId: 'ann', ipHash: '', items: holder!.items };
+      const wish = { saleId, accountId: 'ann', ipHash: '', items: holder!.items, isVerified: true };
       return {
         saleId,
-        enter: (maxTotal?: number) => at.get(WaitlistController).make({ ...wish, maxTotal }),
-        serve: () => at.close(saleId, [holder!.rid]),
+        enter: (maxTotal?: number) => at.get(WishController).make({ ...wish, maxTotal }),
+        serve: () => at.close(saleId, [holder!.rid]).then(() => queue.settle(saleId)),
       };
     },
   },
@@ -106,7 +109,7 @@ describe.each([
       };
     },
   },
-])('$entry that names its highest total', ({ open }) => {
+])('$entry that names its highest total', ({ entry, open }) => {
   it('is refused with both amounts if the order would cost more, and accepted with the new total', async () => {
     const { saleId, enter, serve } = await open();
     await reprice(saleId, 240);
@@ -138,7 +141,8 @@ describe.each([
     // This change came before the last one had begun, so the accepted price has never applied.
     await reprice(saleId, 245, 8_000);
     await serve();
-    expect(await orderOf(saleId, 'ann')).toMatchObject({ state: 'CLOSED', cause: 'price-changed', maxTotal: 250 });
+    if (entry === 'a waitlist entry') expect(await queue.entry(saleId, 'ann')).toMatchObject({ state: 'WAITING' });
+    else expect(await orderOf(saleId, 'ann')).toMatchObject({ state: 'CLOSED', cause: 'price-changed', maxTotal: 250 });
   });
 });
 

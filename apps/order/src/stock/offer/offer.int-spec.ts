@@ -9,15 +9,17 @@ import { descriptionSql } from '../../payment/money-records/payment-description.
 import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { EnterRaffle } from '../../purchase/raffle/enter-raffle.js';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';
-import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
+import { QueueFixture } from '../../support/queue-fixture.js';
 import { ShopTermsConsumer } from '../sale/shop-terms.consumer.js';
 import { NoteOfferConsumer } from './note-offer.consumer.js';
 import { readOffer, readSeller, termsOf } from './read-offers.js';
 
 let at: PurchaseFixture;
+let queue: QueueFixture;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
+  queue = new QueueFixture(at);
 });
 afterAll(() => at.drop());
 
@@ -175,10 +177,11 @@ describe('a buyer who has waited', () => {
   ])('on the waitlist keeps the offer, and pays %s', async (_, newPrice, shipping, price) => {
     const sale = await newSale({ returns: 'list', ...(shipping && { shipping }) }, 1);
     const holder = await order(sale, first);
-    await new WaitlistStore().add(at.database, sale, { accountId: 'ann', ipHash: '', items: holder.items });
+    await queue.put(sale, 'ann', [1], { isWish: true });
     await at.database.query('UPDATE wish SET made_at = $2 WHERE sale_id = $1', [sale, new Date(second)]);
     await changeOffer(sale, newPrice);
     await at.close(sale, [holder.rid]);
+    await queue.settle(sale);
     expect(await seenIn(await newestOrder(sale, 'ann'))).toMatchObject({ ...oldOffer, price, amount: price });
   });
 

@@ -43,7 +43,8 @@ export class Eligibility {
     const { accountId, ipHash } = entry;
     if (this.blockList.isBlocked(accountId, this.work.nowMs)) return 'buyer-blocked';
     if (this.boughtInOtherSession.has(personKeyInSale(this.sale, accountId))) return 'other-session';
-    const broken = this.limits.brokenBy({ accountId, ipHash, items });
+    // The `wishes` routes promise to serve a buyer who is still paying for something else.
+    const broken = this.limits.brokenBy({ accountId, ipHash, items }, entry.keepsPrice ? 'abandoned' : 'unpaid');
     if (broken) return broken.scope === 'unpaid' ? 'unpaid-limit-reached' : 'limit-reached';
     return this.costsMore({ accountId, ipHash, items }, entry.maxTotal, this.agreementOf(entry))
       ? 'part-costs-more'
@@ -52,7 +53,7 @@ export class Eligibility {
 
   /** The gateway has just checked the block list and the sessions. If it has yet to learn of a new price, it will refuse the retry. */
   refusalOf(attempt: DirectAttempt): AttemptResult | null {
-    const broken = this.limits.brokenBy(attempt, attempt.isReadmitted);
+    const broken = this.limits.brokenBy(attempt, attempt.isReadmitted ? 'none' : 'unpaid');
     if (broken) return limitResult(broken);
     return this.costsMore(attempt, attempt.maxTotal ?? null) ? { word: 'unavailable' } : null;
   }

@@ -153,7 +153,9 @@ function isStillWon(entry: FoundEntry, { after, isWish }: Checked): boolean {
 const isRepeated = (entry: FoundEntry, request: Checked): boolean =>
   hasSameItems(entry, request) &&
   entry.allowPartial === request.allowPartial &&
-  (request.isWish ? entry.keepsPrice : (request.maxTotal ?? entry.maxTotal) === entry.maxTotal);
+  (request.isWish
+    ? entry.keepsPrice && entry.skipReason !== 'part-costs-more'
+    : (request.maxTotal ?? entry.maxTotal) === entry.maxTotal);
 
 function entryOf(
   { accountId, ipHash, items, allowPartial, maxTotal, total, isWish = false }: Checked,

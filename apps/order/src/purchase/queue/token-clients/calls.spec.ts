@@ -1,0 +1,39 @@
+import { expect, it } from '@jest/globals';
+import { advanceCalls, noCalls, type CallFacts, type Calls } from './calls.js';
+
+const facts = {
+  opensAtMs: 0,
+  isSelling: true,
+  lastNumber: 1_000,
+  silent: 1_000,
+  pace: 100,
+  free: new Map([['shoe', 1]]),
+};
+const atOpening = (more: Partial<CallFacts> = {}) => advanceCalls(noCalls, { ...facts, nowMs: -1, ...more });
+
+function until(calls: Calls, endMs: number, more: Partial<CallFacts> = {}): Calls {
+  while (calls.atMs < endMs) calls = advanceCalls(calls, { ...facts, nowMs: calls.atMs + 250, ...more });
+  return calls;
+}
+
+it('calls numbers at the pace, and gives each more than three seconds', () => {
+  expect(until(atOpening(), 4_000)).toMatchObject({ counter: 500, settledTo: 0 });
+  expect(until(atOpening(), 4_250)).toMatchObject({ settledTo: 100 });
+});
+
+it('calls a few token clients among many entries all at once', () => {
+  expect(atOpening({ silent: 3, lastNumber: 100_000 }).counter).toBe(100_000);
+});
+
+it.each([
+  ['a pause', (calls: Calls) => until(calls, 60_000, { isSelling: false })],
+  ['an outage', (calls: Calls) => advanceCalls(calls, { ...facts, nowMs: 60_000 })],
+])('gives open calls 20 s after %s, but does not repeat settled ones', (_, interrupt) => {
+  const resumed = interrupt(until(atOpening(), 4_250));
+  expect([until(resumed, 79_750).settledTo, until(resumed, 80_000).settledTo]).toEqual([100, 1_000]);
+});
+
+it('waits once, for 20 s, when a sold-out item gets units', () => {
+  const soldOut = until(atOpening(), 60_000, { free: new Map([['shoe', 0]]) });
+  expect([until(soldOut, 80_000).recalls, until(soldOut, 80_250).recalls]).toEqual([{ shoe: 80_250 }, {}]);
+});
