@@ -94,9 +94,7 @@ describe('the dispatcher allocates', () => {
     await enter(sale, 'ann', 'bob');
     const stock = at.get(RefundStock);
     const units = { freed: [{ itemId: `${sale}-1`, quantity: 1 }], writtenOff: [] };
-    await at.tx((tx) =>
-      addMoves(tx, sale, [{ rid: order.rid, kind: 'dropped', cause: 'refunded', items: units.freed }]),
-    );
+    await at.tx((tx) => addMoves(tx, sale, [{ rid: order.rid, kind: 'dropped', cause: 'refund', items: units.freed }]));
     await at.tx(async (tx) => stock.record(await stock.lock(tx, order), order, units));
     expect(await winnersOf(sale)).toEqual(['holder', 'ann']);
   });
