@@ -28,6 +28,8 @@ export interface Request {
   body?: unknown;
   /** The act sends it to be refused, so 400 and 403 are no violations. */
   isInvalid?: boolean;
+  /** The idempotency key. By default, each call has a new one. */
+  key?: string;
 }
 
 export interface CallResponse {
@@ -46,7 +48,7 @@ export type Repetition = 'once' | 'twice' | 'twice at once';
 export class Caller {
   /** @param changes the operations other than GET that it may send; null: all */
   constructor(
-    private readonly stage: Stage,
+    private readonly stage: Pick<Stage, 'platform' | 'patienceMs' | 'stop'>,
     private readonly repetition: Repetition = 'once',
     private readonly changes: readonly string[] | null = null,
   ) {}
@@ -56,7 +58,7 @@ export class Caller {
     const isReading = operationOf(operation).method === 'GET';
     if (!isReading && this.changes?.includes(operation) === false)
       throw new Error(`the act sends ${operation}, but its row does not name it`);
-    const key = randomUUID();
+    const key = request.key ?? randomUUID();
     const one = (): Promise<CallResponse> => this.persist(actor, operation, request, key);
     if (isReading || this.repetition === 'once') return one();
     const both = this.repetition === 'twice' ? [await one(), await one()] : await Promise.all([one(), one()]);
@@ -69,6 +71,11 @@ export class Caller {
     const { status, body, isAccepted, isRepeated } = await this.send(actor, operation, request);
     demand(isAccepted || isRepeated, `${operation} is accepted`, `${status} ${JSON.stringify(body)}`);
     return body;
+  }
+
+  /** Repeats a request until it is accepted, because a cache may refuse it for a moment after a change. Returns the body. */
+  accepted(actor: Actor, operation: string, request: Request): Promise<any> {
+    return this.read(actor, operation, { ...request, key: randomUUID(), isInvalid: true });
   }
 
   /** Waits for something that may not exist yet, and returns it. */

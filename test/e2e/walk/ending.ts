@@ -1,6 +1,7 @@
 import { openSessions } from './acts/act.js';
-import { cancel, leaveWaitlist, giveRecipient, lookAtWaitlistEntry } from './acts/buyer-acts.js';
+import { cancel, giveRecipient } from './acts/buyer-acts.js';
 import { codesOf, collectAgain, hasGoodsToShip, redeem, ship } from './acts/delivery-acts.js';
+import { leaveQueue, lookAtEntry } from './acts/entry-acts.js';
 import { returnMoney } from './acts/money-acts.js';
 import { cancelPreOrder, returnAll } from './acts/partner-acts.js';
 import { takeEntryBack } from './acts/raffle-acts.js';
@@ -8,7 +9,7 @@ import { finishRefusedRefunds } from './acts/refusal-acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale-acts.js';
 import { settle } from './acts/buyer-withdrawal-acts.js';
 import { isOver, takesOwnMoney } from './records.js';
-import type { Product, Session } from './records.js';
+import type { ExpectedQueueEntry, Product, Session } from './records.js';
 import { Caller, type Stage } from './caller.js';
 import {
   compareCodes,
@@ -90,29 +91,27 @@ const free = ({ records, features }: World, product: Product) => freeOf(records,
 /** The units of a refunded order are free only when its money is back. Then they must reach the buyers who wait. */
 async function passOnFreeUnits(scene: Scene): Promise<void> {
   await finishRefunds(scene);
-  await serveWaitlist(scene);
+  await serveQueue(scene);
   await serveEntries(scene);
 }
 
 /**
- * No waitlist entry may wait while a unit is free. The records can tell only in a single sale, because they count all
+ * No queue entry may wait while a unit is free. The records can tell only in a single sale, because they count all
  * sessions together.
  */
-async function serveWaitlist(scene: Scene): Promise<void> {
-  const { waitlist, sessions } = scene.records;
-  for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await lookAtWaitlistEntry(scene, waitlistEntry);
+async function serveQueue(scene: Scene): Promise<void> {
+  const { queue, sessions } = scene.records;
+  const unserved: ExpectedQueueEntry[] = [];
+  for (const entry of queue)
+    if (entry.isWaiting && (await lookAtEntry(scene, entry)) === 'it waits') unserved.push(entry);
   if (sessions.length > 1 || sessions.some(isOver)) return;
-  for (const { name, product } of waitlist.filter(({ isWaiting }) => isWaiting))
-    awaited(
-      free(scene, product)[0] === 0,
-      'a free unit goes to the waitlist first',
-      `${name} waits for ${product.name}`,
-    );
+  for (const { name, product } of unserved)
+    awaited(free(scene, product)[0] === 0, 'a free unit goes to the queue first', `${name} waits for ${product.name}`);
 }
 
 async function endOpenOrders(scene: Scene): Promise<void> {
-  const { waitlist, preOrders, orders } = scene.records;
-  for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await leaveWaitlist(scene, waitlistEntry);
+  const { queue, preOrders, orders } = scene.records;
+  for (const entry of queue) if (entry.isWaiting) await leaveQueue(scene, entry);
   if (openSessions(scene).length > 0) for (const entry of waitingEntries(scene)) await takeEntryBack(scene, entry);
   for (const preOrder of preOrders) if (preOrder.isOpen) await cancelPreOrder(scene, preOrder);
   for (const order of orders) if (order.state === 'unpaid') await cancel(scene, order, 'buyer');

@@ -46,6 +46,8 @@ const choices = {
   productLimit: [null, 2],
   /** The merchant publishes the sale, and lets its draw go ahead, without a second person. */
   alone: [false, false, true],
+  /** Some buyers join the queue instead of reserving directly. */
+  queue: [false, false, true],
 } as const;
 
 export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };
@@ -100,7 +102,7 @@ export function describeFeatures({ products, units, ...others }: Features): stri
 const allowedInMode = (features: Features): Features =>
   features.mode === 'race'
     ? features
-    : { ...features, sessions: 'one', returns: 'line', latePayment: 'refund', unpaidReservations: null };
+    : { ...features, sessions: 'one', returns: 'line', latePayment: 'refund', unpaidReservations: null, queue: false };
 
 function allowed(features: Features): Features {
   const hasVouchers = features.products.some((name) => catalogue[name].kind === 'voucher');

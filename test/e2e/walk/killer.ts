@@ -8,23 +8,24 @@ import { awaited, until } from './waiting.js';
 const restMs = [3_000, 15_000] as const;
 const recoveryMs = 240_000;
 
-/** Kills a service or the platform's own broker now and then, until `stop` is aborted. The supervisor starts them again. */
+/** Kills one of the platform's own processes now and then, until `stop` is aborted. The supervisor starts it again. */
 export async function killAtRandom(
   platform: Platform,
   seed: number,
   stop: AbortSignal,
   note: (line: string) => void,
+  victims: readonly string[] = [...platform.run.services.map(({ name }) => name), 'the broker'],
 ): Promise<void> {
   const chance = new Chance(seed);
   for (let kills = 0; ; kills++) {
     await pause(chance.between(`rest ${kills}`, restMs), undefined, { signal: stop }).catch(() => undefined);
     if (stop.aborted) return;
-    const all = processesOf(platform);
-    // Each round kills every process once, in another sequence.
-    const rankOf = ({ name }: { name: string }): number => chance.of(`${Math.floor(kills / all.length)} ${name}`);
-    const { name, pid } = all.toSorted((a, b) => rankOf(a) - rankOf(b))[kills % all.length]!;
+    // Each round goes through all victims, in another sequence.
+    const rankOf = (at: number): number => chance.of(`${Math.floor(kills / victims.length)} ${at}`);
+    const name = victims[[...victims.keys()].toSorted((a, b) => rankOf(a) - rankOf(b))[kills % victims.length]!];
+    const { pid } = processesOf(platform).find((one) => one.name === name)!;
     process.kill(pid, 'SIGKILL');
-    note(`killed ${name}`);
+    note(`killed ${name} at ${new Date().toISOString()}`);
     await until(recoveryMs, async () => {
       const rule = 'the platform recovers from a kill';
       awaited(
@@ -42,4 +43,8 @@ export async function killAtRandom(
   }
 }
 
-const processesOf = ({ run }: Platform) => [...run.services, { name: 'the broker', pid: run.rabbitmq.pid ?? 0 }];
+const processesOf = ({ run }: Platform) => [
+  ...run.services,
+  { name: 'Redis', pid: run.redis.pid },
+  { name: 'the broker', pid: run.rabbitmq.pid ?? 0 },
+];

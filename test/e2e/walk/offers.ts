@@ -75,11 +75,11 @@ export function agreedOffer(
   click: Offer,
   hasWaited: boolean,
 ): Offer {
-  const cheaperLater = session.changes
+  const later = session.changes
     .map(({ after }) => after)
     .filter((offer) => hasWaited && offer.seenAtMs > click.seenAtMs)
-    .filter((offer) => totalOf(world, items, offer) < totalOf(world, items, click));
-  const charged = [click, ...offersBefore(session, click), ...cheaperLater].find((offer) =>
+    .filter((offer) => click.followsPrices || totalOf(world, items, offer) < totalOf(world, items, click));
+  const charged = [click, ...offersBefore(session, click), ...later].find((offer) =>
     items.every(({ itemId, price }) => offer.items.get(itemId)!.price === price),
   );
   if (!charged) return click;

@@ -29,6 +29,11 @@ export function spellingOf(account: string, die: number): string {
 export const outcomeOf = ({ status, body, isAccepted }: CallResponse): string =>
   isAccepted ? 'done' : `refused with ${status} (${body.detail})`;
 
+export function describeOrder(order: Order): string {
+  const items = order.items.map(({ quantity, product }) => `${quantity} ${product.name}`);
+  return `${order.name} (${items.join(', ')}, for ${priceOf(order)})`;
+}
+
 /** A buyer reserves, by default a new one. Returns the order, or why there is none. */
 export async function reserve(
   scene: Scene,

@@ -38,6 +38,8 @@ export interface Offer {
   readonly termsUrl: string | undefined;
   /** The highest total that a buyer has accepted with it. Absent: any. */
   readonly maxTotal?: number | undefined;
+  /** A queue entry pays the prices that apply when it wins, up to its accepted total. */
+  readonly followsPrices?: true;
 }
 
 /** A change of what the page of a session shows. */
@@ -133,12 +135,14 @@ export interface Order {
   isAbandoned: boolean;
 }
 
-export interface ExpectedWaitlistEntry {
+export interface ExpectedQueueEntry {
   readonly name: string;
   readonly buyer: string;
   readonly session: Session;
-  readonly product: Product;
-  readonly offer: Offer;
+  /** It was made through the waitlist's routes. */
+  readonly isWish: boolean;
+  product: Product;
+  offer: Offer;
   isWaiting: boolean;
 }
 
@@ -170,7 +174,7 @@ export interface Records {
   readonly products: readonly Product[];
   readonly sessions: readonly Session[];
   readonly orders: Order[];
-  readonly waitlist: ExpectedWaitlistEntry[];
+  readonly queue: ExpectedQueueEntry[];
   readonly preOrders: PreOrder[];
   /** Whether the list of the raffle is open, closed or drawn. Null in a race. */
   raffle: 'open' | 'closed' | 'drawn' | null;

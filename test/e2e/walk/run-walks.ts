@@ -4,6 +4,7 @@ import { killAtRandom } from './killer.js';
 import type { Script } from './scripts.js';
 import { planOf, shrink, type Failure } from './shrinking.js';
 import { describeTally, type Reached } from './situations.js';
+import { eachOf } from './waiting.js';
 import { anyPlan, planOfScript, walk, type Outcome } from './walk.js';
 
 export interface Walks {
@@ -39,7 +40,7 @@ export async function runWalks(stage: Stage, walks: Walks): Promise<string[]> {
   note(describeTally(all.flatMap(({ outcome }) => outcome.reached)));
   if (!walks.endsAtViolation || !all.some(hasFailed)) {
     note('comparing with audits and the verifier');
-    await eachOf(all, ({ outcome }) => outcome.prove());
+    await eachOf(all, walksAtOnce, ({ outcome }) => outcome.prove());
   }
   const purges = walks.purges ? all.flatMap((one) => (hasFailed(one) ? [] : (one.outcome.purge ?? []))) : [];
   if (purges.length > 0) note(`purging ${purges.length} sessions`);
@@ -64,13 +65,13 @@ export async function runScripts(
 ): Promise<{ timelines: string[]; reached: Reached[] }> {
   const failed = new AbortController();
   const all: { name: string; outcome: Outcome }[] = [];
-  await eachOf(scripts, async (script) => {
+  await eachOf(scripts, walksAtOnce, async (script) => {
     const outcome = await walk({ ...stage, stop: failed.signal }, planOfScript(script));
     if (failed.signal.aborted) return;
     all.push({ name: script.name, outcome });
     if (hasFailed({ outcome })) failed.abort();
   });
-  if (!failed.signal.aborted) await eachOf(all, ({ outcome }) => outcome.prove());
+  if (!failed.signal.aborted) await eachOf(all, walksAtOnce, ({ outcome }) => outcome.prove());
   return {
     timelines: all.filter(hasFailed).map(({ name, outcome }) => reported(name, outcome)),
     reached: all.flatMap(({ outcome }) => outcome.reached),
@@ -82,7 +83,7 @@ async function walkAll(stage: Stage, { seeds, kills, endsAtViolation, note }: Wa
   const ended = new AbortController();
   const killing = kills && killAtRandom(stage.platform, seeds[0]!, ended.signal, note);
   const all: Walked[] = [];
-  await eachOf(seeds, async (seed) => {
+  await eachOf(seeds, walksAtOnce, async (seed) => {
     const plans = anyPlan();
     const plan = planOf(plans, seed);
     const outcome = await walk({ ...stage, stop: failed.signal }, plan.value);
@@ -97,15 +98,6 @@ async function walkAll(stage: Stage, { seeds, kills, endsAtViolation, note }: Wa
   ended.abort();
   await killing;
   return all;
-}
-
-async function eachOf<T>(values: readonly T[], work: (value: T) => Promise<void>): Promise<void> {
-  const waiting = values.values();
-  await Promise.all(
-    Array.from({ length: walksAtOnce }, async () => {
-      for (const value of waiting) await work(value);
-    }),
-  );
 }
 
 const hasFailed = ({ outcome }: { outcome: Outcome }): boolean => outcome.violations.length > 0;

@@ -95,6 +95,21 @@ export const scripts: readonly Script[] = [
     ],
   },
   {
+    name: 'queue entries and wishes',
+    features: { products: ['lamp', 'ticket'], units: 2, returns: 'list', queue: true, mails: true },
+    acts: [
+      buy('2 lamp, 1 ticket', 2),
+      ['a buyer joins the queue of %', /for 1 lamp$/],
+      ['the buyer deletes %', /^done$/],
+      ['a buyer joins the waitlist of %', /for 1 lamp$/],
+      ['a buyer joins the queue of %', /for 1 lamp$/],
+      ['the buyer looks at %', /^it waits$/],
+      ['the merchant corrects the size or the title of an item in %', /^ticket II$/, 1],
+      ['the buyer picks a product for % again, and accepts its current price', /^ticket, done$/, 1],
+      refundAll,
+    ],
+  },
+  {
     name: 'a hoarder',
     features: { unpaidReservations: 2, units: 5, mails: true },
     acts: [

@@ -18,14 +18,11 @@ export async function endTimeToEnter(world: World, { id }: Session): Promise<voi
   });
 }
 
+export const endTimeToPaySql = `UPDATE orders.orders SET pay_by = date_trunc('milliseconds', clock_timestamp())
+  WHERE sale_id = $1 AND rid = $2 AND state = 'PENDING'`;
+
 export async function endTimeToPay(world: World, { id, session }: Order): Promise<void> {
-  await connected(world, (sql) =>
-    sql.query(
-      `UPDATE orders.orders SET pay_by = date_trunc('milliseconds', clock_timestamp())
-       WHERE sale_id = $1 AND rid = $2 AND state = 'PENDING'`,
-      [session.id, id],
-    ),
-  );
+  await connected(world, (sql) => sql.query(endTimeToPaySql, [session.id, id]));
 }
 
 /** A buyer can be erased a minute after the last change of the orders. */

@@ -43,3 +43,16 @@ export async function until<T>(patienceMs: number, look: () => Promise<T>): Prom
     }
   }
 }
+
+export async function eachOf<T>(
+  values: readonly T[],
+  atOnce: number,
+  work: (value: T) => Promise<void>,
+): Promise<void> {
+  const waiting = values.values();
+  await Promise.all(
+    Array.from({ length: atOnce }, async () => {
+      for (const value of waiting) await work(value);
+    }),
+  );
+}

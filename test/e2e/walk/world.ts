@@ -68,7 +68,7 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     products,
     sessions,
     orders: [],
-    waitlist: [],
+    queue: [],
     preOrders: [],
     raffle,
     entries: [],

@@ -171,6 +171,7 @@ const testing = {
       '--seed FIRST': 'The seed of the first walk. Default: 1.',
       '--kills': 'Kills services and the broker meanwhile.',
       '--shrink MINUTES': 'How long a failed walk may be shrunk to fewer steps. Default: 5.',
+      '--queue': 'Plays queue walks instead, which compare the winners with the reference model. They are not shrunk.',
       '--page':
         "Walks through the buyer's page in Chromium instead, with the troubles of a phone. It neither kills nor shrinks.",
       '--build FOLDER': 'With `--page`: runs the build of another clone, such as `../before/dist`.',
@@ -243,7 +244,7 @@ const building = {
   'release-check': {
     call: 'npm run release-check',
     about:
-      'Checks the commit of a clone without changes: all tests, the drills, the mutants, 100 walks with kills, 200 walks of the page, a chaos run, the upgrade from each release, and the installation from the packages, the images and the chart. After an interruption, it goes on with the steps that have not ended on this commit. It ends with one table, which it also writes into `.floodgate/release-check`, beside the log of each step.',
+      'Checks the commit of a clone without changes: all tests, the drills, the mutants, 100 walks and 100 queue walks with kills, 200 walks of the page, a chaos run, the upgrade from each release, and the installation from the packages, the images and the chart. After an interruption, it goes on with the steps that have not ended on this commit. It ends with one table, which it also writes into `.floodgate/release-check`, beside the log of each step.',
     options: {
       '--only NAME,NAME':
         'Runs only these parts or steps. The parts are `tests`, `drills`, `upgrades`, `installation`, `mutants`, `walks` and `chaos`.',

@@ -4,6 +4,7 @@ import { collectorActs } from './collector-acts.js';
 import { counterActs } from './counter-acts.js';
 import { deliveryActs } from './delivery-acts.js';
 import { deviceActs } from './device-acts.js';
+import { entryActs } from './entry-acts.js';
 import { erasureActs } from './erasure-acts.js';
 import { hoarderActs } from './hoarder-acts.js';
 import { moneyActs } from './money-acts.js';
@@ -17,6 +18,7 @@ import { buyerWithdrawalActs } from './buyer-withdrawal-acts.js';
 
 export const acts: readonly Act[] = [
   ...buyerActs,
+  ...entryActs,
   ...deviceActs,
   ...moneyActs,
   ...refusalActs,

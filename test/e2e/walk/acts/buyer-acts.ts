@@ -1,25 +1,13 @@
-import { hasAccount, isOver, priceOf } from '../records.js';
-import type { Order, Product, Session, ExpectedWaitlistEntry } from '../records.js';
+import { hasAccount, isOver } from '../records.js';
+import type { Order, Product, Session } from '../records.js';
 import { freeOf } from '../fate.js';
-import {
-  asBuyer,
-  learnOutcome,
-  newBuyer,
-  outcomeOf,
-  payOnline,
-  providerOf,
-  receiveOrder,
-  reserve,
-} from '../purchase.js';
+import { asBuyer, describeOrder, learnOutcome, outcomeOf, payOnline, providerOf, reserve } from '../purchase.js';
 import type { Scene } from '../purchase.js';
 import { endTimeToPay } from '../time-travel.js';
-import { askWithTotal } from '../totals.js';
 import type { World } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 
 export const payable = orders(({ state }, { features }) => state === 'unpaid' && features.payment === 'online');
-const waitingOnWaitlist = ({ records }: World): ExpectedWaitlistEntry[] =>
-  records.waitlist.filter(({ isWaiting }) => isWaiting);
 const withUnits = (world: World): Session[] =>
   !world.records.raffle && inStock(world).length > 0 ? openSessions(world) : [];
 
@@ -33,7 +21,7 @@ export const buyerActs = [
       const order = await reserve(scene, session, basket(scene, die));
       if (typeof order === 'string') return order;
       const paysNow = order.state === 'unpaid' && scene.features.payment === 'online';
-      return `${describe(order)}, ${paysNow ? await payOnline(scene, order, 'capture') : order.state}`;
+      return `${describeOrder(order)}, ${paysNow ? await payOnline(scene, order, 'capture') : order.state}`;
     },
   }),
   act({
@@ -43,7 +31,7 @@ export const buyerActs = [
     on: withUnits,
     async play(scene, session, die) {
       const order = await reserve(scene, session, basket(scene, die));
-      return typeof order === 'string' ? order : describe(order);
+      return typeof order === 'string' ? order : describeOrder(order);
     },
   }),
   act({
@@ -110,26 +98,6 @@ export const buyerActs = [
     },
     isAlone: true,
   }),
-  act({
-    does: 'a buyer joins the waitlist of %',
-    weight: 6,
-    sends: ['createWish'],
-    on: (world) => (world.features.returns === 'list' && soldOut(world).length > 0 ? openSessions(world) : []),
-    async play(scene, session, die) {
-      const buyer = newBuyer(scene);
-      const product = pick(soldOut(scene), die);
-      const items = [{ itemId: session.itemIds.get(product), quantity: 1 }];
-      const { response, offer } = await askWithTotal(scene, session, new Map([[product, 1]]), (maxTotal) =>
-        scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body: { items, maxTotal } }),
-      );
-      const name = `wish ${scene.records.waitlist.length + 1}`;
-      if (response.isAccepted || response.isRepeated)
-        scene.records.waitlist.push({ name, buyer, session, product, offer, isWaiting: true });
-      return response.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(response);
-    },
-  }),
-  act({ does: 'the buyer looks at %', weight: 4, sends: [], on: waitingOnWaitlist, play: lookAtWaitlistEntry }),
-  act({ does: 'the buyer deletes %', weight: 1, sends: ['deleteWish'], on: waitingOnWaitlist, play: leaveWaitlist }),
 ];
 
 export async function cancel(scene: Scene, order: Order, who: 'buyer' | 'support'): Promise<string> {
@@ -148,32 +116,6 @@ export async function giveRecipient({ caller }: Scene, order: Order, country = '
   return outcomeOf(response);
 }
 
-export async function lookAtWaitlistEntry(scene: Scene, waitlistEntry: ExpectedWaitlistEntry): Promise<string> {
-  const { body, isAccepted } = await scene.caller.send(asBuyer(waitlistEntry.buyer), 'getWish', {
-    at: [waitlistEntry.session.id],
-  });
-  if (body.state === 'WAITING') return 'it waits';
-  waitlistEntry.isWaiting = false;
-  return isAccepted
-    ? describe(await receiveOrder(scene, body.reservationId, waitlistEntry.buyer, waitlistEntry.offer))
-    : 'it is gone';
-}
-
-/** The waitlist entry may be served until the last moment. */
-export async function leaveWaitlist(scene: Scene, waitlistEntry: ExpectedWaitlistEntry): Promise<string> {
-  const { caller, cast } = scene;
-  const at = [waitlistEntry.session.id];
-  await caller.send(asBuyer(waitlistEntry.buyer), 'deleteWish', { at });
-  waitlistEntry.isWaiting = false;
-  const { items } = await caller.read(cast.merchant, 'listSaleOrders', {
-    at,
-    query: { accountId: waitlistEntry.buyer },
-  });
-  return items[0]
-    ? `it has got ${describe(await receiveOrder(scene, items[0].id, waitlistEntry.buyer, waitlistEntry.offer))}`
-    : 'done';
-}
-
 /** Only what the records say, to draw few acts that must be refused. */
 function leftOf({ records }: World, product: Product): number {
   const unpaid = records.orders.filter(({ state, session }) => state === 'unpaid' && !isOver(session));
@@ -183,7 +125,8 @@ function leftOf({ records }: World, product: Product): number {
 
 export const inStock = (world: World): Product[] =>
   world.records.products.filter((product) => leftOf(world, product) > 0);
-const soldOut = (world: World): Product[] => world.records.products.filter((product) => leftOf(world, product) <= 0);
+export const soldOut = (world: World): Product[] =>
+  world.records.products.filter((product) => leftOf(world, product) <= 0);
 
 /** One of everything, one product alone, or two units of one and one of the others. */
 function basket(world: World, die: number): Map<Product, number> {
@@ -192,9 +135,4 @@ function basket(world: World, die: number): Map<Product, number> {
   const kind = pick(['everything', 'one', 'more'], die);
   const most = kind === 'more' ? Math.min(2, leftOf(world, chosen)) : 1;
   return new Map((kind === 'one' ? [chosen] : products).map((product) => [product, product === chosen ? most : 1]));
-}
-
-function describe(order: Order): string {
-  const items = order.items.map(({ quantity, product }) => `${quantity} ${product.name}`);
-  return `${order.name} (${items.join(', ')}, for ${priceOf(order)})`;
 }

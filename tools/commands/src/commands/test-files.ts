@@ -13,6 +13,7 @@ export const coreTests: readonly string[] = [
   'test/e2e/oversell.e2e-spec.ts',
   // The best rank wins.
   'test/integration/queue/',
+  'test/e2e/walk/queue/',
   // The saga.
   'apps/order/src/purchase/place-order/purchase.saga.int-spec.ts',
   // Payments.

@@ -7,7 +7,8 @@ import type { CommandContext } from './command.js';
 import { jestReport } from './jest-run.js';
 import { serversAtHand, withServers } from './with-servers.js';
 
-const usage = 'npm run walk -- [--seeds COUNT] [--seed FIRST] [--kills] [--shrink MINUTES] [--page] [--build FOLDER]';
+const usage =
+  'npm run walk -- [--seeds COUNT] [--seed FIRST] [--kills] [--shrink MINUTES] [--queue] [--page] [--build FOLDER]';
 const seedsDefault = 50;
 const shrinkMinutesDefault = 5;
 
@@ -20,6 +21,8 @@ export interface WalkArguments {
   readonly kills: boolean;
   /** How long a failed walk may be shrunk. */
   readonly shrinkMinutes: number;
+  /** Compares the winners of queues with the reference model, instead of playing the general walk. */
+  readonly isOfQueue: boolean;
   /** Walks through the buyer's page in Chromium, and not over the API. */
   readonly isOfPage: boolean;
   /** The build that the page's walks run on. Null: that of this clone. */
@@ -35,9 +38,10 @@ export async function walkCommand(context: CommandContext): Promise<number> {
     if (stop.aborted) return null;
     note('starting a platform');
     const env = { WALK: JSON.stringify(walks) };
-    const patterns = [walks.isOfPage ? 'test/browser/page-walk/' : 'test/e2e/walk/'];
+    const overApi = walks.isOfQueue ? 'test/e2e/walk/queue/' : 'test/e2e/walk/walk';
+    const patterns = [walks.isOfPage ? 'test/browser/page-walk/' : overApi];
     return await jestReport({
-      projects: [walks.isOfPage ? 'e2e' : 'e2e-own'],
+      projects: [walks.isOfPage || walks.isOfQueue ? 'e2e' : 'e2e-own'],
       patterns,
       urls,
       workersMax: 1,
@@ -59,11 +63,13 @@ export function readArguments(args: readonly string[]): WalkArguments {
     seeds: text,
     shrink: text,
     kills: { type: 'boolean' },
+    queue: { type: 'boolean' },
     page: { type: 'boolean' },
     build: text,
   } as const;
-  const { seed, seeds, shrink, kills = false, page = false, build } = readOptions(args, usage, options);
+  const { seed, seeds, shrink, kills = false, queue = false, page = false, build } = readOptions(args, usage, options);
   if (page && (kills || shrink !== undefined)) throw new Error(`--page works without --kills and --shrink: ${usage}`);
+  if (queue && (page || shrink !== undefined)) throw new Error(`--queue works without --page and --shrink: ${usage}`);
   if (!page && build !== undefined) throw new Error(`--build needs --page: ${usage}`);
   if (build !== undefined && !existsSync(path.join(build, 'gateway/main.js')))
     throw new Error(`--build must be the folder dist of a built clone, not ${build || 'nothing'}: ${usage}`);
@@ -72,6 +78,7 @@ export function readArguments(args: readonly string[]): WalkArguments {
     seeds: wholeNumber('seeds', seeds, [1, 10_000]) ?? (seed === undefined ? seedsDefault : 1),
     kills,
     shrinkMinutes: wholeNumber('shrink', shrink, [0, 600]) ?? shrinkMinutesDefault,
+    isOfQueue: queue,
     isOfPage: page,
     distDir: build === undefined ? null : path.resolve(build),
   };

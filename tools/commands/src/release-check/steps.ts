@@ -21,6 +21,7 @@ export interface Step {
 }
 
 const walks = { count: 100, secondsEach: 5 };
+const queueWalks = { count: 100, secondsEach: 3 };
 const pageWalks = { count: 200, secondsEach: 3.5 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
@@ -43,7 +44,7 @@ export function releaseSteps(drills: readonly Drill[], mutants: readonly Mutant[
     sharesServers: false,
   };
   const drillSteps = drills.filter(({ file }) => !coveredByChaos.includes(file)).map(drillStep);
-  const others = [...drillSteps, ...mutantSteps(mutants), walkStep(), pageWalkStep(), chaosStep()];
+  const others = [...drillSteps, ...mutantSteps(mutants), walkStep(), queueWalkStep(), pageWalkStep(), chaosStep()];
   // The longest first, so that no core waits for a long step at the end.
   return [tests, ...others.sort((a, b) => +b.isAlone - +a.isAlone || b.seconds - a.seconds)];
 }
@@ -84,6 +85,13 @@ const walkStep = (): Step => ({
   // Kills come by the clock. Beside another step, the walks are slower, and so get more kills, which slow them further.
   isAlone: true,
   sharesServers: false,
+});
+
+const queueWalkStep = (): Step => ({
+  ...walkStep(),
+  name: 'queue-walks',
+  command: ['walk', '--queue', '--seeds', `${queueWalks.count}`, '--kills'],
+  seconds: queueWalks.count * queueWalks.secondsEach,
 });
 
 const pageWalkStep = (): Step => ({

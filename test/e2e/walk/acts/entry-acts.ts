@@ -1,0 +1,108 @@
+import { asBuyer, describeOrder, newBuyer, outcomeOf, receiveOrder, type Scene } from '../purchase.js';
+import type { ExpectedQueueEntry, Product, Session } from '../records.js';
+import { askWithTotal } from '../totals.js';
+import { awaited, demand } from '../waiting.js';
+import type { World } from '../world.js';
+import { act, openSessions, pick } from './act.js';
+import { soldOut } from './buyer-acts.js';
+
+// These acts make queue entries meet all other features. Who wins is checked by the walk in ../queue.
+
+const waiting = ({ records }: World): ExpectedQueueEntry[] => records.queue.filter(({ isWaiting }) => isWaiting);
+const changeable = (world: World): ExpectedQueueEntry[] =>
+  waiting(world).filter(({ isWish, session }) => !isWish && openSessions(world).includes(session));
+
+export const entryActs = [
+  act({
+    does: 'a buyer joins the queue of %',
+    weight: 10,
+    sends: ['putQueueEntry'],
+    on: (world) => (world.features.queue ? openSessions(world) : []),
+    play: (scene, session, die) =>
+      join(scene, session, pick([...soldOut(scene), ...scene.records.products], die), 'putQueueEntry'),
+  }),
+  act({
+    does: 'a buyer joins the waitlist of %',
+    weight: 6,
+    sends: ['createWish'],
+    on: (world) => (world.features.returns === 'list' && soldOut(world).length > 0 ? openSessions(world) : []),
+    play: (scene, session, die) => join(scene, session, pick(soldOut(scene), die), 'createWish'),
+  }),
+  act({
+    does: 'the buyer picks a product for % again, and accepts its current price',
+    weight: 4,
+    sends: ['putQueueEntry'],
+    on: changeable,
+    play: (scene, entry, die) => change(scene, entry, pick(scene.records.products, die)),
+    isAlone: true,
+  }),
+  act({ does: 'the buyer looks at %', weight: 8, sends: [], on: waiting, play: lookAtEntry }),
+  act({ does: 'the buyer deletes %', weight: 2, sends: ['leaveQueue', 'deleteWish'], on: waiting, play: leaveQueue }),
+];
+
+type Operation = 'putQueueEntry' | 'createWish';
+
+async function send(
+  scene: Scene,
+  { buyer, session, product }: Pick<ExpectedQueueEntry, 'buyer' | 'session' | 'product'>,
+  operation: Operation,
+): ReturnType<typeof askWithTotal> {
+  const items = [{ itemId: session.itemIds.get(product), quantity: 1 }];
+  const { response, offer } = await askWithTotal(scene, session, new Map([[product, 1]]), (maxTotal) =>
+    scene.caller.send(asBuyer(buyer), operation, { at: [session.id], body: { items, maxTotal } }),
+  );
+  if (operation === 'createWish') return { response, offer };
+  const maxTotal = offer.maxTotal ?? response.body.maxTotal?.amount;
+  return { response, offer: { ...offer, maxTotal, followsPrices: true } };
+}
+
+async function join(scene: Scene, session: Session, product: Product, operation: Operation): Promise<string> {
+  const request = { buyer: newBuyer(scene), session, product };
+  const { response, offer } = await send(scene, request, operation);
+  const isWish = operation === 'createWish';
+  const name = `${isWish ? 'wish' : 'queue entry'} ${scene.records.queue.length + 1}`;
+  if (response.isAccepted || response.isRepeated)
+    scene.records.queue.push({ ...request, name, offer, isWish, isWaiting: true });
+  return response.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(response);
+}
+
+async function change(scene: Scene, entry: ExpectedQueueEntry, product: Product): Promise<string> {
+  const before = await readEntry(scene, entry);
+  if (before?.state !== 'WAITING') return lookAtEntry(scene, entry);
+  const { response, offer } = await send(scene, { ...entry, product }, 'putQueueEntry');
+  // The entry may have won first, or the response may have been lost.
+  const after = await readEntry(scene, entry);
+  if (after.enteredAt !== before.enteredAt) Object.assign(entry, { product, offer });
+  demand(after.rank === before.rank, 'a change keeps the rank', `${before.rank} has become ${after.rank}`);
+  return `${product.name}, ${outcomeOf(response)}`;
+}
+
+/** Waits for the order of an entry that already has its units. Returns null if the buyer has no entry. */
+function readEntry({ caller }: Scene, { buyer, session, name }: ExpectedQueueEntry): Promise<any> {
+  return caller.until(async () => {
+    const { body, isAccepted } = await caller.send(asBuyer(buyer), 'getQueueEntry', { at: [session.id] });
+    awaited(body.state !== 'ALLOCATED', 'an entry with units gets its order', name);
+    return isAccepted ? body : null;
+  });
+}
+
+export async function lookAtEntry(scene: Scene, entry: ExpectedQueueEntry): Promise<string> {
+  const shown = entry.isWish
+    ? (await scene.caller.send(asBuyer(entry.buyer), 'getWish', { at: [entry.session.id] })).body
+    : await readEntry(scene, entry);
+  if (shown?.state === 'WAITING') return shown.skipReason ? `it is skipped (${shown.skipReason})` : 'it waits';
+  entry.isWaiting = false;
+  if (!shown?.reservationId) return 'it is gone';
+  return describeOrder(await receiveOrder(scene, shown.reservationId, entry.buyer, entry.offer));
+}
+
+/** The entry may be served until the last moment. */
+export async function leaveQueue(scene: Scene, entry: ExpectedQueueEntry): Promise<string> {
+  const operation = entry.isWish ? 'deleteWish' : 'leaveQueue';
+  const exit = await scene.caller.must(asBuyer(entry.buyer), operation, { at: [entry.session.id] });
+  entry.isWaiting = false;
+  const orderId = (await readEntry(scene, entry))?.reservationId;
+  if (!orderId) return 'done';
+  demand(exit.result !== 'left', 'a buyer who has left gets no order', entry.name);
+  return `it has got ${describeOrder(await receiveOrder(scene, orderId, entry.buyer, entry.offer))}`;
+}

@@ -1,0 +1,37 @@
+/** The few walks of `npm test` must reach all of these. */
+export const commonCases = [
+  'a draw',
+  'several lanes',
+  'a cart is ordered',
+  'a part of a cart is ordered',
+  'two units of an item are ordered',
+  'a changed entry wins',
+  'a buyer leaves',
+  'a restock is allocated',
+  'a wave is allocated',
+  'a cancelled order is allocated',
+  'an expired order is allocated',
+  'a refunded order is allocated',
+  'units wait for the end of a pause',
+  'a blocked entry is skipped',
+  'an entry is skipped for its price',
+  'a buyer is erased',
+  'a direct buyer gets what no entry can use',
+  'a direct buyer is refused',
+  'an old client buys',
+  'a wish wins',
+] as const;
+
+/** A long run must reach these too. */
+export const rareCases = [
+  'a buyer wins again',
+  'an entry is skipped for the purchase limit',
+  'a part is skipped because it loses free shipping',
+  'an unblocked entry wins',
+  'an entry wins after accepting a new price',
+  'an entry wins after a price cut',
+  'an old client answers in time, ahead of entries',
+  'units return while an old client stays silent',
+] as const;
+
+export type Case = (typeof commonCases)[number] | (typeof rareCases)[number];

@@ -1,0 +1,128 @@
+import type { ItemQuantity } from '@floodgate/contracts';
+import { QueueModel, type ModelOrder, type QueueRequest } from '../../../integration/queue/queue-model.js';
+import { sum } from '../records.js';
+
+export type Cart = readonly ItemQuantity[];
+
+/**
+ * A lamp with a pin ships for free, and is cheaper than a lamp alone. Orders get a higher price ten seconds after pages show it, so the
+ * rise is too small to decide about free shipping.
+ */
+export const prices = { lamp: 1_000, mug: 600, pin: 200 } as const;
+export const shipping = { fee: 500, freeFrom: 1_100 } as const;
+export const priceRise = 10;
+
+/** The request of a client that has a rank, but has not said what it wants. No unit satisfies it. */
+export const undeclared: QueueRequest = { items: [{ itemId: 'undeclared', quantity: 1 }] };
+
+export interface Item {
+  readonly itemId: string;
+  readonly title: keyof typeof prices;
+  price: number;
+}
+
+export interface Buyer {
+  readonly name: string;
+  readonly account: string;
+  /** The latest request, which may have been served or taken back since. */
+  request: QueueRequest;
+  /** Set while the buyer's rank belongs to an entry token. */
+  entryToken: string | null;
+  isBlocked: boolean;
+  /** False after an erasure, or a direct attempt, whose token may have come with a rank that the model does not know. */
+  mayRejoin: boolean;
+}
+
+export interface Order extends ModelOrder {
+  readonly id: string;
+  hasEnded: boolean;
+}
+
+/** The reference model of one sale, with the conditions that it asks for. */
+export class QueueRecords {
+  readonly model = new QueueModel();
+  readonly buyers: Buyer[] = [];
+  /** The model's orders that the platform has confirmed, in the same sequence. */
+  readonly orders: Order[] = [];
+  phase: 'announced' | 'drawn' | 'open' | 'paused' = 'announced';
+  /** The units of the wave that is still to come. */
+  wave: Cart = [];
+
+  constructor(
+    readonly items: readonly Item[],
+    private readonly perAccount: number | null,
+  ) {
+    this.model.change({
+      totalOf: (cart) => this.totalOf(cart),
+      mayBuy: ({ person, items }) => !this.buyerOf(person)!.isBlocked && unitsOf(items) <= this.allowanceOf(person),
+    });
+  }
+
+  setPhase(phase: QueueRecords['phase']): void {
+    this.phase = phase;
+    this.model.change({ isSelling: phase === 'open' });
+  }
+
+  enter(buyer: Buyer, request: QueueRequest): void {
+    buyer.request = request;
+    this.model.enter(buyer.account, request);
+  }
+
+  /** The rank of an entry token outlives the entry. */
+  leave(buyer: Buyer): void {
+    if (buyer.entryToken) this.enter(buyer, undeclared);
+    else this.model.leave(buyer.account);
+  }
+
+  totalOf(cart: Cart): number {
+    const goods = sum(cart.map(({ itemId, quantity }) => quantity * (this.itemOf(itemId)?.price ?? 0)));
+    return goods + (goods < shipping.freeFrom ? shipping.fee : 0);
+  }
+
+  /** How many more units the purchase limit allows. */
+  allowanceOf(account: string): number {
+    const kept = this.model.orders.filter(({ person }, at) => person === account && !this.orders[at]?.hasEnded);
+    return (this.perAccount ?? Infinity) - unitsOf(kept.flatMap(({ items }) => items));
+  }
+
+  needsNewPrice({ request }: Buyer): boolean {
+    return this.totalOf(request.items) > (request.maxTotal ?? Infinity);
+  }
+
+  hasRank({ account, request }: Buyer): boolean {
+    return this.model.waitingFor(request.items[0]!.itemId).includes(account);
+  }
+
+  get waiting(): Buyer[] {
+    return this.buyers.filter((buyer) => this.hasRank(buyer) && buyer.request !== undeclared);
+  }
+
+  get silent(): Buyer[] {
+    return this.buyers.filter((buyer) => this.hasRank(buyer) && buyer.request === undeclared);
+  }
+
+  get soldOut(): Item[] {
+    return this.items.filter(({ itemId }) => this.model.freeUnits(itemId) === 0);
+  }
+
+  buyerOf(account: string): Buyer | undefined {
+    return this.buyers.find((buyer) => buyer.account === account);
+  }
+
+  describe(cart: Cart): string {
+    return cart
+      .map(({ itemId, quantity }) => `${quantity} ${this.itemOf(itemId)!.title}`)
+      .toSorted()
+      .join(', ');
+  }
+
+  describeOrder({ person, items }: ModelOrder): string {
+    return `${this.buyerOf(person)?.name ?? person} gets ${this.describe(items)}`;
+  }
+
+  private itemOf(itemId: string): Item | undefined {
+    return this.items.find((item) => item.itemId === itemId);
+  }
+}
+
+export const unitsOf = (cart: Cart): number => sum(cart.map(({ quantity }) => quantity));

@@ -1,0 +1,88 @@
+import { Violation } from '../waiting.js';
+import { awaitAgreement, compareDemand, compareEntry, compareProofs } from './agreement.js';
+import type { Case } from './cases.js';
+import { entryActs, join } from './entry-acts.js';
+import { announceSale, draw, open } from './queue-sale.js';
+import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
+import { resume, staffActs } from './staff-acts.js';
+import { tokenActs } from './token-acts.js';
+
+const acts = [...entryActs, ...tokenActs, ...staffActs];
+const counts = { firstEntries: 7, beforeDraw: 4, beforeOpening: 2, all: 28 };
+
+/** Plays random acts on one sale and on the reference model, and compares their orders after each act. */
+export class QueueWalk {
+  failure: string | null = null;
+  readonly timeline: string[] = [];
+  private scene: QueueScene | null = null;
+
+  constructor(
+    private readonly stage: QueueStage,
+    readonly seed: number,
+  ) {}
+
+  run(): Promise<void> {
+    return this.unlessFailed(async () => {
+      const scene = (this.scene = await announceSale(this.stage, this.seed));
+      const { caller, cast, records } = scene;
+      for (let entry = 0; entry < counts.firstEntries; entry++) await this.play(scene, { play: join });
+      const lastLine = this.timeline.length + counts.all;
+      if (records.phase === 'announced') {
+        await this.playAtRandom(scene, counts.beforeDraw);
+        await this.play(scene, { play: draw });
+        await this.playAtRandom(scene, counts.beforeOpening);
+        await this.play(scene, { play: open });
+      }
+      await this.playAtRandom(scene, lastLine - this.timeline.length);
+      await this.play(scene, { play: resume, serves: 'units wait for the end of a pause' });
+      for (const buyer of records.waiting) await caller.until(() => compareEntry(scene, buyer));
+      await caller.until(() => compareDemand(scene));
+      await caller.must(cast.operator, 'closeSale', { at: [scene.saleId] });
+    });
+  }
+
+  /** Checks the audit and runs the verifier. Call it when no other walk is under way. */
+  prove(): Promise<void> {
+    return this.unlessFailed(() => compareProofs(this.scene!));
+  }
+
+  hasReached(name: Case): boolean {
+    return this.scene?.reached.has(name) ?? false;
+  }
+
+  get orderCount(): number {
+    return this.scene?.records.orders.length ?? 0;
+  }
+
+  get report(): string[] {
+    const sale = `sale ${this.scene?.saleId}: ${JSON.stringify(featuresOf(this.seed))}`;
+    const lines = [sale, ...this.timeline, `BROKEN: ${this.failure}`];
+    return [`seed ${this.seed} (npm run walk -- --queue --seed ${this.seed})`, ...lines.map((line) => `  ${line}`)];
+  }
+
+  private async playAtRandom(scene: QueueScene, count: number): Promise<void> {
+    const end = this.timeline.length + count;
+    while (this.timeline.length < end)
+      await this.play(
+        scene,
+        scene.dice.pick(acts, ({ weight }) => weight)!,
+      );
+  }
+
+  private async play(scene: QueueScene, { play, serves }: Omit<QueueAct, 'weight'>): Promise<void> {
+    const words = await play(scene);
+    if (words === null) return;
+    const line = this.timeline.push(`${new Date().toISOString().slice(11, 23)} ${words}`) - 1;
+    const orders = await awaitAgreement(scene);
+    if (orders.length === 0) return;
+    this.timeline[line] += ` → ${orders.map((order) => scene.records.describeOrder(order)).join('; ')}`;
+    if (serves) scene.reached.add(serves);
+  }
+
+  private async unlessFailed(work: () => Promise<void>): Promise<void> {
+    if (this.failure !== null) return;
+    await work().catch((error: Error) => {
+      this.failure = error instanceof Violation ? error.message : String(error.stack);
+    });
+  }
+}

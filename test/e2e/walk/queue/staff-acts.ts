@@ -1,0 +1,148 @@
+import { exchange } from '../caller.js';
+import { endTimeToPaySql } from '../time-travel.js';
+import { awaited } from '../waiting.js';
+import { yuan } from '../world.js';
+import { priceRise, prices, type Cart, type Order } from './queue-records.js';
+import { changeStock } from './queue-sale.js';
+import { asAccount, type QueueAct, type QueueScene } from './queue-scene.js';
+
+/** What frees units, and what changes who may have them. */
+export const staffActs: readonly QueueAct[] = [
+  { weight: 8, play: restock, serves: 'a restock is allocated' },
+  { weight: 4, play: releaseWave, serves: 'a wave is allocated' },
+  { weight: 4, play: (scene) => endOrder(scene, cancel), serves: 'a cancelled order is allocated' },
+  { weight: 3, play: (scene) => endOrder(scene, expire), serves: 'an expired order is allocated' },
+  { weight: 3, play: (scene) => endOrder(scene, payAndRefund), serves: 'a refunded order is allocated' },
+  { weight: 3, play: pause },
+  { weight: 15, play: resume, serves: 'units wait for the end of a pause' },
+  { weight: 3, play: block },
+  { weight: 4, play: unblock, serves: 'an unblocked entry wins' },
+  { weight: 2, play: erase },
+  { weight: 4, play: changePrices, serves: 'an entry wins after a price cut' },
+];
+
+/** Whether these units may return now. A silent old client would hold them for 20 s, which a walk has time for at most once. */
+function admitReturn({ features, records, reached }: QueueScene, units: Cart): boolean {
+  if (records.silent.length === 0 || units.every(({ itemId }) => records.model.freeUnits(itemId) > 0)) return true;
+  const recall = 'units return while an old client stays silent';
+  if (features.oldClients !== 'absent' || reached.has(recall)) return false;
+  reached.add(recall);
+  return true;
+}
+
+async function restock(scene: QueueScene): Promise<string | null> {
+  const { dice, records } = scene;
+  const added = { itemId: dice.pick(records.items)!.itemId, quantity: dice.pick([1, 1, 2, 3])! };
+  if (records.phase === 'announced' || !admitReturn(scene, [added])) return null;
+  await changeStock(scene, added.itemId, added.quantity);
+  records.model.addUnits([added]);
+  return `an operator adds ${records.describe([added])}`;
+}
+
+/** Moves the wave's time in the database, because a wave that came by the clock would race with other acts. */
+async function releaseWave(scene: QueueScene): Promise<string | null> {
+  const { stage, records, saleId } = scene;
+  const { wave, phase } = records;
+  if (wave.length === 0 || phase === 'announced' || phase === 'drawn' || !admitReturn(scene, wave)) return null;
+  await stage.sql.query(
+    `UPDATE orders.sale_item SET later_waves = jsonb_set(later_waves, '{0,afterMs}', '1') WHERE sale_id = $1`,
+    [saleId],
+  );
+  records.wave = [];
+  records.model.addUnits(wave);
+  return `a wave brings ${records.describe(wave)}`;
+}
+
+async function endOrder(
+  scene: QueueScene,
+  end: (scene: QueueScene, order: Order) => Promise<string>,
+): Promise<string | null> {
+  const { dice, records } = scene;
+  const order = dice.pick(records.orders.filter(({ hasEnded }) => !hasEnded));
+  if (!order || !admitReturn(scene, order.items)) return null;
+  const how = await end(scene, order);
+  order.hasEnded = true;
+  records.model.addUnits(order.items);
+  return `the order of ${records.buyerOf(order.person)!.name} (${records.describe(order.items)}) ${how}`;
+}
+
+async function cancel({ caller, records }: QueueScene, { id, person }: Order): Promise<string> {
+  await caller.must(asAccount(records.buyerOf(person)!), 'cancelOrder', { at: [id] });
+  return 'is cancelled';
+}
+
+async function expire({ stage, saleId }: QueueScene, { id }: Order): Promise<string> {
+  await stage.sql.query(endTimeToPaySql, [saleId, id]);
+  return 'expires';
+}
+
+async function payAndRefund({ caller, cast, records }: QueueScene, { id, person }: Order): Promise<string> {
+  const at = [id];
+  const buyer = asAccount(records.buyerOf(person)!);
+  const { redirectUrl } = await caller.accepted(buyer, 'startPayment', { at, body: { provider: 'sandbox' } });
+  const capture = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"outcome":"capture"}' };
+  await caller.until(() => exchange(redirectUrl, capture));
+  await caller.accepted(cast.merchant, 'refundOrder', { at, body: { reason: 'Walk', units: 'sell' } });
+  return 'is paid and refunded';
+}
+
+/** Not while old clients are silent, because they would get another 20 s afterwards. */
+async function pause({ caller, cast, records, saleId }: QueueScene): Promise<string | null> {
+  if (records.phase !== 'open' || records.silent.length > 0) return null;
+  await caller.must(cast.operator, 'pauseSale', { at: [saleId] });
+  records.setPhase('paused');
+  return 'an operator pauses the sale';
+}
+
+export async function resume({ caller, cast, records, saleId }: QueueScene): Promise<string | null> {
+  if (records.phase !== 'paused') return null;
+  await caller.must(cast.operator, 'resumeSale', { at: [saleId] });
+  records.setPhase('open');
+  return 'an operator resumes the sale';
+}
+
+async function block({ caller, cast, dice, records }: QueueScene): Promise<string | null> {
+  const buyer = dice.pick(records.waiting.filter(({ isBlocked }) => !isBlocked));
+  if (!buyer) return null;
+  await caller.must(cast.operator, 'blockAccount', { at: [buyer.account], body: {} });
+  buyer.isBlocked = true;
+  return `an operator blocks ${buyer.name}`;
+}
+
+async function unblock({ caller, cast, dice, records }: QueueScene): Promise<string | null> {
+  const buyer = dice.pick(records.buyers.filter(({ isBlocked }) => isBlocked));
+  if (!buyer) return null;
+  await caller.must(cast.operator, 'unblockAccount', { at: [buyer.account] });
+  buyer.isBlocked = false;
+  records.model.change({});
+  return `an operator unblocks ${buyer.name}`;
+}
+
+/** Buyers with an order cannot be erased while the sale runs. */
+async function erase({ caller, cast, dice, records, reached }: QueueScene): Promise<string | null> {
+  const buyer = dice.pick(
+    records.waiting.filter(({ account }) => !records.orders.some(({ person }) => person === account)),
+  );
+  if (!buyer) return null;
+  await caller.accepted(cast.operator, 'erasePerson', { at: [buyer.account] });
+  buyer.mayRejoin = false;
+  records.model.leave(buyer.account);
+  reached.add('a buyer is erased');
+  return `an operator erases ${buyer.name}`;
+}
+
+/** Raises one price, or takes the rise back. */
+async function changePrices({ caller, cast, dice, records, saleId }: QueueScene): Promise<string> {
+  const at = [saleId];
+  const item = records.items.find(({ title, price }) => price > prices[title]) ?? dice.pick(records.items)!;
+  item.price = prices[item.title] + (item.price > prices[item.title] ? 0 : priceRise);
+  // The request has the quotas too, so it is refused if a restock has just changed them.
+  await caller.until(async () => {
+    const { items } = await caller.read(cast.merchant, 'getAdminSale', { at });
+    items.find(({ id }: any) => id === item.itemId).price = yuan(item.price);
+    const { isAccepted, body } = await caller.send(cast.merchant, 'updateSale', { at, body: { items } });
+    awaited(isAccepted, 'the merchant can change a price', JSON.stringify(body));
+  });
+  records.model.change({});
+  return `a ${item.title} now costs ${item.price}`;
+}
