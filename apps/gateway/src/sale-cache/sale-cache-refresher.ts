@@ -96,7 +96,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
   /** The gateway sells without waiting for this: Redis enforces a queue, whether or not the gateway knows of it. */
   private async listQueues(): Promise<{ pauseMs: number }> {
     if (this.mustPoll || !this.hasListedQueues) {
-      const response = await this.services.request('list-queues', {});
+      const response = await this.services.request('list-sale-queues', {});
       this.hasListedQueues = !isRefusal(response);
       if (!isRefusal(response)) this.waitingLines.apply(response.lines);
     }

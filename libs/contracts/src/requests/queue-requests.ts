@@ -54,7 +54,7 @@ export const queueRequests = {
     places: { number: number; pseudonym: string }[];
   }>(),
   /** The queues that are not over, for a gateway that has missed their broadcasts. */
-  'list-queues': toOrder({}).checkedResponse({ lines: z.array(waitingLineSchema) }),
+  'list-sale-queues': toOrder({}).checkedResponse({ lines: z.array(waitingLineSchema) }),
   /** Sets how many entry-token clients are called per second, unless an operator has set a pace. */
   'set-call-pace': toOrder({ reservationsPerSecond: z.int().min(1).max(1_000_000) }).outcome<null>(),
 

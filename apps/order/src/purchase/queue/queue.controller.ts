@@ -19,8 +19,8 @@ export class QueueController {
     return { results: await Promise.all(attempts.map((attempt) => this.dispatcher.decide(saleId, attempt))) };
   }
 
-  @Answers('list-queues')
-  list(): ResponseOf<'list-queues'> {
+  @Answers('list-sale-queues')
+  list(): ResponseOf<'list-sale-queues'> {
     return { lines: this.job.lines };
   }
 
