@@ -1,36 +1,28 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { Redis } from 'ioredis';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { shop } from '../../tools/scenario/src/plan/presentation.js';
 import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { startBrowser } from '../support/browser/browser.js';
-import { eventually } from '../support/eventually.js';
 import { inTime } from '../support/in-time.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
 
 const texts = {
-  joining: 'Many people are joining the line at the moment.',
-  paused: 'The line stands still for a moment.',
-  chosen: 'We reserve this for you at your turn.',
   toPay: 'Reserved for you. Please pay in time.',
 };
 
-// libs/client/src/waiting-line/waiting-line.spec.ts has the other states of a place, and test/integration/waiting-line the waiting times.
-describe("promise: a page shows the buyer's real place in the waiting line, and reserves at the buyer's turn", () => {
+// libs/client/src/queue/queue.spec.ts has the other states of an entry.
+describe('promise: a buyer joins the queue, closes the page, and nobody behind gets the item first', () => {
   let platform: Platform;
   let api: Api;
   let browser: Browser;
-  let redis: Redis;
   beforeAll(async () => {
     [platform, browser] = await Promise.all([sharedPlatform(), startBrowser()]);
     api = new Api(platform.run);
-    redis = new Redis(platform.run.redis.url);
   });
   afterAll(async () => {
-    redis?.disconnect();
     await api?.resetSwitches();
     await browser?.close();
     await platform?.stop();
@@ -38,72 +30,38 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
 
   const set = async (name: string, value: boolean | number): Promise<unknown> =>
     expectStatus(200, await api.admin('operator', 'PUT', `/switches/line.${name}`, { value }));
-  const join = async ({ token }: Buyer, saleId: string) =>
-    expectStatus(200, await api.call('POST', `/v1/sales/${saleId}/entry-token`, { token, body: { join: true } })).line;
-  const open = async (context: BrowserContext, saleId: string): Promise<Page> => {
-    const page = await context.newPage();
+
+  async function open(buyer: Buyer, saleId: string): Promise<Page> {
+    const page = await (await logIn(browser, buyer)).newPage();
     await page.goto(`${platform.run.gatewayUrl}/#/sale/${saleId}`);
     return page;
-  };
-
-  /** An open sale whose line has these buyers, and has called none of them. */
-  async function stoppedLine(buyers: readonly Buyer[]): Promise<string> {
-    await set('draw-seconds', 1);
-    await set('calling', false);
-    const saleId = await inTime(async (drawAtMs) => {
-      const { id } = await api.armedSale([{ title: 'Lamp' }], { opensAt: new Date(drawAtMs + 1_000).toISOString() });
-      await Promise.all(buyers.map((buyer) => join(buyer, id)));
-      // Seckill learns the switch from the gateway's reports, which begin with the line.
-      await eventually(async () =>
-        expect(await redis.hget('line-pace:floodgate', 'settings')).toContain('"calling":false'),
-      );
-      return id;
-    });
-    await eventually(
-      async () =>
-        expect(expectStatus(200, await api.call('GET', `/v1/sales/${saleId}/line`))).toMatchObject({
-          state: 'paused',
-          draw: { joined: buyers.length },
-        }),
-      { timeoutMs: 90_000 },
-    );
-    return saleId;
   }
 
-  it('a buyer has the drawn place in two tabs, a late buyer chooses before having a number, and both get their units', async () => {
-    const early = api.buyer();
-    const saleId = await stoppedLine([early, api.buyer(), api.buyer(), api.buyer(), api.buyer()]);
-    const context = await logIn(browser, early);
-    const first = await open(context, saleId);
-    const second = await open(context, saleId);
-    const { number } = await join(early, saleId);
-    for (const tab of [first, second]) {
-      await shows(tab, texts.paused);
-      expect(await tab.locator('.place b').textContent()).toBe(String(number));
-    }
-    await buttonOf(second, 'Reserve at my turn: Lamp').click();
-    await shows(second, texts.chosen);
+  it('the first buyer wins with her page closed, the second cancels, and the third gets the restock', async () => {
+    const { id, items } = await api.armedSale([{ title: 'Lamp', quota: 1 }]);
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/pause`));
+    const join = async (buyer: Buyer, position: string): Promise<Page> => {
+      const page = await open(buyer, id);
+      await buttonOf(page, 'Reserve at my turn: Lamp').click();
+      await shows(page, position);
+      return page;
+    };
+    const ann = api.buyer();
+    await (await join(ann, 'You are next.')).context().close();
+    const second = await join(api.buyer(), '1 person is ahead of you.');
+    const third = await join(api.buyer(), '2 people are ahead of you.');
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/resume`));
+    await shows(third, "Lamp is sold out, but you're still in line.");
+    const otherDevice = await open(ann, id);
+    await shows(otherDevice, texts.toPay);
 
-    const crowded = await logIn(browser, api.buyer());
-    // Only thousands of late buyers would make the platform say this.
-    await crowded.route('**/stock', async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, json: { ...(await response.json()), newcomersWaitMs: 1e9 } });
-    });
-    const late = await open(crowded, saleId);
-    await shows(late, texts.joining);
-    await shows(late, '5 people are ahead of you.');
-    await buttonOf(late, 'Reserve at my turn: Lamp').click();
-    await shows(late, texts.chosen);
-    await buttonOf(late, 'Show it here').click();
-    await shows(late, texts.paused);
-    await crowded.unrouteAll({ behavior: 'wait' });
-
-    await set('calling', true);
-    await Promise.all([first, second, late].map((page) => shows(page, texts.toPay)));
-    // Later tests need not pay for the steps of this line, and for the polls of its pages.
-    expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
-    await Promise.all([context.close(), crowded.close()]);
+    await buttonOf(second, 'Cancel request').click();
+    await shows(second, 'Nothing was ordered.');
+    const restock = { token: api.as('o-test', 'operator'), key: randomUUID(), body: { delta: 1, reason: 'Restock' } };
+    expect((await api.call('POST', `/v1/admin/sales/${id}/items/${items[0]!.id}/stock`, restock)).status).toBe(200);
+    await shows(third, texts.toPay);
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/close`));
+    await Promise.all([second, third, otherDevice].map((page) => page.context().close()));
   });
 
   /** Opens the sale's link for a new buyer. `own` gets the requests to the gateway whose responses no shared cache may keep. */
@@ -116,7 +74,9 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
         own.push(`${response.request().method()} ${response.url().split('/').at(-1)}`);
     });
     await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
-    await page.locator('.line').waitFor();
+    await page.getByRole('radio', { name: '38' }).check({ force: true });
+    await page.locator('.main').click();
+    await page.locator('.line, .reservation').or(page.getByText('Everything is taken')).first().waitFor();
     return { page, own };
   }
 
@@ -133,8 +93,6 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     });
     const address = { 'Full name': 'Ann Lund', 'Street and number': 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
     for (const { page } of visits) {
-      await page.getByRole('radio', { name: '38' }).check({ force: true });
-      await page.locator('.main').click();
       await page.getByLabel('Country or region').selectOption('Germany');
       for (const [label, text] of Object.entries(address)) await page.getByLabel(label).fill(text);
       await page.keyboard.press('Enter');
@@ -148,6 +106,7 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     await winner.page.getByRole('link', { name: 'Back to the shop' }).click();
     for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
     await loser.page.locator('[data-state=size-gone], [data-state=lost]').waitFor();
+    console.log(winner.own, loser.own);
     expect(winner.own).toContain('PUT recipient');
     expect([winner.own.slice(8), loser.own.slice(2)]).toEqual([[], []]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));

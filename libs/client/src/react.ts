@@ -3,7 +3,8 @@ import type { Client } from './client.js';
 import { openSale, type SaleSession } from './session/sale-session.js';
 import type { SaleView } from './session/sale-view.js';
 
-export type UsedSale = SaleView & Pick<SaleSession, 'reserve' | 'enterCode' | 'pay' | 'cancel' | 'refresh'>;
+export type UsedSale = SaleView &
+  Pick<SaleSession, 'reserve' | 'leaveQueue' | 'enterCode' | 'pay' | 'cancel' | 'refresh'>;
 
 /** A React hook that returns the sale. The component renders again after each change. Requests stop when the component is removed. */
 export function useSale(client: Client, saleId: string): UsedSale {
@@ -13,6 +14,6 @@ export function useSale(client: Client, saleId: string): UsedSale {
     () => session.view,
     () => session.view,
   );
-  const { reserve, enterCode, pay, cancel, refresh } = session;
-  return { ...view, reserve, enterCode, pay, cancel, refresh };
+  const { reserve, leaveQueue, enterCode, pay, cancel, refresh } = session;
+  return { ...view, reserve, leaveQueue, enterCode, pay, cancel, refresh };
 }

@@ -1,5 +1,4 @@
 import type { Client } from './client.js';
-import { noteWait } from './entry/newcomers.js';
 import type { Result } from './http/refusal.js';
 import { perClient } from './per-client.js';
 import type { Page, Sale, SaleSummary, Schemas } from './types.js';
@@ -28,11 +27,13 @@ export const enterCode = (client: Client, saleId: string, code: string): Promise
 
 const descriptionsOf = perClient(() => new Map<string, { ok: true; value: Schemas['SaleDescription'] }>());
 
-const shownOf = perClient(() => new Map<string, Schemas['SaleDescription']>());
+const shownOf = perClient(() => new Map<string, Sale & { lookAgainMs?: number }>());
 
-/** The description that {@link getSale} has returned last. */
-export const lastDescription = (client: Client, id: string): Schemas['SaleDescription'] | undefined =>
-  shownOf(client).get(id);
+/** The sale that {@link getSale} has returned last. */
+export const lastSale = (client: Client, id: string): Sale | undefined => shownOf(client).get(id);
+
+/** The least pause between two polls of a sale's page, as the gateway has named it last. 0 if it has named none. */
+export const lookAgainMsOf = (client: Client, saleId: string): number => shownOf(client).get(saleId)?.lookAgainMs ?? 0;
 
 /**
  * A sale with the remaining units of each item. The first call takes two requests. Later ones read only the stock, until that names
@@ -48,13 +49,11 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
   ]);
   if (!cached.ok) return cached;
   if (!stock.ok) return stock;
-  const { revision, lookAgainMs } = stock.value;
+  const { revision, lookAgainMs, queue } = stock.value;
   // The merchant has changed the sale since the description was cached.
   const description = revision === cached.value.revision ? cached : await describe(`?revision=${revision}`);
   if (!description.ok) return description;
   if (revision) descriptionsOf(client).set(id, description);
-  shownOf(client).set(id, description.value);
-  noteWait(client, id, stock.value);
   const units = new Map(stock.value.items.map((item) => [item.id, item]));
   const items = description.value.items.map((item) => {
     const { id: _, ...left } = units.get(item.id) ?? { id: item.id, remaining: 0, unpaid: 0 };
@@ -68,5 +67,7 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
       ? { opensAt, closesAt, endedAt: endedAt ?? null, ...(entriesCloseAt && { entriesCloseAt }) }
       : {};
   const pace = lookAgainMs === undefined ? {} : { lookAgainMs };
-  return { ok: true, value: { ...description.value, ...times, ...pace, state, items, asOf } };
+  const value = { ...description.value, ...times, ...pace, ...(queue && { queue }), state, items, asOf };
+  shownOf(client).set(id, value);
+  return { ok: true, value };
 }

@@ -5,7 +5,7 @@ export type Schemas = components['schemas'];
 
 export type Money = Schemas['Money'];
 export type SaleSummary = Schemas['PublicSaleSummary'];
-export type Sale = Schemas['PublicSale'];
+export type Sale = Schemas['PublicSale'] & Pick<Schemas['SaleStock'], 'queue'>;
 export type SaleItem = Schemas['PublicSaleItem'];
 export type SaleState = Schemas['SaleState'];
 export type Reservation = Schemas['Reservation'];
@@ -13,6 +13,9 @@ export type ReservationState = Schemas['ReservationState'];
 export type ReleaseReason = Schemas['ReleaseReason'];
 export type ReservationItem = Schemas['ReservationItem'];
 export type Accepted = Schemas['ReservationAccepted'];
+/** A buyer's request in a sale's queue, with its position or its order. */
+export type QueueEntry = Schemas['QueueEntry'];
+export type QueueExit = Schemas['QueueExit'];
 export type SaleLine = Schemas['SaleLine'];
 export type LinePlace = Schemas['LinePlace'];
 /** A buyer's waitlist entry for units that come back. */

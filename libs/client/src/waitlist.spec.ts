@@ -23,3 +23,13 @@ it('makes, reads and removes the waitlist entry of a buyer', async () => {
     ['GET', 'POST', 'POST', 'GET', 'DELETE'].map((method) => `${method} /v1/sales/S1/wishes`),
   );
 });
+
+it('a wish gets an entry token if the sale has a challenge', async () => {
+  const { client } = scriptedClient(({ path, body }) => {
+    if (path.endsWith('/entry-token')) return { token: 't' };
+    return body.entryToken
+      ? { state: 'WAITING' }
+      : problem(403, 'NOT_ELIGIBLE', { reason: 'waitlist-needs-entry-token' });
+  });
+  expect(await makeWish(client, 'S1', [{ itemId: 'I1', quantity: 1 }])).toMatchObject({ ok: true });
+});

@@ -1,5 +1,5 @@
 import type { Client } from './client.js';
-import { storedEntryToken } from './entry/entry-token.js';
+import { entry, storedEntryToken } from './entry/entry-token.js';
 import type { Result } from './http/refusal.js';
 import { retry } from './http/retry.js';
 import { acceptTotal, type TotalOptions } from './reserve/total.js';
@@ -18,12 +18,22 @@ export async function makeWish(
   options: TotalOptions = {},
 ): Promise<Result<Wish>> {
   const withTotal = acceptTotal(client, saleId, items, options);
-  const entryToken = await storedEntryToken(client, saleId);
+  let entryToken = await storedEntryToken(client, saleId);
+  let isTokenNeeded = false;
   // A gateway that does not know the total does not know the token either.
-  const bodyWith = (maxTotal: Money | undefined): object => (maxTotal ? { items, maxTotal, entryToken } : { items });
-  return retry(client, () =>
-    withTotal((maxTotal) => client.request<Wish>(pathOf(saleId), { method: 'POST', body: bodyWith(maxTotal) })),
-  );
+  const bodyWith = (maxTotal: Money | undefined): object =>
+    maxTotal || isTokenNeeded ? { items, maxTotal, entryToken } : { items };
+  const send = (): Promise<Result<Wish>> =>
+    retry(client, () =>
+      withTotal((maxTotal) => client.request<Wish>(pathOf(saleId), { method: 'POST', body: bodyWith(maxTotal) })),
+    );
+  const response = await send();
+  if (response.ok || response.reason !== 'waitlist-needs-entry-token') return response;
+  // The token proves that the buyer has solved the sale's challenge.
+  const held = await entry(client, saleId, false);
+  if (!held.ok) return held;
+  [entryToken, isTokenNeeded] = [held.value.token, true];
+  return send();
 }
 
 /**

@@ -129,7 +129,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'client-forgets-press',
     guard: 'the client stores the idempotency key before it sends the request',
-    file: 'libs/client/src/reserve/reserve.ts',
+    file: 'libs/client/src/reserve/submit.ts',
     find: 'writeAttempt(client, name, attempt);',
     replace: '',
     test: { path: 'libs/client/src/reserve/reserve.spec.ts', name: 'after a lost response uses the same key' },
@@ -137,7 +137,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'client-repeats-paid-order',
     guard: 'a press from before a payment does not order the same items again',
-    file: 'libs/client/src/reserve/reserve.ts',
+    file: 'libs/client/src/reserve/submit.ts',
     find: 'terminal && !isPaidSince',
     replace: 'terminal',
     test: { path: 'libs/client/src/reserve/reserve.spec.ts', name: 'paid after it, in another tab' },
@@ -145,7 +145,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'client-drops-uncertain-key',
     guard: 'the client drops a key only after a proof that it holds no units',
-    file: 'libs/client/src/reserve/reserve.ts',
+    file: 'libs/client/src/reserve/submit.ts',
     find: 'if (!mayHold) client.storage.removeItem(name);',
     replace: 'client.storage.removeItem(name);',
     test: {

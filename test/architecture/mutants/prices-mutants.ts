@@ -117,10 +117,10 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'turn-orders-at-new-price',
     guard: 'a request that waits for its turn keeps the total of the press',
-    file: 'apps/storefront/src/sale/request/use-turn.ts',
-    find: 'await reserve(items, maxTotal);',
-    replace: 'await reserve(items, undefined);',
-    test: { path: 'test/browser/storefront/price-change.int-spec.ts', name: 'orders nothing for pickup' },
+    file: 'libs/client/src/queue/queue-entry.ts',
+    find: '{ ...request, maxTotal, solution }',
+    replace: '{ ...request, solution }',
+    test: { path: 'libs/client/src/queue/queue.spec.ts', name: 'names the total that the buyer saw' },
   },
   {
     name: 'outdated-terms-applied',

@@ -320,7 +320,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'press-for-next-account',
     guard: 'a press is sent only for the account that has made it',
-    file: 'libs/client/src/reserve/reserve.ts',
+    file: 'libs/client/src/reserve/submit.ts',
     find: '(await client.account()) !== account',
     replace: 'false',
     test: {

@@ -23,7 +23,7 @@ export const words = {
   pay: /^(Order and pay|Pay) €/,
   buy: /^(Buy|Reserve at|Change to)/,
   logIn: /^Log in$/,
-  promise: /^We reserve this for you/m,
+  promise: /^You're in line/m,
   reserved: /^Reserved for you/m,
   paid: /^Paid\. It is yours/m,
   failure: /No connection|You are offline|cannot be reached|not possible right now|did not work|cannot be saved/,
@@ -77,7 +77,7 @@ export class Buyer {
     if (words.reserved.test(screen.text)) this.past.add('reservation');
     if (words.promise.test(screen.text) && this.size === '42') {
       this.past.add('request');
-      this.isPromised = this.shop.setting.storage === 'usual';
+      this.isPromised = true;
     }
     if (this.size === '42' && find(screen, 'radio', /^42, Sold out/) && !this.past.has('reservation')) {
       this.size = '43';

@@ -53,7 +53,7 @@ describe("promise: the buyer's page leads to one paid order, whatever happens to
       };
       await Promise.all(Array.from({ length: walksAtOnce }, work));
       // On a busy machine, fewer buyers are quick enough to ask before their turn.
-      note(`${requests} buyers have read "We reserve this for you"`);
+      note(`${requests} buyers have read "You're in line"`);
       expect(failures).toEqual([]);
     },
     timeoutMs,

@@ -4,7 +4,7 @@ import type { Look, SceneTabs } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { fakeRaffle, inMinutes, raffleScene, type RaffleScene } from './raffle-scenes.js';
 import { realShop } from './real-shop.js';
-import { scene, scenes, waitlistEntryFor, withList, reservation, type Scene } from './scenes.js';
+import { inLine, scene, scenes, reservation, type Scene } from './scenes.js';
 
 export const pair = [{ itemId: 'S1-Ember-42', quantity: 1 }];
 const euro = (amount: number) => ({ amount, currency: 'EUR' });
@@ -43,22 +43,19 @@ function barred(): Scene {
   return made;
 }
 
-const request = (total: number) => ({
-  'floodgate choice S1 Ann': { items: pair, isAsked: true, maxTotal: euro(total) },
-});
+const request = (total: number): Scene => shop('open', inLine(pair[0]!.itemId, euro(total)));
 const guest = { account: null };
 
-export type StateName = Exclude<BuyerState['name'], 'loading'>;
+/** The storefront has no place without a request, and shows the waitlist as `size-gone`. */
+export type StateName = Exclude<BuyerState['name'], 'loading' | 'waiting' | 'your-turn' | 'on-waitlist'>;
 
 /** How to bring the real shop into each state, in the order of a buyer's way. */
 export const buyerStates: Record<StateName, () => Staged> = {
   upcoming: () => ({ made: shop('before', guest) }),
   'login-needed': () => ({ made: shop('before', guest), presses: true }),
-  waiting: () => ({ made: shop('waiting') }),
-  'will-reserve': () => ({ made: shop('waiting'), stored: request(9_000) }),
-  'size-gone': () => ({ made: withoutSize(shop('waiting')), stored: request(9_000) }),
-  'price-changed': () => ({ made: shop('waiting'), stored: request(7_390) }),
-  'your-turn': () => ({ made: shop('called') }),
+  'will-reserve': () => ({ made: request(9_000) }),
+  'size-gone': () => ({ made: withoutSize(request(9_000)) }),
+  'price-changed': () => ({ made: request(7_390) }),
   open: () => ({ made: shop('open') }),
   raffle: () => ({ made: realShop(raffleScene('OPEN', null)) }),
   reserving: () => ({ made: shop('open', { reservations: [reservation('QUEUED')] }) }),
@@ -76,7 +73,6 @@ export const buyerStates: Record<StateName, () => Staged> = {
   'limit-reached': () => ({ made: barred() }),
   paused: () => ({ made: shop('paused') }),
   'sold-out': () => ({ made: shop('sold-out') }),
-  'on-waitlist': () => ({ made: realShop(withList({ wish: waitlistEntryFor(pair[0]!.itemId) })) }),
   lost: () => ({ made: realShop(scene({ isEmpty: true })) }),
   ended: () => ({ made: shop('ended') }),
   withdrawn: () => ({ made: shop('withdrawn') }),

@@ -6,11 +6,11 @@ import { takePicture } from '../../support/browser/picture.js';
 import { gatewayUrl, layoutErrors } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { shoeSale } from './product-scenes.js';
-import { reservation, scene, scenes, type Scene } from './scenes.js';
+import { inLine, scene, scenes, type Scene } from './scenes.js';
 
 const mug = { title: 'Stoneware mug, forest', items: [{ itemId: 'S1-2', quantity: 1 }] };
 const lantern = { title: 'Iron lantern, tall', items: [{ itemId: 'S1-3', quantity: 1 }] };
-const promise = 'We reserve this for you at your turn';
+const promise = "You're in line";
 const reserved = 'Reserved for you';
 const before = (more: Partial<Scene> = {}): Scene => scene({ state: 'ARMED', opensIn: 134, endsIn: 194 }, more);
 const tokenOf = (sub: string): string => `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`;
@@ -57,7 +57,7 @@ const tick = (page: Page, { title }: typeof mug) =>
     .getByRole('button', { name: /^(Select|Reserve at)/ })
     .click();
 const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
-const presses = (): number => requests.filter((one) => one === 'POST /v1/sales/S1/reservations').length;
+const presses = (): number => requests.filter((one) => /^(POST .*reservations|PUT .*queue-entry)$/.test(one)).length;
 const itemsIn = (made: Scene) => made.reservations.map(({ items }) => items);
 async function opening(made: Scene, ...pages: Page[]): Promise<void> {
   const { sale, stock } = scene();
@@ -78,7 +78,7 @@ async function logIn(page: Page, place = '.login-offer'): Promise<void> {
 }
 
 describe('a choice from before the opening', () => {
-  it('is reserved at the turn and not before, once, after a reload and with two tabs', async () => {
+  it('is sent once, and becomes an order, after a reload and with two tabs', async () => {
     const made = before();
     await start(made);
     const first = await open();
@@ -88,17 +88,12 @@ describe('a choice from before the opening', () => {
     await first.reload();
     const second = await open();
     await shows(second, promise);
-    const { line, place } = scenes['waiting']!();
-    Object.assign(made, { line: { ...line, state: 'drawn', counter: 0 }, place });
-    // The entry token of a new page has the place.
-    await Promise.all([first, second].map((page) => page.reload().then(() => shows(page, 'Your place'))));
-    made.line = { ...line!, counter: 1_283 };
+    made.queue!.ahead = 3;
     await opening(made, first, second);
     await appears(first.getByRole('button', { name: 'Reserve at my turn' }).first());
     await shows(first, '1 × Stoneware mug');
     expect(await layoutErrors(first, 'choice-in-line')).toEqual([]);
-    expect(presses()).toBe(0);
-    made.line.counter = 1_290;
+    made.queue!.ahead = 0;
     await Promise.all([first, second].map((page) => shows(page, reserved)));
     await first.reload();
     await settled();
@@ -116,7 +111,7 @@ describe('a choice from before the opening', () => {
     await second.close();
     await opening(made, first);
     await settled();
-    expect(presses()).toBe(0);
+    expect(itemsIn(made)).toEqual([]);
   });
 
   it('is reserved for the account that logs in on this page', async () => {
@@ -146,36 +141,14 @@ describe('a choice from before the opening', () => {
     expect(presses()).toBe(0);
   });
 
-  it('is not reserved for the next account', async () => {
-    const made = before({ account: 'Bob' });
-    await start(made);
+  it('is neither shown to the next account nor sent for it', async () => {
+    await start(before({ account: 'Bob' }));
     const page = await open();
     await tick(page, mug);
+    await shows(page, promise);
     await page.getByRole('button', { name: 'Log out' }).click();
-    await logIn(page);
-    await opening(made, page);
-    await settled();
-    expect([presses(), await page.locator('.choice').count()]).toEqual([0, 0]);
-  });
-
-  it('is not reserved again if the page was closed before the response, and the order is over', async () => {
-    const made = before();
-    await start(made);
-    const page = await open();
-    await tick(page, mug);
-    let isSent = false;
-    await page.route('**/reservations', (route) =>
-      route.request().method() === 'POST' ? void (isSent = true) : route.fallback(),
-    );
-    await opening(made, page);
-    await eventually(() => expect(isSent).toBe(true));
-    await page.close();
-    made.reservations.push(
-      reservation('FULFILLED', { items: mug.items, updatedAt: new Date(Date.now() + 60_000).toISOString() }),
-    );
-    const later = await open();
-    await settled();
-    expect([presses(), await later.locator('.choice').count()]).toEqual([0, 0]);
+    await Promise.all([page.waitForResponse('**/queue-entry'), logIn(page)]);
+    expect([presses(), await page.locator('.choice').count()]).toEqual([1, 0]);
   });
 
   it('replaces the first item if the sale allows only one', async () => {
@@ -184,6 +157,7 @@ describe('a choice from before the opening', () => {
     await start(made);
     const page = await open();
     for (const item of [mug, lantern]) await tick(page, item);
+    await shows(page, '1 × Iron lantern');
     await opening(made, page);
     await shows(page, reserved);
     expect(itemsIn(made)).toEqual([lantern.items]);
@@ -207,83 +181,27 @@ describe('a choice in an open sale', () => {
     expect(itemsIn(made)).toEqual([mug.items]);
   });
 
-  it('that is refused at the turn is not sent again, and the buyer can choose another', async () => {
-    const made = before({ reserve: () => ({ code: 'SOLD_OUT', itemId: 'S1-2', remaining: 0 }) });
-    await start(made);
-    const page = await open();
-    await tick(page, mug);
-    await opening(made, page);
-    await shows(page, 'Stoneware mug, forest: Sold out.');
-    made.stock.items[1]!.remaining = 0;
-    await page.reload();
-    await button(page, 'Choose another').waitFor();
-    await settled();
-    await button(page, 'Choose another').press('Enter');
-    await page.locator('li.item :focus').waitFor();
-    expect([presses(), await page.locator('.choice').count()]).toEqual([1, 0]);
-  });
-
-  it('from a press in the line survives a reload, also if the gateway knew of the line first', async () => {
+  it('that meets a line joins the queue, and survives its page', async () => {
     const made = scene();
     const { reserve } = made;
-    made.reserve = () => ({ code: 'RATE_LIMITED', scope: 'sale', counter: 806 });
+    made.reserve = () => {
+      Object.assign(made, inLine(), { reserve });
+      return { code: 'RATE_LIMITED', scope: 'sale', counter: 806 };
+    };
     await start(made);
     const page = await open();
     await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
-    await eventually(() => expect(presses()).toBeGreaterThan(1));
-    await page.goto('about:blank');
-    made.reserve = reserve;
+    await shows(page, promise);
+    await page.close();
+    made.queue!.ahead = 0;
     await shows(await open(), reserved);
     expect(itemsIn(made)).toEqual([mug.items]);
   });
 });
 
-/** A buyer who has asked for size 40. It is gone at the turn, while other sizes are left. */
-async function sizeGoneAtTurn(returns: 'line' | 'list') {
-  const made = shoeSale(scenes['waiting']!());
-  made.sale.returns = returns;
-  made.line!.counter = 1_283;
-  await start(made);
-  const page = await open();
-  await page.getByRole('radio', { name: '40', exact: true }).check();
-  await page.getByRole('button', { name: 'Reserve at my turn: ' }).click();
-  await shows(page, promise);
-  const title = await page.locator('.chosen bdi').textContent();
-  const itemId = made.sale.items.find((item) => item.title === title)!.id;
-  const size = made.stock.items.find(({ id }) => id === itemId)!;
-  const { reserve } = made;
-  made.reserve = (items) =>
-    size.remaining > 0 ? reserve(items) : { code: 'SOLD_OUT', itemId, remaining: 0, mayReturn: true };
-  size.remaining = 0;
-  made.line!.counter = 1_290;
-  return { made, page, size };
-}
-
 describe('a size of a shoe', () => {
-  it('that is gone at the turn is reserved when it comes back', async () => {
-    const { made, page, size } = await sizeGoneAtTurn('line');
-    await eventually(() => expect(presses()).toBe(1), { timeoutMs: 15_000 });
-    await settled();
-    await shows(page, 'we reserve it at your turn if it comes back');
-    expect([presses(), await page.getByText('It is your turn').count()]).toEqual([1, 0]);
-    await takePicture(page, 'choice-size-may-return');
-    size.remaining = 1;
-    await shows(page, reserved);
-    expect(itemsIn(made)).toEqual([[{ itemId: size.id, quantity: 1 }]]);
-  });
-
-  it('that is gone puts its buyer on the waitlist, if the sale has one', async () => {
-    const { made, page, size } = await sizeGoneAtTurn('list');
-    await appears(page.locator('.line.card.wish'));
-    await page.locator('.choice').waitFor({ state: 'detached' });
-    expect(await page.getByText('It is your turn').count()).toBe(0);
-    await takePicture(page, 'choice-size-on-waitlist');
-    expect([made.wish?.items, itemsIn(made)]).toEqual([[{ itemId: size.id, quantity: 1 }], []]);
-  });
-
   it('that sells out during the wait is named, and another size is reserved at the turn', async () => {
     const made = shoeSale(scenes['waiting']!());
-    made.line!.counter = 1_283;
     await start(made);
     const page = await open();
     const request = page.getByRole('button', { name: 'Reserve at my turn: ' });
@@ -293,13 +211,14 @@ describe('a size of a shoe', () => {
     const title = await page.locator('.chosen bdi').textContent();
     const { id } = made.sale.items.find((item) => item.title === title)!;
     made.stock.items.find((item) => item.id === id)!.remaining = 0;
-    await shows(page, 'Ember, 40 is sold out.');
+    await shows(page, 'Ember, 40 is sold out, but');
     await takePicture(page, 'choice-size-sold-out');
     await page.getByRole('button', { name: 'Choose another' }).press('Enter');
     await page.locator('[data-items] :focus').waitFor();
     await page.getByRole('radio', { name: '46', exact: true }).check();
     await page.getByRole('button', { name: 'Change to Ember, 46' }).click();
-    made.line!.counter = 1_290;
+    await shows(page, `${promise} for Ember, 46`);
+    made.queue!.ahead = 0;
     await shows(page, reserved);
     const titles = itemsIn(made)
       .flat()
@@ -369,6 +288,20 @@ describe("the element in a shop's page", () => {
     await page.goto(shopUrl);
     await shows(page, reserved);
     expect(itemsIn(made)).toEqual([mug.items]);
+  });
+
+  it('sends the events of an order from the queue once, also after a reload', async () => {
+    const made = before();
+    const script = `steps = []; for (const step of ['reserved', 'ordered']) addEventListener('floodgate-' + step, () => steps.push(step))`;
+    (await startShop(made, shopPage('token-url="/token"', script))).token = tokenOf('Ann');
+    const page = await open(shopUrl);
+    await tick(page, mug);
+    await button(page, 'Cancel request').click({ trial: true });
+    await page.goto('about:blank');
+    await opening(made);
+    await page.goto(shopUrl);
+    await settled();
+    expect(await page.evaluate('steps')).toEqual(['reserved', 'ordered']);
   });
 
   it("lets the page open its own login, or else asks the buyer to use the shop's", async () => {

@@ -39,7 +39,7 @@ describe('a request', () => {
     await page.getByRole('heading', { name: 'My orders' }).waitFor();
     await inState(page, 'will-reserve');
     expect(await layoutErrors(page, 'request-on-my-orders')).toEqual([]);
-    made.line!.counter = 1_290;
+    made.queue!.ahead = 0;
     await wake(page);
     await inState(page, 'to-pay');
     await page.getByRole('link', { name: 'To the sale' }).click();
@@ -66,17 +66,6 @@ describe('a request', () => {
     }
     await other.close();
   });
-
-  it('outlasts a passing refusal, and says why a final one has ended it, also after a reload', async () => {
-    const { page, made } = await openState(tabs, 'will-reserve', phone);
-    const codes = ['OVERLOADED', 'BUYER_BLOCKED'];
-    made.reserve = () => ({ code: codes.shift()! });
-    made.line!.counter = 1_290;
-    await wake(page);
-    await inState(page, 'refused');
-    await page.reload();
-    expect(await page.getByRole('alert').innerText()).toContain('Your account cannot buy');
-  });
 });
 
 describe('a winner', () => {
@@ -84,9 +73,12 @@ describe('a winner', () => {
     const made = scene({ state: 'ARMED', opensIn: 60, endsIn: 90, itemCount: 1 });
     const page = await tabs.open(fake(made), '/#/sale/S1', phone);
     await page.locator('.main').click();
+    await inState(page, 'will-reserve');
     // The sale opens by the clock, so the page has never listed the reservations.
     made.sale.opensAt = new Date(Date.now() + 2_000).toISOString();
     await wake(page);
+    await page.getByText('Open now').waitFor();
+    made.stock.state = 'OPEN';
     await payButton(page).waitFor();
     made.offline = () => true;
     await Promise.all([page.waitForEvent('requestfailed', (one) => one.url().endsWith('/reservations')), wake(page)]);

@@ -4,7 +4,8 @@ import { totalOf, type Schemas } from '@floodgate/client';
 import type { Route } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
-import { waitlistEntryFor, type Scene } from './scenes.js';
+import { FakeQueue } from '../../../libs/client/src/testing/fake-queue.js';
+import type { Scene } from './scenes.js';
 
 export const shopUrl = 'http://shop.localhost:5173';
 
@@ -71,26 +72,17 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (id === undefined) return { items: scene.sales, nextCursor: null };
   if (part === 'description') return scene.sale;
   if (part === 'payment-providers') return { providers: ['stripe', 'alipay'] };
-  if (part === 'stock') return scene.stock;
-  if (part === 'line') return scene.line;
+  if (part === 'stock') return { ...scene.stock, queue: scene.queue?.progress(scene) };
   if (part === 'audience') return scene.enterCode?.(route.request().postDataJSON().code);
   if (part === 'unpaid-reservations') return scene.unpaid;
-  if (part === 'wishes') return waitlistResponse(route, scene);
+  if (part === 'queue-entry') return queueResponse(route, scene);
   if (part === 'reminder-offer') return { available: scene.reminder !== undefined };
   if (part === 'reminder') return reminderResponse(route, scene);
-  if (part === 'entry-token')
-    return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
+  if (part === 'entry-token') return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: null };
   if (route.request().method() === 'POST')
-    return (
-      refusalBeforeTurn(scene) ?? refusalForPrice(route, scene) ?? scene.reserve(route.request().postDataJSON().items)
-    );
+    return refusalForPrice(route, scene) ?? scene.reserve(route.request().postDataJSON().items);
   return { items: scene.reservations, nextCursor: null };
 }
-
-const refusalBeforeTurn = ({ line, place }: Scene): object | null =>
-  line && place?.number && place.number > line.counter
-    ? { code: 'RATE_LIMITED', scope: 'sale', counter: line.counter }
-    : null;
 
 /** Refuses a request for units that cost more than its buyer accepts. */
 export function refusalForPrice(route: Route, { sale }: Scene): object | null {
@@ -99,13 +91,11 @@ export function refusalForPrice(route: Route, { sale }: Scene): object | null {
   return total && total.amount > maxTotal?.amount ? { code: 'PRICE_CHANGED', total, maxTotal } : null;
 }
 
-function waitlistResponse(route: Route, scene: Scene): object {
-  const method = route.request().method();
-  const refusal = method === 'POST' && refusalForPrice(route, scene);
-  if (refusal) return refusal;
-  if (method === 'POST') scene.wish = waitlistEntryFor(route.request().postDataJSON().items[0].itemId);
-  if (method === 'DELETE') scene.wish = undefined;
-  return scene.wish ?? (method === 'DELETE' ? {} : { code: 'NOT_FOUND' });
+function queueResponse(route: Route, scene: Scene): object {
+  const request = route.request();
+  const claims = request.headers()['authorization']!.split('.')[1]!;
+  const { sub } = JSON.parse(Buffer.from(claims, 'base64url').toString());
+  return (scene.queue ??= new FakeQueue()).answer(scene, request.method(), sub, request.postDataJSON());
 }
 
 function reminderResponse(route: Route, scene: Scene): object {

@@ -7,7 +7,7 @@ import { gatewayUrl, german, looks, SceneTabs, type FakeGateway, type Look } fro
 import { fake } from './fake.js';
 import { fakeRaffle, raffleScene } from './raffle-scenes.js';
 import { realShop } from './real-shop.js';
-import { scene, scenes, type Scene } from './scenes.js';
+import { inLine, scene, scenes, type Scene } from './scenes.js';
 
 /** What Safari leaves of the screen of an iPhone 14. */
 const viewport = { width: 390, height: 664 };
@@ -18,7 +18,7 @@ const guest = <Made extends Scene>(made: Made): Made =>
 /** Only a buyer who is logged in has a place in the line. */
 const phases: Record<string, () => FakeGateway> = {
   before: () => fake(guest(scenes['before']!())),
-  line: () => fake(realShop(scenes['waiting']!())),
+  line: () => fake(realShop(scene({}, inLine('S1-Ember-42')))),
   open: () => fake(guest(scene())),
   raffle: () => fakeRaffle(guest(raffleScene('OPEN', null))),
 };
@@ -57,8 +57,8 @@ describe("a real shop's first screen on a phone", () => {
       const page = await open(phases[phase]!(), { ...look, colorScheme: language === 'zh' ? 'dark' : 'light' });
       if (phase === 'line') await page.locator('.line').waitFor();
       const lastSize = '.option:not(.swatches) label:last-child';
-      const parts = ['.stage img', '.item h2', '.price', '.countdown', '.swatches label', lastSize, '.main'];
-      if (phase === 'line') parts.push('.news');
+      const parts = ['.stage img', '.item h2', '.price', '.swatches label', lastSize, '.main'];
+      parts.push(phase === 'line' ? '.news' : '.countdown');
       const hidden: string[] = [];
       for (const part of parts) if (!(await isSeen(page.locator(part).first()))) hidden.push(part);
       await takePicture(page, `first-${phase}-${language}`);
@@ -95,18 +95,17 @@ describe("a real shop's first screen on a phone", () => {
   it('keeps a request through a second tap and a look at another size, and changes it only at a press', async () => {
     const made = realShop(scenes['waiting']!());
     const page = await open(fake(made));
-    await page.locator('.line').waitFor();
     await radio(page, '41').check();
     await page.locator('.main').dblclick();
     await radio(page, 'Ocean').check();
     await radio(page, '43').check();
     await page.getByText('1 × Trail Runner (Ember, 41)').waitFor();
-    expect(await isSeen(page.getByText('Ember, 41. Keep this page open.'))).toBe(true);
+    expect(await isSeen(page.getByText('Ember, 41. You can close this page.'))).toBe(true);
     await page.getByRole('button', { name: 'Change to Ocean, 43' }).click();
     await page.getByText('1 × Trail Runner (Ocean, 43)').waitFor();
     expect(await page.locator('.chosen li').count()).toBe(1);
     expect(await page.locator('.sale').getByText('this page').allTextContents()).toEqual([
-      expect.stringContaining('Keep this page open'),
+      expect.stringContaining('You can close this page'),
     ]);
     await takePicture(page, 'first-asked');
     expect(await accessibilityErrors(page)).toEqual([]);

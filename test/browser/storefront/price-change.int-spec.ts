@@ -73,10 +73,10 @@ describe('a buyer who presses an old price', () => {
     await repriceUnseen(page, made, 2_500);
     await press(page);
     expect(await card(page).innerText()).toContain('按 £25.00 继续');
-    expect(made.wish).toBeUndefined();
+    expect(made.queue!.request).toBeNull();
     expect(await layoutErrors(page, 'price-change-waitlist')).toEqual([]);
     await accept(page);
-    await page.locator('.wish').waitFor();
+    await page.locator('.line').waitFor();
   });
 
   it('enters a raffle only after accepting the new total', async () => {
@@ -104,15 +104,10 @@ describe('a buyer whose request waits', () => {
     reprice(made, 2_500);
     Object.assign(made.sale, { opensAt: inMinutes(-1) });
     made.stock.state = 'OPEN';
-    await Promise.all([
-      page.waitForResponse((one) => one.request().method() === 'POST' && one.url().endsWith('/reservations')),
-      page.reload(),
-    ]);
-    expect(made.reservations).toEqual([]);
-    await eventually(async () => expect(await page.locator('[data-state=will-reserve]').count()).toBe(0));
     await page.reload();
     expect(await card(page).innerText()).toMatch(/£19\.99[^]*£25\.00[^]*Order with obligation to pay/);
     expect(await layoutErrors(page, 'price-change-pickup')).toEqual([]);
+    expect(made.reservations).toEqual([]);
     await accept(page);
     await eventually(() => expect(amountsIn(made)).toEqual([2_500]));
   });
@@ -120,7 +115,6 @@ describe('a buyer whose request waits', () => {
   it('can accept a new price before her turn, and then needs no further press', async () => {
     const made = scenes['waiting']!();
     const page = await open(made);
-    await page.locator('.line').waitFor();
     await press(page);
     await page.locator('[data-state=will-reserve]').waitFor();
     reprice(made, 2_500);
@@ -129,8 +123,8 @@ describe('a buyer whose request waits', () => {
     expect(await page.locator('.promise').innerText()).toBe('');
     expect(await layoutErrors(page, 'price-change-in-line')).toEqual([]);
     await accept(page);
-    await page.getByText('We reserve this for you').waitFor();
-    made.line = { ...made.line!, counter: 1_290, at: inMinutes(0) };
+    await page.getByText("You're in line").waitFor();
+    made.queue!.ahead = 0;
     await wake(page);
     await eventually(() => expect(amountsIn(made)).toEqual([2_500]), { timeoutMs: 15_000 });
   });

@@ -79,7 +79,6 @@ describe('products in the storefront', () => {
     (name, look) =>
       withPicturesOnFailure(name, tabs.pages, async () => {
         const page = await open(productScenes[name]!(), look);
-        if (name.endsWith('waiting')) await page.locator('.place').waitFor();
         for (const screen of name.endsWith('ended') ? [] : screens) {
           await page.setViewportSize(screen);
           const { y, height } = (await page.locator('.main').first().boundingBox())!;
@@ -113,7 +112,7 @@ describe('products in the storefront', () => {
     const says = async () => [await main.textContent(), await main.getAttribute('aria-disabled')];
     await radio(page, '44, Sold out').check();
     await page.getByText('Ember, 44 is sold out.').waitFor();
-    expect(await says()).toEqual(['Choose another', 'false']);
+    expect(await says()).toEqual(['Join the waitlist', 'false']);
     expect(await page.locator('.swatches .out').count()).toBe(0);
     await radio(page, '46').check();
     await radio(page, 'Ocean').check();
@@ -128,8 +127,8 @@ describe('products in the storefront', () => {
     const made = shoeSale(withList());
     const page = await open(made);
     await radio(page, '44, Sold out').check();
-    await button(page, 'Put me on the list').click();
-    await eventually(() => expect(made.wish?.items).toEqual([{ itemId: 'S1-Ember-44', quantity: 1 }]));
+    await button(page, 'Join the waitlist').click();
+    await eventually(() => expect(made.queue?.request?.items).toEqual([{ itemId: 'S1-Ember-44', quantity: 1 }]));
   });
 
   it('the shown size does not change when it sells out, and a picked one survives a reload', async () => {

@@ -2,16 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
 import { gatewayUrl, looks, SceneTabs, type Look } from '../scene-tabs.js';
-import {
-  oddRecipient,
-  reservation,
-  scene,
-  scenes,
-  waitlistEntryFor,
-  withList,
-  withRecipient,
-  type Scene,
-} from './scenes.js';
+import { oddRecipient, reservation, scene, scenes, withRecipient, type Scene } from './scenes.js';
 import { fake } from './fake.js';
 
 describe('the pages of the storefront', () => {
@@ -127,8 +118,8 @@ describe('the pages of the storefront', () => {
     const page = await open(scenes['reserved-in-line']!());
     const topOf = async (text: string): Promise<number> => (await page.getByText(text).first().boundingBox())!.y;
     await page.getByRole('button', { name: 'Reserve at my turn: Wall clock' }).click();
-    await page.getByText('Your place').waitFor();
-    expect(await topOf('Reserved for you')).toBeLessThan(await topOf('Your place'));
+    await page.getByText('Your number').waitFor();
+    expect(await topOf('Reserved for you')).toBeLessThan(await topOf('Your number'));
   });
 
   it('a buyer who is not logged in can do so after the end, to pay what is reserved', async () => {
@@ -174,24 +165,6 @@ describe('the pages of the storefront', () => {
     const card = page.locator('li.item', { hasText: 'Stoneware mug' });
     await card.getByText('You have yours: one per customer.').waitFor();
     expect(await card.getByRole('button').getAttribute('aria-disabled')).toBe('true');
-  });
-
-  it('a buyer who comes too late gets on the list, off it again, and later an order', async () => {
-    const made = withList();
-    const page = await open(made);
-    const card = page.locator('li.item', { hasText: 'Stoneware mug' });
-    await card.getByRole('button', { name: 'Put me on the list' }).click();
-    await page.getByText('If others do not pay for Stoneware mug').waitFor();
-    expect(made.wish?.items).toEqual([{ itemId: 'S1-2', quantity: 1 }]);
-    await button(page, 'Take me off the list').click();
-    await card.getByRole('button', { name: 'Put me on the list' }).click();
-    await button(page, 'Take me off the list').waitFor();
-
-    made.reservations.push(reservation('ORDERED'));
-    made.wish = waitlistEntryFor('S1-2', { state: 'SERVED', place: null, reservationId: 'S1.Kq7w2M' });
-    await wake(page);
-    await page.getByText('Reserved for you. Please pay in time.').waitFor();
-    expect(await button(page, 'Take me off the list').count()).toBe(0);
   });
 
   const labels = {
@@ -304,7 +277,7 @@ describe('the pages of the storefront', () => {
     for (const [name, title] of [
       ['open', 'Winter lights · Hearth & Home'],
       ['list', 'Sales · Hearth & Home'],
-      ['called', '● It is your turn'],
+      ['in-line', '477 ahead of you'],
     ] as const) {
       const page = await open(scenes[name]!(), looks[0], name === 'list' ? '#/' : undefined);
       await eventually(async () => expect(await page.title()).toBe(title));

@@ -1,4 +1,5 @@
-import type { Reservation, ReservationItem, SaleItem, SaleLine, SaleSummary, Schemas } from '@floodgate/client';
+import type { Reservation, ReservationItem, SaleItem, SaleSummary, Schemas } from '@floodgate/client';
+import { FakeQueue } from '../../../libs/client/src/testing/fake-queue.js';
 
 /** Made-up answers of the gateway: everything that a page shows at one moment. */
 export interface Scene {
@@ -13,12 +14,9 @@ export interface Scene {
   orders?: Schemas['Order'][];
   /** The buyer's entries in all raffles. */
   entries?: Schemas['RaffleEntry'][];
-  line?: SaleLine;
-  place?: Schemas['LinePlace'];
+  queue?: FakeQueue;
   /** How far the payment of the reservation is. */
   payment?: 'confirming' | 'declined';
-  /** The buyer's waitlist entry for units that come back. */
-  wish?: Schemas['Wish'] | undefined;
   /** What counts for the sale's limit of unpaid reservations. */
   unpaid?: Schemas['UnpaidReservations'];
   /** The buyer's reminder. Absent: the platform offers none. `no-address`: it refuses one. */
@@ -175,29 +173,12 @@ export const oddRecipient: Schemas['Recipient'] = {
   phone: '+49 30 1',
 };
 
-/** The buyer has number 1,284, and the counter is at this number. */
-const inLine = (state: SaleLine['state'], counter: number, unitsLeft = 640): Partial<Scene> => ({
-  place: { number: 1_284, pseudonym: 'p', drawAt: inMinutes(-5) },
-  line: {
-    saleId: 'S1',
-    at: inMinutes(0),
-    state,
-    drawAt: inMinutes(-5),
-    opensAt: inMinutes(-4),
-    joined: 5_210,
-    seedHash: '',
-    beacon: null,
-    digest: null,
-    draw: null,
-    counter,
-    validFrom: 1,
-    last: 5_210,
-    perSecond: 4,
-    unitsPerNumber: 0.4,
-    unitsLeft,
-    unitsUnpaid: 32,
-  },
-});
+/** A queue with 477 people in it. With an item, the buyer has joined behind them. */
+export function inLine(itemId?: string, maxTotal?: Schemas['Money']): { queue: FakeQueue } {
+  const queue = new FakeQueue(477);
+  if (itemId) queue.request = { items: [{ itemId, quantity: 1 }], ...(maxTotal && { maxTotal }) };
+  return { queue };
+}
 
 /** The list of a shop with sales in every state. */
 function sales(): SaleSummary[] {
@@ -242,16 +223,6 @@ export function withList(more: Partial<Scene> = {}): Scene {
   made.sale.returns = 'list';
   return made;
 }
-
-export const waitlistEntryFor = (itemId: string, more: Partial<Schemas['Wish']> = {}): Schemas['Wish'] => ({
-  saleId: 'S1',
-  items: [{ itemId, quantity: 1 }],
-  state: 'WAITING',
-  place: 3,
-  reservationId: null,
-  madeAt: inMinutes(-1),
-  ...more,
-});
 
 /** A paid reservation whose money the shop has given back. */
 const refunded = (): Reservation =>
@@ -323,10 +294,10 @@ export const scenes: Record<string, () => Scene> = {
   session,
   'logged-out': () => scene({}, { account: null }),
   'one-item': () => scene({ itemCount: 1 }),
-  waiting: () => scene({}, inLine('calling', 806)),
-  called: () => scene({}, inLine('calling', 1_290)),
+  waiting: () => scene({}, inLine()),
+  'in-line': () => scene({}, inLine('S1-1')),
   reserved: () => scene({}, { reservations: [reservation('ORDERED')] }),
-  'reserved-in-line': () => scene({}, { ...inLine('calling', 806), reservations: [reservation('ORDERED')] }),
+  'reserved-in-line': () => scene({}, { ...inLine(), reservations: [reservation('ORDERED')] }),
   'asks-address': () => withRecipient('ORDERED'),
   'has-address': () => withRecipient('ORDERED', { recipient: oddRecipient }),
   'paid-without-address': () => withRecipient('PAID'),
@@ -354,13 +325,9 @@ export const scenes: Record<string, () => Scene> = {
   lapsed: () => scene({}, { reservations: [reservation('RELEASED', lapsed)] }),
   'sold-out': () => scene({ isEmpty: true, unpaid: 2 }),
   'more-later': () => scene({ isEmpty: true, moreIn: 25 }),
-  'more-in-line': () => {
-    const made = scene({ isEmpty: true, moreIn: 25 }, inLine('sold-out', 806, 0));
-    made.line!.nextUnitsAt = made.stock.items[0]!.nextUnitsAt!;
-    return made;
-  },
+  'more-in-line': () => scene({ isEmpty: true, moreIn: 25 }, inLine('S1-1')),
   'sold-out-with-list': () => withList(),
-  wished: () => withList({ wish: waitlistEntryFor('S1-1') }),
+  wished: () => withList(inLine('S1-1')),
   paused: () => scene({ state: 'PAUSED' }),
   ended: () => scene({ state: 'ENDED', opensIn: -90, endsIn: -30 }),
   'ended-logged-out': () => scene({ state: 'ENDED', opensIn: -90, endsIn: -30 }, { account: null }),

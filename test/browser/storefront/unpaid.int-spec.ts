@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { gatewayUrl, layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fake, shopUrl, tokenOf } from './fake.js';
-import { reservation, scene, waitlistEntryFor, withList, type Scene } from './scenes.js';
+import { inLine, reservation, scene, withList, type Scene } from './scenes.js';
 
 /** A buyer whose reservations have expired, in a sale that allows three. */
 function afterLapses(abandoned: number): Scene {
@@ -42,12 +42,12 @@ describe('a sale that limits unpaid reservations', () => {
   });
 
   it('says when the waitlist has dropped the buyer', async () => {
-    const made = withList({ wish: waitlistEntryFor('S1-1') });
+    const made = withList(inLine('S1-1'));
     const page = await tabs.open(fake(made), '/#/sale/S1', looks[0]);
-    await page.getByRole('button', { name: 'Take me off the list' }).waitFor();
-    made.wish = undefined;
+    await page.getByRole('button', { name: 'Cancel request' }).waitFor();
+    made.queue!.request = null;
     await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
-    await page.getByText('You are no longer on the list.').waitFor();
+    await page.getByText("You're no longer in the queue.").waitFor();
     expect(await layoutErrors(page, 'wish-removed')).toEqual([]);
   });
 

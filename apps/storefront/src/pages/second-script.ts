@@ -12,4 +12,5 @@ export { PayBar } from '../sale/reservation/pay-bar.js';
 export { PriceChangeCard } from '../sale/price-change/price-change-card.js';
 export { Zoom } from '../sale/product/zoom.js';
 export { ReservationCards } from '../sale/reservation/reservation-cards.js';
+export { PlaceCard } from '../sale/state/state-details.js';
 export { UnpaidBanner } from '../unpaid/unpaid-banner.js';

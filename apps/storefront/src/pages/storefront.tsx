@@ -6,7 +6,7 @@ import { useShopPage } from '../look/use-shop-page.js';
 import { useAccount } from '../login/use-account.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
 import { StillLoading } from '../sale/outdated-banner.js';
-import { salesWithRequest } from '../sale/request/use-choice.js';
+import { salesWithRequest } from '../sale/state/use-before-logout.js';
 import { salesBeingReserved } from '../sale/request/use-lost-response.js';
 import { useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
@@ -52,7 +52,7 @@ function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement 
 /** The sale of the address, and those whose requests go on meanwhile. One stays until the buyer has seen its page again. */
 function useOpenSales(shown: string | null, account: string | null | undefined): string[] {
   const away = useMemo(() => new Set<string>(), [account]);
-  for (const saleId of account ? [...salesWithRequest(account), ...salesBeingReserved()] : []) away.add(saleId);
+  for (const saleId of account ? [...salesWithRequest(), ...salesBeingReserved()] : []) away.add(saleId);
   if (shown) away.delete(shown);
   return shown ? [...away, shown] : [...away];
 }

@@ -1,20 +1,14 @@
 import {
   limitsOf,
   type BuyerChoice,
-  type Refusal,
   type ReservationItem,
   type Sale,
   type SaleItem,
   type SaleView,
 } from '@floodgate/client';
 
-/** The items that a buyer has selected in a sale, as the browser stores them. */
-export interface Choice extends BuyerChoice {
-  /** Why the request has failed, for other tabs and after a reload. */
-  refusal?: Refusal;
-  /** When a page first sent the request, by the platform's clock. */
-  sentAtMs?: number;
-}
+/** The items that a buyer has selected in a sale, as the browser stores them. `isAsked` marks a request that waits for the login. */
+export type Choice = BuyerChoice;
 
 export const noChoice: Choice = { items: [] };
 
@@ -57,10 +51,3 @@ export const ofSameProduct =
     itemId === id || (!!product && items.find((item) => item.id === itemId)?.product === product);
 
 const unitsOf = (items: readonly ReservationItem[]): number => items.reduce((sum, { quantity }) => sum + quantity, 0);
-
-/** The same text for the same items, in any order. */
-export const textOf = (items: readonly ReservationItem[]): string =>
-  items
-    .map(({ itemId, quantity }) => `${itemId} ${quantity}`)
-    .sort()
-    .join();

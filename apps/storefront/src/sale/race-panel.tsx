@@ -1,4 +1,4 @@
-import type { Sale, SaleSession, SaleView } from '@floodgate/client';
+import { describeState, type Sale, type SaleSession, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { Logins } from '../login/logins.js';
 import { PaymentMeans } from '../checkout/payment-means.js';
@@ -13,8 +13,8 @@ import { Showcase } from './product/showcase.js';
 import { SaleLogin } from './sale-login.js';
 import { SaleTerms } from './sale-terms.js';
 import { StateBand } from './state/state-band.js';
-import { StateDetails } from './state/state-details.js';
-import type { WaitlistState } from './state/use-waitlist.js';
+import { sentencePlaces } from './state/sentence-places.js';
+import { useWords } from '../texts/words.js';
 import type { Purchase } from './request/use-purchase.js';
 
 interface Props {
@@ -24,12 +24,11 @@ interface Props {
   logins: Logins;
   account: string | null | undefined;
   purchase: Purchase;
-  waitlistState: WaitlistState | null;
 }
 
 /** A sale in which the first buyers get the units: what the buyer has reserved, the state of the sale, and the items. */
 export function RacePanel(props: Props): JSX.Element {
-  const { view, sale, logins, account, purchase, waitlistState } = props;
+  const { view, sale, logins, account, purchase } = props;
   const { client } = logins;
   const { clock } = client;
   const { phase } = view;
@@ -37,7 +36,7 @@ export function RacePanel(props: Props): JSX.Element {
   const isPage = isOneProduct(sale.items);
   const second = useSecondScript();
   // A product page shows a choice that is no request by its options.
-  const hasChoice = phase !== 'ended' && (isPage ? purchase.isAsked : purchase.chosen.length > 0);
+  const hasChoice = (phase !== 'ended' || !!view.wanted) && (isPage ? purchase.isAsked : purchase.chosen.length > 0);
   const choice = hasChoice && second && <second.ChoiceBar sale={sale} view={view} purchase={purchase} />;
   const login = !isLoginCard(state) && (
     <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />
@@ -53,7 +52,6 @@ export function RacePanel(props: Props): JSX.Element {
           view={view}
           sale={sale}
           purchase={purchase}
-          waitlistState={waitlistState}
           pictureBase={client.url}
           band={<StateBand sale={sale} view={view} state={state} clock={clock} hasDock={!isPage && !!choice} />}
           notes={
@@ -94,9 +92,11 @@ export function RacePanel(props: Props): JSX.Element {
 }
 
 /** The details of the buyer's state, and what only some sales have: a limit of unpaid reservations, and invitation codes. */
-function Notes({ session, view, sale, logins, account, purchase, waitlistState }: Props): JSX.Element {
+function Notes({ session, view, sale, logins, account, purchase }: Props): JSX.Element {
   const { client } = logins;
   const { id: saleId, acceptsCodes } = sale;
+  const { state } = purchase;
+  const { details } = describeState(state, useWords().language);
   const limit = sale.limits.unpaidReservations;
   const second = useSecondScript();
   const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));
@@ -112,7 +112,8 @@ function Notes({ session, view, sale, logins, account, purchase, waitlistState }
           onBarred={purchase.setBarred}
         />
       )}
-      <StateDetails state={purchase.state} sale={sale} waitlist={waitlistState} onRecall={session.recallPlace} />
+      {state.place && second && <second.PlaceCard state={state} sale={sale} />}
+      {!state.place && details && sentencePlaces[state.name] !== 'card' && <p class="notice">{details}</p>}
       {second && mayUseCode && account && (
         <second.CodeForm
           key={account}

@@ -12,7 +12,6 @@ import { beginSteps, emitStates, type EmitStep } from './sale-steps.js';
 import { StateNotice } from './state/state-notice.js';
 import { useBuyerState } from './state/use-buyer-state.js';
 import { useCall } from './state/use-call.js';
-import { useWaitlist } from './state/use-waitlist.js';
 import { usePresses } from './request/use-purchase.js';
 
 interface Props {
@@ -36,12 +35,11 @@ export function SalePanel({ saleId, logins, emit, isPaidInShop, awayFrom }: Prop
   const options = { saleId, logins, account, emit, isPaidInShop };
   const presses = usePresses(session, view, options);
   const onServed = (reservationId: string): void => showServed(reservationId, session, emit);
-  const waitlistState = useWaitlist({ client, saleId, view, purchase: presses, onServed });
-  const purchase = useBuyerState(view, presses, waitlistState, options);
+  const purchase = useBuyerState(view, presses, options);
   useCall(purchase.state);
   const showsRaffle = isRaffle(view.sale);
   const raffle = useRaffleScript(showsRaffle);
-  useEffect(() => emitStates(view.reservations, emit), [view.reservations]);
+  useEffect(() => emitStates(view.reservations, emit), [view.reservations, presses.newest]);
   const { sale, phase } = view;
   useEmitShown(awayFrom ? null : sale, emit);
   if (awayFrom) return <StateNotice state={purchase.state} saleUrl={awayFrom} />;
@@ -60,20 +58,10 @@ export function SalePanel({ saleId, logins, emit, isPaidInShop, awayFrom }: Prop
         onServed={onServed}
       />
     );
-  return (
-    <RacePanel
-      session={session}
-      view={view}
-      sale={sale}
-      logins={logins}
-      account={account}
-      purchase={purchase}
-      waitlistState={waitlistState}
-    />
-  );
+  return <RacePanel session={session} view={view} sale={sale} logins={logins} account={account} purchase={purchase} />;
 }
 
-/** Shows a reservation that the platform has made for a waitlist entry or a winner. */
+/** Shows a reservation that the platform has made for a raffle's winner. */
 function showServed(reservationId: string, session: SaleSession, emit: EmitStep): void {
   beginSteps(reservationId);
   emit('reserved', { reservationId });

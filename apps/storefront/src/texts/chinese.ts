@@ -97,7 +97,6 @@ export const chinese: TextTable = {
 
   choose: (item) => `将 ${item} 加入已选`,
   reserveLater: { opening: '开抢时自动抢购', turn: '轮到我时抢购' },
-  reserveIfBack: '有货时自动抢购',
   requested: '已预约',
   selected: '已选',
   changeTo: (variant) => `改为 ${variant}`,
@@ -106,10 +105,8 @@ export const chinese: TextTable = {
 
   wish: '加入候补',
   wishing: '请稍候…',
-  onList: '您已在候补名单上',
 
   tabAhead: (count) => `前面还有 ${formatCount(count)} 人`,
-  yourTurn: '轮到您了',
 
   payIn: '剩余付款时间',
   payBy: (time) => `请在 ${time} 前付款`,

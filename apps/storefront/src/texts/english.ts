@@ -108,9 +108,8 @@ export const english = {
   repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
 
   choose: (item: string) => `Select ${item}`,
-  /** On the button that asks the page to reserve later. */
+  /** On the button that joins the queue. */
   reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
-  reserveIfBack: 'Reserve if it comes back',
   /** On the button of an item that the buyer has asked for, and that a guest has. */
   requested: 'Requested',
   selected: 'Selected',
@@ -118,14 +117,12 @@ export const english = {
   chooseAnother: 'Choose another',
   remove: 'Remove',
 
-  /** On the button of a sold-out item, in a sale with a list for units that come back. */
-  wish: 'Put me on the list',
+  /** On the button of a sold-out item. */
+  wish: 'Join the waitlist',
   wishing: 'One moment…',
-  onList: 'You are on the list',
 
   /** Beside the clock, and in the title of the tab. */
   tabAhead: (count: number) => `${formatCount(count)} ahead of you`,
-  yourTurn: 'It is your turn',
 
   payIn: 'Time left to pay',
   payBy: (time: string) => `Pay by ${time}`,

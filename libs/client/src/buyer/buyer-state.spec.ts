@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { canReserveIn, mineIn, phaseInLine, phaseOf, type SaleView } from '../session/sale-view.js';
+import { canReserveIn, mineIn, phaseOf, type SaleView } from '../session/sale-view.js';
 import { buyerLanguages, loadLanguage } from '../texts/buyer-language.js';
+import { isAhead } from '../waiting-line/place.js';
 import { allowanceOf } from './allowance.js';
 import { buyerState, type BuyerFacts, type BuyerState } from './buyer-state.js';
 import { describeState } from './describe-state.js';
@@ -79,8 +80,8 @@ const anyView = fc
   )
   .map(([sale, inLine, mine, isLoggedIn]: any[]) => {
     const place = isLoggedIn ? inLine : null;
-    const phase = phaseInLine(phaseOf(sale, nowMs), place);
-    const canReserve = canReserveIn(phase, place);
+    const phase = phaseOf(sale, nowMs);
+    const canReserve = canReserveIn(phase, sale, isAhead(place));
     return { sale, phase, place, canReserve, isLoggedIn, ...mineIn(sale, (isLoggedIn && mine) || []) } as SaleView;
   });
 const anyFacts = fc.record({

@@ -1,7 +1,8 @@
 import type { Refusal } from '../http/refusal.js';
+import { isPending } from '../queue/queue-entry.js';
 import { totalOf } from '../reserve/total.js';
 import { isRaffle, nextUnitsAt, type SaleView } from '../session/sale-view.js';
-import type { Money, MyReservation, ReservationItem, Sale, SaleItem, Wish } from '../types.js';
+import type { Money, MyReservation, QueueEntry, ReservationItem, Sale, SaleItem, Wish } from '../types.js';
 import { isAhead, type Place } from '../waiting-line/place.js';
 import { allowanceOf } from './allowance.js';
 
@@ -66,6 +67,8 @@ export type BuyerState = Situation & {
   action: BuyerAction | null;
   /** The place in the waiting line, while the buyer still waits in it for something. */
   place: Place | null;
+  /** The request that the server keeps, while it is waiting. */
+  entry?: QueueEntry;
   sale: Sale | null;
   /** The selected items. */
   chosen: readonly SaleItem[];
@@ -78,13 +81,20 @@ const newsMs = 10 * 60_000;
 
 /** The buyer's one state in a sale. What the buyer must do comes first, then what the buyer waits for or has, and last the sale's phase. */
 export function buyerState(view: SaleView, facts: BuyerFacts): BuyerState {
-  const { sale, wanted } = view;
+  const { sale, wanted, entry } = view;
   if (!sale || view.phase === 'loading') return { name: 'loading', action: null, place: null, sale, chosen: [] };
   const known: Known = { ...view, choice: wanted && { items: wanted, isAsked: true }, ...facts, sale };
   const situation =
     ofGuest(known) ?? ofPrice(known) ?? ofOpenOrder(known) ?? ofRequest(known) ?? ofPurchase(known) ?? ofSale(known);
   const chosen = (known.choice?.items ?? []).flatMap(({ itemId }) => sale.items.find(({ id }) => id === itemId) ?? []);
-  return { ...situation, action: actionIn(situation, known), place: placeIn(situation, known), sale, chosen };
+  return {
+    ...situation,
+    action: actionIn(situation, known),
+    place: placeIn(situation, known),
+    sale,
+    chosen,
+    ...(isPending(entry) && { entry }),
+  };
 }
 
 /** A guest's view has no reservations, so the page must say where they are. */
@@ -97,12 +107,14 @@ function ofGuest({ isLoggedIn, returnedOrder, beforeLogout, phase }: Known): Sit
 
 /** The gateway, the page or the order service may be the first to notice a higher price. */
 function ofPrice(known: Known): Situation | null {
-  const { sale, choice, refusal, reservations, busy, phase } = known;
+  const { sale, choice, refusal, reservations, busy, phase, entry } = known;
   if (busy === 'reserving' || phase === 'ended') return null;
   const name = 'price-changed';
   const { items = [], maxTotal } = choice ?? {};
   if (refusal?.code === 'PRICE_CHANGED')
     return { name, change: { items, total: refusal.total, maxTotal: refusal.maxTotal } };
+  if (isPending(entry) && entry.skipReason === name && entry.maxTotal)
+    return { name, change: { items: known.wanted ?? items, total: entry.total, maxTotal: entry.maxTotal } };
   const total = totalOf(sale, items);
   if (total && maxTotal && total.amount > maxTotal.amount) return { name, change: { items, total, maxTotal } };
   const [newest] = reservations;
@@ -118,9 +130,10 @@ function ofOpenOrder({ toPay, reservations }: Known): Situation | null {
 
 /** What the buyer has asked for and waits for, or why that has failed. */
 function ofRequest(known: Known): Situation | null {
-  const { choice, refusal, wish, phase, place, isLoggedIn } = known;
-  if (phase === 'ended') return null;
-  const item = shortItem(known);
+  const { choice, refusal, wish, phase, place, isLoggedIn, entry } = known;
+  // With `returns: 'list'`, entries are served for a day after the end.
+  if (phase === 'ended' && !isPending(entry)) return null;
+  const item = entry?.state === 'ALLOCATED' ? undefined : shortItem(known);
   if (choice?.isAsked && place?.state !== 'over') {
     if (!isLoggedIn) return { name: 'login-needed' };
     return item ? { name: 'size-gone', item, isKept: item.remaining === 0 } : { name: 'will-reserve' };
@@ -184,6 +197,7 @@ function placeIn(situation: Situation, known: Known): Place | null {
   // A reservation uses up the place. If another tab has made it, this one may not have seen the call yet.
   const isServed = 'reservation' in situation && !known.choice?.isAsked;
   if (isServed || situation.name === 'on-waitlist') return null;
+  if (isPending(known.entry)) return known.place;
   const isWaiting = isAhead(known.place) && known.phase !== 'ended' && mayBuyMore(known);
   return isWaiting ? known.place : null;
 }

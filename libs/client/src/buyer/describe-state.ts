@@ -31,8 +31,10 @@ export function variantName({ title, options = [] }: SaleItem): string {
 
 function sentenceOf(state: BuyerState, language: BuyerLanguage): string {
   const t = stateTexts(language);
-  const { sale, place, chosen } = state;
+  const { sale, place, chosen, entry } = state;
   if ('reservation' in state) return reservationTitles(language)[reservationStatus(state.reservation)];
+  const isRequest = state.name === 'will-reserve' || state.name === 'size-gone';
+  if (isRequest && entry?.skipReason && entry.skipReason !== 'price-changed') return t.skipped[entry.skipReason];
   switch (state.name) {
     case 'refused':
       // The usual text offers an invitation code, which not every sale accepts.
@@ -40,12 +42,15 @@ function sentenceOf(state: BuyerState, language: BuyerLanguage): string {
         ? t.membersOnly
         : refusalText(state.refusal, language);
     case 'will-reserve':
-      return t.willReserve(chosen.length === 1 && isOnlyProduct(chosen[0]!, sale) ? variantName(chosen[0]!) : null);
+      // Without an entry, the request exists only in the page.
+      return (entry ? t.inLine : t.willReserve)(
+        chosen.length === 1 && isOnlyProduct(chosen[0]!, sale) ? variantName(chosen[0]!) : null,
+      );
     case 'size-gone': {
       const { item, isKept } = state;
       const name = isOnlyProduct(item, sale) ? variantName(item) : item.title;
       if (item.remaining > 0) return t.fewOf(name, item.remaining);
-      return isKept ? t.goneButKept(name) : t.gone(name);
+      return isKept ? (entry ? t.goneButInLine : t.goneButKept)(name) : t.gone(name);
     }
     case 'waiting':
       return place?.number ? t.ahead(place.ahead) : t.joining;
@@ -70,7 +75,9 @@ function detailOf(state: BuyerState, language: BuyerLanguage): string | null {
     case 'size-gone':
       return moreAt(state.item.nextUnitsAt);
     case 'sold-out':
-      return moreAt(nextUnitsAt(sale)) ?? t.returns[sale.returns === 'list' ? 'list' : place ? 'line' : 'page'];
+      return (
+        moreAt(nextUnitsAt(sale)) ?? t.returns[sale.returns === 'list' ? 'list' : place || sale.queue ? 'line' : 'page']
+      );
     case 'on-waitlist': {
       const items = sale.items.filter(({ id }) => state.wish.items.some(({ itemId }) => itemId === id));
       return t.wished(items.map(({ title }) => title).join(', '));
@@ -82,15 +89,15 @@ function detailOf(state: BuyerState, language: BuyerLanguage): string | null {
   }
 }
 
-function aboutPlace({ name, sale }: BuyerState, place: Place, language: BuyerLanguage): (string | null)[] {
+function aboutPlace({ name, sale, entry }: BuyerState, place: Place, language: BuyerLanguage): (string | null)[] {
   const t = stateTexts(language);
   const { state, ahead, waitMs, odds } = place;
-  if (state === 'draw') return [t.draw];
+  if (state === 'draw') return [entry ? t.drawAt(formatTime(entry.drawAt, language)) : t.draw];
   if (state === 'joining') return [t.crowded, t.ahead(ahead)];
   // The odds count all units of the sale, so good ones say nothing about one size.
   const areOddsTrue = odds === 'unlikely' || sale?.items.length === 1;
   return [
-    name === 'waiting' ? null : t.ahead(ahead),
+    name === 'waiting' || (entry?.skipReason && ahead === 0) ? null : t.ahead(ahead),
     state === 'paused' ? t.linePaused : null,
     waitMs === null ? null : t.turnIn(waitMs),
     odds && areOddsTrue ? texts(withBuiltIn(language)).odds[odds] : null,

@@ -14,7 +14,7 @@ export const stateTexts = textTable('buyerState', {
       paused: 'The sale continues soon. No need to reload.',
       'limit-reached': 'You cannot reserve more in this sale.',
       'sold-out': 'Everything is taken for now.',
-      lost: 'Everything is sold, so you need not wait.',
+      lost: 'Everything has sold out.',
       ended: 'This sale has ended. Thank you for coming.',
       withdrawn: 'The shop called this sale off.',
       'login-needed': 'Log in, and we reserve this for you at your turn.',
@@ -25,6 +25,18 @@ export const stateTexts = textTable('buyerState', {
     },
     willReserve: (variant: string | null) =>
       `We reserve this for you at your turn${variant ? `: ${variant}` : ''}. Keep this page open.`,
+    inLine: (variant: string | null) => `You're in line${variant ? ` for ${variant}` : ''}. You can close this page.`,
+    goneButInLine: (item: string) => `${item} is sold out, but you're still in line. You can close this page.`,
+    /** Why the queue is passing over an entry. */
+    skipped: {
+      'part-costs-more':
+        "With shipping, the available items cost more than you agreed to. Remove what's sold out to order them.",
+      'limit-reached': 'Your request is on hold because it exceeds a purchase limit.',
+      'unpaid-limit-reached': 'Your request is on hold because you have too many unpaid orders.',
+      'buyer-blocked': "Your account can't order right now. Please contact the shop.",
+      'other-session': 'Your request is on hold because you have an order in another session.',
+    },
+    drawAt: (time: string) => `Places are assigned at random (${time}).`,
     gone: (item: string) => `${item} is sold out.`,
     goneButKept: (item: string) =>
       `${item} is sold out. Keep this page open, and we reserve it at your turn if it comes back.`,
@@ -37,13 +49,13 @@ export const stateTexts = textTable('buyerState', {
     membersOnly: 'Members only. Your account is not on the list for this sale.',
     loginExpired: {
       reservation: 'Your login has expired. Log in again to pay.',
-      request: 'Your login has expired. Log in again, so that we can reserve for you.',
+      request: 'Your login has expired. Log in again to see your request.',
     },
 
     moreAt: (time: string) => `There will be more at ${time}. This page then continues by itself.`,
     returns: {
       page: 'What others do not pay for in time comes back here.',
-      line: 'What others do not pay for in time goes to the people who stay in line.',
+      line: 'What others do not pay for in time goes to the people in line.',
       list: 'What others do not pay for in time goes to the waitlist.',
     },
     wished: (items: string) => `If others do not pay for ${items}, we reserve it for you and tell you.`,
@@ -70,7 +82,7 @@ export const stateTexts = textTable('buyerState', {
       paused: '活动稍后继续，无需刷新页面。',
       'limit-reached': '您在本场活动中无法再抢购。',
       'sold-out': '商品暂时已被抢完。',
-      lost: '商品已全部售出，您无需继续等待。',
+      lost: '商品已全部售出。',
       ended: '活动已结束，感谢您的参与。',
       withdrawn: '商家取消了本场活动。',
       'login-needed': '登录后，轮到您时会自动为您抢购。',
@@ -79,6 +91,16 @@ export const stateTexts = textTable('buyerState', {
       returned: '如果您已付款，我们正在确认。',
     },
     willReserve: (variant) => `轮到您时会自动为您抢购${variant ? ` ${variant}` : ''}，请不要关闭页面。`,
+    inLine: (variant) => `您已在排队${variant ? `：${variant}` : ''}。关闭页面不影响排队。`,
+    goneButInLine: (item) => `${item} 已售罄，您仍在队列中。关闭页面不影响排队。`,
+    skipped: {
+      'part-costs-more': '有货商品加上运费后超出了您确认的金额，移除已售罄的商品即可下单。',
+      'limit-reached': '您的预约超出限购数量，暂时无法下单。',
+      'unpaid-limit-reached': '您的未付款订单过多，暂时无法下单。',
+      'buyer-blocked': '您的账号暂时无法下单，请联系商家。',
+      'other-session': '您已在其他场次下单，本场暂时无法下单。',
+    },
+    drawAt: (time) => `排队顺序将于 ${time} 随机抽取。`,
     gone: (item) => `${item} 已售罄。`,
     goneButKept: (item) => `${item} 已售罄。请不要关闭页面，若有库存释放且轮到您，会自动为您抢购。`,
     fewOf: (item, count) => `${item} 仅剩 ${count} 件。`,
@@ -87,7 +109,7 @@ export const stateTexts = textTable('buyerState', {
     membersOnly: '本场活动仅限会员，您的账号不在名单中。',
     loginExpired: {
       reservation: '登录已过期，请重新登录后付款。',
-      request: '登录已过期，重新登录后才能为您抢购。',
+      request: '登录已过期，请重新登录查看您的预约。',
     },
 
     moreAt: (time) => `${time} 继续放出，届时页面会自动更新，无需刷新。`,

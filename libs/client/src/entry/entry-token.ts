@@ -1,10 +1,10 @@
 import { isOtherOrigin } from '../browser/is-browser.js';
 import type { Client } from '../client.js';
 import { perClient } from '../per-client.js';
-import type { Refusal, Result } from '../http/refusal.js';
+import { noLogin, type Refusal, type Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
 import type { LinePlace, SaleSummary, Schemas } from '../types.js';
-import { untilWanted } from './newcomers.js';
+import { lastSale } from '../sales.js';
 
 /** Tokens are valid for 120 s. */
 const tokenLifeMs = 110_000;
@@ -24,28 +24,28 @@ const earlyMs = 5_000;
  * sale opens. `reserve` works without this preparation, but then the buyer waits for both after the click.
  * @returns stop
  */
-export function prepareEntry(
+export function prepareEntry(client: Client, sale: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge'>): () => void {
+  const open = (): void => void (lastSale(client, sale.id)?.queue || entry(client, sale.id, false));
+  const stops = [preparePuzzle(client, sale), client.clock.at(Date.parse(sale.opensAt), open)];
+  return () => stops.forEach((stop) => stop());
+}
+
+/** Solves the sale's puzzle shortly before the opening, if the buyer still needs it. @returns stop */
+export function preparePuzzle(
   client: Client,
   { id, opensAt, challenge }: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge'>,
+  isInQueue = (): boolean => false,
 ): () => void {
-  const opensAtMs = Date.parse(opensAt);
   const earlierMs = prepareMs.latest + Math.random() * (prepareMs.earliest - prepareMs.latest);
   const prepare = async (): Promise<void> => {
     const account = await client.account();
-    if (account === null) return;
+    if (account === null || isInQueue()) return;
     // A buyer in the line has solved the puzzle when joining it.
-    const hasToken = keptOf(client).has(tokenName(account, id));
+    const hasToken = readEntry(client, tokenName(account, id));
     if (challenge === 'proof-of-work' && !hasToken) void solutionFor(client, id, account);
     warmUp(client, id);
   };
-  const open = async (): Promise<void> => {
-    if ((await client.account()) !== null) void entryToken(client, id);
-  };
-  const stops = [
-    client.clock.at(opensAtMs - earlierMs, () => void prepare()),
-    client.clock.at(opensAtMs, () => void open()),
-  ];
-  return () => stops.forEach((stop) => stop());
+  return client.clock.at(Date.parse(opensAt) - earlierMs, () => void prepare());
 }
 
 /** What allows an account to reserve. */
@@ -57,21 +57,29 @@ export interface HeldEntryToken {
 }
 
 /**
- * The account's entry token for a sale. Concurrent callers share one request.
+ * The account's entry token for a sale, with a place in its line, for programs that send reservations themselves. Concurrent
+ * callers share one request.
  * @param refused a token that the gateway did not accept, so that another one is needed
  */
 export async function entryToken(client: Client, saleId: string, refused?: string): Promise<Result<string>> {
-  const response = await entry(client, saleId, refused);
+  const response = await entry(client, saleId, true, refused);
   return response.ok ? { ok: true, value: response.value.token } : response;
 }
 
 /**
- * Joins the waiting line, if the sale has one, and returns the entry token with the place. All tabs share one place, even after a reload.
+ * Returns the entry token. All tabs share a token that has a place, even after a reload.
+ * @param joins whether to ask for a place in the line. Such a place holds no request, so it delays everyone behind it
  */
-export async function entry(client: Client, saleId: string, refused?: string): Promise<Result<HeldEntryToken>> {
+export async function entry(
+  client: Client,
+  saleId: string,
+  joins: boolean,
+  refused?: string,
+): Promise<Result<HeldEntryToken>> {
   const account = await client.account();
-  if (account === null) return { ok: false, code: 'UNAUTHENTICATED', detail: 'The buyer is not logged in.', status: 0 };
-  const name = tokenName(account, saleId);
+  if (account === null) return noLogin;
+  const storedName = tokenName(account, saleId);
+  const name = `${storedName} ${joins}`;
   const values = keptOf(client);
   const known = values.get(name);
   if (known && refused !== undefined) {
@@ -79,12 +87,11 @@ export async function entry(client: Client, saleId: string, refused?: string): P
     if (kept.ok && kept.value.token === refused && values.get(name) === known) values.delete(name);
   }
   return keep(values, name, tokenLifeMs, async () => {
-    const stored = readEntry(client, name);
+    const stored = readEntry(client, storedName);
     if (stored && stored.token !== refused) return { ok: true, value: stored };
-    // Who had a token before is no newcomer: the buyer has missed the turn, or needs the number from the draw.
-    if (refused === undefined) await untilWanted(client, saleId);
-    const response = await fetchToken(client, saleId, account);
-    if (response.ok && response.value.line) client.storage.setItem(`floodgate ${name}`, JSON.stringify(response.value));
+    const response = await fetchToken(client, saleId, account, joins);
+    if (response.ok && response.value.line)
+      client.storage.setItem(`floodgate ${storedName}`, JSON.stringify(response.value));
     return response;
   });
 }
@@ -111,34 +118,44 @@ export function untilOpening(client: Client, refusal: Refusal): number | null | 
   return leftMs > earlyMs ? null : Math.max(leftMs, 50);
 }
 
-async function fetchToken(client: Client, saleId: string, account: string): Promise<Result<HeldEntryToken>> {
+async function fetchToken(
+  client: Client,
+  saleId: string,
+  account: string,
+  joins: boolean,
+): Promise<Result<HeldEntryToken>> {
+  const request = (solution: string | undefined): Promise<Result<Schemas['EntryToken']>> =>
+    client.request(`/v1/sales/${saleId}/entry-token`, { method: 'POST', body: { join: joins || undefined, solution } });
+  const waitFor = (refusal: Refusal): number | null | undefined => {
+    // The caller can join the queue instead.
+    if (refusal.code === 'OVERLOADED' && !joins) return null;
+    if (refusal.code !== 'INVALID_REQUEST' || !joins) return untilOpening(client, refusal);
+    joins = false; // During an update, a gateway may not know waiting lines yet.
+    return 0;
+  };
+  const response = await withSolution(client, saleId, account, (solution) =>
+    retry(client, () => request(solution), { waitFor }),
+  );
+  if (!response.ok) return response;
+  const { token, expiresAt, line = null } = response.value;
+  return { ok: true, value: { token, expiresAtMs: Date.parse(expiresAt), line } };
+}
+
+/** Sends a request with the prepared solution, if there is one, and solves a puzzle if the gateway asks for it. */
+export async function withSolution<T>(
+  client: Client,
+  saleId: string,
+  account: string,
+  send: (solution: string | undefined) => Promise<Result<T>>,
+): Promise<Result<T>> {
   const values = keptOf(client);
-  let joins = true;
   for (let puzzles = 0; ; puzzles++) {
     const solution =
       puzzles > 0 || values.has(solutionName(account, saleId)) ? await solutionFor(client, saleId, account) : null;
     if (solution && !solution.ok) return solution;
     values.delete(solutionName(account, saleId)); // A solution is valid once.
-    const response = await retry(
-      client,
-      () =>
-        client.request<Schemas['EntryToken']>(`/v1/sales/${saleId}/entry-token`, {
-          method: 'POST',
-          body: { ...(joins ? { join: true } : {}), ...(solution ? { solution: solution.value } : {}) },
-        }),
-      {
-        waitFor: (refusal) => {
-          if (refusal.code !== 'INVALID_REQUEST' || !joins) return untilOpening(client, refusal);
-          joins = false; // During an update, a gateway may not know waiting lines yet.
-          return 0;
-        },
-      },
-    );
-    if (response.ok) {
-      const { token, expiresAt, line = null } = response.value;
-      return { ok: true, value: { token, expiresAtMs: Date.parse(expiresAt), line } };
-    }
-    if (response.code !== 'CHALLENGE_FAILED' || puzzles === puzzlesMax) return response;
+    const response = await send(solution?.value);
+    if (response.ok || response.code !== 'CHALLENGE_FAILED' || puzzles === puzzlesMax) return response;
   }
 }
 

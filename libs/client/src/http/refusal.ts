@@ -52,3 +52,20 @@ export type Refusal = {
 }[RefusalCode];
 
 export type Result<T> = { ok: true; value: T } | Refusal;
+
+export const noLogin: Refusal = {
+  ok: false,
+  code: 'UNAUTHENTICATED',
+  detail: 'The buyer is not logged in.',
+  status: 0,
+};
+
+/** The result of a request that was cancelled or replaced before its turn. */
+export const notWanted: Refusal = {
+  ok: false,
+  code: 'RATE_LIMITED',
+  detail: "The wait ended before the buyer's turn.",
+  status: 0,
+  scope: 'sale',
+  counter: 0,
+};

@@ -201,7 +201,7 @@ export const buyerState = {
     paused: 'In Kürze geht es hier automatisch weiter.',
     'limit-reached': 'In dieser Aktion können Sie nichts mehr reservieren.',
     'sold-out': 'Im Moment ist alles vergeben.',
-    lost: 'Alles ist verkauft, Sie brauchen nicht zu warten.',
+    lost: 'Alles ist ausverkauft.',
     ended: 'Diese Aktion ist beendet. Danke für Ihren Besuch.',
     withdrawn: 'Der Shop hat diese Aktion abgesagt.',
     'login-needed': 'Melden Sie sich an, und wir reservieren bei Ihrem Aufruf.',
@@ -211,6 +211,19 @@ export const buyerState = {
   },
   willReserve: (variant: string | null) =>
     `Wir reservieren ${variant ?? 'für Sie'} bei Ihrem Aufruf. Lassen Sie diese Seite geöffnet.`,
+  inLine: (variant: string | null) =>
+    `Sie stehen ${variant ? `für ${variant} an` : 'in der Warteschlange'} und können die Seite schließen.`,
+  goneButInLine: (item: string) =>
+    `${item} ist ausverkauft. Ihr Platz bleibt erhalten, auch wenn Sie die Seite schließen.`,
+  skipped: {
+    'part-costs-more':
+      'Mit Versand kosten die verfügbaren Artikel mehr als bestätigt. Entfernen Sie die ausverkauften, um zu bestellen.',
+    'limit-reached': 'Ihre Vormerkung ruht, weil sie ein Kauflimit überschreitet.',
+    'unpaid-limit-reached': 'Ihre Vormerkung ruht, weil Sie zu viele unbezahlte Bestellungen haben.',
+    'buyer-blocked': 'Mit Ihrem Konto können Sie zurzeit nicht bestellen. Bitte wenden Sie sich an den Shop.',
+    'other-session': 'Ihre Vormerkung ruht, weil Sie schon zu einem anderen Termin bestellt haben.',
+  },
+  drawAt: (time: string) => `Die Plätze werden ausgelost (${time} Uhr).`,
   gone: (item: string) => `${item} ist ausverkauft.`,
   goneButKept: (item: string) =>
     `${item} ist ausverkauft. Lassen Sie diese Seite geöffnet: Wird etwas frei, reservieren wir bei Ihrem Aufruf.`,
@@ -220,7 +233,7 @@ export const buyerState = {
   membersOnly: 'Nur für Mitglieder. Ihr Konto steht nicht auf der Liste dieser Aktion.',
   loginExpired: {
     reservation: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
-    request: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich erneut an, damit wir für Sie reservieren können.',
+    request: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich erneut an, um Ihre Vormerkung zu sehen.',
   },
 
   moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
@@ -333,7 +346,6 @@ export const storefront = {
 
   choose: (item: string) => `${item} auswählen`,
   reserveLater: { opening: 'Zum Start reservieren', turn: 'Beim Aufruf reservieren' },
-  reserveIfBack: 'Reservieren, falls wieder frei',
   requested: 'Vorgemerkt',
   selected: 'Ausgewählt',
   changeTo: (variant: string) => `Auf ${variant} ändern`,
@@ -342,10 +354,8 @@ export const storefront = {
 
   wish: 'Auf die Warteliste',
   wishing: 'Einen Moment …',
-  onList: 'Sie stehen auf der Warteliste',
 
   tabAhead: (count: number) => `${number(count)} vor Ihnen`,
-  yourTurn: 'Sie sind an der Reihe',
 
   payIn: 'Zeit zum Bezahlen',
   payBy: (time: string) => `Bezahlen bis ${time} Uhr`,
@@ -377,17 +387,17 @@ export const storefront = {
 };
 
 export const stateDetails = {
-  yourPlace: 'Ihr Platz',
-  joinedElsewhere: 'Haben Sie schon einen Platz auf einem anderen Gerät?',
-  recallPlace: 'Hier anzeigen',
-  chooseNow: 'Wählen Sie jetzt einen Artikel. Wir reservieren ihn, sobald Sie an der Reihe sind.',
+  yourPlace: 'Ihre Nummer',
+  promise: 'Wir reservieren automatisch für Sie, sobald Sie an der Reihe sind und genug verfügbar ist.',
+  takesPart: 'Ist ein Artikel ausverkauft, erhalten Sie die übrigen.',
   sound: 'Ton bei meinem Aufruf',
-  placeOnList: 'Ihr Platz auf der Warteliste',
-  farBehind: 'Vor Ihnen warten sehr viele Personen.',
-  wishRemoved:
-    'Sie stehen nicht mehr auf der Warteliste. Das passiert, wenn Sie sie verlassen oder ein Limit dieser Aktion erreichen.',
   timeToPay: (duration: string) => `Zum Bezahlen haben Sie dann ${duration} Zeit.`,
-  unwish: 'Warteliste verlassen',
+  exits: {
+    left: 'Sie haben die Warteschlange verlassen. Es wurde nichts bestellt.',
+    ordered: 'Ihre Bestellung war schon aufgegeben. Eine unbezahlte Bestellung können Sie unten stornieren.',
+    removed: 'Sie stehen nicht mehr in der Warteschlange.',
+  },
+  missing: (items: string) => `Nur ein Teil war verfügbar. Nicht bestellt: ${items}.`,
 };
 
 export const choiceBar = {

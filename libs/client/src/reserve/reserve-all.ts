@@ -4,7 +4,8 @@ import { isUncertain } from '../http/retry.js';
 import { cancel } from '../orders.js';
 import type { Accepted, ReservationItem } from '../types.js';
 import { attemptName, readAttempt } from './attempt.js';
-import { reserve, type ReserveOptions } from './reserve.js';
+import { reserve } from './reserve.js';
+import type { ReserveOptions } from './submit.js';
 import { shownTotal, type TotalOptions } from './total.js';
 
 /** What a basket wants from one sale. */

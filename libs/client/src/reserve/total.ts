@@ -1,6 +1,6 @@
 import type { Client } from '../client.js';
 import type { Refusal, Result } from '../http/refusal.js';
-import { getSale, lastDescription } from '../sales.js';
+import { getSale, lastSale } from '../sales.js';
 import type { Money, ReservationItem, Schemas } from '../types.js';
 
 export interface TotalOptions {
@@ -29,7 +29,7 @@ export function totalOf({ items: offered, shipping }: PricedSale, items: readonl
 
 /** The total by the sale that this client has read last. Null if it has read none. */
 export function shownTotal(client: Client, saleId: string, items: readonly ReservationItem[]): Money | null {
-  const sale = lastDescription(client, saleId);
+  const sale = lastSale(client, saleId);
   return sale ? totalOf(sale, items) : null;
 }
 

@@ -1,26 +1,25 @@
 import type { Client } from '../client.js';
-import { prepareEntry } from '../entry/entry-token.js';
-import { lookAgainMsOf, recallPlace } from '../entry/newcomers.js';
+import { entry as fetchEntryToken, preparePuzzle } from '../entry/entry-token.js';
 import { cancel, pay } from '../orders.js';
-import type { Refusal, Result } from '../http/refusal.js';
-import { lineWatch } from '../waiting-line/waiting-line-watch.js';
+import { notWanted, type Refusal, type Result } from '../http/refusal.js';
+import { MyEntry } from '../queue/my-entry.js';
+import { untilDecided } from '../queue/outcome.js';
+import { placeOfEntry } from '../queue/progress.js';
+import { isPending, lacksQueue } from '../queue/queue-entry.js';
 import { secondaryFactor, spread } from '../waiting-line/pace.js';
-import type { Place } from '../waiting-line/place.js';
-import { notWanted, reserve, type ReserveOptions } from '../reserve/reserve.js';
-import { totalOf, type TotalOptions } from '../reserve/total.js';
-import { enterCode, getSale } from '../sales.js';
-import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
+import { isSame } from '../reserve/attempt.js';
+import { submit, type ReserveOptions } from '../reserve/submit.js';
+import { totalOf } from '../reserve/total.js';
+import { enterCode, getSale, lookAgainMsOf } from '../sales.js';
+import type { Accepted, Payment, QueueExit, ReservationItem, Sale, Schemas } from '../types.js';
+import type { TabChannel } from '../browser/tabs.js';
 import { isShown, onWake } from '../browser/wake.js';
 import { failedLoad, firstLoad } from './first-load.js';
 import { MyReservations, queued } from './my-reservations.js';
-import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
+import { canReserveIn, isRaffle, mineIn, phaseOf, type SaleView } from './sale-view.js';
 import { hasPaidForAll, nextStockLookMs } from './stock-pace.js';
-import { isWaitOver, mayComeBack, returnLookMaxMs } from './unit-returns.js';
 
-export interface SessionReserveOptions extends TotalOptions {
-  /** For a buyer with a place in the line: if an item is sold out but may come back, the request stays in `wanted` until it does. */
-  waitsForReturns?: boolean;
-}
+export type SessionReserveOptions = Omit<ReserveOptions, 'signal' | 'onWait'>;
 
 /** The logic of a sale's page, without its appearance. It sends requests only while it has subscribers. */
 export interface SaleSession {
@@ -28,13 +27,15 @@ export interface SaleSession {
   /** Calls back after each change of `view`. @returns stop */
   readonly subscribe: (callback: () => void) => () => void;
   /**
-   * Reserves up to 20 items in one order: all or none. In a waiting line, they are reserved at the buyer's turn. The order costs at most
-   * `maxTotal`, by default what the view shows now.
+   * Reserves up to 20 items in one order, for at most `maxTotal`: by default what the view shows now. If the buyer has to wait, it joins
+   * the queue or changes the entry, and resolves when that is decided.
    */
   readonly reserve: (items: readonly ReservationItem[], options?: SessionReserveOptions) => Promise<Result<Accepted>>;
-  /** Cancels what would be reserved when the buyer's number is called. The place in the line is kept. */
+  /** Cancels the request. The result and `view.exit` say whether the buyer has left, or already has the order. */
+  readonly leaveQueue: () => Promise<Result<QueueExit>>;
+  /** `leaveQueue` without its result. */
   readonly stopWanting: () => void;
-  /** Gets the account's place at once. For buyers without a number who have joined on another device. */
+  /** Reads the queue entry now, for a buyer who has just joined on another device. */
   readonly recallPlace: () => void;
   /** Enters an invitation code, if the view says `needsCode`. */
   readonly enterCode: (code: string) => Promise<Result<{ saleId: string }>>;
@@ -44,11 +45,11 @@ export interface SaleSession {
   readonly cancel: (orderId: string) => Promise<Result<Schemas['OrderCancelled']>>;
   /** Loads the sale and the reservations now. Call it after a login or logout. */
   readonly refresh: () => Promise<void>;
-  /** Removes all subscribers. */
+  /** Removes all subscribers. A queue entry stays on the server. */
   readonly close: () => void;
 }
 
-/** Returns the session of a sale. While it has subscribers, it loads the sale, joins its line, and follows the buyer's reservations. */
+/** Returns the session of a sale. While it has subscribers, it follows the sale, and the buyer's queue entry and reservations. */
 export const openSale = (client: Client, saleId: string): SaleSession => new Session(client, saleId);
 
 class Session implements SaleSession {
@@ -70,16 +71,13 @@ class Session implements SaleSession {
   readonly #subscribers = new Map<object, () => void>();
   #reservations: MyReservations | null = null;
   readonly #failures = new Map<string, Refusal>();
-  /** The phase by the stock alone, without regard to the waiting line. */
-  #stockPhase: SalePhase = 'loading';
+  readonly #mine: MyEntry;
+  #tabs: TabChannel | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #stopWake = (): void => {};
   #stopTimes = (): void => {};
-  #stopLine: (() => void) | null = null;
-  /** Aborts the last attempt if it still waits for the buyer's turn. */
-  #waiting = new AbortController();
-  /** Called after each poll of the stock, while a request waits for units to come back. */
-  #onStock: (() => void) | null = null;
+  /** The last call of `reserve`. Aborting it ends the waiting, but not the entry. */
+  #press = { items: [] as readonly ReservationItem[], waiting: new AbortController() };
   /** The times and the account for which the opening is prepared. */
   #prepared = '';
   #account: string | null = null;
@@ -88,7 +86,9 @@ class Session implements SaleSession {
   constructor(
     private readonly client: Client,
     private readonly saleId: string,
-  ) {}
+  ) {
+    this.#mine = new MyEntry(client, saleId, (id) => this.view.reservations.find((one) => one.id === id));
+  }
 
   readonly subscribe = (callback: () => void): (() => void) => {
     const subscription = {};
@@ -101,39 +101,62 @@ class Session implements SaleSession {
 
   readonly reserve = async (
     items: readonly ReservationItem[],
-    { maxTotal, waitsForReturns = false }: SessionReserveOptions = {},
+    options: SessionReserveOptions = {},
   ): Promise<Result<Accepted>> => {
-    this.stopWanting();
-    const { signal } = (this.#waiting = new AbortController());
-    this.#set({ busy: 'reserving', refusal: null, repeated: null });
-    const held = new Set(this.view.reservations.map(({ id }) => id));
-    const result = await this.#reserveOrWait(items, waitsForReturns, {
+    const { sale, canReserve, busy, reservations } = this.view;
+    const { maxTotal = sale && totalOf(sale, items), waitsForReturns = false } = options;
+    if (busy !== 'reserving' || !isSame(items, this.#press.items)) {
+      this.#press.waiting.abort();
+      this.#press = { items, waiting: new AbortController() };
+    }
+    const { signal } = this.#press.waiting;
+    // The queue has to be followed even if the caller has not subscribed.
+    let unsubscribe: (() => void) | undefined;
+    this.#set({ busy: 'reserving', refusal: null, repeated: null, exit: null });
+    const isGone = items.some(({ itemId }) => sale?.items.some(({ id, soldOut }) => id === itemId && soldOut));
+    const direct = await submit(this.client, this.saleId, items, {
+      ...options,
+      maxTotal,
       signal,
-      maxTotal: maxTotal === undefined ? this.view.sale && totalOf(this.view.sale, items) : maxTotal,
+      mine: this.#mine,
+      joins: canReserve === 'at-turn' || (waitsForReturns && isGone),
       onWait: () => signal.aborted || this.#set({ busy: null, wanted: items }),
     });
-    if (signal.aborted) {
-      // The request was already on its way when the buyer took it back.
-      if (result.ok) this.#reservations?.add(queued(this.saleId, items, result.value));
-      return result;
+    if (!direct) this.#tabs?.send(null);
+    if (!signal.aborted) {
+      this.#set({ busy: null, wanted: null, ...this.#entryView() });
+      if (!direct && this.#subscribers.size === 0) unsubscribe = this.subscribe(() => {});
     }
-    this.#set({ busy: null, wanted: null, refusal: result.ok ? null : result });
-    if (!result.ok && result.code === 'NOT_ELIGIBLE') this.#set({ needsCode: true });
-    // In a crowd, the next poll may be minutes away.
-    if (!result.ok && (result.code === 'SOLD_OUT' || result.code === 'PRICE_CHANGED')) void this.#look();
-    if (result.ok && held.has(result.value.reservationId)) this.#set({ repeated: result.value.reservationId });
-    else if (result.ok) this.#reservations?.add(queued(this.saleId, items, result.value));
-    else if (result.code === 'OUTCOME_UNKNOWN') this.#reservations?.add(result.reservationId);
+    const result = direct ?? (await untilDecided(this.#mine, waitsForReturns, signal));
+    if (result.ok) {
+      const { reservationId } = result.value;
+      if (reservations.some(({ id }) => id === reservationId)) this.#set({ repeated: reservationId });
+      else this.#reservations?.add(queued(this.saleId, items, result.value));
+    } else if (!signal.aborted && result !== notWanted) this.#refuse(result);
+    unsubscribe?.();
+    return result;
+  };
+
+  readonly leaveQueue = async (): Promise<Result<QueueExit>> => {
+    const { busy, place } = this.view;
+    // With an entry, `reserve` keeps waiting for the result, which may still be an order.
+    if (busy || !place) this.#press.waiting.abort();
+    const result = await this.#act<QueueExit>('cancelling', async () => {
+      const response = await this.#mine.leave();
+      return !place && lacksQueue(response) ? { ok: true, value: { result: 'left', reservationId: null } } : response;
+    });
+    this.#tabs?.send(null);
+    if (result.ok) this.#set({ exit: result.value.result, wanted: null, ...this.#entryView() });
     return result;
   };
 
   readonly stopWanting = (): void => {
-    if (this.view.wanted === null) return;
-    this.#waiting.abort();
-    this.#set({ wanted: null });
+    const press = this.#press;
+    // If `reserve` follows at once, the buyer is changing the request and must keep the rank.
+    if (this.view.wanted) void Promise.resolve().then(() => void (press === this.#press && this.leaveQueue()));
   };
 
-  readonly recallPlace = (): void => recallPlace(this.client, this.saleId);
+  readonly recallPlace = (): void => void this.#mine.read();
 
   readonly enterCode = async (code: string): Promise<Result<{ saleId: string }>> => {
     const result = await enterCode(this.client, this.saleId, code);
@@ -166,59 +189,36 @@ class Session implements SaleSession {
     this.#stop();
   };
 
-  async #reserveOrWait(
-    items: readonly ReservationItem[],
-    waitsForReturns: boolean,
-    options: ReserveOptions & { signal: AbortSignal },
-  ): Promise<Result<Accepted>> {
-    const { client, saleId } = this;
-    for (;;) {
-      const result = await reserve(client, saleId, items, options);
-      if (!waitsForReturns || !mayComeBack(result) || !lineWatch(client, saleId).place?.number) return result;
-      options.onWait?.();
-      await this.#untilBack(items, options.signal);
-      if (options.signal.aborted) return notWanted;
-    }
-  }
-
-  /** Waits for a poll that shows the items again. The first one does not count, because a cache may still have them. */
-  #untilBack(items: readonly ReservationItem[], signal: AbortSignal): Promise<void> {
-    if (signal.aborted) return Promise.resolve();
-    return new Promise((resolve) => {
-      let polls = 0;
-      const end = (): void => {
-        signal.removeEventListener('abort', end);
-        this.#onStock = null;
-        resolve();
-      };
-      signal.addEventListener('abort', end);
-      this.#onStock = () => (++polls > 1 || this.view.phase === 'ended') && isWaitOver(this.view, items) && end();
-      void this.#look();
-    });
+  #refuse(refusal: Refusal): void {
+    this.#set({ refusal, needsCode: this.view.needsCode || refusal.code === 'NOT_ELIGIBLE' });
+    // In a crowd, the next poll may be minutes away.
+    if (refusal.code === 'SOLD_OUT' || refusal.code === 'PRICE_CHANGED') void this.#look();
+    if (refusal.code === 'OUTCOME_UNKNOWN') this.#reservations?.add(refusal.reservationId);
   }
 
   /** @returns whether it has loaded the reservations. Before the opening there are none */
   async #load(): Promise<boolean> {
+    void this.client.account().then((account) => this.#mine.setAccount(account));
     await this.#look();
-    const line = this.#lookAtLine();
     const hasOpened = this.view.phase !== 'upcoming';
-    await (hasOpened ? this.#reservations?.load() : line);
+    await this.#loadMine();
     return hasOpened;
   }
 
-  /** Looks once when the page is shown again. A buyer who still waits for the turn has reserved nothing meanwhile. */
+  /** Looks once when the page is shown again. */
   async #wake(): Promise<void> {
     this.#failedLoads = 0;
-    const looks = Promise.all([this.#look(), this.#lookAtLine()]);
+    const look = this.#look();
     // The time to pay runs, so a reservation does not wait for the stock.
-    if (this.view.reservations.length === 0 && !this.#failures.has('reservations')) await looks;
-    const { phase, place, reservations } = this.view;
-    const isWaiting = place?.state === 'waiting' && reservations.length === 0 && !this.#failures.has('reservations');
-    if (phase !== 'upcoming' && !isWaiting) await this.#reservations?.load();
+    if (this.view.reservations.length === 0 && !this.#failures.has('reservations') && !this.view.place) await look;
+    await this.#loadMine();
   }
 
-  async #lookAtLine(): Promise<void> {
-    if (this.#stopLine) await lineWatch(this.client, this.saleId).look();
+  /** The list has an order's payment too, so it comes first, unless the buyer is waiting for the entry's result. */
+  async #loadMine(): Promise<void> {
+    const listing = this.view.phase !== 'upcoming' && this.#reservations?.load();
+    if (!this.view.place) await listing;
+    if (this.#reservations) await Promise.all([listing, this.#mine.read()]);
   }
 
   #start(): void {
@@ -231,6 +231,8 @@ class Session implements SaleSession {
       },
       (of, refusal) => this.#report(of, refusal),
     );
+    this.#mine.listeners.add(this.#showEntry);
+    this.#tabs = this.client.tabs.channel(`queue ${this.saleId}`, this.recallPlace);
     this.#stopWake = onWake(() => void this.#wake());
     void this.refresh();
   }
@@ -239,9 +241,11 @@ class Session implements SaleSession {
     clearTimeout(this.#timer);
     this.#stopWake();
     this.#stopTimes();
-    this.#stopLine?.();
-    this.#stopLine = null;
-    this.stopWanting();
+    this.#press.waiting.abort();
+    this.#set({ busy: null });
+    this.#mine.stop();
+    this.#tabs?.close();
+    this.#tabs = null;
     this.#reservations?.stop();
     this.#reservations = null;
     this.#prepared = '';
@@ -275,18 +279,18 @@ class Session implements SaleSession {
       this.#set({ sale: response.value, ...mineIn(response.value, this.view.reservations) });
       await this.#prepare(response.value);
       this.#setPhase();
-      this.#onStock?.();
+      this.#mine.see(response.value);
     }
-    const { sale, place } = this.view;
+    const { sale, phase } = this.view;
     const lookAgainMs = lookAgainMsOf(this.client, this.saleId);
     const pauseMs = nextStockLookMs({
-      phase: this.#stockPhase,
-      place,
+      phase,
+      place: null,
       isRaffle: isRaffle(sale),
       isAtLimit: hasPaidForAll(this.view),
       lookAgainMs,
     });
-    if (pauseMs !== null) this.#lookIn(this.#onStock ? Math.min(pauseMs, returnLookMaxMs) : pauseMs);
+    if (pauseMs !== null) this.#lookIn(pauseMs);
   }
 
   async #notLoaded(response: Refusal): Promise<void> {
@@ -299,70 +303,70 @@ class Session implements SaleSession {
 
   #lookIn(ms: number): void {
     clearTimeout(this.#timer);
-    // A hidden page waits until it is shown again, which refreshes it. Only a request for returned units cannot wait.
-    this.#timer = setTimeout(() => void ((isShown() || this.#onStock) && this.#look()), ms);
+    // A hidden page waits until it is shown again, which refreshes it. With an entry it continues, so that it can alert a winner.
+    this.#timer = setTimeout(() => void ((isShown() || this.view.place) && this.#look()), ms);
   }
 
   readonly #setPhase = (): void => {
-    const { sale } = this.view;
+    const { sale, phase: before, place } = this.view;
     if (!sale) return;
     const { clock } = this.client;
-    const before = this.#stockPhase;
-    const next = (this.#stockPhase = phaseOf(sale, clock.isKnown ? clock.now() : null));
-    // A raffle has no line, and nobody reserves in it.
-    if (isRaffle(sale)) return this.#set({ phase: next });
-    if (next !== before) {
-      // The sale has sold out, or units have returned. Not at the opening, when all pages would send this request at the same time.
-      if (before !== 'upcoming') void this.#lookAtLine();
-      // The next poll is up to 45 s away. A buyer in the line reads the stock at the turn.
-      else if (!this.view.place)
-        this.#lookIn((1_000 + secondaryFactor * lookAgainMsOf(this.client, this.saleId)) * Math.random());
-    }
-    this.#showPhase();
-    if (next === 'ended') this.#stopLine?.();
-    else this.#stopLine ??= lineWatch(this.client, this.saleId).subscribe(this.#showPlace);
+    const phase = phaseOf(sale, clock.isKnown ? clock.now() : null);
+    this.#set({ phase, ...this.#entryView(phase) });
+    if (before !== 'upcoming' || phase === before || isRaffle(sale)) return;
+    // The next poll is up to 45 s away.
+    this.#lookIn((1_000 + (place ? 1 : secondaryFactor) * lookAgainMsOf(this.client, this.saleId)) * Math.random());
   };
 
-  readonly #showPlace = (place: Place | null): void => {
-    const before = this.view.place?.state;
-    // Units that come back go to the list, so nobody has to wait in the line for them.
-    const isOver = this.view.sale?.returns === 'list' && place?.state === 'sold-out' && !place.nextUnitsAt;
-    const shown = isOver ? null : place;
-    // In one change, because subscribers act on each view that they see.
-    this.#set({ place: shown, ...this.#phaseAt(shown) });
-    // The stock of a waiting buyer may be old, and decides what the page offers after the wait.
-    const state = this.view.place?.state;
-    if (before && state !== before && (!state || state === 'called' || state === 'over')) void this.#look();
+  readonly #showEntry = (): void => {
+    const { entry, order, failure } = this.#mine;
+    const { entry: before, place, busy, refusal } = this.view;
+    this.#report('entry', failure);
+    if (entry === before) return;
+    const isRemoved = place && entry === null && !busy;
+    // A refused change is no longer news once the entry has changed in another way.
+    const isUnchanged =
+      entry?.enteredAt === before?.enteredAt &&
+      entry?.state === before?.state &&
+      entry?.skipReason === before?.skipReason;
+    this.#set({
+      ...this.#entryView(),
+      ...(entry?.state === 'WAITING' || entry === undefined || isRemoved ? { exit: isRemoved ? 'removed' : null } : {}),
+      refusal: isUnchanged ? refusal : null,
+    });
+    if (order && !this.view.reservations.some(({ id }) => id === order.id)) this.#reservations?.add(order);
+    if (order && place) this.#tabs?.send(null);
   };
 
-  #showPhase(): void {
-    const { phase, canReserve } = this.#phaseAt(this.view.place);
-    if (phase !== this.view.phase || canReserve !== this.view.canReserve) this.#set({ phase, canReserve });
+  #entryView(phase = this.view.phase): Partial<SaleView> {
+    const { sale } = this.view;
+    const { entry } = this.#mine;
+    const canReserve = sale && canReserveIn(phase, sale, isPending(entry));
+    if (!sale || !isPending(entry)) return { entry, canReserve, place: null, ...(this.view.place && { wanted: null }) };
+    const wanted = entry.items.map(({ itemId, quantity }) => ({ itemId, quantity }));
+    return { entry, canReserve, place: placeOfEntry(entry, sale, phase), wanted };
   }
 
-  #phaseAt(place: Place | null): Pick<SaleView, 'phase' | 'canReserve'> {
-    const phase = phaseInLine(this.#stockPhase, place);
-    return { phase, canReserve: canReserveIn(phase, place) };
-  }
-
-  /** Prepares the entry token for the opening, once for each login and each change of the times. */
+  /** Prepares for the opening, once for each login and each change of the times. */
   async #prepare(sale: Sale): Promise<void> {
+    const { client } = this;
     const { opensAt, closesAt } = sale;
-    const account = await this.client.account();
-    // What one account has chosen must not be reserved for the next account.
-    if (account !== this.#account) this.stopWanting();
-    if (account !== this.#account) this.#set({ needsCode: false, isLoggedIn: account !== null });
+    const account = await client.account();
+    if (account !== this.#account) {
+      this.#set({ needsCode: false, isLoggedIn: account !== null });
+      // A shop's login can change without a call of `refresh`.
+      if (this.#mine.entry !== undefined) this.recallPlace();
+    }
     this.#account = account;
-    const wanted = [account, opensAt, closesAt].join(' ');
+    // In a sale with a queue, an entry token would take a place for someone who is only looking.
+    const isDirect = sale.state === 'OPEN' && !sale.queue && !this.#mine.hasQueue && !isRaffle(sale);
+    const wanted = [account, opensAt, closesAt, isDirect].join(' ');
     if (wanted === this.#prepared) return;
-    // The buyer's place depends on the account and on the times.
-    void this.#lookAtLine();
     this.#prepared = wanted;
     this.#stopTimes();
-    const stops = [
-      ...(isRaffle(sale) ? [] : [prepareEntry(this.client, sale)]),
-      ...[opensAt, closesAt].map((time) => this.client.clock.at(Date.parse(time), this.#setPhase)),
-    ];
+    const stops = [opensAt, closesAt].map((time) => client.clock.at(Date.parse(time), this.#setPhase));
+    if (!isRaffle(sale)) stops.push(preparePuzzle(client, sale, () => !!this.view.place));
+    if (isDirect) stops.push(client.clock.at(0, () => void fetchEntryToken(client, this.saleId, false)));
     this.#stopTimes = () => stops.forEach((stop) => stop());
   }
 }

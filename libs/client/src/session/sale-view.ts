@@ -1,10 +1,10 @@
 import type { Refusal } from '../http/refusal.js';
-import { isAhead, waits, type Place } from '../waiting-line/place.js';
-import type { MyReservation, ReservationItem, Sale, Schemas } from '../types.js';
+import type { Place } from '../waiting-line/place.js';
+import type { MyReservation, QueueEntry, ReservationItem, Sale, Schemas } from '../types.js';
 
 /** Everything that a sale's page shows. Each change makes a new object. */
 export interface SaleView {
-  /** Null until the first response. While the gateway is calm, an open sale's units are about 2 s old, or 7 s for buyers who wait in line. */
+  /** Null until the first response. While the gateway is calm, an open sale's units are about 2 s old. */
   readonly sale: Sale | null;
   /** It changes at the opening without a request. */
   readonly phase: SalePhase;
@@ -20,17 +20,21 @@ export interface SaleView {
   /** Whether the buyer is logged in. Without a login, the view has no reservations and no place. */
   readonly isLoggedIn: boolean;
   /**
-   * What `reserve` does now. `now`: it reserves at once. `at-turn`: it reserves when the buyer's number is called, also
-   * if nothing is left at the moment. Null: the sale does not sell, or is a raffle.
+   * What `reserve` does now. `now`: it reserves as soon as the platform can. `at-turn`: it joins the queue or changes the entry, even
+   * before the opening. Null: the sale does not sell, or is a raffle.
    */
   readonly canReserve: 'now' | 'at-turn' | null;
   /** Whether the sale has refused the account because it is not invited. Then an invitation code can help (`enterCode`). */
   readonly needsCode: boolean;
   /** The reservation that the last press returned because the buyer has exactly this already. Null after other presses. */
   readonly repeated: string | null;
-  /** The buyer's place in the waiting line. Null in a sale without one. */
+  /** The buyer's waiting queue entry, or the latest one that got an order. Undefined until the session knows. */
+  readonly entry?: QueueEntry | null | undefined;
+  /** How the last entry was cancelled. `ordered`: too late, it had already won. `removed`: not by this session. */
+  readonly exit?: 'left' | 'ordered' | 'removed' | null;
+  /** The position of the waiting entry. Null without one. */
   readonly place: Place | null;
-  /** The items that are reserved as soon as the buyer's number is called, or they are back. Another choice replaces them. */
+  /** The items that the buyer is waiting for. Another choice replaces them. */
   readonly wanted: readonly ReservationItem[] | null;
   /** The action under way. */
   readonly busy: 'reserving' | 'paying' | 'cancelling' | null;
@@ -62,21 +66,10 @@ export function phaseOf({ state, mode, opensAt, closesAt, items }: Sale, nowMs: 
   return !isRaffle({ mode }) && items.every(({ soldOut }) => soldOut) ? 'sold-out' : 'open';
 }
 
-/**
- * Returns the phase that a buyer in the waiting line sees. Only called buyers can get returned units, so the sale stays
- * sold out for the others.
- */
-export const phaseInLine = (phase: SalePhase, place: Place | null): SalePhase =>
-  (phase === 'open' || phase === 'sold-out') && waits(place)
-    ? place?.state === 'sold-out'
-      ? 'sold-out'
-      : 'open'
-    : phase;
-
-export function canReserveIn(phase: SalePhase, place: Place | null): SaleView['canReserve'] {
-  if (phase === 'loading' || phase === 'upcoming' || phase === 'ended') return null;
-  if (isAhead(place)) return 'at-turn';
-  return phase === 'open' ? 'now' : null;
+export function canReserveIn(phase: SalePhase, sale: Sale, isWaiting: boolean): SaleView['canReserve'] {
+  if (phase === 'loading' || phase === 'ended' || isRaffle(sale)) return null;
+  if (phase === 'open' && !isWaiting) return 'now';
+  return phase !== 'sold-out' || isWaiting || sale.queue ? 'at-turn' : null;
 }
 
 /** The reservations, and what the buyer has to pay next. In a sale that is paid at pickup, nothing is paid here. */

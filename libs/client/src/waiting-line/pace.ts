@@ -30,7 +30,7 @@ export const spread = (ms: number): number => ms * (1 + Math.random() / 2);
 
 /**
  * How long a page waits before it polls the line again: the gateway's `lookAgainMs`, or less if the buyer's turn is near.
- * @param line with `lookAgainMs: Infinity`, the result has only the polls that the turn needs. Hidden pages use that
+ * @param line with `lookAgainMs: Infinity`, the result has only the polls that the turn needs
  * @param nowMs by the platform's clock
  * @returns null if nothing will change
  */

@@ -29,14 +29,14 @@ export interface Place {
   readonly unitsUnpaid: number;
   /** When the sale releases more units. Null if all have come. */
   readonly nextUnitsAt: string | null;
-  /** The time until the turn. Null in the first 15 s after the opening, and while the line does not move. */
+  /** The time until the turn. Null for a queue entry, in the first 15 s after the opening, and while the line does not move. */
   readonly waitMs: number | null;
-  /** Whether units will be left at the turn. Null while `waitMs` is null, except after the sale has sold out. */
+  /** Whether units will be left at the turn. Null if that cannot be estimated. */
   readonly odds: Odds | null;
 }
 
 /** Whether the sale is open, and the buyer's number is not called yet. */
-export const waits = (place: Place | null): boolean =>
+const waits = (place: Place | null): boolean =>
   ['joining', 'waiting', 'paused', 'sold-out'].includes(place?.state ?? '');
 
 /** Whether the buyer's turn is still to come. Just after the opening, the place can still be that of the draw. */
@@ -91,7 +91,7 @@ function stateOf({ state, counter, validFrom }: SaleLine, number: number | null)
 }
 
 /** @param share how much of the stock the buyers ahead will take */
-const oddsOf = (share: number): Odds => (share < 0.7 ? 'likely' : share < 1.3 ? 'possible' : 'unlikely');
+export const oddsOf = (share: number): Odds => (share < 0.7 ? 'likely' : share < 1.3 ? 'possible' : 'unlikely');
 
 /** Most buyers pay, so getting a returned unit is never `likely`. */
 const returnOdds = (wantedBefore: number, unitsUnpaid: number): Odds =>

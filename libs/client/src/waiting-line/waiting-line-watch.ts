@@ -1,17 +1,14 @@
-import { isShown, onWake } from '../browser/wake.js';
+import { onWake } from '../browser/wake.js';
 import type { Client } from '../client.js';
 import { entry, type HeldEntryToken } from '../entry/entry-token.js';
 import { isTemporary, pause } from '../http/retry.js';
-import type { Result } from '../http/refusal.js';
 import { perClient } from '../per-client.js';
 import type { SaleLine } from '../types.js';
 import { nextLineLookMs, spread } from './pace.js';
-import { isAhead, numberOf, placeOf, placeOfNewcomer, type Place, type PlaceState } from './place.js';
+import { numberOf, placeOf, placeOfNewcomer, type Place } from './place.js';
 
 /** The pause between requests while the platform does not answer. */
 const retryMs = 5_000;
-/** A buyer who gets no number within this time sees the line without one. */
-const numberWithinMs = 2_000;
 
 /** Keeps the waiting line of one sale up to date. All parts of a page share it. */
 export interface LineWatch {
@@ -25,7 +22,7 @@ export interface LineWatch {
 
 const watchesOf = perClient(() => new Map<string, Watch>());
 
-/** The buyer's place in a sale's waiting line, for pages that do not use `openSale`. */
+/** Takes a place without saying what the buyer wants, and follows the counter. `joinQueue` is better: it needs no open page. */
 export function lineWatch(client: Client, saleId: string): LineWatch {
   const watches = watchesOf(client);
   const watch = watches.get(saleId) ?? new Watch(client, saleId);
@@ -33,61 +30,10 @@ export function lineWatch(client: Client, saleId: string): LineWatch {
   return watch;
 }
 
-/** Waits while the buyer's number is not called. An abort ends it early. */
-export async function untilCalled(client: Client, saleId: string, signal?: AbortSignal): Promise<void> {
-  const watch = lineWatch(client, saleId);
-  const called = new AbortController();
-  const stop = watch.subscribe((place) => {
-    if (!isAhead(place)) called.abort();
-  });
-  const end = (): void => called.abort();
-  signal?.addEventListener('abort', end);
-  if (!signal?.aborted) {
-    await watch.look();
-    if (isAhead(watch.place)) await untilAborted(called.signal);
-  }
-  signal?.removeEventListener('abort', end);
-  stop();
-}
-
-/**
- * Whether a request would be useless now: the account waits for a number, because many others ask for one, or nothing can be bought until
- * the buyer's turn.
- * @param mayHold whether an earlier attempt may have succeeded. Then a request is useful: it returns the reservation
- */
-export async function mustWait(client: Client, saleId: string, mayHold: boolean): Promise<boolean> {
-  const watch = lineWatch(client, saleId);
-  const useless: readonly (PlaceState | undefined)[] = mayHold ? ['joining'] : ['joining', 'paused', 'sold-out'];
-  const isUseless = (): boolean => useless.includes(watch.place?.state);
-  if (isUseless()) return true;
-  if ((await soon(entry(client, saleId))) !== null) return false;
-  // The platform may also be slow for another reason.
-  await watch.look();
-  return isUseless();
-}
-
-/** Whether the account is in a line whose units are all taken, and some may return. */
-export async function isSoldOutInLine(client: Client, saleId: string): Promise<boolean> {
-  const watch = lineWatch(client, saleId);
-  await watch.look();
-  return watch.place?.state === 'sold-out';
-}
-
-/** The value, or null if it takes long. */
-const soon = <T>(value: Promise<T>): Promise<T | null> => Promise.race([value, pause(numberWithinMs).then(() => null)]);
-
-const untilAborted = (signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener('abort', () => resolve(), { once: true });
-  });
-
 class Watch implements LineWatch {
   place: Place | null = null;
   readonly #subscribers = new Set<(place: Place | null) => void>();
   #looking: Promise<void> | null = null;
-  /** Whether the page waits for its number. */
-  #isJoining = false;
   /** The line as it was read last. */
   #line: SaleLine | null = null;
   readonly #timers: (() => void)[] = [];
@@ -120,8 +66,7 @@ class Watch implements LineWatch {
 
   async #lookOnce(): Promise<void> {
     this.#stopTimers();
-    const mine = await this.#entrySoon();
-    if (mine === null) return this.#lookWithoutNumber(0);
+    const mine = await entry(this.client, this.saleId, true);
     if (!mine.ok && isTemporary(mine)) return this.#lookWithoutNumber(Math.max(retryMs, mine.retryAfterMs ?? 0));
     if (!mine.ok || !mine.value.line) return this.#set(null);
     const line = await getLine(this.client, this.saleId);
@@ -140,31 +85,14 @@ class Watch implements LineWatch {
     if (this.#line.state === 'drawn') this.#at(opensAtMs, () => clock.isKnown && this.#show(line, number));
   }
 
-  /** The account's entry, or null if it takes long. Then the line is read again as soon as there is one. */
-  async #entrySoon(): Promise<Result<HeldEntryToken> | null> {
-    const joining = entry(this.client, this.saleId);
-    const mine = await soon(joining);
-    if (mine === null && !this.#isJoining) {
-      this.#isJoining = true;
-      void joining.then(async () => {
-        this.#isJoining = false;
-        // A look that is under way began without the number.
-        await this.#looking;
-        if (this.#subscribers.size > 0) void this.look();
-      });
-    }
-    return mine;
-  }
-
-  /** Shows the end of the line to a buyer who has no number yet. @param againMs when to ask for one; 0 if the page asks already */
+  /** Shows the end of the line to a buyer who has no number yet. @param againMs when to ask for one */
   async #lookWithoutNumber(againMs: number): Promise<void> {
     const line = await getLine(this.client, this.saleId);
     if (line.ok) {
       this.#line = line.value;
       this.#set(placeOfNewcomer(line.value));
     }
-    if (againMs) this.#afterSync((nowMs) => this.#at(nowMs + againMs, () => void this.look()));
-    else this.#plan(retryMs);
+    this.#afterSync((nowMs) => this.#at(nowMs + againMs, () => void this.look()));
   }
 
   /** Returns the buyer's number. Pages that cannot compute it ask the gateway, spread over some seconds. */
@@ -172,7 +100,7 @@ class Watch implements LineWatch {
     const number = await numberOf(mine.line!, line);
     if (number !== null || !line.draw) return number;
     await pause(Math.random() * retryMs);
-    const again = await entry(this.client, this.saleId, mine.token);
+    const again = await entry(this.client, this.saleId, true, mine.token);
     return again.ok ? (again.value.line?.number ?? null) : null;
   }
 
@@ -182,19 +110,13 @@ class Watch implements LineWatch {
     for (const callback of this.#subscribers) callback(place);
   }
 
-  /** Plans the next poll. A hidden page makes only those that the buyer's turn needs. @param leastMs after a failure */
+  /** Plans the next poll. @param leastMs after a failure */
   #plan(leastMs: number): void {
     this.#afterSync((nowMs) => {
       const { place } = this;
       const line = this.#line;
-      const after = (pace: Pick<SaleLine, 'lookAgainMs'>, callback: () => void): void => {
-        const pauseMs =
-          place && line ? nextLineLookMs(place, { ...line, ...pace }, nowMs) : spread(pace.lookAgainMs ?? 0);
-        if (pauseMs !== null) this.#at(nowMs + Math.max(leastMs, pauseMs), callback);
-      };
-      const look = (): void => void this.look();
-      // Until the page has read the line, it cannot know how near the turn is.
-      after(line ?? {}, () => (isShown() || !line ? look() : after({ lookAgainMs: Infinity }, look)));
+      const pauseMs = place && line ? nextLineLookMs(place, line, nowMs) : 0;
+      if (pauseMs !== null) this.#at(nowMs + Math.max(leastMs, pauseMs), () => void this.look());
     });
   }
 

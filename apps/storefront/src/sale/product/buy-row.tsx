@@ -4,7 +4,6 @@ import { useState } from 'preact/hooks';
 import { showAtOnce } from '../../look/show-at-once.js';
 import { quantitiesOf } from '../limits.js';
 import { refusalIn } from '../refusal-in.js';
-import type { WaitlistState } from '../state/use-waitlist.js';
 import type { Purchase } from '../request/use-purchase.js';
 import { selection } from '../request/use-reserving.js';
 import { isBinding } from '../../terms/binding.js';
@@ -17,7 +16,6 @@ export interface Buying {
   view: SaleView;
   sale: Sale;
   purchase: Purchase;
-  waitlistState: WaitlistState | null;
   /** What a raffle shows instead of the stock and the button. */
   rows?: { stock: (variants: SaleItem[]) => ComponentChildren; buy: (offer: Offer) => ComponentChildren };
 }
@@ -50,7 +48,7 @@ export function BuyRow(props: Props): JSX.Element {
   const refusal = refusalBelow(id, props);
   return (
     <div class="row buy">
-      {main.reserves && hasOthers && !purchase.later && (
+      {main.reserves && hasOthers && !purchase.later && !item?.soldOut && (
         <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={askForOption ?? toggle}>
           {t.select}
         </button>
@@ -96,9 +94,9 @@ export function BuyRow(props: Props): JSX.Element {
 }
 
 /** Why the last press on this button has failed, unless the buyer's state says it in another place. */
-function refusalBelow(itemId: string, { purchase, waitlistState, hasOthers }: Props): Refusal | null {
-  if (!hasOthers && ['size-gone', 'sold-out', 'lost'].includes(purchase.state.name)) return null;
-  const ofWaitlist = waitlistState?.refusal?.itemId === itemId ? waitlistState.refusal.why : null;
-  const refusal = purchase.refusalOf(itemId) ?? ofWaitlist ?? (hasOthers ? null : purchase.refusalOf(selection));
+function refusalBelow(itemId: string, { purchase, hasOthers }: Props): Refusal | null {
+  const refusal = purchase.refusalOf(itemId) ?? (hasOthers ? null : purchase.refusalOf(selection));
+  const isSaid = !hasOthers && ['size-gone', 'sold-out', 'lost'].includes(purchase.state.name);
+  if (isSaid && refusal?.code === 'SOLD_OUT') return null;
   return refusal?.code === 'PRICE_CHANGED' ? null : refusal;
 }

@@ -3,12 +3,10 @@ import type { Words } from '../../texts/words.js';
 import { sentencePlaces } from '../state/sentence-places.js';
 import { selection } from '../request/use-reserving.js';
 import type { Purchase } from '../request/use-purchase.js';
-import type { WaitlistState } from '../state/use-waitlist.js';
 
 export interface ButtonFacts {
   view: SaleView;
   purchase: Purchase;
-  waitlistState: WaitlistState | null;
   /** Whether the item can be selected, to be reserved together with other products. */
   hasOthers: boolean;
   /** Takes back the pick of a size that is gone. */
@@ -45,27 +43,20 @@ export function mainButton(item: SaleItem, props: ButtonFacts, amount: Amount, w
 
 /** Null if the item can be reserved or requested. */
 function ofGoneItem(
-  { id, soldOut, nextUnitsAt }: SaleItem,
-  { view: { phase }, purchase: { later, state, isAsked }, waitlistState, hasOthers, askForAnother }: ButtonFacts,
+  { soldOut }: SaleItem,
+  { purchase: { state, isAsked }, hasOthers, askForAnother }: ButtonFacts,
   { left, chosen }: Amount,
-  { t, time }: Words,
+  { t }: Words,
 ): MainButton | null {
   if (!soldOut) return null;
-  if (waitlistState?.waiting?.items.some(({ itemId }) => itemId === id)) return { text: t.onList, isDone: true };
-  const another = !hasOthers &&
-    id &&
-    state.action === 'choose-another' && { text: t.chooseAnother, press: askForAnother };
-  if (isAsked && chosen > 0) return another || null;
-  // Units may come back until the buyer's turn.
-  if (later === 'turn') return null;
-  if (nextUnitsAt) return { text: t.moreAt(time(nextUnitsAt)) };
-  if (!waitlistState || phase === 'paused' || left === 0) return another || { text: t.soldOut };
-  return waitlistState.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => waitlistState.wish(id) };
+  if (isAsked && chosen > 0 && !hasOthers && state.action === 'choose-another')
+    return { text: t.chooseAnother, press: askForAnother };
+  return left === 0 ? { text: t.soldOut } : null;
 }
 
 function ofOfferedItem(
   item: SaleItem,
-  { view: { phase, canReserve, busy }, purchase, hasOthers }: ButtonFacts,
+  { view: { sale, busy }, purchase, hasOthers }: ButtonFacts,
   { left, chosen, quantity }: Amount,
   { t }: Words,
 ): MainButton {
@@ -74,17 +65,18 @@ function ofOfferedItem(
   const items = [{ itemId: id, quantity }];
   if (left === 0 || purchase.isBarred) return { text: t.limitReached };
   const isPressed = purchase.press?.of === id || (purchase.press?.of === selection && chosen > 0 && !hasOthers);
-  if (busy === 'reserving' && isPressed) return { text: t.buying, reserves: true };
+  if (busy === 'reserving' && isPressed) return { text: later || item.soldOut ? t.wishing : t.buying, reserves: true };
   if (isAsked && chosen > 0 && purchase.state.name === 'price-changed') return { text: t.selected };
   if (isAsked && chosen > 0 && (hasOthers || isLoggedIn))
     return { text: isLoggedIn ? t.requested : t.selected, reserves: true, isDone: true };
-  if (later) {
-    // Beside other products, a press only selects, and the bar of the selection has the next step. Otherwise it also opens the login.
+  if (later || item.soldOut) {
+    // Beside other products, a press adds the item to the request. Otherwise it also opens the login.
     const press = (): void => (hasOthers ? purchase.choose(id, quantity) : purchase.buy(selection, items));
-    const usual = item.soldOut ? t.reserveIfBack : t.reserveLater[later];
+    const usual = later && !item.soldOut ? t.reserveLater[later] : t.wish;
     const ofRequest = chosen > 0 ? t.logIn : t.changeTo(variantName(item));
     return { text: isAsked && id && !hasOthers ? ofRequest : usual, press, reserves: true };
   }
-  if (canReserve === null) return { text: phase === 'paused' ? t.phases.paused : t.notYet };
-  return { text: t.buy, name: t.buyItem(title), press: () => purchase.buy(id, items), reserves: true };
+  const isContested = sale?.queue?.items.some(({ itemId, waiting }) => itemId === id && waiting >= item.remaining);
+  const label = isContested ? { text: t.reserveLater.turn } : { text: t.buy, name: t.buyItem(title) };
+  return { ...label, press: () => purchase.buy(id, items), reserves: true };
 }

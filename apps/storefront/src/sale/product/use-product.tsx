@@ -35,11 +35,8 @@ export interface ProductParts {
 
 /** @param isPage whether it is the only product of the sale */
 export function useProduct({ variants, pictureBase, ...buying }: ProductProps, isPage: boolean): ProductParts {
-  const { view, sale, purchase, rows, waitlistState } = buying;
-  const { values, missing, matches, show } = useVariant(variants, [
-    ...purchase.chosen,
-    ...(waitlistState?.waiting?.items ?? []),
-  ]);
+  const { view, sale, purchase, rows } = buying;
+  const { values, missing, matches, show } = useVariant(variants, purchase.chosen);
   const [isAsking, setAsking] = useState(false);
   const options = useRef<HTMLDivElement>(null);
   const model = pictured(variants, values);

@@ -109,7 +109,6 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
       view={view}
       sale={offered}
       purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
-      waitlistState={null}
       pictureBase={client.url}
       rows={{
         stock: (items) => <Chances items={items} raffle={raffle} stage={stage} entry={entry} />,

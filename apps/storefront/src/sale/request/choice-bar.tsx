@@ -46,11 +46,11 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const isWaiting = isAsked && isLoggedIn;
   const binds = isBinding(sale, amount);
   const isPage = isOneProduct(sale.items);
-  const isSettled = useSettled(String(isWaiting)) || !isWaiting;
+  const isSettled = (useSettled(String(isWaiting)) && !view.busy) || !isWaiting;
   return (
     <div class={`choice ${isPage ? 'card' : ''}`}>
       {!isPage && <Sentence sale={sale} purchase={purchase} short={short} />}
-      {short && (!isPage || short.remaining > 0) && <ShortItem item={short} purchase={purchase} />}
+      {short && ((!isPage && !isWaiting) || short.remaining > 0) && <ShortItem item={short} purchase={purchase} />}
       <ChosenLines lines={lines} purchase={purchase} />
       <div class="dock-row">
         <p class="sum" role="status">
@@ -58,7 +58,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
           <IncludedCharges charges={charges} currency={currency} />
         </p>
         <button class="link" aria-disabled={!isSettled} onClick={() => isSettled && purchase.clear()}>
-          {isWaiting ? own.cancelRequest : own.clear}
+          {isWaiting && view.busy === 'cancelling' ? t.cancelling : isWaiting ? own.cancelRequest : own.clear}
         </button>
         {!isWaiting && !isPage && (
           <MainButton view={view} purchase={purchase} isShort={!!short} mustPay={binds && amount > 0} />
@@ -78,7 +78,7 @@ function Sentence({ sale, purchase, short }: Omit<Props, 'view'> & { short: Sale
   const ofShort = short && ({ ...state, name: 'size-gone', item: short, isKept: purchase.isAsked } as const);
   const about = sentencePlaces[state.name] === 'choice' ? state : ofShort;
   const refusal = purchase.refusalOf(selection);
-  if (about || !refusal || refusal.code === 'PRICE_CHANGED')
+  if (!refusal || (about && refusal.code === 'SOLD_OUT') || refusal.code === 'PRICE_CHANGED')
     return (
       <p class="promise" role="status">
         {about && describeState(about, words.language).sentence}
@@ -140,7 +140,7 @@ function MainButton({
     );
   const isReserving = view.busy === 'reserving' && press?.of === selection;
   const isReady = !view.busy && (later !== null || (view.canReserve !== null && !isShort));
-  const now = view.phase === 'paused' ? t.phases.paused : chosen.length > 1 ? own.reserveAll : own.reserveOne;
+  const now = chosen.length > 1 ? own.reserveAll : own.reserveOne;
   return (
     <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
       {isReserving ? t.buying : mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now}

@@ -43,13 +43,6 @@ export function useChoice(logins: Logins, saleId: string, account: string | null
   return { name, read, write };
 }
 
-/** The sales in which this account has asked the page to reserve something. */
-export const salesWithRequest = (account: string): string[] =>
-  deviceStorage.keys().flatMap((key) => {
-    const [saleId = ''] = key.slice(prefix.length).split(' ', 1);
-    return key === `${prefix}${saleId} ${account}` && parsed(deviceStorage.getItem(key)).isAsked ? saleId : [];
-  });
-
 function parsed(text: string | null): Choice {
   try {
     const choice = JSON.parse(text ?? 'null') as Choice | null;

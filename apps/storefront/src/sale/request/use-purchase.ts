@@ -10,7 +10,6 @@ import {
 import { useState } from 'preact/hooks';
 import { isShopLogin } from '../../login/logins.js';
 import { laterIn, noChoice, withinLimit, withoutProductOf, type Choice, type Later } from '../choice.js';
-import { isOneProduct } from '../product/products.js';
 import { useChoice } from './use-choice.js';
 import { useEarlyPress } from './use-early-press.js';
 import { useReservationActions, type ReservationActions } from '../reservation/use-reservation-actions.js';
@@ -33,12 +32,10 @@ export interface Presses extends Pick<ReservationActions, 'act' | 'waitsToPay' |
   newest: string | null;
   /** The selected items, which are reserved together. */
   chosen: readonly ReservationItem[];
-  /** What the buyer waits for. Meanwhile, selecting an item asks the page to reserve it at the buyer's turn. */
+  /** What the buyer waits for. Meanwhile, selecting an item adds it to the request. */
   later: Later;
   /** Whether the selected items are reserved at the buyer's turn. */
   isAsked: boolean;
-  /** The total that the buyer has accepted for them. */
-  maxTotal: MaxTotal;
   isLoggedIn: boolean;
   /** Whether the buyer has pressed a button that needs a login. */
   needsLogin: boolean;
@@ -53,6 +50,7 @@ export interface Presses extends Pick<ReservationActions, 'act' | 'waitsToPay' |
   buy: (of: string, items: readonly ReservationItem[], maxTotal?: MaxTotal) => void;
   /** Selects an item, or removes it with a quantity of 0. */
   choose: (itemId: string, quantity: number) => void;
+  /** Clears the selection, or cancels the request. */
   clear: () => void;
   /** Repeats the last attempt to reserve. */
   again: () => void;
@@ -64,16 +62,14 @@ export function usePresses(session: SaleSession, view: SaleView, options: Purcha
   const { saleId, logins, account, isPaidInShop } = options;
   const { isLoggedIn } = logins;
   const kept = useChoice(logins, saleId, account);
-  const { press, setPress, newest, reserve, ask } = useReserving(session, view, kept, options);
+  const { press, setPress, newest, reserve } = useReserving(session, view, kept, options);
   const later = laterIn(view);
   const { forgetPay, ...actions } = useReservationActions(session, view, options, setPress);
   const [isBarred, setBarred] = useState(false);
 
   const buy: Presses['buy'] = (of, items, maxTotal = shownTotal(view, items)) => {
     if (view.busy) return;
-    // A request goes on as a request, so that only one of the two is reserved.
-    const isRequest = kept.read().isAsked && (of === selection || isOneProduct(view.sale?.items ?? []));
-    if (later || isRequest) ask({ items, maxTotal });
+    if (!isLoggedIn && of === selection && mustWait(items, view)) kept.write({ items, maxTotal, isAsked: true });
     // A shop's page hears `floodgate-refused` if a guest presses.
     else if (logins.isLoggedIn || isShopLogin(logins)) void reserve({ of, items, maxTotal });
     if (logins.isLoggedIn || account === undefined) return;
@@ -81,14 +77,25 @@ export function usePresses(session: SaleSession, view: SaleView, options: Purcha
     if (isShopLogin(logins)) logins.ask();
   };
   const proceed = ({ of, items, maxTotal }: BuyPress): void => buy(of, items, maxTotal);
-  const early = useEarlyPress(saleId, logins, account && isLoggedIn && (view.canReserve || later) ? proceed : null);
+  const isSelling = view.phase !== 'loading' && view.phase !== 'ended';
+  const early = useEarlyPress(saleId, logins, account && isLoggedIn && isSelling ? proceed : null);
 
+  const { items: chosen, isAsked = false } = view.wanted ? { items: view.wanted, isAsked: true } : kept.read();
+  const clear = (): void => {
+    if (press?.action === 'buy' && !view.busy) setPress(null);
+    kept.write(noChoice);
+    early.keep(null);
+    if (!view.wanted) return;
+    setPress({ of: selection, action: 'cancel' });
+    void session.leaveQueue();
+  };
   const choose = (itemId: string, quantity: number): void => {
     if (press?.of === selection && !view.busy) setPress(null);
-    const choice = withItem(kept.read(), { itemId, quantity }, view);
-    kept.write(choice.isAsked ? { ...choice, maxTotal: shownTotal(view, choice.items) } : choice);
+    const choice = withItem({ items: chosen, isAsked }, { itemId, quantity }, view);
+    if (choice.items.length === 0) clear();
+    else if (choice.isAsked && isLoggedIn) buy(selection, choice.items);
+    else kept.write({ ...choice, maxTotal: shownTotal(view, choice.items) });
   };
-  const { items: chosen, isAsked = false, maxTotal, refusal = null } = kept.read();
   return {
     ...actions,
     press,
@@ -96,24 +103,15 @@ export function usePresses(session: SaleSession, view: SaleView, options: Purcha
     chosen,
     later,
     isAsked,
-    maxTotal,
     isLoggedIn,
     needsLogin: (early.isWaiting || actions.waitsToPay) && !isLoggedIn,
     isBarred,
     setBarred,
     isPaidInShop,
-    refusalOf: (id) => {
-      if (id === selection && isAsked) return null;
-      if (press?.of === id) return isBarred && press.action === 'buy' ? null : view.refusal;
-      return id === selection ? refusal : null;
-    },
+    refusalOf: (id) => (press?.of === id && !(isBarred && press.action === 'buy') ? view.refusal : null),
     buy,
     choose,
-    clear: () => {
-      if (press?.action === 'buy' && !view.busy) setPress(null);
-      kept.write(noChoice);
-      early.keep(null);
-    },
+    clear,
     again: () => void (press?.items && buy(press.of, press.items, press.maxTotal)),
     forgetLogin: () => {
       early.keep(null);
@@ -125,11 +123,17 @@ export function usePresses(session: SaleSession, view: SaleView, options: Purcha
 const shownTotal = ({ sale }: SaleView, items: readonly ReservationItem[]): Money | null =>
   sale && totalOf(sale, items);
 
+const mustWait = (items: readonly ReservationItem[], view: SaleView): boolean =>
+  laterIn(view) !== null ||
+  items.some(({ itemId }) => view.sale?.items.some(({ id, soldOut }) => id === itemId && soldOut));
+
 /** The choice with this quantity of an item. */
 function withItem({ items, isAsked = false }: Choice, item: ReservationItem, view: SaleView): Choice {
   const others = items.filter(({ itemId }) => itemId !== item.itemId);
   if (item.quantity === 0 || !view.sale) return { items: others, isAsked: isAsked && others.length > 0 };
-  const later = laterIn(view);
-  const wanted = [...(later ? withoutProductOf(item.itemId, others, view.sale) : others), item];
-  return { items: withinLimit(wanted, view), isAsked: isAsked || later !== null };
+  const waits = mustWait([item], view);
+  // Joining the waitlist for one item must not order others that are merely selected.
+  const kept = waits && !isAsked && !laterIn(view) ? [] : others;
+  const wanted = [...(waits ? withoutProductOf(item.itemId, kept, view.sale) : kept), item];
+  return { items: withinLimit(wanted, view), isAsked: isAsked || waits };
 }

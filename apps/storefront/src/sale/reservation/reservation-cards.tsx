@@ -1,6 +1,7 @@
 import type { Client, Sale, SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { PriceChangeCard } from '../price-change/price-change-card.js';
+import { QueueResult } from '../state/state-details.js';
 import { ReservationCard } from './reservation-card.js';
 import { ReservationList } from './reservation-list.js';
 import type { Purchase } from '../request/use-purchase.js';
@@ -24,10 +25,11 @@ export function ReservationCards(props: ReservationsProps): JSX.Element {
         <PriceChangeCard
           sale={sale}
           change={state.change}
-          hasPlace={view.place?.state === 'waiting' || view.place?.state === 'called'}
+          hasPlace={!!view.place}
           onAccept={state.action && purchase.acceptPrice}
         />
       )}
+      <QueueResult sale={sale} view={view} />
       <ReservationList reservations={reservations} nowMs={nowMs}>
         {(reservation) => <ReservationCard key={reservation.id} {...props} reservation={reservation} />}
       </ReservationList>

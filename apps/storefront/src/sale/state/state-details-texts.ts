@@ -2,29 +2,29 @@ import { buyerTextsOf } from '@floodgate/pages';
 
 export const useDetailTexts = buyerTextsOf('stateDetails', {
   en: {
-    yourPlace: 'Your place',
-    /** For a buyer without a place who may have one from another device. */
-    joinedElsewhere: 'Do you have a place from another device?',
-    recallPlace: 'Show it here',
-    chooseNow: 'Choose an item now, and this page reserves it for you at your turn.',
+    yourPlace: 'Your number',
+    promise: "We reserve your items automatically if they're available when it's your turn.",
+    takesPart: "If one sells out, you'll get the rest.",
     sound: 'Play a sound at my turn',
-    placeOnList: 'Your place on the list',
-    /** More than a thousand people are ahead. */
-    farBehind: 'Very many people are ahead of you.',
-    wishRemoved: 'You are no longer on the list. This happens if you leave it, or reach a limit of this sale.',
     timeToPay: (duration: string) => `You then have ${duration} to pay.`,
-    unwish: 'Take me off the list',
+    exits: {
+      left: "You've left the queue. Nothing was ordered.",
+      ordered: "Your order had already been placed. You can cancel it below while it's unpaid.",
+      removed: "You're no longer in the queue.",
+    },
+    missing: (items: string) => `Only part of your request was available. Not ordered: ${items}.`,
   },
   'zh-CN': {
     yourPlace: '您的排队号',
-    joinedElsewhere: '已在其他设备上取号？',
-    recallPlace: '在此显示',
-    chooseNow: '现在选好商品，轮到您时，本页面会自动为您抢购。',
+    promise: '轮到您时如有库存，会自动为您下单。',
+    takesPart: '若部分商品售罄，其余商品照常下单。',
     sound: '轮到我时播放提示音',
-    placeOnList: '您的候补顺序',
-    farBehind: '您前面的人非常多。',
-    wishRemoved: '您已不在候补名单中。退出候补或达到本场活动的限购后，候补会被取消。',
     timeToPay: (duration) => `届时请在 ${duration}内付款。`,
-    unwish: '退出候补',
+    exits: {
+      left: '您已退出排队，未生成订单。',
+      ordered: '取消前订单已生成。未付款的订单可在下方取消。',
+      removed: '您已不在队列中。',
+    },
+    missing: (items) => `仅部分商品有货，以下商品未下单：${items}。`,
   },
 });

@@ -1,69 +1,52 @@
-import { describeState, formatCount, type BuyerState, type Sale } from '@floodgate/client';
+import { describeState, formatCount, type BuyerState, type Sale, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
 import { isSoundOn, switchSound } from './chime.js';
-import { sentencePlaces } from './sentence-places.js';
+import { showAtOnce } from '../../look/show-at-once.js';
 import { useDetailTexts } from './state-details-texts.js';
-import type { WaitlistState } from './use-waitlist.js';
 
-interface Props {
-  state: BuyerState;
-  sale: Sale;
-  waitlist: WaitlistState | null;
-  onRecall: () => void;
-}
-
-/** What the sentence of a state leaves out: the buyer's number, the waiting time, and what becomes of unpaid units. */
-export function StateDetails({ state, sale, waitlist, onRecall }: Props): JSX.Element | null {
+/** The buyer's position in the queue, and what happens next. */
+export function PlaceCard({ state, sale }: { state: BuyerState; sale: Sale }): JSX.Element {
   const { language, duration } = useWords();
   const own = useDetailTexts();
-  const { name, place, action } = state;
-  const wish = waitlist?.waiting;
-  const { details } = describeState(wish ? { ...state, name: 'on-waitlist', wish, place: null } : state, language);
-  if (wish)
-    return (
-      <div class="line card wish">
-        <PlaceNumber label={own.placeOnList} number={wish.place} />
-        <p>
-          {details} {wish.place === null && own.farBehind}
-        </p>
-        <p class="terms">
-          {own.timeToPay(duration(sale.paymentWindowSeconds))}{' '}
-          <button class="link" onClick={waitlist.remove}>
-            {own.unwish}
-          </button>
-        </p>
-      </div>
-    );
-  if (waitlist?.wasRemoved)
-    return (
-      <p class="notice" role="status">
-        {own.wishRemoved}
-      </p>
-    );
-  if (!place) return details && sentencePlaces[name] !== 'card' ? <p class="notice">{details}</p> : null;
-  const { number, ahead } = place;
+  const { place, entry } = state;
+  const hasPayment = sale.payment !== 'at-pickup' && !!entry?.total.amount;
   return (
-    <div class={`line card ${place.state}`}>
-      <PlaceNumber label={own.yourPlace} number={number} />
-      <span class={`bar way ${number ? '' : 'unknown'}`} aria-hidden="true">
-        {/* Everybody with a lower number was ahead at the beginning. */}
-        <span style={{ width: `${number ? Math.max(3, 100 * (1 - ahead / number)) : 30}%` }} />
-      </span>
-      <p>
-        {details} {name === 'waiting' && action === 'request' && own.chooseNow}
-      </p>
-      {place.state === 'joining' && (
+    <div class={`line card ${place?.state}`}>
+      <PlaceNumber label={own.yourPlace} number={place?.number ?? null} />
+      <p>{describeState(state, language).details}</p>
+      {entry && !entry.skipReason && (
         <p class="terms">
-          {own.joinedElsewhere}{' '}
-          <button class="link" onClick={onRecall}>
-            {own.recallPlace}
-          </button>
+          {own.promise} {hasPayment && own.timeToPay(duration(sale.paymentWindowSeconds))}{' '}
+          {entry.allowPartial && entry.items.length > 1 && own.takesPart}
         </p>
       )}
       <Sound />
     </div>
+  );
+}
+
+/** Says how a cancelled request ended, and which requested items an order lacks. */
+export function QueueResult({
+  sale,
+  view: { entry, exit, reservations },
+}: {
+  sale: Sale;
+  view: SaleView;
+}): JSX.Element | null {
+  const own = useDetailTexts();
+  const order = reservations.find(({ id, state }) => id === entry?.reservationId && state !== 'RELEASED');
+  const missing = sale.items.filter(({ id }) => {
+    const isItem = ({ itemId }: { itemId: string }): boolean => itemId === id;
+    return order && entry?.items.some(isItem) && !order.items.some(isItem);
+  });
+  const ofExit = exit && (exit !== 'ordered' || order || entry?.state === 'ALLOCATED') && own.exits[exit];
+  if (!ofExit && missing.length === 0) return null;
+  return (
+    <p class="notice" role="status" ref={showAtOnce}>
+      {ofExit} {missing.length > 0 && own.missing(missing.map(({ title }) => title).join(', '))}
+    </p>
   );
 }
 

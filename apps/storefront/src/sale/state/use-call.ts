@@ -9,12 +9,10 @@ export function useCall(state: BuyerState): void {
   const { name, place } = state;
   function title(): string | null {
     if (state.name === 'to-pay' && state.reservation.payBy) return t.payBy(time(state.reservation.payBy));
-    if (name === 'your-turn') return `● ${t.yourTurn}`;
     return place?.number && place.ahead > 0 ? t.tabAhead(place.ahead) : null;
   }
   useTabTitle(title());
-  const mustAct =
-    ['your-turn', 'to-pay', 'to-collect', 'price-changed'].includes(name) || (name === 'size-gone' && !place);
+  const mustAct = ['to-pay', 'to-collect', 'price-changed', 'size-gone'].includes(name);
   useEffect(() => void (mustAct && chime()), [mustAct]);
 }
 

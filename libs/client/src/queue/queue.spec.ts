@@ -1,0 +1,272 @@
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { buyerState, describeState, getSale, openSale, reserve, type Client, type SaleSession } from '../index.js';
+import { connectedTabs } from '../testing/connected-tabs.js';
+import { FakeDrop } from '../testing/fake-drop.js';
+import { fakePage, removeFakePage } from '../testing/fake-page.js';
+import { FakeQueue } from '../testing/fake-queue.js';
+import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
+
+const size = (itemId: string) => [{ itemId, quantity: 1 }];
+const stays = { waitsForReturns: true };
+const inLine = () => problem(429, 'RATE_LIMITED', { scope: 'sale', counter: 7 });
+const overloaded = () => problem(503, 'OVERLOADED');
+const unknownRoute = () => problem(404, 'NOT_FOUND', { reason: 'path-not-found' });
+
+let drop: FakeDrop;
+let queue: FakeQueue;
+let account: string;
+let sent: (Sent & { name: string })[];
+/** Replaces the next responses to a request, such as `PUT queue-entry`. */
+let faults: Record<string, ((request: Sent) => unknown)[]>;
+const sessions: SaleSession[] = [];
+
+beforeEach(() => {
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
+  drop = new FakeDrop();
+  drop.queue = queue = new FakeQueue(200);
+  [account, sent, faults] = ['Ann', [], {}];
+});
+afterEach(() => {
+  sessions.splice(0).forEach((session) => session.close());
+  jest.useRealTimers();
+  removeFakePage();
+});
+
+const seconds = (count: number) => jest.advanceTimersByTimeAsync(count * 1_000);
+const bodies = (name: string) => sent.filter((one) => one.name === name).map(({ body }) => body);
+const ordered = () => drop.orders.map(({ items }) => items);
+const text = ({ view }: SaleSession) => Object.values(describeState(buyerState(view, { nowMs: 0 }), 'en')).join(' ');
+function lostResponse(request: Sent): never {
+  drop.answer(request);
+  throw new TypeError('fetch failed');
+}
+function device(tabs = connectedTabs()): Client {
+  const respond = (request: Sent): unknown => {
+    const name = `${request.method} ${request.path.split('/').at(-1)}`;
+    sent.push({ ...request, name });
+    return faults[name]?.shift()?.(request) ?? drop.answer(request);
+  };
+  return scriptedClient(respond, { token: () => tokenOf(account), tabs: tabs(), solve: async () => 'solved' }).client;
+}
+async function open(client = device()): Promise<SaleSession> {
+  const session = openSale(client, 'S1');
+  sessions.push(session);
+  session.subscribe(() => {});
+  await seconds(1);
+  return session;
+}
+async function join(client = device()) {
+  const session = await open(client);
+  const result = session.reserve(size('42'), stays);
+  await seconds(2);
+  return { session, result };
+}
+
+describe('joining', () => {
+  it('does not happen by looking, before or after the opening', async () => {
+    drop.postpone(1);
+    await open();
+    await seconds(60);
+    drop.stock.state = 'OPEN';
+    await seconds(120);
+    expect([sent.filter(({ method }) => method !== 'GET'), bodies('GET queue-entry').length]).toEqual([[], 1]);
+  });
+
+  it('is not needed in an open sale without a queue', async () => {
+    drop.queue = undefined;
+    await join();
+    expect([ordered(), drop.queue, bodies('POST entry-token')]).toEqual([[size('42')], undefined, [{}]]);
+  });
+
+  it.each<[string, () => unknown]>([
+    ['before the opening', () => drop.postpone(10)],
+    ['during a pause', () => (drop.stock.state = 'PAUSED')],
+    ['for a sold-out size', () => (drop.stock.items[0]!.remaining = 0)],
+    ['under overload', () => (faults = { 'POST reservations': [overloaded] })],
+    ['if overload prevents an entry token', () => (faults = { 'POST entry-token': [overloaded, overloaded] })],
+    ['behind a line that the stock does not show yet', () => (faults = { 'POST reservations': [inLine] })],
+  ])('happens %s, and names the total that the buyer saw', async (_, arrange) => {
+    drop.queue = undefined;
+    arrange();
+    await join();
+    expect(bodies('PUT queue-entry')).toEqual([{ items: size('42'), maxTotal: drop.sale.items[0]!.price }]);
+  });
+
+  it('never follows a direct attempt whose outcome is unknown', async () => {
+    drop.queue = undefined;
+    faults = { 'POST reservations': [lostResponse, overloaded, inLine, () => ({ reservationId: 'R1' })] };
+    const { result } = await join();
+    await seconds(10);
+    expect([(await result).ok, bodies('PUT queue-entry'), ordered().length]).toEqual([true, [], 1]);
+  });
+
+  it.each([[[lostResponse]], [[lostResponse, unknownRoute]]])(
+    'orders once if its response is lost: %#',
+    async (lost) => {
+      queue.ahead = 0;
+      faults = { 'PUT queue-entry': [...lost] };
+      const { result } = await join();
+      expect([await result, ordered()]).toMatchObject([{ value: { reservationId: 'R1' } }, [size('42')]]);
+    },
+  );
+
+  it('solves the challenge', async () => {
+    faults = { 'PUT queue-entry': [() => problem(403, 'CHALLENGE_FAILED')] };
+    await join();
+    expect(queue.request?.solution).toBe('solved');
+  });
+
+  it('falls back to direct attempts at a gateway of version 1.1', async () => {
+    drop.queue = undefined;
+    faults = { 'PUT queue-entry': [unknownRoute], 'POST reservations': [inLine, inLine, inLine] };
+    const { session, result } = await join();
+    expect(text(session)).toContain('Keep this page open');
+    await seconds(5);
+    expect([(await result).ok, session.view.wanted, ordered().length]).toEqual([true, null, 1]);
+  });
+});
+
+describe('an entry', () => {
+  it('is read only when the stock shows news, and about once a minute', async () => {
+    queue.rank = null;
+    const { session, result } = await join();
+    sent = [];
+    await seconds(50);
+    expect([bodies('GET queue-entry').length, session.view.place?.state]).toEqual([0, 'draw']);
+    queue.rank = 300;
+    await seconds(2);
+    expect(session.view.place).toMatchObject({ number: 300, ahead: 200 });
+    queue.ahead = 150;
+    await seconds(90);
+    expect([bodies('GET queue-entry').length, session.view.place?.ahead]).toEqual([2, 150]);
+    queue.ahead = 0;
+    await seconds(2);
+    expect([(await result).ok, session.view]).toMatchObject([true, { wanted: null, toPay: { id: 'R1' } }]);
+  });
+
+  it('survives its page, appears on another device, and is hidden from the next account', async () => {
+    (await join()).session.close();
+    const other = await open();
+    expect(text(other)).toContain("You're in line. You can close this page.");
+    account = 'Bob';
+    await other.refresh();
+    expect([other.view.wanted, other.view.exit, bodies('DELETE queue-entry')]).toEqual([null, null, []]);
+  });
+
+  it('is shown as an order as soon as the phone wakes, even if the first read fails', async () => {
+    const page = fakePage();
+    const { session } = await join();
+    faults = { 'GET stock': [overloaded, overloaded], 'GET queue-entry': [overloaded] };
+    queue.ahead = 0;
+    page.dispatchEvent(new Event('visibilitychange'));
+    await seconds(0.7);
+    expect(session.view).toMatchObject({ wanted: null, toPay: { id: 'R1' } });
+  });
+
+  it.each([
+    [14, 0, '14 people are ahead of you.'],
+    [0, 14, '14 people are ahead of you.'],
+    [0, 0, 'You are next.'],
+  ])('behind %d entries and %d undeclared buyers reads "%s"', async (ahead, undeclaredAhead, sentence) => {
+    Object.assign(queue, { ahead, undeclaredAhead });
+    drop.stock.items[0]!.remaining = 0;
+    expect(text((await join()).session)).toContain(sentence);
+  });
+
+  it('changes its size without leaving, in all tabs', async () => {
+    const tabs = connectedTabs();
+    const other = await open(device(tabs));
+    const { session, result } = await join(device(tabs));
+    session.stopWanting();
+    void session.reserve(size('47'));
+    await seconds(0.1);
+    expect(await result).toMatchObject({ code: 'RATE_LIMITED' });
+    expect([other.view.wanted, bodies('DELETE queue-entry')]).toEqual([size('47'), []]);
+  });
+
+  it('that has just won is not ordered again by a change or a repetition, but by a new request', async () => {
+    const { session } = await join();
+    queue.ahead = 0;
+    for (const id of ['47', '42'])
+      expect(await session.reserve(size(id))).toMatchObject({ value: { reservationId: 'R1' } });
+    void session.reserve(size('47'));
+    await seconds(1);
+    expect(ordered()).toEqual([size('42'), size('47')]);
+  });
+
+  it.each([
+    ['left', 200, 0],
+    ['ordered', 0, 1],
+  ])('that is cancelled says so truthfully: %s', async (exit, ahead, orders) => {
+    const { session, result } = await join();
+    queue.ahead = ahead;
+    await session.leaveQueue();
+    queue.ahead = 0;
+    await seconds(5);
+    expect(session.view).toMatchObject({ exit, wanted: null, refusal: null, reservations: { length: orders } });
+    expect([(await result).ok, ordered().length]).toEqual([orders > 0, orders]);
+  });
+
+  it('is still shown if cancelling fails', async () => {
+    const { session } = await join();
+    faults = { 'DELETE queue-entry': Array(99).fill(overloaded) };
+    session.stopWanting();
+    await seconds(40);
+    expect(session.view).toMatchObject({ exit: null, wanted: size('42'), refusal: { code: 'OVERLOADED' } });
+  });
+
+  it('asks for a higher total, also on another device, and stays in the queue', async () => {
+    const { result } = await join();
+    drop.sale.items[0]!.price.amount = 1_500;
+    await seconds(2);
+    const change = { total: { amount: 1_500 }, maxTotal: { amount: 1_000 } };
+    expect(await result).toMatchObject({ code: 'PRICE_CHANGED', ...change });
+    expect(buyerState((await open()).view, { nowMs: 0 })).toMatchObject({ action: 'accept-price', change });
+  });
+});
+
+describe('`reserve` without a session', () => {
+  async function waiting() {
+    const [client, leaving, onWait] = [device(), new AbortController(), jest.fn()];
+    await getSale(client, 'S1');
+    const result = reserve(client, 'S1', size('42'), { signal: leaving.signal, onWait });
+    await seconds(5);
+    expect(onWait).toHaveBeenCalledTimes(1);
+    return { result, leaving };
+  }
+
+  it.each([false, true])(
+    'resolves with the order at its turn, and then stops; aborted too late: %s',
+    async (aborts) => {
+      const { result, leaving } = await waiting();
+      queue.ahead = 0;
+      if (aborts) leaving.abort();
+      await seconds(2);
+      expect(await result).toMatchObject({
+        value: { reservationId: 'R1', state: 'QUEUED', number: 1, receipt: 'signed' },
+      });
+      expect(jest.getTimerCount()).toBe(0);
+    },
+  );
+
+  it.each<[string, (leaving: AbortController) => unknown]>([
+    ['RATE_LIMITED', (leaving) => leaving.abort()],
+    ['SOLD_OUT', () => (drop.stock.items[0]!.remaining = 0)],
+    ['BUYER_BLOCKED', () => (queue.skipReason = 'buyer-blocked')],
+    ['LIMIT_REACHED', () => (queue.skipReason = 'limit-reached')],
+  ])('has left the queue when it returns %s', async (code, arrange) => {
+    const { result, leaving } = await waiting();
+    arrange(leaving);
+    await seconds(90);
+    expect([await result, queue.request]).toMatchObject([{ code }, null]);
+  });
+
+  it('waits while a sold-out sale has unpaid units, until the sale ends', async () => {
+    const { result } = await waiting();
+    for (const item of drop.stock.items) Object.assign(item, { remaining: 0, unpaid: 1 });
+    await seconds(10);
+    drop.stock.state = 'ENDED';
+    await seconds(2);
+    expect(await result).toMatchObject({ code: 'SALE_ENDED' });
+  });
+});

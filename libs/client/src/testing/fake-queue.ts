@@ -1,0 +1,80 @@
+import { totalOf } from '../reserve/total.js';
+import type { QueueEntry, ReservationItem, Schemas } from '../types.js';
+
+export interface FakeSale {
+  sale: Pick<Schemas['SaleDescription'], 'items' | 'shipping' | 'opensAt'>;
+  stock: Pick<Schemas['SaleStock'], 'state' | 'items'>;
+  reserve: (items: ReservationItem[]) => { reservationId?: unknown };
+}
+
+/** A sale's queue with one buyer in it. The entry wins once the sale is open, nobody is ahead, and its items are in stock. */
+export class FakeQueue {
+  rank: number | null = 1_284;
+  undeclaredAhead = 0;
+  skipReason: QueueEntry['skipReason'] = null;
+  request: Schemas['QueueEntryRequest'] | null = null;
+  /** Whose request it is. */
+  account = 'Ann';
+  private order: { reservationId: string; orderedItems: ReservationItem[] } | null = null;
+
+  constructor(public ahead = 0) {}
+
+  /** The member `queue` of the stock. */
+  progress(made: FakeSale): Schemas['QueueProgress'] {
+    this.allocate(made);
+    const waiting = this.ahead + (this.request && !this.order ? 1 : 0);
+    const servedUpToRank = this.order ? this.rank! : 0;
+    const items = made.stock.items.map(({ id }) => ({ itemId: id, waiting, servedUpToRank }));
+    return { drawAt: made.sale.opensAt, isDrawn: this.rank !== null, waiting, items };
+  }
+
+  /** Answers a request to `queue-entry`. A refusal has a `code`. */
+  answer(made: FakeSale, method: string, account: string, body: Schemas['QueueEntryRequest']): object {
+    this.allocate(made);
+    const { reservationId = null } = this.order ?? {};
+    if (method === 'DELETE') {
+      if (!reservationId) this.request = null;
+      return { result: reservationId ? 'ordered' : 'left', reservationId };
+    }
+    if (method === 'PUT') {
+      if (reservationId && body.after !== reservationId) return { code: 'INVALID_TRANSITION', reservationId };
+      const total = totalOf(made.sale, body.items)!;
+      const { maxTotal = total } = body;
+      if (total.amount > maxTotal.amount) return { code: 'PRICE_CHANGED', total, maxTotal };
+      [this.request, this.account, this.order] = [{ ...body, maxTotal }, account, null];
+    }
+    return (account === this.account && this.entry(made)) || { code: 'NOT_FOUND', reason: 'queue-entry-not-found' };
+  }
+
+  private entry({ sale, stock }: FakeSale): QueueEntry | null {
+    const { request, order, rank, undeclaredAhead } = this;
+    if (!request) return null;
+    const total = totalOf(sale, request.items)!;
+    const { allowPartial = false, maxTotal = total } = request;
+    return {
+      saleId: 'S1',
+      state: order ? 'ORDERED' : stock.state === 'ENDED' ? 'ENDED' : 'WAITING',
+      items: request.items.map((item) => ({ ...item, ahead: order || rank === null ? null : this.ahead })),
+      allowPartial,
+      maxTotal,
+      total,
+      rank,
+      drawAt: sale.opensAt,
+      undeclaredAhead,
+      skipReason: total.amount > maxTotal.amount ? 'price-changed' : this.skipReason,
+      enteredAt: sale.opensAt,
+      ...(order ? { ...order, receipt: 'signed' } : { reservationId: null, orderedItems: null }),
+    };
+  }
+
+  private allocate(made: FakeSale): void {
+    const entry = this.entry(made);
+    const isNext = this.rank !== null && this.ahead + this.undeclaredAhead === 0;
+    if (entry?.state !== 'WAITING' || entry.skipReason || made.stock.state !== 'OPEN' || !isNext) return;
+    const orderedItems = this.request!.items.filter(({ itemId, quantity }) =>
+      made.stock.items.some(({ id, remaining }) => id === itemId && remaining >= quantity),
+    );
+    if (orderedItems.length >= (entry.allowPartial ? 1 : entry.items.length))
+      this.order = { reservationId: made.reserve(orderedItems).reservationId as string, orderedItems };
+  }
+}

@@ -1,0 +1,82 @@
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { takePicture } from '../../support/browser/picture.js';
+import { looks, SceneTabs } from '../scene-tabs.js';
+import { inState, openState } from './buyer-states.js';
+import { fake } from './fake.js';
+import { scene, scenes } from './scenes.js';
+
+const phone = { ...looks[0], viewport: { width: 390, height: 664 } };
+
+let tabs: SceneTabs;
+beforeAll(async () => {
+  tabs = await SceneTabs.start();
+});
+afterAll(() => tabs?.close());
+
+const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
+const button = (page: Page, name: string) => page.getByRole('button', { name });
+async function shows(page: Page, text: string, picture: string): Promise<void> {
+  await page.getByText(text).waitFor();
+  await takePicture(page, `queue-${picture}`);
+}
+
+it('a sold-out add-on does not cost the rest of the cart, and the page names it', async () => {
+  const made = scenes['waiting']!();
+  const page = await tabs.open(fake(made), '/#/sale/S1', phone);
+  for (const item of ['Glass star', 'Stoneware mug']) await button(page, `Reserve at my turn: ${item}`).click();
+  await shows(page, "If one sells out, you'll get the rest.", 'cart');
+  made.stock.items[1]!.remaining = 0;
+  made.queue!.ahead = 0;
+  await shows(page, 'Not ordered: Stoneware mug, forest.', 'partial');
+  expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-1', quantity: 1 }]]);
+});
+
+it('a buyer can join after everything is sold and paid for, and gets a restocked unit', async () => {
+  const made = scene({ isEmpty: true, itemCount: 1 });
+  const page = await tabs.open(fake(made), '/#/sale/S1', phone);
+  await shows(page, 'Everything has sold out.', 'lost');
+  await button(page, 'Join the waitlist').click();
+  await shows(page, "you're still in line", 'waitlist');
+  made.stock.items[0]!.remaining = 1;
+  await inState(page, 'to-pay');
+  expect(made.reservations).toHaveLength(1);
+});
+
+it.each([
+  ['in time', 477, 'Nothing was ordered.', 0],
+  ['too late', 0, 'Your order had already been placed.', 1],
+])('a request that is cancelled %s says whether there is an order', async (_, ahead, text, orders) => {
+  const { page, made } = await openState(tabs, 'will-reserve', phone);
+  await page.route('**/queue-entry', (route) => {
+    if (route.request().method() === 'DELETE') made.queue!.ahead = ahead;
+    return route.fallback();
+  });
+  await button(page, 'Cancel request').click();
+  await shows(page, text, `cancelled-${orders}`);
+  made.queue!.ahead = 0;
+  await page.reload();
+  await inState(page, orders ? 'to-pay' : 'open');
+  expect(made.reservations).toHaveLength(orders);
+});
+
+it('a refused change says why, and leaves the request as it was', async () => {
+  const { page } = await openState(tabs, 'will-reserve', phone);
+  const json = { type: 'urn:floodgate:problem', code: 'BUYER_BLOCKED' };
+  await page.route('**/queue-entry', (route) =>
+    route.request().method() === 'PUT' ? route.fulfill({ status: 403, json }) : route.fallback(),
+  );
+  await page.getByRole('radio', { name: '43', exact: true }).check();
+  await button(page, 'Change to Ember, 43').click();
+  await shows(page, 'Your account cannot buy', 'refused');
+  expect(await page.locator('.news').innerText()).toContain('in line for Ember, 42');
+});
+
+it('a skipped entry says why, and promises nothing', async () => {
+  const { page, made } = await openState(tabs, 'will-reserve', phone);
+  await shows(page, '477 people are ahead of you.', 'waiting');
+  Object.assign(made.queue!, { ahead: 0, skipReason: 'limit-reached' });
+  await wake(page);
+  await shows(page, 'exceeds a purchase limit', 'skipped');
+  expect(await page.getByText(/We reserve|You are next|close this page/).count()).toBe(0);
+});
