@@ -85,7 +85,7 @@ groups:
         for: 30s
         labels: { severity: page, role: effect }
         annotations:
-          summary: 'a waiting line has called nobody for {{ $value | humanizeDuration }}'
+          summary: 'the queue of a sale has served nobody for {{ $value | humanizeDuration }}'
           runbook: docs/runbooks/line-stands-still.md
       - alert: BoardStale
         expr: |

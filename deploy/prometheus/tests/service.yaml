@@ -193,7 +193,7 @@ tests:
         exp_alerts: []
   - interval: 30s
     input_series:
-      - series: 'floodgate_waiting_line_stalled_seconds{service="seckill",instance="i"}'
+      - series: 'floodgate_waiting_line_stalled_seconds{service="order",instance="i"}'
         values: '0 0 30 60 90 120 150'
     alert_rule_test:
       - alertname: LineStandsStill
@@ -201,11 +201,11 @@ tests:
         exp_alerts:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
-              summary: 'a waiting line has called nobody for 2m 30s'
+              summary: 'the queue of a sale has served nobody for 2m 30s'
               runbook: docs/runbooks/line-stands-still.md
   - interval: 30s
     input_series:
-      - series: 'floodgate_waiting_line_stalled_seconds{service="seckill",instance="i"}'
+      - series: 'floodgate_waiting_line_stalled_seconds{service="order",instance="i"}'
         values: '0 10 20 0 10 20 0'
     alert_rule_test:
       - alertname: LineStandsStill

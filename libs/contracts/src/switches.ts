@@ -151,7 +151,7 @@ export const switches = {
     max: 3_600,
     default: 60,
     meaning:
-      'Seconds before the opening of a sale at which the draw of its waiting line takes place. Fixed for a sale by the first who joins.',
+      'Seconds before the opening of a sale at which its queue is drawn. A sale keeps the value from when its first buyer joined.',
   },
   'line.calling': {
     type: 'boolean',

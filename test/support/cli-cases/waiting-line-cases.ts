@@ -50,18 +50,18 @@ export function waitingLineCases(stage: () => WaitingLineStage): Record<string, 
       expect((await ended(0, 'line pace 250')).out).toBe('the pace is 250 reservations a second\n');
       expect(await valueOf('line.reservations-per-second')).toMatchObject({ value: 250, changedBy: 'cli-operator' });
       await listed(/^250 reservations a second, set by hand$/m);
-      expect((await ended(0, 'line pace 0')).out).toBe('the pace is measured\n');
+      expect((await ended(0, 'line pace 0')).out).toBe('the pace is not limited\n');
       await ended(2, 'line pace fast');
       await ended(1, 'line pace 5', { roles: ['auditor'] });
     },
     'line stop': async () => {
       await saleWithLine();
-      expect((await stage().ended(0, 'line stop')).out).toBe('no further numbers are called\n');
+      expect((await stage().ended(0, 'line stop')).out).toBe('the queues are stopped\n');
       expect(await valueOf('line.calling')).toMatchObject({ value: false, changedBy: 'cli-operator' });
       await listed(/; stopped by an operator$/m);
     },
     'line go': async () => {
-      expect((await stage().ended(0, 'line go')).out).toBe('numbers are called\n');
+      expect((await stage().ended(0, 'line go')).out).toBe('the queues are running\n');
       expect(await valueOf('line.calling')).toMatchObject({ value: true });
     },
   };

@@ -3,16 +3,16 @@ import { command, type Command, type Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import { checkedId } from '../gateway/checked-input.js';
 import type { Gateway } from '../gateway/gateway.client.js';
-import { pairs, table } from '../output/table.js';
+import { table } from '../output/table.js';
 import { watch } from '../output/watch.js';
-import { waitingLineText, paceText, rowsOf, type WaitingLineLook } from './waiting-line-text.js';
+import { waitingLineText, paceText, detailsOf, type WaitingLineLook } from './waiting-line-text.js';
 
 const pace = integer('the pace', 0, 1_000_000);
 
 export const waitingLineCommands: readonly Command[] = [
   command({
     name: 'line list',
-    about: 'the waiting lines of all sales, and their pace',
+    about: 'the queues of all sales, and their pace',
     operation: 'listLines',
     async run({ gateway }) {
       const lines = await gateway.call('listLines');
@@ -22,7 +22,7 @@ export const waitingLineCommands: readonly Command[] = [
   }),
   command({
     name: 'line show',
-    about: 'the waiting line of one sale, and what limits its pace',
+    about: 'the queue of one sale, and how many people are waiting for each item',
     operation: 'listLines',
     parameters: [saleId],
     options: [
@@ -38,14 +38,14 @@ export const waitingLineCommands: readonly Command[] = [
       const everySeconds = options.watch;
       if (everySeconds === undefined) {
         const line = await lookAt(gateway, name);
-        return { value: line, lines: pairs(rowsOf(line)) };
+        return { value: line, lines: detailsOf(line) };
       }
       return watch(call, { everySeconds }, async () => {
         const line = await lookAt(gateway, name);
         return {
           value: line,
           line: waitingLineText(line),
-          frame: (columns) => pairs(rowsOf(line)).map((row) => row.slice(0, Math.max(1, columns - 1))),
+          frame: (columns) => detailsOf(line).map((row) => row.slice(0, Math.max(1, columns - 1))),
           over: line.state === 'over',
         };
       });
@@ -53,28 +53,26 @@ export const waitingLineCommands: readonly Command[] = [
   }),
   command({
     name: 'line pace',
-    about: 'set the pace of all lines by hand, or 0 for the measured one',
+    about: 'limit how fast all queues place orders, or 0 for no limit',
     operation: 'setSwitch',
-    parameters: [
-      { name: 'reservations', about: 'per second, for all sales together; 0: the pace that the platform measures' },
-    ],
+    parameters: [{ name: 'reservations', about: 'per second, for all sales together; 0: no limit' }],
     async run({ gateway, args: [text] }) {
       const value = pace(text);
-      const done = value === 0 ? 'the pace is measured' : `the pace is ${value} reservations a second`;
+      const done = value === 0 ? 'the pace is not limited' : `the pace is ${value} reservations a second`;
       return set(gateway, 'line.reservations-per-second', value, done);
     },
   }),
   command({
     name: 'line stop',
-    about: 'stop calling numbers in all sales; called numbers stay valid',
+    about: 'stop the queues of all sales; buyers keep their positions',
     operation: 'setSwitch',
-    run: ({ gateway }) => set(gateway, 'line.calling', false, 'no further numbers are called'),
+    run: ({ gateway }) => set(gateway, 'line.calling', false, 'the queues are stopped'),
   }),
   command({
     name: 'line go',
-    about: 'call numbers again after a stop',
+    about: 'restart the queues after a stop',
     operation: 'setSwitch',
-    run: ({ gateway }) => set(gateway, 'line.calling', true, 'numbers are called'),
+    run: ({ gateway }) => set(gateway, 'line.calling', true, 'the queues are running'),
   }),
 ];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { waitingLineText, paceText, type WaitingLineLook } from './waiting-line-text.js';
+import { detailsOf, waitingLineText, paceText, type WaitingLineLook } from './waiting-line-text.js';
 
 const at = '2026-11-11T00:00:01.000Z';
 const line: WaitingLineLook = {
@@ -35,4 +35,10 @@ it('a line in a log says where it is, and since when it stands still', () => {
     `${at} calling  called 100 of 1000  waiting 900  units left 5  42 reservations a second, limited by Postgres: reservations wait for it`,
   );
   expect(waitingLineText({ ...line, stillSince: at })).toContain(`  stands still since ${at}  `);
+});
+
+it('shows how many people are waiting for each item', () => {
+  const items = [{ itemId: 's1-2', waiting: 14, servedUpToRank: 10 }];
+  expect(detailsOf({ ...line, items }).at(-1)).toMatch(/^s1-2 +14 +10$/);
+  expect(detailsOf(line).at(-1)).toMatch(/^pace /);
 });

@@ -1,6 +1,6 @@
 import type { WaitingLinesView, WaitingLineStatusView } from '@floodgate/contracts';
 import type { OperationResponse } from '@floodgate/contracts/api';
-import type { Cell } from '../output/table.js';
+import { pairs, table, type Cell } from '../output/table.js';
 
 type UsedField =
   | 'saleId'
@@ -16,10 +16,11 @@ type UsedField =
 
 export type WaitingLineLook = Pick<OperationResponse<'getSaleLine'>, UsedField> &
   Pick<WaitingLineStatusView, 'waiting' | 'stillSince'> &
+  Partial<Pick<WaitingLineStatusView, 'items'>> &
   Omit<WaitingLinesView, 'items'>;
 
 const limits: Record<NonNullable<WaitingLinesView['limitedBy']>, string> = {
-  demand: 'nothing limits it',
+  demand: 'for entry-token clients; entries are served at full speed',
   gateways: 'limited by the gateways: called buyers wait there',
   postgres: 'limited by Postgres: reservations wait for it',
   operator: 'set by hand',
@@ -34,7 +35,22 @@ export function paceText({ reservationsPerSecond, limitedBy, calling }: Omit<Wai
   return calling ? pace : `${pace}; stopped by an operator`;
 }
 
-export const rowsOf = (line: WaitingLineLook): (readonly [name: string, value: Cell])[] => [
+/** The state of a queue, followed by the demand for each item. */
+export function detailsOf(line: WaitingLineLook): string[] {
+  const state = pairs(rowsOf(line));
+  if (!line.items?.length) return state;
+  const demand = table(
+    [
+      { head: 'item', cell: (item) => item.itemId },
+      { head: 'waiting', cell: (item) => item.waiting },
+      { head: 'served up to rank', cell: (item) => item.servedUpToRank },
+    ],
+    line.items,
+  );
+  return [...state, '', ...demand];
+}
+
+const rowsOf = (line: WaitingLineLook): (readonly [name: string, value: Cell])[] => [
   ['sale', line.saleId],
   ['state', line.state],
   ['draw', line.drawAt],

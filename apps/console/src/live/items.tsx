@@ -28,9 +28,11 @@ export function Items({ sale, isOperator }: { sale: LiveSale; isOperator: boolea
   const [count, setCount] = useState(pageSize);
   const rows = useUrgentItems(sale, count);
   const mayAdd = isOperator && sale.condition.is !== 'over';
+  const waiting = new Map(sale.line?.items?.map((item) => [item.itemId, item.waiting]));
   const columns: (Column<LiveItem> | false)[] = [
     { title: t.item, show: ({ title }) => <b>{title}</b> },
     { title: t.itemLeft, isNumber: true, show: (item) => <Stock item={item} /> },
+    waiting.size > 0 && { title: t.inQueue, isNumber: true, show: ({ id }) => formatCount(waiting.get(id) ?? 0) },
     { title: t.unpaid, isNumber: true, show: ({ unpaid }) => (unpaid > 0 ? formatCount(unpaid) : '') },
     !isRaffle(sale) && { title: t.soldOutIn, show: (item) => <SoldOutIn item={item} nowMs={sale.atMs} /> },
     mayAdd && { title: t.stock, show: (item) => <AddUnits saleId={sale.saleId} item={item} /> },

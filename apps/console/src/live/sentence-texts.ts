@@ -34,8 +34,8 @@ const english = {
     `No one can reserve until the sale is resumed. ${n(openIn(sale))} orders can still be paid.`,
   ],
   'waiting line-stopped': (sale) => [
-    'The line is stopped',
-    `${peopleWait(waitingIn(sale))}, and no one is admitted until the line is restarted.`,
+    'The queue is stopped',
+    `${peopleWait(waitingIn(sale))}, and no one is served until the queue is restarted.`,
   ],
   'waiting sold-out': ({ units }) => [
     'Sold out for now',
@@ -64,8 +64,8 @@ const english = {
     `Reservations have waited ${about(undecidedMs / 1_000)} for their orders. New ones are refused until the backlog clears.`,
   ],
   'still line': (sale) => [
-    'Stalled: the line is not moving',
-    `${peopleWait(waitingIn(sale))}, and the line has not moved for ${about(stillMs(sale) / 1_000)}.`,
+    'Stalled: the queue is not moving',
+    `${peopleWait(waitingIn(sale))}, and the queue has not moved for ${about(stillMs(sale) / 1_000)}.`,
   ],
   'still refused': () => [
     'Stalled: no one can buy',
@@ -95,7 +95,7 @@ const chinese: Record<ConditionName, Sentence> = {
     `${n(units.items)} 种商品共 ${n(units.left)} 件已就绪。`,
   ],
   'waiting paused': (sale) => ['已暂停', `恢复之前无人能预订。仍有 ${n(openIn(sale))} 个订单可以付款。`],
-  'waiting line-stopped': (sale) => ['排队已停止', `${n(waitingIn(sale))} 人在等待，重新开始之前不会叫号。`],
+  'waiting line-stopped': (sale) => ['排队已停止', `${n(waitingIn(sale))} 人在等待，恢复之前不会生成订单。`],
   'waiting sold-out': ({ units }) => [
     '暂时售罄',
     units.unpaid > 0 ? `${n(units.unpaid)} 件在未付款订单中，可能会退回。` : '稍后将放出更多库存。',
@@ -109,7 +109,7 @@ const chinese: Record<ConditionName, Sentence> = {
     `预订已等待 ${aboutInChinese(undecidedMs / 1_000)}。处理完之前会拒绝新的预订。`,
   ],
   'still line': (sale) => [
-    '销售停滞：没有叫号',
+    '销售停滞：队伍没有移动',
     `${n(waitingIn(sale))} 人在等待，队伍已 ${aboutInChinese(stillMs(sale) / 1_000)}没有移动。`,
   ],
   'still refused': () => ['销售停滞：无人成功', '最近十秒的所有尝试都被拒绝，原因见下方。'],

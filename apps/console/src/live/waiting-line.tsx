@@ -1,4 +1,3 @@
-import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
@@ -9,9 +8,6 @@ import { say } from '../parts/toast.js';
 import { setSwitch } from '../parts/set-switch.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live-texts.js';
-
-const rounded = (perSecond: number): string =>
-  perSecond >= 10 ? formatCount(Math.round(perSecond)) : String(Math.round(perSecond * 10) / 10);
 
 /** The waiting line, and the switches that change it. */
 export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOperator: boolean }): JSX.Element | null {
@@ -27,9 +23,8 @@ export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOpera
       <h2>{t.line}</h2>
       <p>
         <b>{t.waiting(line.waiting)}</b>
-        {' · '}
-        {line.calling ? t.calls(rounded(line.perSecond)) : t.stopped}
-        {line.calling && line.limitedBy && ` · ${t.limits[line.limitedBy]}`}
+        {!line.calling && ` · ${t.stopped}`}
+        {line.calling && line.limitedBy === 'operator' && ` · ${t.pacedAt(line.pace ?? 0)}`}
       </p>
       {isOperator && (
         <div class="row">
@@ -47,7 +42,7 @@ export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOpera
               {t.startLine}
             </button>
           )}
-          <Pace sale={sale} />
+          <Pace />
         </div>
       )}
       <ErrorMessage error={error} />
@@ -55,7 +50,7 @@ export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOpera
   );
 }
 
-function Pace({ sale: { line } }: { sale: LiveSale }): JSX.Element {
+function Pace(): JSX.Element {
   const t = useLiveTexts();
   const [value, setValue] = useState('0');
   return (
@@ -64,7 +59,7 @@ function Pace({ sale: { line } }: { sale: LiveSale }): JSX.Element {
       action={t.pace}
       onConfirm={(run) => setSwitch(run, 'line.reservations-per-second', Number(value))}
     >
-      <p>{t.paceSays(rounded(line?.pace ?? 0))}</p>
+      <p>{t.paceSays}</p>
       <Input label={t.paceField} type="number" min="0" max="1000000" value={value} onText={setValue} />
     </Confirm>
   );

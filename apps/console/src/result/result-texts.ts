@@ -161,7 +161,7 @@ export const useResultTexts = textsOf({
     duration: durationIn(['s', 'min', 'h', 'days']),
     demand: 'Demand',
     attempts: 'Attempts to buy',
-    waited: 'Buyers in the waiting line',
+    waited: 'Buyers in the queue',
     reserved: 'Reservations',
     paid: 'Paid orders',
     refused: 'Attempts turned away',

@@ -25,8 +25,12 @@ export function WaitingLineSettings(): JSX.Element {
           <Facts
             rows={[
               [t.calling, value.calling ? t.isCalling : <span class="chip bad">{t.isStopped}</span>],
-              [t.pace, value.reservationsPerSecond === null ? null : t.perSecond(value.reservationsPerSecond)],
-              [t.limitedBy, value.limitedBy && t.limits[value.limitedBy]],
+              [
+                t.pace,
+                value.limitedBy === 'operator'
+                  ? t.perSecond(value.reservationsPerSecond ?? 0)
+                  : value.limitedBy && t.noLimit,
+              ],
             ]}
           />
           <Controls lines={value} />
@@ -39,7 +43,7 @@ export function WaitingLineSettings(): JSX.Element {
               { title: t.sale, show: ({ saleId }) => saleId },
               { title: t.state, show: ({ state }) => t.states[state] },
               { title: t.waiting, show: ({ waiting }) => waiting.toLocaleString(), isNumber: true },
-              { title: t.called, show: ({ counter }) => counter.toLocaleString(), isNumber: true },
+              { title: t.served, show: (line) => lastServed(line).toLocaleString(), isNumber: true },
               { title: t.left, show: ({ unitsLeft }) => unitsLeft.toLocaleString(), isNumber: true },
               { title: t.still, show: ({ stillSince }) => stillSince && <Time iso={stillSince} withSeconds /> },
             ]}
@@ -49,6 +53,9 @@ export function WaitingLineSettings(): JSX.Element {
     </>
   );
 }
+
+const lastServed = ({ items = [] }: Schemas['LineStatus']): number =>
+  Math.max(0, ...items.map((item) => item.servedUpToRank));
 
 /** Both are switches, which also have their place in the list of switches. */
 function Controls({ lines }: { lines: Schemas['Lines'] }): JSX.Element {

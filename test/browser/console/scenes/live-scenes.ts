@@ -55,7 +55,11 @@ export const selling: LiveSaleView = {
     stillSince: null,
     calling: true,
     pace: 287.2,
-    limitedBy: 'postgres',
+    limitedBy: 'operator',
+    items: [
+      { itemId: 'S-0', waiting: 6_120, servedUpToRank: 1_204 },
+      { itemId: 'S-3', waiting: 12_084, servedUpToRank: 790 },
+    ],
   },
 };
 

@@ -56,10 +56,10 @@ export const scenes: Scenes = {
       ...quiet,
       'GET /v1/admin/lines': {
         reservationsPerSecond: 287.4,
-        limitedBy: 'postgres',
+        limitedBy: 'operator',
         calling: true,
         items: [
-          line('Autumn2026', {}),
+          line('Autumn2026', { items: [{ itemId: 'Autumn2026-1', waiting: 18_204, servedUpToRank: 5_210 }] }),
           line('Kettles', { state: 'joining', counter: 0, waiting: 812, unitsLeft: 400, stillSince: inMinutes(-3) }),
         ],
       },

@@ -116,7 +116,7 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
       {
         title: 'Waiting line',
         unit: 'short',
-        description: 'Numbers given and not called yet, and how many are called a second.',
+        description: 'People waiting in all queues, and how many numbers of entry-token clients are called per second.',
         queries: {
           waiting: 'max(floodgate_waiting_line_length)',
           'called a second': 'max(deriv(floodgate_waiting_line_called[1m]))',
@@ -125,7 +125,8 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
       {
         title: 'Pace of the waiting lines',
         unit: 'short',
-        description: 'Reservations a second for which buyers are called, and what limits them.',
+        description:
+          'How many entry-token clients are called per second. It only limits entries if an operator has set it.',
         queries: {
           pace: 'max(floodgate_waiting_line_pace)',
           'limited by {{by}}': 'max by (by) (floodgate_waiting_line_limit) * scalar(max(floodgate_waiting_line_pace))',

@@ -12,10 +12,7 @@ type SaleDefaults = Schemas['SaleDefaults'];
 /** Only shipped goods need an address. Staff at the counter need a name. */
 const recipients: Partial<Record<SaleKind, FormValues['recipient']>> = { pickup: 'contact', voucher: 'none' };
 
-/**
- * What the products of a new sale need. While other sizes are left, the line moves on. So only a waitlist keeps a returned size for the
- * buyers who came first.
- */
+/** What the products of a new sale need. Single sizes sell out early, so buyers are often still waiting for one when the sale closes. */
 export const proposedFor = (assortment: Assortment): Partial<FormValues> =>
   typedRows(assortment).some(({ values }) => optionFields.some((field) => textOf(values[field]) !== ''))
     ? { wishes: true }
