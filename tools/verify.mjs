@@ -81,7 +81,9 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
   const trusted = { roots, chains: [quicknet, ...chains] };
   const line = new Evaluation(report, trusted);
   const raffle = new Evaluation(report, trusted);
-  const { draw, notes } = await checkLine(dir, ledger, line);
+  const ranks = new Ranks(report);
+  const { draw, notes } = await checkLine(dir, ledger, line, ranks);
+  notes.push(...(await checkQueue(dir, ledger, ranks, report)));
   const ofWaitlist = await checkWaitlist(dir, ledger, report);
   // Who got the units of a raffle is read from the orders and the ledger, so a fault in them is one of the raffle too.
   raffle.isWrong = findings.length > 0;
@@ -494,11 +496,11 @@ async function checkPasses({ dir, certificate, stocked }, sessions, report) {
 }
 
 /** Checks the waiting line. Returns what decided its draw, if it had one, and notes for the reader. */
-async function checkLine(dir, { certificate, earlier }, evaluation) {
+async function checkLine(dir, { certificate, earlier }, evaluation, ranks) {
   const { line, policy, terms = [] } = certificate;
   if (earlier?.line && earlier.line.key !== line?.key)
     evaluation.report('the waiting line has another draw than in the earlier certificate');
-  if (certificate.files['line.ndjson']) await checkLineNumbers(dir, certificate, evaluation.report);
+  if (certificate.files['line.ndjson']) await checkLineNumbers(dir, certificate, evaluation.report, ranks);
   else if (line) evaluation.unchecked.push('the numbers of the waiting line');
   if (!line) return { draw: null, notes: [] };
   const draw = await checkBeacon(line, evaluation);
@@ -519,26 +521,408 @@ async function checkLine(dir, { certificate, earlier }, evaluation) {
 }
 
 /** Computes the draw of the waiting line again: the list of accounts in it, the key, and the number of each. */
-async function checkLineNumbers(dir, certificate, report) {
+async function checkLineNumbers(dir, certificate, report, ranks) {
   const draw = certificate.line;
   const key = draw && sha256(`${draw.seed}\n${draw.digest}\n${draw.beacon?.randomness ?? ''}`);
   if (draw && draw.key !== key) report('the key of the draw does not follow from its seed and its list');
   const list = createHash('sha256');
   let inDraw = 0;
   let last = '';
-  await readLines(dir, certificate, 'line.ndjson', report, ({ account, drawn, arrived }) => {
+  await readLines(dir, certificate, 'line.ndjson', report, ({ account, drawn, arrived, rank }) => {
     if (account <= last) report(`account ${account} of the line is there twice, or not in its place`);
     last = account;
     if (drawn === null && !Number.isInteger(arrived)) report(`account ${account} of the line has no number`);
+    if (rank !== undefined) ranks.addPlace({ account, rank, arrived });
     if (drawn === null) return;
     inDraw += 1;
     list.update(`${account}\n`);
     const part = key && createHmac('sha256', Buffer.from(key, 'hex')).update(account).digest('hex');
     const number = key && 1 + Number((BigInt(draw.joined) * BigInt(`0x${part}`)) >> 256n);
+    if (part) ranks.addTicket(account, part);
     if (drawn !== number) report(`account ${account} has number ${drawn} in the line, the draw gives it ${number}`);
   });
   if (draw && (inDraw !== draw.joined || list.digest('hex') !== draw.digest))
     report(`the list of the draw is not the one that was published: ${inDraw} accounts, ${draw.joined} were in it`);
+}
+
+/** Knows whose each rank of a queue is. The draw decides the first ranks, and later ones are given out by arrival. */
+class Ranks {
+  /** Each person's newest rank. */
+  places = new Map();
+  #tickets = [];
+  #owners = new Map();
+
+  constructor(report) {
+    this.report = report;
+  }
+
+  addPlace(place) {
+    this.places.set(place.account, place);
+  }
+
+  addTicket(account, ticket) {
+    this.#tickets.push({ account, ticket });
+  }
+
+  /** Recomputes the ranks of the draw, lowest ticket first, and compares the places with them. */
+  draw() {
+    this.#tickets.sort((one, other) => (one.ticket < other.ticket ? -1 : 1));
+    for (const { account, rank, arrived } of this.places.values()) {
+      if (arrived === null && rank > this.#tickets.length)
+        this.report(`account ${account} has rank ${rank} instead of its rank in the draw`);
+      this.claim(rank, account);
+    }
+    const late = [...this.places.values()].filter(({ rank }) => rank > this.#tickets.length);
+    late.sort((one, other) => one.rank - other.rank);
+    const passed = late.find((place, at) => place.arrived < late[at - 1]?.arrived);
+    if (passed) this.report(`rank ${passed.rank} arrived before a better rank`);
+  }
+
+  /** Checks that a rank belongs to this account, and to no other. */
+  claim(rank, account) {
+    const owner = this.#tickets[rank - 1]?.account ?? this.#owners.get(rank);
+    if (owner === account) return;
+    if (owner === undefined && Number.isInteger(rank) && rank > 0 && rank <= this.places.get(account)?.rank)
+      this.#owners.set(rank, account);
+    else this.report(`rank ${rank} does not belong to account ${account}`);
+  }
+}
+
+/** Checks that every unit of a queue went to the best-ranked entry that it could satisfy. Returns notes for the reader. */
+async function checkQueue(dir, ledger, ranks, report) {
+  const { certificate, orders } = ledger;
+  const entries = await readQueueFile(dir, ledger, 'queue.ndjson', report);
+  const rounds = await readQueueFile(dir, ledger, 'rounds.ndjson', report);
+  const grants = await readQueueFile(dir, ledger, 'grants.ndjson', report);
+  if (ranks.places.size + entries.length + rounds.length + grants.length === 0) return [];
+  ranks.draw();
+  for (const { rank, account } of [...entries, ...grants]) if (rank !== null) ranks.claim(rank, account);
+  for (const [at, { number, ledgerEntries }] of rounds.entries())
+    if (number !== at + 1 || ledgerEntries < rounds[at - 1]?.ledgerEntries || ledgerEntries > certificate.chain.entries)
+      report(`round ${number} of the queue is out of sequence`);
+  const replay = new QueueReplay({ entries, rounds, grants }, ledger, report);
+  // The first reading of the ledger has already reported what is wrong with the file.
+  const changes = [];
+  await readLines(
+    dir,
+    certificate,
+    'ledger.ndjson',
+    () => {},
+    ({ entry, operationId, itemId, quantity }) => changes.push({ entry, operationId, itemId, quantity }),
+  );
+  replay.run(changes);
+  const latest = [...new Map(entries.map((entry) => [entry.rank, entry])).values()];
+  const skips = new Map(
+    entries.filter((one) => one.skipReason).map((one) => [`${one.rank} ${one.skipReason}`, one.skipReason]),
+  );
+  const trusted = [
+    ...latest.map(({ lastRound, orderId }) => lastRound < rounds.length && orderId === null && 'left the queue'),
+    ...rounds.flatMap(({ revoked }) => revoked.map(() => 'revoked')),
+    ...[...replay.pending.keys()].map((id) => (orders.has(id) ? 'closed without units' : 'not ordered yet')),
+    ...rounds.map(({ lacking }) => Object.keys(lacking).length > 0 && 'short of inventory'),
+  ];
+  return [
+    `queue of ${latest.length}: replayed ${counted(grants.length, 'grant')} in ${counted(rounds.length, 'round')}`,
+    `skipped entries, taken on trust: ${tally(skips.values())}`,
+    `other events in the queue, taken on trust: ${tally(trusted)}`,
+    `orders from before the queue took over, not compared with it: ${replay.earlyOrders}`,
+  ];
+}
+
+const areItems = (items) =>
+  items.length > 0 &&
+  new Set(items.map(({ itemId }) => itemId)).size === items.length &&
+  items.every(({ quantity }) => Number.isInteger(quantity) && quantity > 0);
+const areCounts = (values) => values.every((value) => Number.isInteger(value) && value >= 0);
+const haveSameUnits = (one, other) => covers(one, other) && covers(other, one);
+
+/** What a line of each file must have. A comparison with a missing number is always false, so it would hide a finding. */
+const queueLines = {
+  'queue.ndjson': ({ rank, firstRound, lastRound, items }) =>
+    areCounts([rank, firstRound - 1, firstRound, lastRound]) && areItems(items),
+  'rounds.ndjson': ({ at, ledgerEntries, deferredFrom, free, lacking, revoked }) =>
+    areCounts([Date.parse(at), ledgerEntries, deferredFrom ?? 0, ...Object.values(free), ...Object.values(lacking)]) &&
+    Array.isArray(revoked),
+  'grants.ndjson': ({ round, rank, items }) => areCounts([round, rank === null ? 0 : rank]) && areItems(items),
+};
+
+/** Rounds and grants are only ever added, so their files must begin with those of an earlier export. */
+async function readQueueFile(dir, { certificate, earlier }, name, report) {
+  const rows = [];
+  if (certificate.files[name])
+    await readLines(dir, certificate, name, report, (row) => {
+      if (!queueLines[name](row)) throw new TypeError(name);
+      rows.push(row);
+    });
+  const before = name !== 'queue.ndjson' && earlier?.files[name];
+  if (!before) return rows;
+  const digest = createHash('sha256');
+  for (const row of rows.slice(0, before.lines)) digest.update(`${JSON.stringify(row)}\n`);
+  if (digest.digest('hex') !== before.sha256) report(`${name} does not continue the file of the earlier certificate`);
+  return rows;
+}
+
+/** Replays the dispatcher's rounds between the entries of the ledger. A grant allocates units, which its order then holds. */
+class QueueReplay {
+  /** The grants whose order holds no units yet, by order. */
+  pending = new Map();
+  earlyOrders = 0;
+  /** By item: the ledger's free units, less those of pending grants. */
+  #free = new Units();
+  /** Granted units whose order was closed before it held them. The ledger does not show when they became free again. */
+  #abandoned = new Units();
+  #usedRanks = new Set();
+  #entryOfRank = new Map();
+  #round = 0;
+  #demand = new Demand((entry) => entry.lastRound >= this.#round && !this.#usedRanks.has(entry.rank));
+
+  constructor({ entries, rounds, grants }, { orders, operations }, report) {
+    Object.assign(this, { rounds, orders, operations, report });
+    this.entriesFrom = groupedBy(entries, 'firstRound');
+    this.grantsOf = groupedBy(grants, 'round');
+    this.entryOfOrder = new Map(entries.filter(({ orderId }) => orderId).map((entry) => [entry.orderId, entry]));
+    for (const round of this.grantsOf.keys()) if (!rounds[round - 1]) report(`round ${round} of the queue is missing`);
+  }
+
+  run(changes) {
+    let replayed = 0;
+    for (const round of [...this.rounds, null]) {
+      for (const entry of this.entriesFrom.get(this.#round + 1) ?? []) {
+        this.#entryOfRank.set(entry.rank, entry);
+        if (!entry.skipReason) this.#demand.add(entry);
+      }
+      while (replayed < Math.min(round?.ledgerEntries ?? Infinity, changes.length))
+        this.#change(changes[replayed], ++replayed);
+      this.#round += 1;
+      if (round) this.#replay(round);
+    }
+  }
+
+  #change({ entry, operationId, itemId, quantity }, number) {
+    const order = this.orders.get(operationId);
+    if (order && this.operations.get(operationId)?.first === number) this.#place(order);
+    this.#free.add([{ itemId, quantity }], { STOCK_IN: 1, RELEASE: 1, STOCK_OUT: -1, HOLD: -1 }[entry] ?? 0);
+  }
+
+  /** Checks an order just before it takes its units. `place` is null if its buyer was erased. */
+  #place(order) {
+    const { id, items, amount, account, person, place } = order;
+    const grant = this.pending.get(id);
+    if (!grant) return this.#placeWithoutGrant(order);
+    this.pending.delete(id);
+    this.#free.add(grant.items);
+    if (!haveSameUnits(items, grant.items)) this.report(`order ${id} has other units than its grant`);
+    if (grant.rank !== null && place !== null && ![account, person, place].includes(grant.account))
+      this.report(`order ${id} does not belong to the buyer of rank ${grant.rank}`);
+    if (amount > (grant.maxTotal ?? Infinity)) this.report(`order ${id} costs more than rank ${grant.rank} accepted`);
+  }
+
+  /** Such orders date from before the queue took over, or come from an earlier release during an upgrade. */
+  #placeWithoutGrant({ id, items, reservedAt }) {
+    const rank = this.entryOfOrder.get(id)?.rank ?? null;
+    if (rank === null && (this.#round === 0 || reservedAt <= this.rounds[0].at)) return void (this.earlyOrders += 1);
+    const free = (itemId) => this.#free.of(itemId);
+    if (!fits(items, free)) this.report(`order ${id} has no grant, and took units that were granted to others`);
+    const walk = this.#demand.walk(items, free);
+    const passed = walk.passedBy({ rank, items }, 0);
+    walk.end();
+    if (passed) this.report(`order ${id} has no grant, and was served while rank ${passed} waited`);
+    this.#use(rank);
+  }
+
+  #replay({ number, free: recorded, lacking, deferredFrom, revoked }) {
+    for (const id of revoked) this.#revoke(id);
+    const free = (itemId) => this.#free.of(itemId) - (lacking[itemId] ?? 0);
+    for (const [itemId, units] of Object.entries(recorded)) {
+      const quantity = Math.max(0, Math.min(units - free(itemId), this.#abandoned.of(itemId)));
+      this.#abandoned.add([{ itemId, quantity }], -1);
+      this.#free.add([{ itemId, quantity }]);
+      if (units !== free(itemId))
+        this.report(
+          `round ${number} of the queue counts ${units} free of ${itemId}, but the ledger has ${free(itemId)}`,
+        );
+    }
+    const grants = this.grantsOf.get(this.#round) ?? [];
+    const walk = this.#demand.walk(
+      grants.flatMap(({ items }) => items),
+      free,
+    );
+    for (const grant of grants) {
+      const passed = walk.passedBy(grant, deferredFrom ?? Infinity);
+      const buyer = grant.rank === null ? 'a direct buyer' : `rank ${grant.rank}`;
+      if (passed) this.report(`round ${number} of the queue served ${buyer} while rank ${passed} waited`);
+      this.#grant(grant, free);
+    }
+    walk.end();
+  }
+
+  #grant(grant, free) {
+    const { rank, orderId, items, isEntry } = grant;
+    const entry = this.#entryOfRank.get(rank);
+    const isWaiting = entry?.lastRound >= this.#round;
+    if (!fits(items, free)) this.report(`the grant of order ${orderId} exceeds the free units`);
+    else if ((isEntry || isWaiting) && !(isWaiting && haveSameUnits(items, dueTo(entry, free))))
+      this.report(`the grant of order ${orderId} is not what an entry of rank ${rank} was waiting for`);
+    if (isWaiting && entry.orderId && entry.orderId !== orderId)
+      this.report(`rank ${rank} was granted order ${orderId}, but its entry has ${entry.orderId}`);
+    if (this.pending.has(orderId) || this.operations.get(orderId)?.first <= this.rounds[this.#round - 1].ledgerEntries)
+      this.report(`order ${orderId} already had its units when they were granted`);
+    this.#use(rank);
+    this.pending.set(orderId, { ...grant, maxTotal: isWaiting ? entry.maxTotal : null });
+    this.#free.add(items, -1);
+    if (this.#neverHeld(orderId)) this.#abandoned.add(items);
+  }
+
+  #revoke(orderId) {
+    const grant = this.pending.get(orderId);
+    if (!grant) return this.report(`order ${orderId} had no pending grant that could be revoked`);
+    this.pending.delete(orderId);
+    this.#usedRanks.delete(grant.rank);
+    this.#free.add(grant.items);
+    if (this.#neverHeld(orderId)) this.#abandoned.add(grant.items, -1);
+    if (this.#entryOfRank.get(grant.rank)?.lastRound > this.#round)
+      this.report(`the grant of rank ${grant.rank} was revoked, but its entry did not return to the queue`);
+  }
+
+  #use(rank) {
+    if (this.#usedRanks.has(rank)) this.report(`rank ${rank} was used twice`);
+    if (rank !== null) this.#usedRanks.add(rank);
+  }
+
+  #neverHeld(orderId) {
+    return this.orders.has(orderId) && !this.operations.has(orderId);
+  }
+}
+
+const fits = (items, free) => items.every(({ itemId, quantity }) => quantity <= free(itemId));
+const dueTo = ({ items, allowPartial }, free) => items.filter((item) => !allowPartial || fits([item], free));
+
+function groupedBy(rows, name) {
+  const groups = new Map();
+  for (const row of rows) entryIn(groups, row[name], () => []).push(row);
+  return groups;
+}
+
+function entryIn(map, key, create) {
+  if (!map.has(key)) map.set(key, create());
+  return map.get(key);
+}
+
+/** A number of units for each item. */
+class Units extends Map {
+  of(itemId) {
+    return this.get(itemId) ?? 0;
+  }
+
+  add(items, sign = 1) {
+    for (const { itemId, quantity } of items) this.set(itemId, this.of(itemId) + sign * quantity);
+  }
+}
+
+/**
+ * The waiting entries, grouped by need: a whole cart, or one item of a partial cart. A round only looks at the head of each need, so its
+ * cost depends on the number of different carts, and not on the length of the queue.
+ */
+class Demand {
+  #needs = new Map();
+  #needsOfItem = new Map();
+
+  constructor(isWaiting) {
+    this.isWaiting = isWaiting;
+  }
+
+  add(entry) {
+    for (const items of entry.allowPartial ? entry.items.map((item) => [item]) : [entry.items]) {
+      const key = items
+        .map(({ itemId, quantity }) => `${quantity}${JSON.stringify(itemId)}`)
+        .sort()
+        .join();
+      const need = entryIn(this.#needs, key, () => ({ items, entries: new RankHeap() }));
+      need.entries.push(entry);
+      for (const { itemId } of items) entryIn(this.#needsOfItem, itemId, () => new Set()).add(need);
+    }
+  }
+
+  /** Starts a walk through the entries that want any of these items. */
+  walk(items, free) {
+    const needs = new Set();
+    for (const itemId of new Set(items.map((item) => item.itemId)))
+      for (const need of this.#needsOfItem.get(itemId) ?? [])
+        if (!need.entries.best) this.#needsOfItem.get(itemId).delete(need);
+        else if (fits(need.items, free)) needs.add(need);
+    return new DemandWalk(needs, free, this.isWaiting);
+  }
+}
+
+/** Visits the entries that the free units can satisfy, best rank first. Free units only decrease during a walk. */
+class DemandWalk {
+  #heads = new RankHeap();
+  #visited = [];
+  /** By item: the visited ranks that want it, each with the units that all up to it want together. */
+  #ahead = new Map();
+
+  constructor(needs, free, isWaiting) {
+    Object.assign(this, { free, isWaiting });
+    for (const need of needs) this.#heads.push({ rank: need.entries.best.rank, need });
+  }
+
+  /** The best rank that a grant passes wrongly, or null. Ranks from `deferredFrom` on may be passed if their units remain. */
+  passedBy(grant, deferredFrom) {
+    const rank = grant.rank ?? Infinity;
+    while (this.#heads.best?.rank < rank) this.#visit(this.#heads.pop().need);
+    for (const { itemId, quantity } of grant.items) {
+      const ahead = this.#ahead.get(itemId) ?? [];
+      const owed = ahead.findLast((one) => one.rank < rank)?.units;
+      if (owed && (ahead[0].rank < deferredFrom || quantity + owed > this.free(itemId))) return ahead[0].rank;
+    }
+    return null;
+  }
+
+  end() {
+    for (const [need, entry] of this.#visited) need.entries.push(entry);
+  }
+
+  #visit(need) {
+    const owed = (itemId) => this.#ahead.get(itemId)?.at(-1)?.units ?? 0;
+    if (!fits(need.items, this.free) || need.items.every(({ itemId }) => owed(itemId) >= this.free(itemId))) return;
+    const entry = need.entries.pop();
+    if (need.entries.best) this.#heads.push({ rank: need.entries.best.rank, need });
+    if (!this.isWaiting(entry)) return;
+    this.#visited.push([need, entry]);
+    for (const { itemId, quantity } of need.items)
+      entryIn(this.#ahead, itemId, () => []).push({ rank: entry.rank, units: owed(itemId) + quantity });
+  }
+}
+
+/** A binary heap with the lowest `rank` on top. */
+class RankHeap {
+  #all = [];
+
+  get best() {
+    return this.#all[0];
+  }
+
+  push(value) {
+    const all = this.#all;
+    let at = all.length;
+    for (; at > 0 && all[(at - 1) >> 1].rank > value.rank; at = (at - 1) >> 1) all[at] = all[(at - 1) >> 1];
+    all[at] = value;
+  }
+
+  pop() {
+    const all = this.#all;
+    const [best] = all;
+    const last = all.pop();
+    let at = 0;
+    for (let child = 1; child < all.length; child = 2 * at + 1) {
+      if (all[child + 1]?.rank < all[child].rank) child += 1;
+      if (all[child].rank >= last.rank) break;
+      all[at] = all[child];
+      at = child;
+    }
+    if (all.length > 0) all[at] = last;
+    return best;
+  }
 }
 
 /** Checks a raffle as far as it has come: its list, its draw, and who got its units. Returns notes for the reader. */

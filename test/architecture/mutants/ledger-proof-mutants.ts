@@ -93,4 +93,28 @@ export const ledgerProofMutants: readonly Mutant[] = [
     replace: 'if (false)',
     test: { path: 'apps/order/src/records/proof/excess.int-spec.ts', name: 'holds no unit' },
   },
+  {
+    name: 'verifier-ignores-ranks',
+    guard: 'the verifier rejects an export in which a worse rank was served first',
+    file: 'tools/verify.mjs',
+    find: 'while (this.#heads.best?.rank < rank)',
+    replace: 'while (false)',
+    test: { path: 'apps/order/src/records/proof/queue-proof.int-spec.ts', name: 'serves a worse rank first' },
+  },
+  {
+    name: 'verifier-trusts-ranks',
+    guard: 'the verifier computes the ranks from the draw',
+    file: 'tools/verify.mjs',
+    find: 'this.#tickets[rank - 1]?.account ?? ',
+    replace: '',
+    test: { path: 'apps/order/src/records/proof/queue-proof.int-spec.ts', name: 'is rejected if' },
+  },
+  {
+    name: 'audit-ignores-grants',
+    guard: 'a sale is not settled while a winner has no order',
+    file: 'apps/order/src/records/reconcile/pending-grants-sql.ts',
+    find: 'g.sale_id = $1',
+    replace: 'false',
+    test: { path: 'apps/order/src/records/person/queue-data.int-spec.ts', name: 'a sale with a pending grant' },
+  },
 ];

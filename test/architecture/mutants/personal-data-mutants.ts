@@ -163,4 +163,28 @@ export const personalDataMutants: readonly Mutant[] = [
     replace: '${orderId}',
     test: { path: 'apps/storefront/src/checkout/return-address.spec.ts', name: 'has a valid return address' },
   },
+  {
+    name: 'erasure-ignores-grant',
+    guard: 'nobody is erased while a queue is creating their order',
+    file: 'apps/order/src/records/person/person.store.ts',
+    find: "if (await hasGrant(from, values)) return 'order-open';",
+    replace: '',
+    test: { path: 'apps/order/src/records/person/queue-data.int-spec.ts', name: 'waits for a running round' },
+  },
+  {
+    name: 'erasure-keeps-queue-entry',
+    guard: 'an erasure deletes waiting entries',
+    file: 'apps/order/src/records/person/personal-columns.ts',
+    find: 'AND t.rid IS NULL',
+    replace: 'AND false',
+    test: { path: 'apps/order/src/records/person/queue-data.int-spec.ts', name: 'removes a waiting entry' },
+  },
+  {
+    name: 'archive-keeps-queue-entries',
+    guard: 'the waiting entries of an archived sale are deleted',
+    file: 'apps/order/src/records/purge/queue-retention.job.ts',
+    find: 'entries > 0',
+    replace: 'false',
+    test: { path: 'apps/order/src/records/person/queue-data.int-spec.ts', name: 'deletes the waiting entries' },
+  },
 ];

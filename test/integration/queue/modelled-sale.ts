@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { drawKey, drawSeed, joinedDigest, pseudonymOf, type ItemQuantity } from '@floodgate/contracts';
 import { expect } from '@jest/globals';
+import { exportOf, findingsOf } from '../../../apps/order/src/support/export-findings.js';
 import type { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';
 import { itemsOf, type Cart, type QueueFixture } from '../../../apps/order/src/support/queue-fixture.js';
 import { QueueModel, type ModelOrder } from './queue-model.js';
@@ -172,6 +173,12 @@ export class ModelledSale {
     const itemId = `${this.saleId}-1`;
     for (const [ahead, person] of this.model.waitingFor(itemId).entries())
       expect((await this.queue.entry(this.saleId, person))?.items[0]).toMatchObject({ itemId, ahead });
+  }
+
+  async expectVerifiedExport(): Promise<void> {
+    const exported = await exportOf(this.at.database, this.saleId);
+    // The simulation marks orders as paid without a payment.
+    expect((await findingsOf(exported)).replaceAll(/order \S+ was paid and has 0 payments\n?/g, '')).toBe('');
   }
 
   private async put(person: string, { cart, allowPartial }: Wanted, after?: string): Promise<boolean> {

@@ -62,6 +62,7 @@ it.each(seeds)('the queue picks the same winners as the reference model in sale 
       }
       await sale.settle({ isRedisDown: false, hasTokenClients });
       await sale.expectPositions();
+      await sale.expectVerifiedExport();
     }),
     { seed, numRuns: 1, unbiased: true, endOnFailure: true, includeErrorInReport: true },
   ),

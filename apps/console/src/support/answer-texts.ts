@@ -60,8 +60,8 @@ const english = {
     `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was not collected by ${f.payBy}, so the units went to other buyers. You were not charged.`,
   kept: (f: Facts) => `your order of ${f.items} is paid.`,
   noOrder: (sale: string) => `you have no order in “${sale}”.`,
-  line: (number: number) => `Your number in the waiting line was ${number}.`,
-  lastPlace: (item: string, number: number) => `The highest number in the line that reserved ${item} was ${number}.`,
+  line: (number: number) => `Your position in the queue was ${number}.`,
+  lastPlace: (item: string, number: number) => `The last position in the queue that got ${item} was ${number}.`,
   higherNumber:
     'A higher number can get a unit if a lower one asks too late, for another item, or for more units than are left or allowed. We have no record of refused attempts.',
   entered: ({ title, number, isOut }: RaffleEntry) =>
@@ -196,12 +196,12 @@ export function answerWithoutOrder(events: Timeline['events'], sale: string, rea
   const entry = events.find(({ raffleEntry }) => raffleEntry)?.raffleEntry;
   if (entry) return letter([t.noOrder(sale), t.entered(entry)], null, reader);
   const reported = events.flatMap(({ at, about, lastPlace }) => {
-    if (lastPlace) return [t.lastPlace(lastPlace.title, lastPlace.number)];
+    if (lastPlace) return [t.lastPlace(lastPlace.title, lastPlace.rank ?? lastPlace.number)];
     if (about?.kind === 'line') return [t.line(about.number ?? 0)];
     if (about?.kind === 'sold-out' && at) return [t.soldOut(about.title ?? '', time(at))];
     return about?.kind === 'never-sold-out' ? [t.neverSoldOut(about.title ?? '')] : [];
   });
   const own = events.find(({ about }) => about?.kind === 'line')?.about?.number ?? Infinity;
-  const wasPassed = events.some(({ lastPlace }) => lastPlace && lastPlace.number > own);
+  const wasPassed = events.some(({ lastPlace }) => lastPlace && (lastPlace.rank ?? lastPlace.number) > own);
   return letter([t.noOrder(sale), ...reported, ...(wasPassed ? [t.higherNumber] : [])], null, reader);
 }

@@ -193,7 +193,7 @@ function SaleChoice({
               <li key={index}>
                 {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
                 {raffleEntry && t.entered(raffleEntry)}
-                {lastPlace && t.lastPlace(lastPlace.title, lastPlace.number)}
+                {lastPlace && t.lastPlace(lastPlace.title, lastPlace.rank ?? lastPlace.number)}
               </li>
             ))}
           </ul>

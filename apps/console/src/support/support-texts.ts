@@ -25,12 +25,12 @@ export const useSupportTexts = textsOf({
     open: 'Open the order',
     refund: 'Refund',
     explained: {
-      line: (number: number) => `Had number ${number} in the waiting line.`,
+      line: (number: number) => `Had position ${number} in the queue.`,
       'no-order': 'Got no order in this sale. Refused attempts leave no record.',
       'sold-out': (item: string) => `${item} was sold out for the first time.`,
       'never-sold-out': (item: string) => `${item} was never sold out.`,
     },
-    lastPlace: (item: string, number: number) => `The highest number that reserved ${item} was ${number}.`,
+    lastPlace: (item: string, number: number) => `The last position that got ${item} was ${number}.`,
     entered: ({ title, number, isOut }: RaffleEntry) =>
       `Entered the raffle for ${title}${number === null ? '' : `, and drew number ${number}`}.${isOut ? ' The entry can no longer win.' : ''}`,
     copyKey: 'Copy the newest answer',

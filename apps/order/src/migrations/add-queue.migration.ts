@@ -86,13 +86,17 @@ const tables = `
     PRIMARY KEY (sale_id, rank)
   );
 
-  -- What the dispatcher decided, for the verifier.
+  -- What the dispatcher decided, for the verifier. The first round is empty, and marks when the queue was enforced.
   CREATE TABLE queue_round (
     sale_id text COLLATE "C" NOT NULL,
     clock bigint NOT NULL DEFAULT nextval('queue_clock'),
     at_ms bigint NOT NULL,
     -- {itemId: units} before the grants, for the items that anyone wanted.
     free jsonb NOT NULL,
+    -- {itemId: units} that the ledger had free, but the real inventory lacked.
+    lacking jsonb NOT NULL DEFAULT '{}',
+    -- The length of the ledger. A round locks all lanes, so it has seen exactly this much of the hash chain.
+    ledger_entries bigint NOT NULL,
     -- [{rank, pseudonym, rid, items, isEntry}], in the order in which they were made.
     grants jsonb NOT NULL,
     -- From this rank on, units were set aside for entry-token clients, so a worse rank could get units that nobody ahead needed.

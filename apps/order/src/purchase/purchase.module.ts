@@ -62,6 +62,7 @@ import { SetReference } from './view/set-reference.js';
 export type PurchaseConfig = DrawConfig;
 
 const exported = [
+  QueueSales,
   PurchaseService,
   CodeOwnerStore,
   CodeReader,
@@ -109,7 +110,6 @@ const exported = [
     HoldStock,
     RefundStock,
     QueueStore,
-    QueueSales,
     QueueSettings,
     QueueJob,
     QueueDraw,

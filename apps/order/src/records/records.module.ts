@@ -18,6 +18,7 @@ import { PurgeSale } from './purge/purge-sale.js';
 import { PurgeJob } from './purge/purge.job.js';
 import { PurgeStore } from './purge/purge.store.js';
 import { PurgedRowsStore } from './purge/purged-rows.store.js';
+import { QueueRetentionJob } from './purge/queue-retention.job.js';
 import { ArchiveStore } from './reconcile/archive.store.js';
 import { AuditSale } from './reconcile/audit-sale.js';
 import { DifferenceRepairer } from './reconcile/difference-repairer.js';
@@ -70,6 +71,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     SealStore,
     SealTimer,
     PurgeJob,
+    QueueRetentionJob,
     PurgeStore,
     PurgedRowsStore,
     ArchiveStore,

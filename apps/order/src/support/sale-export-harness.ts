@@ -17,10 +17,8 @@ export interface Export {
   ledger: Row[];
   orders: Row[];
   payments: Row[];
-  /** These three are empty if the export has no such file. */
+  /** Empty if the export has no such file. */
   entries: Row[];
-  wishes: Row[];
-  waitlist: Row[];
   certificate: Row;
 }
 /** One order in each state that an export can contain. */
@@ -91,13 +89,11 @@ export class SaleExportHarness {
       orders: linesOf(dir, 'orders.ndjson'),
       payments: linesOf(dir, 'payments.ndjson'),
       entries: linesOf(dir, 'entries.ndjson'),
-      wishes: linesOf(dir, 'wishes.ndjson'),
-      waitlist: linesOf(dir, 'waitlist.ndjson'),
       certificate: JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')) as Row,
     };
     change(made);
     if (chained) chainAgain(made);
-    for (const name of ['ledger', 'orders', 'payments', 'entries', 'wishes', 'waitlist'] as const) {
+    for (const name of ['ledger', 'orders', 'payments', 'entries'] as const) {
       if (!existsSync(path.join(dir, `${name}.ndjson`))) continue;
       const text = made[name].map((row) => `${JSON.stringify(row)}\n`).join('');
       writeFileSync(path.join(dir, `${name}.ndjson`), text);

@@ -462,26 +462,32 @@ components:
         draw:
           oneOf: [{ $ref: 'entry.yaml#/components/schemas/LineDraw' }, { type: 'null' }]
           description: 'The draw from which `number` follows. Null: it was given after the draw.'
+        rank:
+          {
+            type: integer,
+            description: 'The newest rank in the queue. Unlike `number`, it is unique. Absent in sales of earlier releases.',
+          }
         drawnNumber: { type: integer, description: 'The number from the draw, if the buyer got another one later.' }
     LastPlace:
       type: object
       required: [itemId, title, number]
-      description: The highest number of the waiting line that reserved an item. Orders from the waitlist do not count.
+      description: The highest number of the waiting line that reserved an item.
       properties:
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
         title: { type: string }
         number: { type: integer }
+        rank: { type: integer, description: The highest rank that got the item. Absent in sales of earlier releases. }
     PlaceExplanation:
       type: object
       required: [line, lastPlaces]
       properties:
         line:
           oneOf: [{ $ref: '#/components/schemas/RecordedPlace' }, { type: 'null' }]
-          description: Null if the buyer had no place, or if it is not recorded yet. Numbers that were given after the draw are recorded when the sale has ended.
+          description: Null if the buyer had no place, or if the draw has not happened yet.
         lastPlaces:
           type: array
           items: { $ref: '#/components/schemas/LastPlace' }
-          description: A few seconds old. Items that no number has reserved are missing.
+          description: Items that no number has reserved are missing.
 
   examples:
     ReservationRequest:

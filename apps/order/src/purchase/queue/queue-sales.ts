@@ -35,6 +35,7 @@ export interface QueueSale extends Pick<SaleCopy, Shared>, ChargeTerms {
   personRule: PersonRule;
   /** The sale's activity, if each buyer may buy in only one of its sessions. */
   exclusiveActivityId: string | null;
+  isArchived: boolean;
   copy: SaleCopy | null;
   document: SaleDocument | null;
 }
@@ -48,9 +49,9 @@ export interface Offer {
 type OfferedItem = ItemLimits & { itemId: string; kind: string; price: number };
 
 /** When the queue stops allocating units. */
-export function servedUntilMs({ state, closesAtMs, returns }: QueueSale): number {
+export function servedUntilMs({ state, closesAtMs, returns, isArchived }: QueueSale): number {
   if (state === 'ENDED' || state === 'WITHDRAWN') return 0;
-  return returns === 'list' ? closesAtMs + servedAfterCloseMs : closesAtMs;
+  return returns === 'list' && !isArchived ? closesAtMs + servedAfterCloseMs : closesAtMs;
 }
 
 /** Finds the sales of queues. Buyers can enter days before a sale is armed and copied to this service. */
@@ -84,9 +85,9 @@ export async function readCopiedSale(
   from: Database | Transaction,
   saleId: string,
 ): Promise<(QueueSale & { copy: SaleCopy }) | null> {
-  const [row] = await from.query<SaleCopy & Pick<QueueSale, 'ridSecret' | 'exclusiveActivityId'>>({
+  const [row] = await from.query<SaleCopy & Pick<QueueSale, 'ridSecret' | 'isArchived' | 'exclusiveActivityId'>>({
     name: 'queue-sale',
-    text: `SELECT ${saleColumns}, rid_secret AS "ridSecret",
+    text: `SELECT ${saleColumns}, rid_secret AS "ridSecret", archived_at IS NOT NULL AS "isArchived",
       CASE WHEN one_session_per_buyer THEN activity_id END AS "exclusiveActivityId" FROM sale WHERE sale_id = $1`,
     values: [saleId],
   });
@@ -128,6 +129,7 @@ const saleOfDocument = (document: SaleDocument): QueueSale => ({
   perAccount: document.limits.perAccount,
   perIp: document.limits.perIp,
   exclusiveActivityId: null,
+  isArchived: false,
   copy: null,
   document,
 });

@@ -1,6 +1,7 @@
 import { isRehearsal, rehearsalDrawMs } from '@floodgate/contracts';
 import { Database, RequestClient, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { recordRoundWithoutGrants } from './dispatch/grant-sql.js';
 import { lockQueue, readQueue, saveQueue, type Queue } from './queue-row.js';
 import type { QueueSale } from './queue-sales.js';
 import { QueueSettings } from './queue-settings.js';
@@ -37,7 +38,9 @@ export class QueueStore {
     const request = this.client.request('enforce-queue', { saleId, lanes: copy.lanes }, { timeoutMs: 1_000 });
     const response = await unlessDown(request);
     if (!response?.ok || !response.value.isDrained) return;
-    await this.change(saleId, async (_, queue) => {
+    await this.change(saleId, async (tx, queue) => {
+      // The verifier expects a grant for every reservation after this first round.
+      if (!queue.isEnforced) await recordRoundWithoutGrants(tx, saleId);
       queue.isEnforced = true;
     });
   }

@@ -19,6 +19,7 @@ import { ordersOfPersonSql } from '../../purchase/order/orders-of-person-sql.js'
 import { raffleEntriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/raffle-entries-sql.js';
 import { isDeadLetterOfPerson, personalColumns } from './personal-columns.js';
 import { furtherPseudonyms } from './pseudonyms.js';
+import { hasGrant, lockQueuesOf, queueEntriesOf, vacatePlaces, type QueuePlace } from './queue-entries.js';
 
 export interface PersonOrder {
   saleId: string;
@@ -33,6 +34,7 @@ export interface PersonOrder {
 export interface Buyer {
   accountId: string;
   orders: PersonOrder[];
+  places: QueuePlace[];
   /** What the entries of the audit log can be about: orders, payments, refunds and dead letters. */
   subjects: string[];
   /** The values for the rules in `personal-columns.ts`. */
@@ -70,9 +72,12 @@ export class PersonStore {
       ? [accountId.toLowerCase(), ...(match === 'address' ? [] : [personKey(accountId)])]
       : [];
     const spellings = new Set([accountId, ...plain, ...orders.map((order) => order.accountId)]);
+    // An entry also leads to its place while this service has no copy of the sale.
+    const places = [...(await linePlacesOf(from, [...spellings])), ...(await queueEntriesOf(from, known))];
     return {
       accountId,
       orders,
+      places,
       subjects: [...new Set([...rids, ...paymentIds, ...refundIds, ...letterIds])],
       values: {
         ...known,
@@ -80,7 +85,8 @@ export class PersonStore {
         letterIds,
         keys: orders.map(({ key }) => key),
         mailboxes: entries.map(({ mailbox }) => mailbox),
-        ...(await linePlacesOf(from, [...spellings])),
+        lineSaleIds: places.map(({ saleId }) => saleId),
+        linePseudonyms: places.map(({ pseudonym }) => pseudonym),
       },
     };
   }
@@ -91,6 +97,7 @@ export class PersonStore {
 
   /** What prevents an erasure, or null. If an order has just changed, messages about it may still be on their way. */
   async hindranceOf({ values }: Buyer, from: Transaction | Database = this.database): Promise<Hindrance | null> {
+    if (await hasGrant(from, values)) return 'order-open';
     const [row] = await from.query<{ hindrance: Hindrance | null }>(...bindPerson(hindranceSql, values));
     return row?.hindrance ?? null;
   }
@@ -107,15 +114,19 @@ export class PersonStore {
   erase(before: Buyer, pseudonym: string, further = furtherPseudonyms(before.orders)): Promise<Remainders | Hindrance> {
     return this.database.transaction(async (tx) => {
       // No entry of the person can win from here on.
+      const queues = await lockQueuesOf(tx, before.places);
       const raffles = await lockRafflesOf(tx, await raffleEntriesOfPerson(tx, before.accountId));
       // A refund that holds an order is complete before its reason is erased. A later one finds the order erased.
       await tx.query(...bindPerson(`SELECT FROM orders o WHERE ${isOfBuyer} ORDER BY rid FOR UPDATE`, before.values));
       const buyer = await this.find(before.accountId, 'person', tx);
       // The other services have not erased what is new.
-      const isSame = buyer.subjects.every((subject) => before.subjects.includes(subject));
+      const isSame =
+        buyer.subjects.every((subject) => before.subjects.includes(subject)) &&
+        buyer.places.every(({ saleId }) => before.places.some((place) => place.saleId === saleId));
       const hindrance = (await this.hindranceOf(buyer, tx)) ?? (isSame ? null : 'settling');
       if (hindrance) return hindrance;
       for (const [saleId, entries] of raffles) await takeOut(tx, saleId, entries, 'erased');
+      for (const queue of queues) await vacatePlaces(tx, queue, buyer.places);
       const pseudonyms = buyer.orders.map(({ key }) => further.get(key) ?? pseudonym);
       const left = await personalData.erase(tx, { ...buyer.values, pseudonym, pseudonyms });
       await tx.query(recountSql, [texts(buyer.orders.map(({ saleId }) => saleId))]);
@@ -131,7 +142,7 @@ export class PersonStore {
 }
 
 /** The pseudonyms that these accounts have in the waiting lines. */
-async function linePlacesOf(from: Transaction | Database, accountIds: readonly string[]): Promise<Person> {
+async function linePlacesOf(from: Transaction | Database, accountIds: readonly string[]): Promise<QueuePlace[]> {
   const sales = await from.query<{ saleId: string; ridSecret: string; personRule: PersonRule }>(
     `SELECT s.sale_id AS "saleId", s.rid_secret AS "ridSecret", s.person_rule AS "personRule" FROM sale s,
        LATERAL (SELECT FROM line_place WHERE sale_id = s.sale_id LIMIT 1) AS line`,
@@ -139,7 +150,10 @@ async function linePlacesOf(from: Transaction | Database, accountIds: readonly s
   const places = sales.flatMap((sale) =>
     accountIds.flatMap((accountId) => placePseudonymsOf(sale, accountId)).map((pseudonym) => ({ ...sale, pseudonym })),
   );
-  return { lineSaleIds: places.map(({ saleId }) => saleId), linePseudonyms: places.map(({ pseudonym }) => pseudonym) };
+  return from.query<QueuePlace>(
+    `SELECT sale_id AS "saleId", pseudonym FROM line_place WHERE (sale_id, pseudonym) IN (SELECT * FROM unnest($1::text[], $2::text[]))`,
+    [texts(places.map(({ saleId }) => saleId)), texts(places.map(({ pseudonym }) => pseudonym))],
+  );
 }
 
 const keySql = personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = o.sale_id)', 'o.account_id');

@@ -94,7 +94,10 @@ const queues: Declaration = {
   wish: {
     plain: 'sale_id items item_id rid skip_reason',
     rules: [
-      { rows: `${isPerson('t.account_id')} AND t.rid IS NULL`, deletes: 'account_id person ip_hash pseudonym' },
+      {
+        rows: `t.sale_id = ANY (:lineSaleIds) AND ${isPerson('t.account_id')} AND t.rid IS NULL`,
+        deletes: 'account_id person ip_hash pseudonym',
+      },
       {
         rows: ofOrders,
         set: { account_id: pseudonymOfOrder, person: 'NULL', ip_hash: `''` },
@@ -108,6 +111,7 @@ const queues: Declaration = {
     rules: [{ rows: ofPlaces, pseudonyms: 'pseudonym skip_reason', stays: provesQueue }],
   },
   line_place: { plain: 'sale_id token', rules: [{ rows: ofPlaces, pseudonyms: 'pseudonym', stays: provesQueue }] },
+  // An erasure waits for the person's grants, so it only finds one that was made meanwhile.
   queue_grant: {
     plain: 'sale_id rid items',
     rules: [
@@ -119,7 +123,7 @@ const queues: Declaration = {
     ],
   },
   queue_round: {
-    plain: 'sale_id free revoked',
+    plain: 'sale_id free lacking revoked',
     rules: [
       {
         rows: `t.sale_id = ANY (:lineSaleIds) AND EXISTS (

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { PersonRule, SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order-harness.js';
 import { payOrder, SaleExportHarness } from '../../support/sale-export-harness.js';
@@ -67,9 +66,10 @@ describe('the orders of several spellings', () => {
     });
 
     const { saleId, items } = sale;
-    const waitlistEntry = { accountId: plain, ipHash: '', items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
-    await at.service.get(WaitlistStore).add(at.database, saleId, waitlistEntry);
-    await at.database.query('UPDATE wish SET rid = $2 WHERE sale_id = $1', [saleId, rids.plain]);
+    await at.database.query(
+      `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id, rid) SELECT sale_id, account_id, '', items, $2, rid FROM orders WHERE rid = $1`,
+      [rids.plain, items[0]!.itemId],
+    );
     expect(accepted(await client.request('get-wish', { saleId, accountId: plain })).wish.reservationId).toBe(
       rids.plain,
     );

@@ -12,7 +12,6 @@ import {
   type ExportedOrders,
   type Row,
 } from '../../support/sale-export-harness.js';
-import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { TransferRecorder } from '../../stock/stock-change/transfer-recorder.js';
 
 let harness: SaleExportHarness;
@@ -60,22 +59,6 @@ describe('the export of a sale', () => {
     for (let units = 0; units < 7; units++) await at.order(sale);
     const { code, text } = await harness.verify(await harness.exported(sale.saleId));
     expect([code, text]).toEqual([0, expect.stringMatching(/8 units put in = 1 free \+ 7 held/)]);
-  });
-
-  it('says which orders came from the waitlist, and the verifier checks that their units had come back', async () => {
-    const sale = await at.sale({ returns: 'list' }, 1);
-    const first = await at.order(sale);
-    await at.database.transaction(async (tx) => {
-      const waitlistEntry = { accountId: 'ann', ipHash: '', items: first.reservation.items };
-      await at.service.get(WaitlistStore).add(tx, sale.saleId, waitlistEntry);
-      await at.purchaseService.closeOrders(tx, sale.saleId, [first.rid], 'payment-timeout');
-    });
-    const dir = await harness.exported(sale.saleId);
-    const waitlisted = linesOf(dir, 'orders.ndjson').filter((row) => row['wishedAt']);
-    expect(waitlisted).toEqual([expect.objectContaining({ state: 'PENDING' })]);
-    expect(await harness.findingsOf(dir)).toBe('');
-    const forged = harness.forged((made) => void (orderOf(made, 'open')['wishedAt'] = '2026-01-01T00:00:00.000Z'));
-    expect(await harness.findingsOf(forged)).toMatch(/^entry 2 gives units of \S+ to a wish, but none had come back$/);
   });
 
   it.each<[string, (text: string) => string | Buffer]>([

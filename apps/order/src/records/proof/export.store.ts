@@ -7,6 +7,7 @@ import { withRound } from '../../purchase/raffle/raffle-row.js';
 import { productLimitsSql } from '../../stock/sale/product-limits-sql.js';
 import { saleColumns, type VersionedSale } from '../../stock/sale/sale.store.js';
 import { passesSql } from '../../stock/stock-change/passes-sql.js';
+import { queueSources } from './queue-export-sql.js';
 
 /** The counters of one item, summed over all lanes. `price` in minor units. */
 export interface ItemUnits {
@@ -27,6 +28,7 @@ export interface SalePolicy extends VersionedSale {
   ridSecret: string;
   /** Null: no product has a limit over its variants. */
   productLimits: ProductLimit[] | null;
+  hasQueue: boolean;
 }
 
 /** How far a raffle has come. What has not happened yet is null. */
@@ -50,9 +52,13 @@ export interface RaffleRecord {
 /** Only a surplus explains that a payment has returned its whole price, and still has money. */
 const needsSurplusSql = `p.state = 'CAPTURED' AND m.taken > p.amount AND m.returned >= p.amount`;
 
+/** The wishes of earlier releases, unless a queue has adopted them. */
+const isOfWaitlistSql = 'in_sequence AND rank IS NULL';
+const hasQueueSql = 'EXISTS (SELECT FROM queue WHERE sale_id = $1)';
+
 /** Whether the waitlist of the sale `$1` has another order than that of arrival. Earlier verifiers know only that one. */
 const followsLineSql = `EXISTS (SELECT FROM (SELECT line_number < lag(line_number) OVER (ORDER BY number) AS passes
-  FROM wish WHERE sale_id = $1 AND in_sequence) AS entry WHERE passes)`;
+  FROM wish WHERE sale_id = $1 AND ${isOfWaitlistSql}) AS entry WHERE passes)`;
 
 /** The rows of each file, in the file's order. `$1` is the sale. */
 const sources = {
@@ -62,12 +68,12 @@ const sources = {
   orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency,
       number::float8 AS number, version,
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", priced_at AS "pricedAt", missing,
-        CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
-      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
+        CASE WHEN w.got_returns THEN w.made_at END AS "wishedAt",
+      CASE WHEN NOT w.got_returns THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
       CASE WHEN (SELECT entries_close_at_ms IS NOT NULL FROM sale WHERE sale_id = $1) THEN o.cause END AS "endCause",
       (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL
         AND (e.mailbox IS NULL OR (SELECT terms IS NOT NULL FROM raffle WHERE sale_id = $1))) ->> o.rid AS entrant
-    FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish
+    FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, NOT got_kept_units AND rank IS NULL AS got_returns FROM wish
       WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state,
@@ -78,7 +84,9 @@ const sources = {
       CASE WHEN p.opened_for IS NOT NULL AND m.taken < p.amount OR ${needsSurplusSql} THEN m.taken END AS "taken",
       (SELECT sum(r.shipping)::float8 FROM refund r WHERE r.payment_id = p.payment_id) AS "shippingRefunded"
     FROM payment p JOIN ${moneySql} WHERE p.sale_id = $1 ORDER BY p.payment_id`,
-  line: `SELECT pseudonym AS account, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 ORDER BY pseudonym`,
+  // A queue stores its places long before the draw gives them a number.
+  line: `SELECT pseudonym AS account, in_draw AS "inDraw", number, rank FROM line_place WHERE sale_id = $1
+    AND (number IS NOT NULL OR NOT ${hasQueueSql} OR EXISTS (SELECT FROM sale_draw WHERE sale_id = $1)) ORDER BY pseudonym`,
   // Without the id of the cause, because a receipt's number is a shop's own text.
   moves: `SELECT v.rid AS "orderId", v.number, v.item_id AS "itemId", v.quantity, v.kind, v.cause, v.undoes, v.at,
       CASE WHEN v.cause = 'refund' THEN (SELECT ${takenSql} FROM payment p WHERE p.sale_id = v.sale_id AND p.rid = v.rid
@@ -89,17 +97,20 @@ const sources = {
     FROM raffle_entry WHERE sale_id = $1 ORDER BY pseudonym`,
   // The numbers of waitlist entries count through all sales, so the export has their places.
   wishes: `SELECT row_number() OVER (ORDER BY w.number)::int AS number, items, made_at AS "madeAt", rid AS "orderId"
-    FROM wish w WHERE sale_id = $1 AND in_sequence AND NOT ${followsLineSql} ORDER BY w.number`,
+    FROM wish w WHERE sale_id = $1 AND ${isOfWaitlistSql} AND NOT ${followsLineSql} ORDER BY w.number`,
   // `arrived` counts the entries that had arrived when this one got units. An earlier release saw at least those up to its own.
   waitlist: `SELECT row_number() OVER (ORDER BY w.number)::int AS number, line_number AS "lineNumber", items, made_at AS "madeAt",
       rid AS "orderId", CASE WHEN rid IS NOT NULL THEN width_bucket(coalesce(newest_when_served, w.number),
-        ARRAY(SELECT number FROM wish WHERE sale_id = $1 AND in_sequence ORDER BY number)) END AS arrived
-    FROM wish w WHERE sale_id = $1 AND in_sequence AND ${followsLineSql} ORDER BY w.number`,
+        ARRAY(SELECT number FROM wish WHERE sale_id = $1 AND ${isOfWaitlistSql} ORDER BY number)) END AS arrived
+    FROM wish w WHERE sale_id = $1 AND ${isOfWaitlistSql} AND ${followsLineSql} ORDER BY w.number`,
+  ...queueSources,
 } as const;
 export type ExportSource = keyof typeof sources;
 /** The columns of one row. */
 export type ExportRow = Record<string, unknown> & { accountId?: string };
 const rowsAtOnce = 2_000;
+/** The first batch has to wait until Postgres has sorted all rows, and a queue can have millions. */
+const batchTimeoutMs = 60_000;
 const keptHours = 24;
 
 /** The records of a sale for an export, and the stored exports. */
@@ -110,7 +121,8 @@ export class ExportStore {
   /** Null: no such sale. */
   async policy(tx: Transaction, saleId: string): Promise<SalePolicy | null> {
     const [policy] = await tx.query<SalePolicy>(
-      `SELECT ${saleColumns}, versions, rid_secret AS "ridSecret", ${productLimitsSql('$1')} AS "productLimits"
+      `SELECT ${saleColumns}, versions, rid_secret AS "ridSecret", ${productLimitsSql('$1')} AS "productLimits",
+         ${hasQueueSql} AS "hasQueue"
        FROM sale WHERE sale_id = $1`,
       [saleId],
     );
@@ -168,7 +180,7 @@ export class ExportStore {
   async *rows(tx: Transaction, saleId: string, source: ExportSource): AsyncGenerator<ExportRow[]> {
     await tx.query(`DECLARE export_${source} NO SCROLL CURSOR FOR ${sources[source]}`, [saleId]);
     for (;;) {
-      const rows = await tx.query<ExportRow>(`FETCH ${rowsAtOnce} FROM export_${source}`);
+      const rows = await tx.queryLong<ExportRow>(`FETCH ${rowsAtOnce} FROM export_${source}`, [], batchTimeoutMs);
       if (rows.length > 0) yield rows;
       if (rows.length < rowsAtOnce) break;
     }

@@ -4,6 +4,7 @@ import {
   drawnNumber,
   drawSeed,
   personKey,
+  personKeyInSale,
   pseudonymOf,
   seedHash,
   publishedRound,
@@ -15,6 +16,7 @@ import { Database, isoTime, type Transaction, type TransactionOptions } from '@f
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
 import type { SaleVersion } from '../../stock/sale/sale-versions.js';
+import { isErased } from '../person/pseudonyms.js';
 import { Standby, type CaughtUp } from '../standby/standby.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
 import { genesisHash } from './ledger-entry-hash.js';
@@ -54,11 +56,14 @@ const files = {
   entries: 'entries.ndjson',
   wishes: 'wishes.ndjson',
   waitlist: 'waitlist.ndjson',
+  queue: 'queue.ndjson',
+  rounds: 'rounds.ndjson',
+  grants: 'grants.ndjson',
 } as const satisfies Record<ExportSource, string>;
 /** An export has at most one of them. */
 export const waitlistFiles: readonly string[] = [files.wishes, files.waitlist];
-/** An export has these files only if they have lines. Verifiers that do not know them skip them. */
-const optional: readonly ExportSource[] = ['line', 'moves', 'passes', 'entries', 'wishes', 'waitlist'];
+/** An export has the other files only if they have lines. Verifiers that do not know them skip them. */
+const required: readonly ExportSource[] = ['ledger', 'orders', 'payments'];
 /** Lines per page: about 100 kB, a size that the broker handles well. */
 const linesAtOnce = 500;
 
@@ -154,7 +159,7 @@ export class SaleExporter {
       const shownRow = (row: ExportRow) => (source === 'line' ? numbered(row, toKey) : shown(row, policy));
       const rows = followedBy(this.store.rows(tx, saleId, source), source === 'ledger' ? latest : []);
       const digest = await digestOf(rows, shownRow, (text) => keep(file, text));
-      if (digest.lines === 0 && optional.includes(source)) continue;
+      if (digest.lines === 0 && !required.includes(source)) continue;
       if (digest.lines === 0) await keep(file, '');
       digests[file] = digest;
     }
@@ -224,9 +229,9 @@ async function digestOf(
 }
 
 /** The place of an account in the waiting line: its number in the draw, and the one that it got by arrival, if any. */
-function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: string }) | null): object {
+function numbered({ account, inDraw, number, rank }: ExportRow, draw: (Draw & { key: string }) | null): object {
   const drawn = inDraw && draw ? drawnNumber(draw.key, String(account), draw.joined) : null;
-  return { account, drawn, arrived: number };
+  return { account, drawn, arrived: number, ...(rank === null ? {} : { rank }) };
 }
 
 /** The seed stays secret until the draw: with it, an entrant could compute the numbers of a draw without the beacon. */
@@ -268,7 +273,7 @@ function shown(
     shippingRefunded,
     ...row
   }: ExportRow,
-  { ridSecret, personRule }: SalePolicy,
+  { ridSecret, personRule, hasQueue }: SalePolicy,
 ): Record<string, unknown> {
   // Exports of earlier releases do not have these members, and a purge compares exports byte by byte.
   if (accountId === undefined)
@@ -280,6 +285,7 @@ function shown(
     };
   // The verifier sees only pseudonyms, so it cannot tell which accounts are one person.
   const person = personRule === 'mailbox' ? personKey(accountId) : accountId;
+  const key = personKeyInSale({ personRule }, accountId);
   return {
     ...row,
     ...(missing ? { missing } : {}),
@@ -290,6 +296,9 @@ function shown(
     ...(endCause ? { cause: endCause } : {}),
     account: entrant ?? pseudonymOf(ridSecret, accountId),
     ...(!entrant && person !== accountId && { person: pseudonymOf(ridSecret, person) }),
+    // The verifier matches orders with the places of a queue. An erasure has cut that link.
+    ...(hasQueue && key !== person && { place: pseudonymOf(ridSecret, key) }),
+    ...(hasQueue && isErased(accountId) && { place: null }),
   };
 }
 

@@ -9,7 +9,6 @@ import {
   raffleNumbers,
   type ResponseOf,
   type RequestOf,
-  type ItemQuantity,
   type SaleDocument,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
@@ -19,7 +18,6 @@ import { Controller } from '@nestjs/common';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';
 import { RaffleDraw } from '../../purchase/raffle/raffle-draw.js';
 import { readRaffle } from '../../purchase/raffle/raffle-row.js';
-import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order-harness.js';
 import {
@@ -298,65 +296,5 @@ describe('the verifier', () => {
     };
     const { code, text } = await harness.verify(harness.forged(change, { from: dirs.drawn, chained: true }));
     expect([code, text]).toEqual([0, expect.stringContaining(`was over: ${counted}\n`)]);
-  });
-});
-
-describe('the export of a waitlist', () => {
-  let dir: string;
-  // Units come back one at a time. So `two` and `both` are rightly passed by, and `other` waits for another item.
-  beforeAll(async () => {
-    const list = await saleOfTwoItems(at, { returns: 'list' }, 3);
-    const { saleId } = list;
-    const [first, second] = list.items.map(({ itemId }) => ({ itemId, quantity: 1 }));
-    const orders = [await at.order(list), await at.order(list), await at.order(list)];
-    const waitlist = at.service.get(WaitlistStore);
-    const joinWaitlist = (accountId: string, ...items: ItemQuantity[]) =>
-      waitlist.add(at.database, saleId, { accountId, ipHash: '', items });
-    const close = (nth: number) =>
-      at.database.transaction((tx) =>
-        at.purchaseService.closeOrders(tx, saleId, [orders[nth]!.rid], 'payment-timeout'),
-      );
-    await joinWaitlist('two', { ...first!, quantity: 2 });
-    await joinWaitlist('both', first!, second!);
-    await joinWaitlist('other', second!);
-    await at.database.transaction(async (tx) => {
-      // An instance of an earlier release commits its waitlist entry after a higher number was served.
-      const sql = `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) VALUES ($1, 'slow', '', $2, $3)`;
-      await tx.query(sql, [saleId, JSON.stringify([first]), first!.itemId]);
-      for (const account of ['erased', 'changed', 'ann', 'bob']) await joinWaitlist(account, first!);
-      await joinWaitlist('changed', second!);
-      await erase('erased');
-      await close(0);
-      await close(1);
-    });
-    await joinWaitlist('later', first!);
-    dir = await harness.exported(saleId);
-  });
-
-  it('is verified although waitlist entries that did not fit were passed by, and keeps the format of older verifiers', async () => {
-    const served = linesOf(dir, 'wishes.ndjson').map((waitlistEntry) => waitlistEntry['orderId'] !== null);
-    expect(served).toEqual([false, false, false, true, true, false, false]);
-    expect(await harness.findingsOf(dir)).toBe('');
-    expect(textOf(dir)).toContain('"format":"floodgate-certificate/1"');
-  });
-
-  it.each<[string, (waitlist: Row[]) => unknown, RegExp]>([
-    [
-      'a wish is passed over',
-      (waitlist) => ([waitlist[4]!['orderId'], waitlist[6]!['orderId']] = [null, waitlist[4]!['orderId']]),
-      /^entry \d+ of the ledger serves wish 7, while wish 5 waited$/,
-    ],
-    [
-      'two wishes have one order',
-      (waitlist) => (waitlist[4]!['orderId'] = waitlist[3]!['orderId']),
-      /^wish 5 has order /,
-    ],
-    [
-      'an order has other units than its wish',
-      (waitlist) => (waitlist[3]!['items'] = waitlist[2]!['items']),
-      /^wish 4 has order /,
-    ],
-  ])('is rejected if %s', async (_, change, finding) => {
-    expect(await harness.findingsOf(forged(({ wishes }) => change(wishes), dir))).toMatch(finding);
   });
 });

@@ -29,9 +29,11 @@ describe('a purged sale', () => {
   it('has no records left, and its export is still accepted by the verifier', async () => {
     const sale = await harness.ended();
     const before = await harness.tablesWith(sale.saleId);
-    // A new table needs a row in the harness, and a step in PurgedRowsStore.
+    // A new table needs a row in the harness, and a step in PurgedRowsStore. Grants are gone before a sale is archived.
     expect(before).toEqual(
-      expect.arrayContaining((await harness.tablesBySale()).filter((name) => name !== 'sale_purge')),
+      expect.arrayContaining(
+        (await harness.tablesBySale()).filter((name) => !['sale_purge', 'queue_grant'].includes(name)),
+      ),
     );
     await harness.purge(sale);
     // The Stripe session of an unpaid payment stays, because the payment may still be captured. The row in `inventory`

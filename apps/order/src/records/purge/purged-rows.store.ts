@@ -1,5 +1,6 @@
 import { crashPoint, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { lockQueue } from '../../purchase/queue/queue-row.js';
 
 /** Rows per statement. With 50,000 orders the slowest took 0.3 s on a busy machine, and it holds no lock that others wait for. */
 const rowsMax = 2_000;
@@ -60,6 +61,21 @@ const withOrders: readonly string[] = [
   orders,
 ];
 
+/** Deleting entries writes their history and demand, so those tables follow `wish`. */
+const ofQueue: readonly string[] = [
+  'queue_grant',
+  'wish',
+  'wish_history',
+  'queue_need',
+  'queue_demand',
+  'queue_attempt',
+  'queue_round',
+  'last_place',
+  'line_place',
+  'sale_draw',
+  'queue',
+].map((table) => ofSale(table));
+
 /**
  * These rows are deleted last, in this sequence: rows before the rows that they refer to, and counters before the
  * chain, because a job would otherwise continue the chain.
@@ -87,17 +103,14 @@ const afterOrders: readonly string[] = [
     'offer_title',
     'offer_item',
     'offer_price',
-    'wish',
     'raffle',
     'raffle_item',
     'raffle_block',
     'raffle_entry',
     'stock_change',
-    'last_place',
-    'line_place',
-    'sale_draw',
     'sale_export',
   ].map((table) => ofSale(table)),
+  ...ofQueue,
   ofSale('dead_letter', ` AND t.state <> 'waiting'`),
   ...['ledger_sealed', 'lane', 'sale_item', 'sale_archive', 'sale'].map((table) => ofSale(table)),
 ];
@@ -109,16 +122,31 @@ export class PurgedRowsStore {
 
   /** False: some rows cannot be deleted yet, or the service stops. */
   async delete(saleId: string, stopping: AbortSignal): Promise<boolean> {
-    const isGone = async (statements: readonly string[]): Promise<boolean> => {
-      for (const statement of statements)
-        if (!(await this.repeat(stopping, () => this.database.query(statement, [saleId])))) return false;
-      return true;
-    };
-    if (!(await isGone(withOrders)) || (await this.hasOrders(saleId))) return false;
+    if (!(await this.runAll(withOrders, saleId, stopping)) || (await this.hasOrders(saleId))) return false;
     await this.takeOutOfCounts(saleId);
     for (const table of ['ledger_chain', 'ledger_batch', 'ledger_row'])
       if (!(await this.repeat(stopping, () => this.deleteLedger(table, saleId)))) return false;
-    return isGone(afterOrders);
+    return this.runAll(afterOrders, saleId, stopping);
+  }
+
+  deleteQueue(saleId: string, stopping: AbortSignal): Promise<boolean> {
+    return this.runAll(ofQueue, saleId, stopping);
+  }
+
+  /** Deletes the entries that got nothing. Their requests stay in `wish_history`, under a pseudonym. */
+  deleteWaitingEntries(saleId: string, stopping: AbortSignal): Promise<boolean> {
+    return this.repeat(stopping, () =>
+      this.database.transaction(async (tx) => {
+        await lockQueue(tx, saleId);
+        return tx.query(ofSale('wish', ' AND t.rid IS NULL'), [saleId]);
+      }),
+    );
+  }
+
+  private async runAll(statements: readonly string[], saleId: string, stopping: AbortSignal): Promise<boolean> {
+    for (const statement of statements)
+      if (!(await this.repeat(stopping, () => this.database.query(statement, [saleId])))) return false;
+    return true;
   }
 
   /** Repeats a statement until it has deleted all of its rows. False: the service stops. */

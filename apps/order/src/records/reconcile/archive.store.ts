@@ -2,6 +2,7 @@ import { isRehearsalSql } from '@floodgate/contracts';
 import { Database, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
+import { pendingGrantsSql } from './pending-grants-sql.js';
 
 /** What the last comparison read from Redis before the sale left it. It found no difference: otherwise the sale stays. */
 export interface LastReading {
@@ -74,7 +75,7 @@ export class ArchiveStore {
   }
 
   /**
-   * Records that the sale leaves Redis, and announces it. Returns false and writes nothing if an order holds units, or
+   * Records that the sale leaves Redis, and announces it. Returns false and writes nothing if an order or a grant holds units, or
    * if another instance has archived the sale. Orders of a rehearsal may hold units.
    */
   async add({ saleId, lanes }: EndedSale, last: LastReading): Promise<boolean> {
@@ -84,14 +85,14 @@ export class ArchiveStore {
       const archived = await tx.query(
         `WITH archived AS (
            UPDATE sale SET archived_at = clock_timestamp() WHERE sale_id = $1 AND archived_at IS NULL
-             AND (state <> 'WITHDRAWN' OR withdrawal_done)
+             AND (state <> 'WITHDRAWN' OR withdrawal_done) AND ${pendingGrantsSql} = 0
              AND (${rehearsal} OR NOT EXISTS (SELECT FROM lane_item WHERE sale_id = $1 AND held > 0)) RETURNING sale_id)
          INSERT INTO sale_archive (sale_id, redis) SELECT sale_id, $2 FROM archived RETURNING sale_id`,
         [saleId, JSON.stringify(last)],
       );
       if (archived.length > 0) {
-        // No later order can get units, so these accounts are no longer needed.
-        await tx.query('DELETE FROM wish WHERE sale_id = $1 AND rid IS NULL', [saleId]);
+        // No later order can get units, so these accounts are no longer needed. QueueRetentionJob deletes those of a queue.
+        await tx.query('DELETE FROM wish WHERE sale_id = $1 AND rid IS NULL AND pseudonym IS NULL', [saleId]);
         await this.outbox.add(tx, 'sale.archived', [{ saleId }]);
       }
       return archived.length > 0;

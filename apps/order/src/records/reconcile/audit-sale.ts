@@ -86,6 +86,7 @@ export class AuditSale {
 
   /** Is data of the sale in transit, or is that unknown? Needs only a few requests, whatever the size of the sale. */
   async isSettling(saleId: string): Promise<boolean> {
+    if (await this.postgres.hasPendingGrants(saleId)) return true;
     const numbers = await this.postgres.lanes(saleId);
     const read = await this.counters(saleId, numbers);
     if (read.some((lane) => lane === 'unreachable' || lane.relayLength > 0)) return true;

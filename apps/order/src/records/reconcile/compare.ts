@@ -179,11 +179,12 @@ function compareRedis(
 }
 
 function settlingOf(records: Records, lateWebhooks: number): { settling: number; open: string[] } {
-  const { outbox, closing, refunding, refunds, reacquiring, codes, stuck } = records.postgres.settling;
+  const { grants, outbox, closing, refunding, refunds, reacquiring, codes, stuck } = records.postgres.settling;
   const relay =
     records.relay +
     (Array.isArray(records.redis) ? records.redis.reduce((sum, lane) => sum + lane.record.relayLength, 0) : 0);
   const counts: [number, string][] = [
+    [grants, 'winners in the queue waiting for their orders'],
     [relay, 'reservations in the relay'],
     [records.messages === 'unreachable' ? 0 : records.messages, 'messages under way'],
     [outbox, 'messages in the outbox'],

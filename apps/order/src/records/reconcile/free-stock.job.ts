@@ -4,6 +4,7 @@ import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { AuditSale } from './audit-sale.js';
+import { pendingGrantsSql } from './pending-grants-sql.js';
 
 const everyMs = 1_000;
 /** Sales per run. Each costs a few requests to seckill and the broker. */
@@ -52,7 +53,7 @@ export class FreeStockJob {
       // After all lanes were locked, every later order of this sale sees `stock_freed`, and checks the real stock.
       await lockAllLanes(tx, { saleId, lanes });
       const freed = await tx.query(
-        `UPDATE sale SET stock_freed = true WHERE sale_id = $1 AND NOT stock_freed AND ${isOver} RETURNING 1`,
+        `UPDATE sale SET stock_freed = true WHERE sale_id = $1 AND NOT stock_freed AND ${isOver} AND ${pendingGrantsSql} = 0 RETURNING 1`,
         [saleId],
       );
       if (freed.length > 0) await this.inventory.balance(tx, merchantId, await this.skusOf(saleId));

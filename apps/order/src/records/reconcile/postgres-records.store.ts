@@ -12,6 +12,7 @@ import { isBurnedSql, isSettled, soldStatesSql, type OrderState } from '../../pu
 import { keptUnitsSql, refundedUnitsSql } from '../../purchase/order/refunded-units.js';
 import { chargeErrors } from './charge-errors.js';
 import { excessSql } from './excess-sql.js';
+import { pendingGrantsSql } from './pending-grants-sql.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */
 export interface ItemRecord {
@@ -80,6 +81,7 @@ export interface PostgresRecords {
   /** What staff have returned without the provider, by payment. */
   byStaff: Map<string, number>;
   settling: {
+    grants: number;
     outbox: number;
     closing: number;
     refunding: number;
@@ -112,6 +114,10 @@ export class PostgresRecordsStore {
       saleId,
     ]);
     return rows.map((row) => row.lane);
+  }
+
+  async hasPendingGrants(saleId: string): Promise<boolean> {
+    return (await this.database.query(`SELECT WHERE ${pendingGrantsSql} > 0`, [saleId])).length > 0;
   }
 
   free(saleId: string, from: Database | Transaction = this.database): Promise<FreeUnits[]> {
@@ -270,7 +276,7 @@ export class PostgresRecordsStore {
 
   private async settling(tx: Transaction, saleId: string): Promise<PostgresRecords['settling']> {
     const [row] = await tx.query<PostgresRecords['settling']>(
-      `SELECT (SELECT count(*) FROM outbox WHERE strpos(body, '"saleId":"' || $1 || '"') > 0) AS outbox,
+      `SELECT (SELECT count(*) FROM outbox WHERE strpos(body, '"saleId":"' || $1 || '"') > 0) AS outbox, ${pendingGrantsSql} AS grants,
          count(*) FILTER (WHERE state = 'CLOSING') AS closing, count(*) FILTER (WHERE state = 'REFUNDING') AS refunding,
          (SELECT count(*) FROM refund WHERE sale_id = $1 AND state = 'WAITING') AS refunds,
          (SELECT count(*) FROM reacquisition WHERE sale_id = $1 AND state = 'WAITING') AS reacquiring,

@@ -12,7 +12,7 @@ import {
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
-/** The waiting lines of past and present sales, as seckill has recorded them. */
+/** The places and draws of past and present sales. Only the seckill service of an earlier release records them through here. */
 @Injectable()
 export class WaitingLineStore {
   /** A repetition changes nothing: an account stays in the draw, and the highest numbers stay. */
@@ -51,29 +51,36 @@ export class WaitingLineStore {
       [saleId],
     );
     if (!sale) return null;
-    const [place] = await database.query<{ pseudonym: string; inDraw: boolean; number: number | null }>(
-      `SELECT pseudonym, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 AND pseudonym = ANY ($2::text[])
+    const [place] = await database.query<{
+      pseudonym: string;
+      inDraw: boolean;
+      number: number | null;
+      rank: number | null;
+    }>(
+      `SELECT pseudonym, in_draw AS "inDraw", number, rank FROM line_place WHERE sale_id = $1 AND pseudonym = ANY ($2::text[])
        ORDER BY array_position($2::text[], pseudonym) LIMIT 1`,
       [saleId, texts(placePseudonymsOf(sale, accountId))],
     );
     if (!place) return null;
-    const { pseudonym, inDraw, number } = place;
+    const { pseudonym, inDraw, number, rank } = place;
+    const known = { pseudonym, ...(rank !== null && { rank }) };
     const draw = inDraw ? await this.drawOf(database, saleId) : null;
-    if (!draw) return number === null ? null : { number, pseudonym, draw: null };
+    if (!draw) return number === null ? null : { number, ...known, draw: null };
     const seed = drawSeed(sale.ridSecret);
     const key = drawKey(seed, draw);
     const drawn = drawnNumber(key, pseudonym, draw.joined);
     return number === null
-      ? { number: drawn, pseudonym, draw: { ...draw, seed, key } }
-      : { number, pseudonym, draw: null, drawnNumber: drawn };
+      ? { number: drawn, ...known, draw: { ...draw, seed, key } }
+      : { number, ...known, draw: null, drawnNumber: drawn };
   }
 
   /** For each item that a buyer with a number has reserved, the highest such number. */
-  lastPlaces(database: Database, saleId: string): Promise<View.LastPlaceView[]> {
-    return database.query<View.LastPlaceView>(
-      `SELECT item_id AS "itemId", i.title, p.number FROM last_place p JOIN sale_item i USING (sale_id, item_id)
+  async lastPlaces(database: Database, saleId: string): Promise<View.LastPlaceView[]> {
+    const rows = await database.query<View.LastPlaceView>(
+      `SELECT item_id AS "itemId", i.title, p.number, p.rank FROM last_place p JOIN sale_item i USING (sale_id, item_id)
        WHERE sale_id = $1 ORDER BY i.item_no`,
       [saleId],
     );
+    return rows.map(({ rank, ...place }) => (rank ? { ...place, rank } : place));
   }
 }

@@ -27,6 +27,7 @@ export interface RoundRecord {
   atMs: number;
   /** Before the grants. */
   free: Record<string, number>;
+  lacking: Record<string, number>;
   grants: readonly NewGrant[];
   deferredFrom: number | null;
 }
@@ -35,11 +36,12 @@ export interface RoundRecord {
 const leaseMs = 3_000;
 
 const grantColumns = 'rid, account_id AS "accountId", ip_hash AS "ipHash", items, max_total AS "maxTotal"';
+const ledgerLength = '(SELECT coalesce(sum(entries), 0) FROM lane_item WHERE sale_id = $1)';
 const orderOfGrant = 'FROM orders o WHERE o.sale_id = g.sale_id AND o.rid = g.rid';
 
 /** Stores the grants of a round, marks their entries as served, and records the round for the verifier. */
 export async function writeGrants(tx: Transaction, saleId: string, round: RoundRecord): Promise<void> {
-  const { atMs, free, grants, deferredFrom } = round;
+  const { atMs, free, lacking, grants, deferredFrom } = round;
   const recorded = grants.map(({ rank, pseudonym, rid, items, wish }) => ({
     rank,
     pseudonym,
@@ -57,7 +59,8 @@ export async function writeGrants(tx: Transaction, saleId: string, round: RoundR
           sent_at_ms)
         SELECT *, $2 FROM n),
       served AS (UPDATE wish w SET rid = n.rid FROM n WHERE w.sale_id = n.sale_id AND w.number = n.wish RETURNING 1),
-      recorded AS (INSERT INTO queue_round (sale_id, at_ms, free, grants, deferred_from) VALUES ($1, $2, $4, $5, $6)),
+      recorded AS (INSERT INTO queue_round (sale_id, at_ms, free, grants, deferred_from, lacking, ledger_entries)
+        VALUES ($1, $2, $4, $5, $6, $8, ${ledgerLength})),
       last AS (
         INSERT INTO last_place AS p (sale_id, item_id, number, rank)
         SELECT $1, * FROM json_to_recordset($7) AS m ("itemId" text, number int, rank int)
@@ -71,10 +74,23 @@ export async function writeGrants(tx: Transaction, saleId: string, round: RoundR
       JSON.stringify(recorded),
       deferredFrom,
       JSON.stringify(lastPlacesOf(grants)),
+      JSON.stringify(lacking),
     ],
   });
   if (written!.served !== recorded.filter(({ isEntry }) => isEntry).length)
     throw new Error(`an entry of sale ${saleId} was deleted without the lock of its queue`);
+}
+
+export async function recordRoundWithoutGrants(
+  tx: Transaction,
+  saleId: string,
+  revoked: readonly string[] = [],
+): Promise<void> {
+  await tx.query(
+    `INSERT INTO queue_round (sale_id, at_ms, free, grants, revoked, ledger_entries)
+     VALUES ($1, ${nowMsSql}, '{}', '[]', $2, ${ledgerLength})`,
+    [saleId, JSON.stringify(revoked)],
+  );
 }
 
 /**
@@ -104,10 +120,7 @@ export async function revokeGrants(tx: Transaction, queue: Queue, rids: readonly
     'DELETE FROM queue_grant WHERE sale_id = $1 AND rid = ANY($2) RETURNING pseudonym, rank, wish, has_left AS "hasLeft"',
     [saleId, texts(rids)],
   );
-  await tx.query(
-    `INSERT INTO queue_round (sale_id, at_ms, free, grants, revoked) VALUES ($1, ${nowMsSql}, '{}', '[]', $2)`,
-    [saleId, JSON.stringify(rids)],
-  );
+  await recordRoundWithoutGrants(tx, saleId, rids);
   const entries = (haveLeft: boolean): string =>
     numbers(revoked.flatMap(({ wish, hasLeft }) => (wish !== null && hasLeft === haveLeft ? wish : [])));
   await tx.query('DELETE FROM wish WHERE sale_id = $1 AND number = ANY($2)', [saleId, entries(true)]);

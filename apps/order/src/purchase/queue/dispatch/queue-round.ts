@@ -141,7 +141,7 @@ export class QueueRound {
 /** Writes what a round has decided. Skip reasons come first, so that the verifier finds them in force at the round. */
 async function record(
   queue: Queue,
-  { work: { tx, nowMs }, wanted, free }: RoundStock,
+  { work: { tx, nowMs }, wanted, free, lacking }: RoundStock,
   { walk, attempts, deferredFrom }: { walk: RankWalk; attempts: readonly RankedAttempt[]; deferredFrom: number | null },
 ): Promise<void> {
   const { saleId } = queue;
@@ -152,7 +152,7 @@ async function record(
   await writeSkipReasons(tx, saleId, newlySkipped);
   if (grants.length > 0) {
     const before = Object.fromEntries(wanted.map((itemId) => [itemId, free.get(itemId)!]));
-    await writeGrants(tx, saleId, { atMs: nowMs, free: before, grants, deferredFrom });
+    await writeGrants(tx, saleId, { atMs: nowMs, free: before, lacking, grants, deferredFrom });
     queue.hasDirectOrders ||= grants.some(({ wish }) => wish === null);
     queue.version++;
   }

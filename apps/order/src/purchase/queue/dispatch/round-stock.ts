@@ -17,6 +17,8 @@ export interface RoundStock {
   pending: Grant[];
   /** The units of every item that are neither ordered nor granted. Negative if an operator has removed granted ones. */
   free: Map<string, number>;
+  /** The units that `free` leaves out because the real inventory lacks them. */
+  lacking: Record<string, number>;
   /** The items with unpaid units. */
   mayReturn: Set<string>;
 }
@@ -44,10 +46,15 @@ export async function lockRoundStock(
   const stock = await lockStock(tx, saleId, new Map([[0, wanted]]));
   const work = { tx, sale: sale.copy, stock, nowMs: sale.copy.readAtMs };
   const existing = await inventory.existing(work, 0, new Map(wanted.map((itemId) => [itemId, free.get(itemId)!])));
-  for (const itemId of wanted) free.set(itemId, existing.get(itemId) ?? 0);
+  const lacking: RoundStock['lacking'] = {};
+  for (const itemId of wanted) {
+    const inStock = existing.get(itemId) ?? 0;
+    if (inStock < free.get(itemId)!) lacking[itemId] = free.get(itemId)! - inStock;
+    free.set(itemId, inStock);
+  }
   for (const { itemId, quantity } of pending.flatMap(({ items }) => items)) {
     free.set(itemId, free.get(itemId)! - quantity);
     mayReturn.add(itemId);
   }
-  return { sale, work, wanted, pending, free, mayReturn };
+  return { sale, work, wanted, pending, free, lacking, mayReturn };
 }

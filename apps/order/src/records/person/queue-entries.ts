@@ -1,0 +1,40 @@
+import { bindPerson, isPerson, type Database, type Person, type Transaction } from '@floodgate/platform';
+import { lockQueue, saveQueue, type Queue } from '../../purchase/queue/queue-row.js';
+import { Places } from '../../purchase/queue/rank/places.js';
+
+export interface QueuePlace {
+  saleId: string;
+  pseudonym: string;
+}
+
+/** The person's entries, whether waiting or served. A wish of an earlier release has an empty pseudonym. */
+export const queueEntriesOf = (from: Database | Transaction, person: Person): Promise<QueuePlace[]> =>
+  from.query<QueuePlace>(
+    ...bindPerson(
+      `SELECT sale_id AS "saleId", coalesce(pseudonym, '') AS pseudonym FROM wish WHERE ${isPerson('account_id')}`,
+      person,
+    ),
+  );
+
+/** Whether a queue has allocated units to the person, and is still waiting for the order. */
+export async function hasGrant(from: Database | Transaction, person: Person): Promise<boolean> {
+  const sql = `SELECT FROM queue_grant WHERE ${isPerson('account_id')} LIMIT 1`;
+  return (await from.query(...bindPerson(sql, person))).length > 0;
+}
+
+/** Stops the dispatchers of these places until the transaction ends. Call it before locking lanes or orders. */
+export async function lockQueuesOf(tx: Transaction, places: readonly QueuePlace[]): Promise<Queue[]> {
+  const queues: (Queue | null)[] = [];
+  for (const saleId of new Set(places.map((place) => place.saleId).sort())) queues.push(await lockQueue(tx, saleId));
+  return queues.filter((queue) => queue !== null);
+}
+
+/** Makes sure that the queue no longer counts these places as waiting, or keeps units for their entry tokens. */
+export async function vacatePlaces(tx: Transaction, queue: Queue, all: readonly QueuePlace[]): Promise<void> {
+  const people = all.filter(({ saleId }) => saleId === queue.saleId).map(({ pseudonym }) => [pseudonym]);
+  const places = await Places.load(tx, queue, people);
+  for (const place of people.flatMap((person) => places.find(person) ?? [])) places.setToken(place, false);
+  await places.save(tx);
+  queue.version++;
+  await saveQueue(tx, queue);
+}
