@@ -29,7 +29,7 @@ export const recipient = {
   country: 'GB',
 };
 
-/** At its first pace, a line calls so many numbers at the opening, and then one in each millisecond. */
+/** In versions without a queue, a line calls so many numbers at the opening, and then one in each millisecond. */
 const calledAtOpeningMax = 400;
 /** After these refusals, a page tries again by itself. */
 const passing = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_NOT_OPEN'];
@@ -37,8 +37,8 @@ const passing = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_NOT_OPEN'];
 const personal = /^\/v1\/(orders|reservations|me)\//;
 
 /**
- * A buyer who is logged in, opens the page of a sale, and asks it to reserve a unit at the turn. The storefront's own
- * client joins, polls and reserves, so this class has no rules about the waiting line.
+ * A buyer who is logged in, opens the page of a sale, and asks for a unit at once. The storefront's own
+ * client joins, polls and reserves, so this class has no rules about the queue.
  */
 export class Visitor {
   /** In the waiting line; null until the page knows it. */
@@ -60,9 +60,8 @@ export class Visitor {
   /** The page stays open after the outcome. It never resolves if the visitor leaves first. */
   async visit(): Promise<Outcome> {
     await this.openPage();
-    await this.until(({ place, phase }) => place !== null || (phase !== 'loading' && phase !== 'upcoming'));
-    void this.request('waiting');
-    return (await this.reserve()) ? this.buy() : 'lost';
+    const hasUnit = await (this.scene.storefront.entersQueue ? this.enterQueue() : this.reserveAtTurn());
+    return hasUnit ? this.buy() : 'lost';
   }
 
   leave(): void {
@@ -101,9 +100,21 @@ export class Visitor {
     return isOpening ? Math.max(0, (this.number ?? 0) - calledAtOpeningMax) : 0;
   }
 
-  /** @returns whether the buyer has a unit */
-  private async reserve(): Promise<boolean> {
+  /** A loser waits for returned units until the sale ends. @returns whether the buyer has a unit */
+  private async enterQueue(): Promise<boolean> {
+    await this.until(({ phase }) => phase !== 'loading');
+    void this.request('waiting');
+    const items = [{ itemId: this.scene.itemId, quantity: 1 }];
+    const result = await this.session!.reserve(items, { waitsForReturns: true, allowPartial: true });
+    if (result.ok) this.orderId = result.value.reservationId;
+    return result.ok;
+  }
+
+  /** What the pages of versions without a queue do. @returns whether the buyer has a unit */
+  private async reserveAtTurn(): Promise<boolean> {
     const { storefront, itemId } = this.scene;
+    await this.until(({ place, phase }) => place !== null || (phase !== 'loading' && phase !== 'upcoming'));
+    void this.request('waiting');
     for (;;) {
       await this.until((view) => ['open', 'sold-out'].includes(view.phase) && storefront.laterIn(view) === null);
       if (this.session!.view.place?.state === 'over' && !storefront.reservesWhenOver) return false;
