@@ -162,7 +162,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
   );
 
   it(
-    'before an opening, the buyer gets a place in the waiting line',
+    'before an opening, the buyer picks a size and joins the queue',
     step(async () => {
       await setSwitch('line.draw-seconds', drawSeconds);
       // The page then shows the place for as long as the test needs, also if the sale opens meanwhile.
@@ -175,24 +175,23 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       };
       await Promise.all(Array.from({ length: othersInLine }, join));
       await page.getByRole('radio', { name: '42' }).check({ force: true });
+      await button(/^Reserve at /).click();
       await page.locator('.place b').waitFor({ timeout: 90_000 });
       await look('3-line');
-      await setSwitch('line.calling', true);
     }),
     180_000,
   );
 
   it(
-    'when the number is called, the buyer orders a size, gives an address, and pays at Stripe',
+    'the entry becomes an order, and the buyer gives an address and pays at Stripe',
     step(async () => {
-      await button(/^Buy /).waitFor({ timeout: 90_000 });
-      await look('3-turn');
+      await setSwitch('line.calling', true);
+      await page.getByLabel('Country or region').waitFor({ timeout: 90_000 });
       const guest = await browser.newPage(phone);
       await guest.goto(page.url());
       for (const text of ['incl. VAT', 'Shipping: €5.95 per order']) await guest.getByText(text).first().waitFor();
       await look('3-open', guest);
       await guest.close();
-      await button(/^Buy /).click();
       await page.getByLabel('Country or region').selectOption('Germany');
       const address = { 'Full name': 'Ann Lund', 'Street and number': 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
       for (const [label, text] of Object.entries(address)) await page.getByLabel(label).fill(text);

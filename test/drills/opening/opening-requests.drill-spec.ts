@@ -11,11 +11,11 @@ import { startPlatform } from '../../support/platform.js';
 import { RecordedOpening, type Recording } from './recorded-opening.js';
 
 /** How often a page polls is a matter of chance, so each poll counts once. */
-const polls = /^GET \/v1\/sales\/\{sale\}\/(stock|line)\b/;
+const polls = /^GET \/v1\/sales\/\{sale\}\/(stock|queue-entry)\b/;
 /** The client sends these only if the platform is slow. */
 const ofSlowMoments = /^GET \/v1\/(time$|reservations\/\{order\} )/;
 /** Whether a browser's copy of a file has aged depends on the speed of the machine. */
-const revalidations = /^GET (?!.*\/(stock|line) ).* if-none-match$/;
+const revalidations = /^GET (?!.*\/stock ).* if-none-match$/;
 /** A page requests these only if the ways to pay scroll into view. The bench's winners always do. */
 const afterScrolling = /^GET (\/assets\/providers\.js|\/v1\/sales\/\{sale\}\/payment-providers)$/;
 const comparedHeaders = ['authorization', 'idempotency-key', 'if-none-match'];

@@ -14,7 +14,7 @@ import { buttonOf, logIn } from '../../support/browser/storefront.js';
 /** The requests of one buyer that have reached the gateway. */
 export interface Recording {
   readonly requests: SentRequest[];
-  /** Whether the buyer has read that the waiting line is over. */
+  /** Whether the buyer has read that the sale has sold out. */
   isOver: boolean;
 }
 
@@ -22,12 +22,10 @@ export type Recordings = Record<'winner' | 'loser', Record<'chromium' | 'visitor
 
 const opensInMs = 24_000;
 const drawSeconds = 12;
-/** So many buyers stand between winners and losers that the slow line never calls the losers. */
-const othersInLine = 300;
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-const isLineOver = (path: string, text: string): boolean => path.endsWith('/line') && text.includes('"state":"over"');
+const isSoldOut = (path: string, text: string): boolean => path.endsWith('/stock') && text.includes('"remaining":0');
 
-/** One sale of two units, with a winner and a loser in Chromium, and the same two as virtual visitors. */
+/** One sale with a winner and a loser in Chromium, and the same two as virtual visitors. */
 export class RecordedOpening {
   readonly recordings: Recordings = {
     winner: { chromium: { requests: [], isOver: false }, visitor: { requests: [], isOver: false } },
@@ -51,8 +49,7 @@ export class RecordedOpening {
   async play(): Promise<void> {
     const { api, run, storefront, recordings } = this;
     this.edge = await InstalledEdge.start({ gatewayUrl: run.gatewayUrl });
-    expectStatus(200, await api.admin('operator', 'PUT', '/switches/line.reservations-per-second', { value: 2 }));
-    const { sale, stage } = await makeOpeningSale(run, { units: 2, opensAtMs: Date.now() + opensInMs, drawSeconds });
+    const { sale, stage } = await makeOpeningSale(run, { units: 3, opensAtMs: Date.now() + opensInMs, drawSeconds });
     await stage.close();
     this.scene = {
       storefront,
@@ -63,13 +60,14 @@ export class RecordedOpening {
       typeAddress: () => Promise.resolve(),
       payAt: (redirectUrl) => this.payAt(redirectUrl),
     };
+    // A third winner starts the queue, because a page makes one request less if the sale has none yet.
+    const entry = { token: api.buyer().token, body: { items: [{ itemId: this.scene.itemId, quantity: 1 }] } };
+    expectStatus(200, await api.call('PUT', `/v1/sales/${sale.id}/queue-entry`, entry));
+    await eventually(async () => (await api.call('GET', `/v1/sales/${sale.id}/stock`)).body.queue.waiting);
     const virtual = this.visit(recordings.winner.visitor);
     const page = await this.open(recordings.winner.chromium);
     const readLine = async () => expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}/line`));
     await eventually(async () => (await readLine()).draw.key, { timeoutMs: opensInMs });
-    const join = () =>
-      api.call('POST', `/v1/sales/${sale.id}/entry-token`, { token: api.buyer().token, body: { join: true } });
-    await Promise.all(Array.from({ length: othersInLine }, join));
     void this.visit(recordings.loser.visitor);
     await this.open(recordings.loser.chromium);
     await Promise.all([this.buy(page), virtual]);
@@ -89,7 +87,7 @@ export class RecordedOpening {
   private visit(recording: Recording): Promise<unknown> {
     const browser = new Browser(new Connection(this.edge!, this.visitors.length), {
       sent: (request) => recording.requests.push(request),
-      received: ({ path }, _status, text) => (recording.isOver ||= isLineOver(path, text)),
+      received: ({ path }, _status, text) => (recording.isOver ||= isSoldOut(path, text)),
     });
     const visitor = new Visitor(this.scene, browser, this.api.buyer().token);
     this.visitors.push(visitor);
@@ -152,6 +150,6 @@ async function record(page: Page, gatewayUrl: string, recording: Recording): Pro
   session.on('Network.requestWillBeSentExtraInfo', ({ requestId, headers }) => add(requestId, { headers }));
   await session.send('Network.enable');
   page.on('response', async (response) => {
-    if (isLineOver(response.url(), await response.text().catch(() => ''))) recording.isOver = true;
+    if (isSoldOut(response.url(), await response.text().catch(() => ''))) recording.isOver = true;
   });
 }

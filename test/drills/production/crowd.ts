@@ -100,6 +100,7 @@ export class Crowd {
       });
       // 408: this busy machine has sent the request too late.
       if (response.ok || response.status === 408) return response;
+      if (response.status === 404 && init.method === 'GET' && pathname.endsWith('/queue-entry')) return response;
       const text = await response.clone().text();
       if (!expected.has(/"code":"(\w+)"/.exec(text)?.[1] ?? '')) note(text);
       return response;

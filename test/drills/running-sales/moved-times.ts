@@ -37,6 +37,13 @@ export async function expectPostponedOpening(api: Api): Promise<void> {
   const later = inMs(76_000);
   const { id, items } = await api.armedSale([{ quota: 5 }], { opensAt });
   const early = [api.buyer(), api.buyer(), api.buyer()];
+  const path = `/v1/sales/${id}/queue-entry`;
+  const body = { items: [{ itemId: items[0]!.id, quantity: 1 }] };
+  for (const { token } of early) expectStatus(200, await api.call('PUT', path, { token, body }));
+  const expectEntries = async (entry: Record<string, unknown>): Promise<void> => {
+    for (const { token } of early) expect((await api.call('GET', path, { token })).body).toMatchObject(entry);
+  };
+  await eventually(() => expectEntries({ rank: expect.any(Number) }));
   await withPages(early, id, async (pages) => {
     const numbers = () => pages.map(({ view: { place } }) => place?.number);
     await eventually(() => expect(numbers()).toEqual(early.map(() => expect.any(Number))));
@@ -56,8 +63,9 @@ export async function expectPostponedOpening(api: Api): Promise<void> {
   });
   await untilAfter(opensAt);
   expect(await entryOfNewcomer(api, id)).toMatchObject({ code: 'SALE_NOT_OPEN', opensAt: later });
+  await expectEntries({ state: 'WAITING' });
   await eventually(async () => expect((await publicSale(api, id)).state).toBe('OPEN'));
-  expectStatus(202, await early[0]!.reserve(id, [{ itemId: items[0]!.id, quantity: 1 }]));
+  await eventually(() => expectEntries({ state: 'ORDERED' }));
 }
 
 export async function expectMovedClosing(api: Api): Promise<void> {
