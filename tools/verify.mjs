@@ -81,7 +81,7 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
   const trusted = { roots, chains: [quicknet, ...chains] };
   const line = new Evaluation(report, trusted);
   const raffle = new Evaluation(report, trusted);
-  const ranks = new Ranks(report);
+  const ranks = new Ranks(certificate.queue?.adoptedToRank ?? 0, report);
   const { draw, notes } = await checkLine(dir, ledger, line, ranks);
   notes.push(...(await checkQueue(dir, ledger, ranks, report)));
   const ofWaitlist = await checkWaitlist(dir, ledger, report);
@@ -90,6 +90,7 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
   notes.push(...(await checkRaffle(dir, ledger, raffle)), ...ofWaitlist);
   const versions = versionsSeen(certificate, orders);
   const unchecked = [...line.unchecked, ...raffle.unchecked];
+  if (ranks.adoptedTo) unchecked.push('the ranks from before an upgrade');
   return { findings, certificate, fates: ledger.fates(), draw, versions, notes, unchecked, isProven: raffle.isProven };
 }
 
@@ -552,8 +553,9 @@ class Ranks {
   #tickets = [];
   #owners = new Map();
 
-  constructor(report) {
-    this.report = report;
+  /** @param adoptedTo the ranks up to this one continue the line and waitlist of an earlier release, and not its draw */
+  constructor(adoptedTo, report) {
+    Object.assign(this, { adoptedTo, report });
   }
 
   addPlace(place) {
@@ -561,18 +563,19 @@ class Ranks {
   }
 
   addTicket(account, ticket) {
-    this.#tickets.push({ account, ticket });
+    if (!this.adoptedTo) this.#tickets.push({ account, ticket });
   }
 
   /** Recomputes the ranks of the draw, lowest ticket first, and compares the places with them. */
   draw() {
     this.#tickets.sort((one, other) => (one.ticket < other.ticket ? -1 : 1));
+    const drawnTo = this.adoptedTo || this.#tickets.length;
     for (const { account, rank, arrived } of this.places.values()) {
-      if (arrived === null && rank > this.#tickets.length)
+      if (arrived === null && rank > drawnTo)
         this.report(`account ${account} has rank ${rank} instead of its rank in the draw`);
       this.claim(rank, account);
     }
-    const late = [...this.places.values()].filter(({ rank }) => rank > this.#tickets.length);
+    const late = [...this.places.values()].filter(({ rank }) => rank > drawnTo);
     late.sort((one, other) => one.rank - other.rank);
     const passed = late.find((place, at) => place.arrived < late[at - 1]?.arrived);
     if (passed) this.report(`rank ${passed.rank} arrived before a better rank`);
@@ -600,7 +603,7 @@ async function checkQueue(dir, ledger, ranks, report) {
   for (const [at, { number, ledgerEntries }] of rounds.entries())
     if (number !== at + 1 || ledgerEntries < rounds[at - 1]?.ledgerEntries || ledgerEntries > certificate.chain.entries)
       report(`round ${number} of the queue is out of sequence`);
-  const replay = new QueueReplay({ entries, rounds, grants }, ledger, report);
+  const replay = new QueueReplay({ entries, rounds, grants, adoptedTo: ranks.adoptedTo }, ledger, report);
   // The first reading of the ledger has already reported what is wrong with the file.
   const changes = [];
   await readLines(
@@ -676,8 +679,8 @@ class QueueReplay {
   #round = 0;
   #demand = new Demand((entry) => entry.lastRound >= this.#round && !this.#usedRanks.has(entry.rank));
 
-  constructor({ entries, rounds, grants }, { orders, operations }, report) {
-    Object.assign(this, { rounds, orders, operations, report });
+  constructor({ entries, rounds, grants, adoptedTo }, { orders, operations }, report) {
+    Object.assign(this, { rounds, adoptedTo, orders, operations, report });
     this.entriesFrom = groupedBy(entries, 'firstRound');
     this.grantsOf = groupedBy(grants, 'round');
     this.entryOfOrder = new Map(entries.filter(({ orderId }) => orderId).map((entry) => [entry.orderId, entry]));
@@ -712,7 +715,7 @@ class QueueReplay {
     this.pending.delete(id);
     this.#free.add(grant.items);
     if (!haveSameUnits(items, grant.items)) this.report(`order ${id} has other units than its grant`);
-    if (grant.rank !== null && place !== null && ![account, person, place].includes(grant.account))
+    if (grant.rank > this.adoptedTo && place !== null && ![account, person, place].includes(grant.account))
       this.report(`order ${id} does not belong to the buyer of rank ${grant.rank}`);
     if (amount > (grant.maxTotal ?? Infinity)) this.report(`order ${id} costs more than rank ${grant.rank} accepted`);
   }

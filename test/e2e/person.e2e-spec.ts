@@ -111,7 +111,9 @@ describe('promise: a person who has used every feature can be exported and erase
     expect(places(kept)).toEqual(['orders.idempotency_key']);
     expect(places(underPseudonym)).toEqual([
       'orders.account_usage',
+      'orders.line_place',
       'orders.orders',
+      'orders.queue_round',
       'orders.wish',
       'promotion.audit_log',
       'promotion.ended_login',

@@ -63,7 +63,7 @@ const english = {
   line: (number: number) => `Your position in the queue was ${number}.`,
   lastPlace: (item: string, number: number) => `The last position in the queue that got ${item} was ${number}.`,
   higherNumber:
-    'A higher number can get a unit if a lower one asks too late, for another item, or for more units than are left or allowed. We have no record of refused attempts.',
+    'Someone behind you can get a unit if you had no active request for that item, had not accepted its current price, or asked for more units than were left or allowed.',
   entered: ({ title, number, isOut }: RaffleEntry) =>
     isOut
       ? `Your entry in the raffle for ${title} is no longer valid.`
@@ -106,7 +106,7 @@ const chinese: typeof english = {
   line: (number) => `您的排队号码是 ${number}。`,
   lastPlace: (item, number) => `排队的买家中，抢到 ${item} 的最大号码是 ${number}。`,
   higherNumber:
-    '如果号码靠前的买家下单过晚、选择了其他商品，或购买数量超出剩余库存或限购数量，号码靠后的买家也可能抢到。被拒绝的尝试没有记录。',
+    '如果您当时没有该商品的有效请求、尚未接受当前价格，或购买数量超出剩余库存或限购数量，排在您后面的买家也可能抢到。',
   entered: ({ title, number, isOut }) =>
     isOut
       ? `您对 ${title} 的抽签报名已失效。`

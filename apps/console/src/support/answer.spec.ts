@@ -57,8 +57,8 @@ describe('the answer to a buyer', () => {
   });
 
   it.each([
-    [812, /reserved Kettle was 812\.\n/],
-    [5211, /reserved Kettle was 5211\. A higher number can get a unit if/],
+    [812, /got Kettle was 812\.\n/],
+    [5211, /got Kettle was 5211\. Someone behind you can get a unit if/],
   ])('tells number 5210 that the last place was %i, and explains a higher one', (number, expected) => {
     const events = [
       { about: { kind: 'line' as const, number: 5210 } },

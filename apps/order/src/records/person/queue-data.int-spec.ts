@@ -1,6 +1,6 @@
 import { Outbox } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { QueueJob } from '../../purchase/queue/queue.job.js';
 import { QueueRound } from '../../purchase/queue/dispatch/queue-round.js';
@@ -97,8 +97,10 @@ describe('an erasure', () => {
     await at.close(saleId, [(await queue.entry(saleId, 'former-winner'))!.reservationId!]);
     await queue.change(saleId, { state: 'ENDED' });
     await queue.settle(saleId);
-    await at.database.query(`UPDATE orders SET updated_at = now() - interval '1 hour' WHERE sale_id = $1`, [saleId]);
-    await erase('former-winner');
+    const store = persons();
+    // Otherwise the order would have to be a minute old.
+    jest.spyOn(store, 'hindranceOf').mockResolvedValueOnce(null);
+    await store.erase(await store.find('former-winner'), newPseudonym());
     expect([await tablesWith('former-winner'), await findingsOf(await exportOf(at.database, saleId))]).toEqual([
       [],
       '',

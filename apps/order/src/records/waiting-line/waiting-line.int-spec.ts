@@ -134,3 +134,18 @@ it('a buyer without a unit, and support, learn the last place that got each item
   expect(await told('late')).toEqual(lastPlaces);
   expect(await told((await harness.at.order(sale)).accountId)).toEqual([]);
 });
+
+it("support learns a buyer's rank, and why the queue skipped it", async () => {
+  const { database, service } = harness.at;
+  const { saleId, ridSecret } = await harness.at.sale();
+  await database.query(
+    `WITH place AS (INSERT INTO line_place (sale_id, pseudonym, in_draw, number, rank) VALUES ($1, $2, false, 4, 5))
+     INSERT INTO wish_history VALUES ($1, 1, 2, 5, $2, '[]', false, 1, 'price-changed')`,
+    [saleId, pseudonymOf(ridSecret, 'ann')],
+  );
+  const { events } = accepted(await service.client.request('tell-person', { accountId: 'ann', saleId }));
+  expect(events[0]).toMatchObject({
+    text: 'had rank 5 in the queue, by the time of joining; was skipped (price-changed)',
+    about: { number: 5 },
+  });
+});
