@@ -5,7 +5,7 @@ import { unlessDown } from './unless-down.js';
 
 const timeoutMs = 1_000;
 const switchesKeptMs = 1_000;
-/** A hanging promotion service must not slow down every round. Nobody can change the settings while it is down. */
+/** A hanging promotion service must not slow down every round. */
 const pauseAfterFailureMs = 3_000;
 /** Entry-token clients that are called per second, until an operator or a rehearsal sets a pace. */
 const defaultCallPace = 1_000;
@@ -15,6 +15,8 @@ const defaultCallPace = 1_000;
 export class QueueSettings {
   readonly blockList = new BlockList();
   switches: SwitchValues = switchValues(true);
+  /** False while promotion does not answer. It may have acknowledged a change of the block list just before. */
+  knowsBlocks = false;
   private rehearsedPace: number | undefined;
   private switchesReadAtMs = -Infinity;
   private failedAtMs = -Infinity;
@@ -24,9 +26,9 @@ export class QueueSettings {
     private readonly database: Database,
   ) {}
 
-  /** False while an operator has stopped the queues, and until this process knows the block list. */
+  /** False while an operator has stopped the queues, or the block list may be out of date. */
   get mayAllocate(): boolean {
-    return this.blockList.version !== null && this.switches['line.calling'] && this.switches['reservations.enabled'];
+    return this.knowsBlocks && this.switches['line.calling'] && this.switches['reservations.enabled'];
   }
 
   /** Reservations per second for all queues together, or null if no operator has limited them. */
@@ -73,6 +75,7 @@ export class QueueSettings {
       after = page.entries.at(-1)?.version ?? after;
       isMore = page.more;
     }
+    this.knowsBlocks = performance.now() - this.failedAtMs >= pauseAfterFailureMs;
     if (after === this.blockList.version) return;
     this.blockList.version = after;
     this.blockList.forgetPast(Date.now());
@@ -80,7 +83,9 @@ export class QueueSettings {
 
   private async unlessFailed<T>(request: Promise<T>): Promise<T | null> {
     const response = await unlessDown(request);
-    if (response === null) this.failedAtMs = performance.now();
-    return response;
+    if (response !== null) return response;
+    this.failedAtMs = performance.now();
+    this.knowsBlocks = false;
+    return null;
   }
 }

@@ -24,7 +24,7 @@ export class QueueController {
     return { lines: this.job.lines };
   }
 
-  /** Each round asks promotion for new blocks. This message covers a promotion service that fails right after one. */
+  /** Each round asks promotion for new blocks. This message also reaches a round that is waiting for its locks. */
   @Consume('order.forget-wishes')
   async noteBlocks([message]: DeliveryOf<'order.forget-wishes'>[]): Promise<void> {
     this.settings.blockList.apply(message!.body.entries);

@@ -1,4 +1,4 @@
-import { Database, Job } from '@floodgate/platform';
+import { Database, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessLocked } from '../ledger/lane-lock.js';
 import { changeId } from './stock-change.store.js';
@@ -45,6 +45,12 @@ export class AddWavesJob {
     };
     await this.database.transaction((tx) => this.recorder.add(tx, change, lanes));
   }
+}
+
+/** Whether the job has yet to add units whose time has come. */
+export async function isWaveDue(tx: Transaction, saleId: string): Promise<boolean> {
+  const text = `SELECT FROM (${nextSql}) AS wave WHERE "saleId" = $1 AND "isDue" LIMIT 1`;
+  return (await tx.query({ name: 'wave-due', text, values: [saleId] })).length > 0;
 }
 
 /** The next wave of each item, if it is due within ten seconds and the sale is not over. A paused sale gets its units too. */

@@ -1,6 +1,8 @@
 import { accept, type RequestOf } from '@floodgate/contracts';
-import { setLogLevel } from '@floodgate/platform';
+import { RequestError, setLogLevel } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { AddWavesJob } from '../../../stock/stock-change/add-waves.job.js';
 import { PurchaseFixture } from '../../../support/purchase-fixture.js';
 import { QueueFixture } from '../../../support/queue-fixture.js';
 import { RefundStock } from '../../ending/refund-stock.js';
@@ -142,6 +144,36 @@ describe('the dispatcher allocates', () => {
     stopped.mockRestore();
     await at.get(QueueSettings).refreshSwitches();
     expect(await winnersOf(sale)).toEqual(['ann']);
+  });
+
+  it('nothing while it may have missed a block', async () => {
+    const sale = await at.sale({ items: [{ quota: 0 }] });
+    await enter(sale, 'just-blocked', 'bob');
+    await queue.settle(sale);
+    queue.block('just-blocked');
+    const down = answer('list-blocks', () => Promise.reject(new RequestError('TIMEOUT', 'list-blocks')));
+    await queue.restock(sale, [1]);
+    expect(await winnersOf(sale)).toEqual([]);
+    down.mockRestore();
+    await eventually(async () => expect(await winnersOf(sale)).toEqual(['bob']));
+  });
+
+  it('a wave only when all of its items have been added', async () => {
+    const sale = await at.sale({ items: [{ quota: 0 }, { quota: 0 }] });
+    await queue.put(sale, 'ann', [1, 1]);
+    await enter(sale, 'bob');
+    const wave = { number: 2, units: 1, afterMs: 1 };
+    await at.database.query(
+      `WITH armed AS (UPDATE sale SET armed = true WHERE sale_id = $1)
+       UPDATE sale_item SET later_units = 1, later_waves = $2 WHERE sale_id = $1`,
+      [sale, JSON.stringify([wave])],
+    );
+    const { ridSecret } = await queue.sale(sale);
+    for (const itemId of [`${sale}-1`, `${sale}-2`]) {
+      await at.get(AddWavesJob).add({ saleId: sale, itemId, ridSecret, lanes: 1, ...wave });
+      await queue.settle(sale);
+    }
+    expect(await queue.winners(sale)).toEqual(['ann']);
   });
 
   it('in several rounds, and then reads only a few entries for one returned unit', async () => {

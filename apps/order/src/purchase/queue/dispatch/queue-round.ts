@@ -60,7 +60,8 @@ export class QueueRound {
     const repeated = await this.repeated(stock, attempts);
     const fresh = attempts.filter(({ rid }) => !repeated.has(rid));
     const isOver = work.nowMs >= servedUntilMs(sale);
-    const isReady = queue.phase === 'ranked' && queue.isEnforced && queue.pricedVersion >= sale.version;
+    const isReady =
+      queue.phase === 'ranked' && queue.isEnforced && queue.pricedVersion >= sale.version && !stock.isWaveDue;
     if (queue.phase === 'ranked')
       queue.calls = advanceCalls(queue.calls ?? noCalls, {
         nowMs: work.nowMs,
@@ -110,6 +111,7 @@ export class QueueRound {
     const isWaiting = allocation.deferredFrom !== null || areCallsOpen(queue.calls, queue.lastRank);
     let state: RoundResult['state'] = walk.skipped.size > 0 ? 'skipping' : 'idle';
     if (isWaiting && nowMs >= sale.opensAtMs && sale.state !== 'PAUSED') state = 'waiting';
+    if (state === 'waiting' && walk.isCutShort && !this.settings.knowsBlocks) state = 'stalled';
     if (walk.isCutShort && budget === grantsPerRound) state = 'more';
     return { toSend: { sale, grants }, results: resultsOf(queue, stock, walk, attempts), state };
   }

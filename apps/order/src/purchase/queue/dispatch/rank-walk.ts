@@ -63,7 +63,10 @@ export class RankWalk {
     const reason = eligibility.skipReasonOf(entry, items);
     if (reason) {
       this.skipped.set(entry, reason);
-      if (entry.allowPartial && items.length > 1) this.skippedCarts.set(entry, items.length);
+      if (!entry.allowPartial || items.length < 2) return;
+      this.skippedCarts.set(entry, items.length);
+      // It may still qualify, if an undecided better rank takes one of its items.
+      if (!allocation.canSpare(items, entry.rank)) allocation.defer(items, entry.rank);
       return;
     }
     if (!allocation.canSpare(items, entry.rank)) return allocation.defer(items, entry.rank);
@@ -110,11 +113,11 @@ export class RankWalk {
     this.allocation.take(grant.items);
     this.eligibility.limits.count(grant);
     // A cart that was over a limit may qualify now that one of its items has run out.
-    for (const [entry, itemCount] of this.skippedCarts) {
-      if (this.allocation.partOf(entry)?.length === itemCount) continue;
-      this.skippedCarts.delete(entry);
-      this.decideEntry(entry);
-    }
+    const shrunk = [...this.skippedCarts].flatMap(([entry, itemCount]) =>
+      this.allocation.partOf(entry)?.length === itemCount ? [] : entry,
+    );
+    for (const entry of shrunk.sort((one, other) => one.rank - other.rank))
+      if (this.skippedCarts.delete(entry)) this.decideEntry(entry);
   }
 
   /** No more entries than this can win, so a single returned unit costs a single row. */

@@ -1,6 +1,7 @@
 import type { ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { lockAllLanes, lockStock } from '../../../stock/ledger/lane-stock.js';
+import { isWaveDue } from '../../../stock/stock-change/add-waves.job.js';
 import type { CheckInventory } from '../../steps/check-inventory.js';
 import type { PurchaseWork } from '../../steps/purchase.js';
 import type { Queue } from '../queue-row.js';
@@ -21,6 +22,8 @@ export interface RoundStock {
   lacking: Record<string, number>;
   /** The items with unpaid units. */
   mayReturn: Set<string>;
+  /** A wave is added item by item. Allocating in between would pass over carts that need several of its items. */
+  isWaveDue: boolean;
 }
 
 /** Returns null if the sale is not armed yet. */
@@ -56,5 +59,5 @@ export async function lockRoundStock(
     free.set(itemId, free.get(itemId)! - quantity);
     mayReturn.add(itemId);
   }
-  return { sale, work, wanted, pending, free, lacking, mayReturn };
+  return { sale, work, wanted, pending, free, lacking, mayReturn, isWaveDue: await isWaveDue(tx, saleId) };
 }

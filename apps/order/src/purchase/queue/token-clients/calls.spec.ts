@@ -37,3 +37,9 @@ it('waits once, for 20 s, when a sold-out item gets units', () => {
   const soldOut = until(atOpening(), 60_000, { free: new Map([['shoe', 0]]) });
   expect([until(soldOut, 80_000).recalls, until(soldOut, 80_250).recalls]).toEqual([{ shoe: 80_250 }, {}]);
 });
+
+it('ends the calls even if overload makes every round look like the end of an outage', () => {
+  let calls = atOpening({ lastNumber: 100 });
+  while (calls.atMs < 60_000) calls = advanceCalls(calls, { ...facts, lastNumber: 100, nowMs: calls.atMs + 5_000 });
+  expect(calls.settledTo).toBe(100);
+});

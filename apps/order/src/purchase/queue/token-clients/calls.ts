@@ -24,6 +24,8 @@ export interface Calls {
   silentMax: number;
   /** How many entries an operator's pace allows the dispatcher to serve now. */
   allowance: number;
+  /** An outage has already restarted the open calls. Further ones only stop their clock, so that they end even under overload. */
+  wereRestarted?: boolean;
 }
 
 export interface CallFacts {
@@ -57,8 +59,11 @@ export function advanceCalls(before: Calls, facts: CallFacts): Calls {
   const next = { ...noCalls, atMs: nowMs, silentMax, allowance };
   if (facts.silent === 0) return { ...next, counter: lastNumber, settledTo: lastNumber };
 
-  const wasInterrupted = !isSelling || nowMs - before.atMs > outageMs;
-  const dueAt = (dueMs: number): number => (wasInterrupted ? nowMs + recallMs : dueMs);
+  const lostMs = Math.max(0, nowMs - before.atMs - outageMs);
+  const hadRestart = before.wereRestarted === true;
+  const restarts = !isSelling || (lostMs > 0 && !hadRestart);
+  const dueAt = (dueMs: number): number => (restarts ? nowMs + recallMs : dueMs + lostMs);
+  const wereRestarted = isSelling && areCallsOpen(before, Math.floor(before.counter)) && (hadRestart || restarts);
   const calls = before.open.map(([upTo, dueMs]): Calls['open'][number] => [upTo, dueAt(dueMs)]);
   const settledTo = calls.findLast(([, dueMs]) => dueMs <= nowMs)?.[0] ?? before.settledTo;
   const open = calls.filter(([, dueMs]) => dueMs > nowMs);
@@ -71,7 +76,7 @@ export function advanceCalls(before: Calls, facts: CallFacts): Calls {
     const dueMs = untilMs === 0 ? nowMs + recallMs : dueAt(untilMs);
     if (dueMs > nowMs) recalls[itemId] = dueMs;
   }
-  return withSoldOut({ ...next, counter, settledTo, open, recalls }, facts.free);
+  return withSoldOut({ ...next, counter, settledTo, open, recalls, wereRestarted }, facts.free);
 }
 
 /** Notes which items are sold out, so that their next units start a recall. */

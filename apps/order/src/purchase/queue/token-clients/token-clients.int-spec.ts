@@ -1,7 +1,7 @@
 import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { PurchaseFixture } from '../../../support/purchase-fixture.js';
-import { QueueFixture } from '../../../support/queue-fixture.js';
+import { itemsOf, QueueFixture } from '../../../support/queue-fixture.js';
 
 let at: PurchaseFixture;
 let queue: QueueFixture;
@@ -72,4 +72,17 @@ it('keeps the rank of an entry token when its wish is removed', async () => {
   await queue.put(sale, 'ann', [1], { isWish: true });
   await queue.leave(sale, 'ann');
   expect(await queue.join(sale, 'ann')).toBe(1);
+});
+
+it('keeps the units of a cart that is over its limit until a better rank has answered', async () => {
+  const sale = await at.sale({ items: [{ quota: 1 }, { quota: 3 }, {}], perAccount: 2 });
+  await queue.join(sale, 'ann');
+  await queue.put(sale, 'bob', [1, 1], { allowPartial: true });
+  await at.place(sale, [at.reservation(sale, { accountId: 'bob', items: itemsOf(sale, [0, 0, 1]) })]);
+  await queue.put(sale, 'cat', [0, 1]);
+  await queue.settle(sale);
+  expect(await queue.entry(sale, 'cat')).toMatchObject({ state: 'WAITING' });
+  await queue.attempt(sale, 'ann', [1]);
+  await queue.settle(sale);
+  expect(await queue.entry(sale, 'bob')).toMatchObject({ orderedItems: itemsOf(sale, [0, 1]) });
 });
