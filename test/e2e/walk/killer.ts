@@ -8,17 +8,25 @@ import { awaited, until } from './waiting.js';
 const restMs = [3_000, 15_000] as const;
 const recoveryMs = 240_000;
 
+interface KillPlan {
+  readonly victims?: readonly string[];
+  /** Whether the walks have come far enough for another kill. Without it, a slow machine gets more kills, which slow it further. */
+  readonly isDue?: (kills: number) => boolean;
+}
+
 /** Kills one of the platform's own processes now and then, until `stop` is aborted. The supervisor starts it again. */
 export async function killAtRandom(
   platform: Platform,
   seed: number,
   stop: AbortSignal,
   note: (line: string) => void,
-  victims: readonly string[] = [...platform.run.services.map(({ name }) => name), 'the broker'],
+  { victims = [...platform.run.services.map(({ name }) => name), 'the broker'], isDue }: KillPlan = {},
 ): Promise<void> {
   const chance = new Chance(seed);
   for (let kills = 0; ; kills++) {
-    await pause(chance.between(`rest ${kills}`, restMs), undefined, { signal: stop }).catch(() => undefined);
+    if (isDue)
+      await until(Infinity, async () => awaited(stop.aborted || isDue(kills), 'the walks go on', `${kills} kills`));
+    else await pause(chance.between(`rest ${kills}`, restMs), undefined, { signal: stop }).catch(() => undefined);
     if (stop.aborted) return;
     // Each round goes through all victims, in another sequence.
     const rankOf = (at: number): number => chance.of(`${Math.floor(kills / victims.length)} ${at}`);

@@ -8,6 +8,8 @@ const winnersRule = 'the winners are those of the model';
 /** Waits until the platform has caught up with the model, and returns the new orders. Any other order fails at once. */
 export async function awaitAgreement(scene: QueueScene): Promise<Order[]> {
   const { caller, records } = scene;
+  // The order service has no copy of the sale yet.
+  if (scene.features.start === 'before the arming' && records.phase === 'announced') return [];
   const orders = await caller.until(async () => {
     const found = await findNewOrders(scene);
     await compareConditions(scene);

@@ -5,10 +5,12 @@ import { entryActs, join } from './entry-acts.js';
 import { announceSale, draw, open } from './queue-sale.js';
 import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
 import { resume, staffActs } from './staff-acts.js';
-import { tokenActs } from './token-acts.js';
+import { takePlace, tokenActs } from './token-acts.js';
 
 const acts = [...entryActs, ...tokenActs, ...staffActs];
-const counts = { firstEntries: 7, beforeDraw: 4, beforeOpening: 2, all: 28 };
+/** More demand than stock, with an old client in the middle. */
+const firstActs = [join, join, join, takePlace, join, join, join, join];
+const counts = { beforeDraw: 4, beforeOpening: 2, all: 28 };
 
 /** Plays random acts on one sale and on the reference model, and compares their orders after each act. */
 export class QueueWalk {
@@ -25,7 +27,7 @@ export class QueueWalk {
     return this.unlessFailed(async () => {
       const scene = (this.scene = await announceSale(this.stage, this.seed));
       const { caller, cast, records } = scene;
-      for (let entry = 0; entry < counts.firstEntries; entry++) await this.play(scene, { play: join });
+      for (const play of firstActs) await this.play(scene, { play });
       const lastLine = this.timeline.length + counts.all;
       if (records.phase === 'announced') {
         await this.playAtRandom(scene, counts.beforeDraw);

@@ -2,13 +2,14 @@ import { exchange } from '../caller.js';
 import { endTimeToPaySql } from '../time-travel.js';
 import { awaited } from '../waiting.js';
 import { yuan } from '../world.js';
-import { priceRise, prices, type Cart, type Order } from './queue-records.js';
+import { priceRise, prices, unitsOf, type Cart, type Order } from './queue-records.js';
 import { changeStock } from './queue-sale.js';
 import { asAccount, type QueueAct, type QueueScene } from './queue-scene.js';
 
 /** What frees units, and what changes who may have them. */
 export const staffActs: readonly QueueAct[] = [
-  { weight: 8, play: restock, serves: 'a restock is allocated' },
+  { weight: 5, play: restock, serves: 'a restock is allocated' },
+  { weight: 25, play: restockForSkipped, serves: 'a restock is allocated' },
   { weight: 4, play: releaseWave, serves: 'a wave is allocated' },
   { weight: 4, play: (scene) => endOrder(scene, cancel), serves: 'a cancelled order is allocated' },
   { weight: 3, play: (scene) => endOrder(scene, expire), serves: 'an expired order is allocated' },
@@ -30,9 +31,27 @@ function admitReturn({ features, records, reached }: QueueScene, units: Cart): b
   return true;
 }
 
-async function restock(scene: QueueScene): Promise<string | null> {
+function restock(scene: QueueScene): Promise<string | null> {
   const { dice, records } = scene;
-  const added = { itemId: dice.pick(records.items)!.itemId, quantity: dice.pick([1, 1, 2, 3])! };
+  return addUnits(scene, { itemId: dice.pick(records.items)!.itemId, quantity: dice.pick([1, 1, 2, 3])! });
+}
+
+/** Adds what an entry lacks while something else keeps it from winning. Random restocks would rarely do that. */
+async function restockForSkipped(scene: QueueScene): Promise<string | null> {
+  const { records } = scene;
+  const skipped = records.waiting.find(
+    (buyer) =>
+      records.phase === 'paused' ||
+      buyer.isBlocked ||
+      records.needsNewPrice(buyer) ||
+      unitsOf(buyer.request.items) > records.allowanceOf(buyer.account),
+  );
+  const lacking = skipped?.request.items.find(({ itemId, quantity }) => quantity > records.model.freeUnits(itemId));
+  return lacking ? addUnits(scene, lacking) : null;
+}
+
+async function addUnits(scene: QueueScene, added: Cart[number]): Promise<string | null> {
+  const { records } = scene;
   if (records.phase === 'announced' || !admitReturn(scene, [added])) return null;
   await changeStock(scene, added.itemId, added.quantity);
   records.model.addUnits([added]);

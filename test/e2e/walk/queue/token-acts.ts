@@ -1,14 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { awaited, demand } from '../waiting.js';
 import { anyCart, anyEligible, newBuyer, putEntry } from './entry-acts.js';
-import { undeclared, type Buyer, type Cart } from './queue-records.js';
+import { undeclared, unitsOf, type Buyer, type Cart } from './queue-records.js';
 import { changeStock } from './queue-sale.js';
 import { asAccount, type QueueAct, type QueueScene } from './queue-scene.js';
 
 /** What direct buyers and the clients of releases 1.0 and 1.1 do. */
 export const tokenActs: readonly QueueAct[] = [
   { weight: 5, play: buyDirectly, serves: 'a direct buyer gets what no entry can use' },
-  { weight: 4, play: takePlace },
+  { weight: 10, play: useUpLimit, serves: 'a direct buyer gets what no entry can use' },
+  { weight: 2, play: takePlace },
   { weight: 8, play: reserveAtPlace, serves: 'an old client buys' },
   { weight: 8, play: answerRecall, serves: 'an old client buys' },
   { weight: 4, play: declare },
@@ -18,20 +19,32 @@ export const tokenActs: readonly QueueAct[] = [
 /** How long the platform keeps the new units of a sold-out item for an old client. */
 const recallMs = 20_000;
 
-/** A passer-by, or someone who has an entry as well and so uses up their purchase limit. */
 async function buyDirectly(scene: QueueScene): Promise<string | null> {
-  const { caller, dice, records, reached, saleId } = scene;
-  if (records.phase !== 'open') return null;
-  const buyer = (dice.happens(0.5) && anyEligible(scene, records.waiting)) || newBuyer(scene);
+  if (scene.records.phase !== 'open') return null;
+  const buyer = newBuyer(scene);
+  return reserveDirectly(scene, buyer, anyCart(scene, buyer));
+}
+
+/** A waiting buyer takes so many leftovers that their entry no longer fits into the purchase limit. */
+async function useUpLimit(scene: QueueScene): Promise<string | null> {
+  const { records } = scene;
+  const buyer = anyEligible(scene, records.waiting);
+  if (!buyer || records.phase !== 'open') return null;
+  const quantity = records.allowanceOf(buyer.account) - unitsOf(buyer.request.items) + 1;
+  const item = records.items.find(({ itemId }) => records.model.freeUnits(itemId) >= quantity);
+  return item && quantity > 0 ? reserveDirectly(scene, buyer, [{ itemId: item.itemId, quantity }]) : null;
+}
+
+async function reserveDirectly(scene: QueueScene, buyer: Buyer, items: Cart): Promise<string> {
+  const { caller, records, reached, saleId } = scene;
   buyer.mayRejoin = false;
   const { token } = await caller.accepted(asAccount(buyer), 'createEntryToken', { at: [saleId], body: {} });
-  const items = anyCart(scene, buyer);
   const result = await reserve(scene, buyer, token, items);
   if (result === 'refused') reached.add('a direct buyer is refused');
   return `${buyer.name} reserves ${records.describe(items)} directly: ${result}`;
 }
 
-async function takePlace(scene: QueueScene): Promise<string | null> {
+export async function takePlace(scene: QueueScene): Promise<string | null> {
   const { caller, features, records, saleId } = scene;
   if (features.oldClients === 'none' || records.phase === 'paused' || records.silent.length > 1) return null;
   const buyer = newBuyer(scene);

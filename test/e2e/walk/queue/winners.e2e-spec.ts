@@ -5,6 +5,7 @@ import { Api } from '../../../support/api.js';
 import { sharedPlatform, startPlatform, type Platform } from '../../../support/platform.js';
 import { Caller } from '../caller.js';
 import { killAtRandom } from '../killer.js';
+import { sum } from '../records.js';
 import { eachOf } from '../waiting.js';
 import { commonCases, rareCases } from './cases.js';
 import { drawSeconds } from './queue-sale.js';
@@ -14,12 +15,14 @@ import { QueueWalk } from './queue-walk.js';
 /** `npm run walk -- --queue` passes its arguments. */
 const given: WalkArguments | null = JSON.parse(process.env['WALK'] ?? 'null');
 /** Those without a draw always play the same acts, and together reach the common cases. */
-const fixedSeeds = [1, 2, 5, 8, 10, 12];
+const fixedSeeds = [3, 4, 5, 15, 20, 22];
 const seeds = given ? Array.from({ length: given.seeds }, (_, at) => given.firstSeed + at) : fixedSeeds;
 const hasKills = given?.kills ?? false;
 const note = (line: string): void => void (given && process.stderr.write(`${line}\n`));
 
 const walksAtOnce = 50;
+/** Each walk lives through about eight kills. */
+const actsPerKill = 4 * Math.min(seeds.length, walksAtOnce);
 /** A run of this many walks reaches even the rarest case several times. */
 const longRun = 100;
 const allCases = [...commonCases, ...rareCases];
@@ -52,7 +55,9 @@ describe('promise: every free unit goes to the best-ranked entry that it can sat
     async () => {
       const walks = seeds.map((seed) => new QueueWalk(stage, seed));
       const ended = new AbortController();
-      const killing = hasKills && killAtRandom(platform, seeds[0]!, ended.signal, note, victims);
+      const isDue = (kills: number): boolean =>
+        sum(walks.map(({ timeline }) => timeline.length)) > (kills + 1) * actsPerKill;
+      const killing = hasKills && killAtRandom(platform, seeds[0]!, ended.signal, note, { victims, isDue });
       const walking = eachOf(walks, walksAtOnce, async (walk) => {
         await walk.run();
         note(
