@@ -1,5 +1,5 @@
 /** The few walks of `npm test` must reach all of these. */
-export const commonCases = [
+export const quickCases = [
   'a draw',
   'several lanes',
   'a cart is ordered',
@@ -20,10 +20,6 @@ export const commonCases = [
   'a direct buyer is refused',
   'an old client buys',
   'a wish wins',
-] as const;
-
-/** A long run must reach these too. */
-export const rareCases = [
   'a buyer wins again',
   'an entry is skipped for the purchase limit',
   'a part is skipped because it loses free shipping',
@@ -31,7 +27,9 @@ export const rareCases = [
   'an entry wins after accepting a new price',
   'an entry wins after a price cut',
   'an old client answers in time, ahead of entries',
-  'units return while an old client stays silent',
 ] as const;
 
-export type Case = (typeof commonCases)[number] | (typeof rareCases)[number];
+/** It takes 20 s, so only a long run must reach it. */
+export const slowCase = 'units return while an old client stays silent';
+
+export type Case = (typeof quickCases)[number] | typeof slowCase;

@@ -2,6 +2,7 @@ import { exchange } from '../caller.js';
 import { endTimeToPaySql } from '../time-travel.js';
 import { awaited } from '../waiting.js';
 import { yuan } from '../world.js';
+import { slowCase } from './cases.js';
 import { priceRise, prices, unitsOf, type Cart, type Order } from './queue-records.js';
 import { changeStock } from './queue-sale.js';
 import { asAccount, type QueueAct, type QueueScene } from './queue-scene.js';
@@ -25,9 +26,8 @@ export const staffActs: readonly QueueAct[] = [
 /** Whether these units may return now. A silent old client would hold them for 20 s, which a walk has time for at most once. */
 function admitReturn({ features, records, reached }: QueueScene, units: Cart): boolean {
   if (records.silent.length === 0 || units.every(({ itemId }) => records.model.freeUnits(itemId) > 0)) return true;
-  const recall = 'units return while an old client stays silent';
-  if (features.oldClients !== 'absent' || reached.has(recall)) return false;
-  reached.add(recall);
+  if (features.oldClients !== 'absent' || reached.has(slowCase)) return false;
+  reached.add(slowCase);
   return true;
 }
 

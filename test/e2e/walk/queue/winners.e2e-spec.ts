@@ -7,15 +7,15 @@ import { Caller } from '../caller.js';
 import { killAtRandom } from '../killer.js';
 import { sum } from '../records.js';
 import { eachOf } from '../waiting.js';
-import { commonCases, rareCases } from './cases.js';
+import { quickCases, slowCase } from './cases.js';
 import { drawSeconds } from './queue-sale.js';
 import type { QueueStage } from './queue-scene.js';
 import { QueueWalk } from './queue-walk.js';
 
 /** `npm run walk -- --queue` passes its arguments. */
 const given: WalkArguments | null = JSON.parse(process.env['WALK'] ?? 'null');
-/** Those without a draw always play the same acts, and together reach the common cases. */
-const fixedSeeds = [3, 4, 5, 15, 20, 22];
+/** Those without a draw always play the same acts, and together reach the quick cases. */
+const fixedSeeds = [3, 4, 22, 207, 352];
 const seeds = given ? Array.from({ length: given.seeds }, (_, at) => given.firstSeed + at) : fixedSeeds;
 const hasKills = given?.kills ?? false;
 const note = (line: string): void => void (given && process.stderr.write(`${line}\n`));
@@ -25,7 +25,7 @@ const walksAtOnce = 50;
 const actsPerKill = 4 * Math.min(seeds.length, walksAtOnce);
 /** A run of this many walks reaches even the rarest case several times. */
 const longRun = 100;
-const allCases = [...commonCases, ...rareCases];
+const allCases = [...quickCases, slowCase] as const;
 /** The dispatcher runs in the order service, so that is killed most often. */
 const victims = ['order', 'order', 'order', 'seckill', 'gateway', 'promotion', 'Redis', 'the broker'];
 
@@ -74,7 +74,7 @@ describe('promise: every free unit goes to the best-ranked entry that it can sat
       const failed = walks.filter(({ failure }) => failure !== null);
       if (failed.length > 0) note(`logs: ${platform.logDir}`);
       expect(failed.flatMap(({ report }) => report)).toEqual([]);
-      const required = given ? allCases.filter(() => seeds.length >= longRun) : commonCases;
+      const required = given ? allCases.filter(() => seeds.length >= longRun) : quickCases;
       expect(required.filter((name) => !walks.some((walk) => walk.hasReached(name)))).toEqual([]);
     },
     // Each wait of a walk has its own limit.
