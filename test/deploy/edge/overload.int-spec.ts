@@ -86,6 +86,14 @@ describe.each([
     300_000,
   );
 
+  it('accepts queue entries while polls are refused', async () => {
+    proxy = await start(gatewayUrl);
+    await fill('browsing');
+    const methods = ['GET', 'PUT', 'DELETE', 'OPTIONS'];
+    const responses = await Promise.all(methods.map((method) => proxy.open('/v1/sales/S1/queue-entry', {}, method)));
+    expect(responses.map(({ status }) => status)).toEqual([503, 200, 200, 200]);
+  }, 120_000);
+
   it('sheds streams before any other class, even if their own budget is unused', async () => {
     proxy = await start(gatewayUrl);
     await fill('browsing');

@@ -22,7 +22,7 @@ export interface OpenResponse {
 export interface RunningProxy {
   readonly port: number;
   /** Sends a GET on a new connection, the costliest case for the proxy. Resolves when the response's headers arrive. */
-  open(url: string, headers?: Record<string, string>): Promise<OpenResponse>;
+  open(url: string, headers?: Record<string, string>, method?: string): Promise<OpenResponse>;
   isReady(): Promise<boolean>;
   log(): string;
   stop(): Promise<void>;
@@ -39,10 +39,12 @@ export const startServerProxy: StartProxy = async (gatewayUrl, changes = {}) => 
   const sessions: ClientHttp2Session[] = [];
   return {
     port: edge.ports.https,
-    async open(url, sent) {
+    async open(url, sent, method = 'GET') {
       const session = edge.connect(`127.0.1.${1 + (sessions.length % 200)}`);
       sessions.push(session);
-      const body = session.request({ ':path': url, ...sent }).on('error', () => undefined);
+      const body = session
+        .request({ ':method': method, ':path': url, ...sent }, { endStream: true })
+        .on('error', () => undefined);
       const [headers] = (await once(body, 'response')) as [IncomingHttpHeaders];
       return { status: Number(headers[':status']), headers, body };
     },
@@ -76,8 +78,8 @@ export const startChartProxy: StartProxy = async (gatewayUrl, changes = {}) => {
   const agent = new Agent();
   const proxy: RunningProxy = {
     port,
-    async open(url, headers) {
-      const request = get(`http://127.0.0.1:${port}${url}`, { headers, agent }).on('error', () => undefined);
+    async open(url, headers, method = 'GET') {
+      const request = get(`http://127.0.0.1:${port}${url}`, { method, headers, agent }).on('error', () => undefined);
       const [body] = (await once(request, 'response')) as [IncomingMessage];
       return { status: body.statusCode!, headers: body.headers, body };
     },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { switches, type SwitchName } from '@floodgate/contracts';
 import { limitedRoute, type RequestClass } from '../../../apps/gateway/src/limits/request-class.js';
-import { operations, type Operation } from '../../../apps/gateway/src/openapi/openapi-document.js';
+import { operationOf, operations, type Operation } from '../../../apps/gateway/src/openapi/openapi-document.js';
 
 const shareOf = (limit: SwitchName, share: number): number => Math.round(Number(switches[limit].default) * share);
 
@@ -38,7 +38,7 @@ const classByGatewayClass: Record<RequestClass, (operation: Operation) => ProxyC
     if (id === 'getMe') return 'staff'; // The console cannot start without it.
     return /^\/v1\/(?:reservations|orders|payments|me\/orders)|payment-providers$/.test(path) ? 'orders' : 'browsing';
   },
-  // People who are joining the queue must not crowd out buyers whose turn it is.
+  // Requests for entry tokens and puzzles must not crowd out buyers whose turn it is.
   reservations: ({ id }) => (id === 'createReservation' ? 'reservations' : 'browsing'),
   logins: ({ path }) => (path.startsWith('/v1/login/staff/') ? 'staff' : 'logins'),
   payments: ({ id }) => (id === 'receivePaymentCallback' ? 'webhooks' : 'payments'),
@@ -54,13 +54,15 @@ const classByPrefix: Record<string, ProxyClass> = {
   '/checkout/': 'payments',
 };
 
+const patternOf = ({ path }: Operation): string => `${path.replaceAll(/\{\w+\}/g, '[^/]+')}/?$`;
+
 /** Patterns ignore the method, so that a CORS preflight shares its request's budget. Webhook URLs may end with a slash. */
 function patternsOf(name: ProxyClass): string[] {
   const prefixes = Object.keys(classByPrefix).filter((prefix) => classByPrefix[prefix] === name);
   const paths = [...operations.values()]
     .filter((operation) => classByGatewayClass[limitedRoute(operation).kind](operation) === name)
     .filter(({ path }) => !prefixes.some((prefix) => path.startsWith(prefix)))
-    .map(({ path }) => `${path.replaceAll(/\{\w+\}/g, '[^/]+')}/?$`);
+    .map(patternOf);
   return [...new Set(paths), ...prefixes].map((pattern) => `^${pattern}`);
 }
 
@@ -74,8 +76,11 @@ const limit = (name: string, max: number): string => `limit_conn floodgate_${nam
 const sections: Record<string, string[]> = {
   classes: [
     `# The numbers marked "scaled" need this many worker connections in total: ${connections}`,
+    '# Polls must not crowd out queue entries, not even those of the same URL.',
+    'map $request_method $floodgate_entry_class { GET browsing; HEAD browsing; default reservations; }',
     'map $uri $floodgate_class {',
     '  default browsing;',
+    `  "~^${patternOf(operationOf('putQueueEntry'))}" $floodgate_entry_class;`,
     // The first match wins, so later rows of the table take precedence.
     ...classes
       .filter((name) => name !== 'browsing')
