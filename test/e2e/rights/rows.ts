@@ -69,7 +69,8 @@ const written: Record<string, Row> = {
     explainPlace getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
     getSaleDefaults saveSaleDefaults getApprovers
     listEarlierProducts listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
-    getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere`,
+    getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere
+    putQueueEntry getQueueEntry leaveQueue`,
   ),
 
   // Sales.

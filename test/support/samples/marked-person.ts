@@ -105,7 +105,11 @@ export class MarkedPerson {
       expectStatus(200, await api.call('POST', requests, { token: capital.token, body: request })),
     );
     expectStatus(202, await neighbour.cancel(taken));
-    orders.wished = expectStatus(200, await api.call('GET', requests, { token: capital.token })).reservationId;
+    orders.wished = await eventually(async () => {
+      const wish = expectStatus(200, await api.call('GET', requests, { token: capital.token }));
+      if (wish.state !== 'SERVED') throw new Error(`the wish is ${wish.state}`);
+      return wish.reservationId as string;
+    });
     await capital.pay(orders.wished);
     await capital.until(orders.voucher, ['FULFILLED']);
     expectStatus(200, await api.call('PUT', '/v1/me/messages', { token: capital.token, body: { language: 'zh-CN' } }));
