@@ -33,11 +33,11 @@ export const fairLineMutants: readonly Mutant[] = [
   },
   {
     name: 'waitlist-place-of-another',
-    guard: "another account's entry token gives no place on the waitlist",
-    file: 'apps/gateway/src/reservation/line-numbers.ts',
+    guard: "another account's entry token does not get a wish past the challenge",
+    file: 'apps/gateway/src/queue/waitlist.controller.ts',
     find: ' && claims.accountId === accountId',
     replace: '',
-    test: { path: 'apps/gateway/src/reservation/waitlist.controller.spec.ts', name: 'own token' },
+    test: { path: 'apps/gateway/src/queue/waitlist.controller.spec.ts', name: 'own token' },
   },
   {
     name: 'beacon-not-verified',

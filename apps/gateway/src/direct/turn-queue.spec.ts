@@ -8,17 +8,16 @@ const nextTurn = () =>
 const limits = {
   perTurn: 3,
   perTurnWhileConnecting: 1,
-  restsBelow: 1,
   waitedMaxMs: 100,
   expectedWaitMaxMs: 80,
   firstExtraMs: 150,
   latePerServed: 2,
   waitingMax: 5,
-  patient: { early: { perMs: 0.1, waitingMax: 4 } },
+  patient: { reads: { perMs: 0.1, waitingMax: 4 } },
 };
 afterEach(() => void jest.restoreAllMocks());
 
-function startQueue(changes: Partial<typeof limits> = {}, gatherMs = 0, readsLate = false) {
+function startQueue(changes: Partial<typeof limits> = {}, readsLate = false) {
   const served: number[] = [];
   const waited: number[] = [];
   const serve = (request: number, waitedMs: number) => {
@@ -26,7 +25,7 @@ function startQueue(changes: Partial<typeof limits> = {}, gatherMs = 0, readsLat
     waited.push(waitedMs);
     return readsLate || waitedMs <= limits.waitedMaxMs;
   };
-  const queue = new TurnQueue<number, 'early'>({ ...limits, ...changes }, serve, () => gatherMs);
+  const queue = new TurnQueue<number, 'reads'>({ ...limits, ...changes }, serve);
   return { queue, served, waited };
 }
 
@@ -46,41 +45,6 @@ describe('requests that arrive in one turn of the event loop', () => {
     queue.enter(10);
     expect(served.at(-1)).toBe(10);
   });
-
-  it('are followed by a sleep, if one is wanted, no others wait, and no client connects', async () => {
-    const cases = [
-      { gatherMs: 8, requests: 1, connects: true, slept: [] },
-      { gatherMs: 8, requests: 1, slept: [8] },
-      { gatherMs: 8, requests: 4, slept: [] },
-      { gatherMs: 0, requests: 1, slept: [] },
-    ];
-    for (const { gatherMs, requests, connects, slept } of cases) {
-      const sleep = jest.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-      const { queue } = startQueue({ perTurn: 1 }, gatherMs);
-      for (let request = 1; request <= requests; request++) queue.enter(request);
-      if (connects) queue.connected();
-      await nextTurn();
-      await nextTurn();
-      expect(sleep.mock.calls.map(([, , , ms]) => ms)).toEqual(slept);
-      sleep.mockRestore();
-    }
-  });
-
-  it.each([
-    [1, 1],
-    [2, 2],
-  ])(
-    'are followed by a sleep if there were fewer than %i, so two turns with 1 and 0 of them by %i',
-    async (restsBelow, sleeps) => {
-      const sleep = jest.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-      const { queue, served } = startQueue({ perTurn: 1, restsBelow }, 8);
-      for (const request of [1, 2]) queue.enter(request);
-      await nextTurn();
-      expect(served).toEqual([1, 2]);
-      await nextTurn();
-      expect(sleep).toHaveBeenCalledTimes(sleeps);
-    },
-  );
 
   it('are served in shorter turns while clients connect', async () => {
     jest.spyOn(performance, 'now').mockReturnValue(0); // On a slow machine the requests would be late.
@@ -107,7 +71,7 @@ describe('requests that arrive in one turn of the event loop', () => {
 
   it('are fewer in a turn if the late ones must be read', async () => {
     const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
-    const { queue, served } = startQueue({ perTurn: 1 }, 0, true);
+    const { queue, served } = startQueue({ perTurn: 1 }, true);
     for (let request = 1; request <= 5; request++) queue.enter(request);
     clock.mockReturnValue(150);
     await nextTurn();
@@ -133,7 +97,7 @@ describe('requests that arrive in one turn of the event loop', () => {
     jest.spyOn(performance, 'now').mockReturnValue(0);
     const { queue, served } = startQueue({ perTurn: 1 });
     queue.enter(1);
-    queue.enterPatiently('early', 2);
+    queue.enterPatiently('reads', 2);
     queue.enter(3);
     queue.enter(4);
     queue.enter(5, { isFirst: true });
@@ -168,46 +132,23 @@ describe('requests that arrive in one turn of the event loop', () => {
 });
 
 describe('patient requests', () => {
-  const enterAll = (queue: TurnQueue<number, 'early'>, count: number) => {
-    for (let request = 1; request <= count; request++) queue.enterPatiently('early', request);
+  const enterAll = (queue: TurnQueue<number, 'reads'>, count: number) => {
+    for (let request = 1; request <= count; request++) queue.enterPatiently('reads', request);
   };
 
-  it('are served after the others, at a limited rate, while the process sleeps between turns', async () => {
-    jest.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-    const clock = jest.spyOn(performance, 'now').mockReturnValue(1_000);
-    const { queue, served } = startQueue({}, 8);
+  it('are served at a limited rate while others wait, even if the turns are short', async () => {
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const { queue, served } = startQueue({ perTurn: 1, waitingMax: 30 });
+    for (let count = 0; count < 30; count++) queue.enter(0);
     enterAll(queue, 4);
-    queue.enter(5);
-    expect([served, queue.waitingCount, queue.isBusy]).toEqual([[5], 0, true]);
-    await nextTurn(); // After a long turn, the rate applies to 50 ms.
-    expect(served).toEqual([5, 1, 2, 3, 4]);
-    enterAll(queue, 4);
-    for (const ms of [1_010, 1_020, 1_030, 1_040]) {
-      clock.mockReturnValue(ms);
-      await nextTurn();
-      await nextTurn();
-    }
-    expect(served).toEqual([5, 1, 2, 3, 4, 1, 2, 3, 4]);
-    expect(queue.isBusy).toBe(false);
-  });
-
-  it('are served at this rate also if the turns are short', async () => {
-    jest.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
-    const clock = jest.spyOn(performance, 'now').mockReturnValue(1_000);
-    const { queue, served } = startQueue({}, 8);
-    await nextTurn();
-    enterAll(queue, 4);
-    await nextTurn();
-    const before = served.length;
-    enterAll(queue, 4);
-    for (let ms = 1_001; ms <= 1_020; ms++) {
+    for (let ms = 1; ms <= 25; ms++) {
       clock.mockReturnValue(ms);
       await nextTurn();
     }
-    expect(served.length - before).toBe(2);
+    expect(served.filter((request) => request > 0)).toEqual([1, 2]);
   });
 
-  it('are all served in the next turn if the process does not sleep, and at once if too many wait', async () => {
+  it('are all served in the next turn if no others wait, and at once if too many wait', async () => {
     const { queue, served } = startQueue();
     enterAll(queue, 6);
     expect(served).toEqual([5, 6]);

@@ -15,7 +15,7 @@ import { Eligibility } from './eligibility.js';
 import type { EntryTokenState } from './entry-token.js';
 import { Turns } from './waiting-line/turns.js';
 
-type NamedGate = Exclude<Gate, 'clear' | `rate-limited-${string}`>;
+type NamedGate = Exclude<Gate, 'clear' | 'not-called' | 'price-changed' | `rate-limited-${string}`>;
 
 /**
  * The gate for each state of an entry token. An early token is genuine, so a request with it may still get a replay, as
@@ -83,7 +83,7 @@ export class Gates {
     if (gate !== 'clear') return named(gate);
     const eligible = this.eligibility.check(document, accountId);
     if (eligible !== 'clear') return named(eligible);
-    if (typeof turn !== 'string') return { gate: 'rate-limited-sale', refusal: turn };
+    if (typeof turn !== 'string') return { gate: 'not-called', refusal: turn };
     const exceeded = limited ?? this.limits.count(document, accountId);
     return exceeded ? overLimit(exceeded) : clear;
   }

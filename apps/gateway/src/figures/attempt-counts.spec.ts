@@ -37,11 +37,11 @@ describe('the attempts of a sale at a gateway', () => {
 
   it('are not counted for a sale that does not exist, because anybody could fill the memory', () => {
     counts.count('invented', soldOut);
-    expect(counts.nextReport(true)).toEqual({ sales: [], watched: [] });
+    expect(counts.nextReport()).toBeNull();
   });
 
   it('are reported when there are new ones, again while refusals are recent, and then no more', () => {
-    const report = () => counts.nextReport(false)?.sales.map(({ refused }) => refused);
+    const report = () => counts.nextReport()?.sales.map(({ refused }) => refused);
     expect(report()).toBeUndefined();
     counts.count('S1', soldOut);
     expect([report(), report()]).toEqual([[{ SOLD_OUT: 1 }], undefined]);
@@ -56,11 +56,11 @@ describe('the attempts of a sale at a gateway', () => {
   it('are replaced by the sums of all gateways for a page, as long as seckill answers', () => {
     counts.count('S1', null);
     counts.watch('S1');
-    expect(counts.nextReport(false)).toMatchObject({ watched: ['S1'] });
+    expect(counts.nextReport()).toMatchObject({ watched: ['S1'] });
     counts.hear([{ saleId: 'S1', attempts: 3_000, refused: { SOLD_OUT: 9 } }]);
     expect(counts.of('S1')).toMatchObject({ attempts: 3_000 });
     nowMs += 2_000;
     expect(counts.of('S1')).toMatchObject({ attempts: 0, refused: {} });
-    expect(counts.nextReport(true)).toMatchObject({ watched: [] });
+    expect(counts.nextReport()).toMatchObject({ watched: [] });
   });
 });

@@ -26,7 +26,7 @@ export class AttemptReporter implements OnApplicationBootstrap {
     this.shutdown.onDrain('attempt report', () => clearInterval(timer));
   }
 
-  async report(): Promise<void> {
+  private async report(): Promise<void> {
     const attempts = this.attempts.nextReport();
     if (!attempts) return;
     const { 'line.calling': calling, 'line.reservations-per-second': pace } = this.switches.values;

@@ -48,7 +48,8 @@ describe('a virtual buyer', () => {
         if (statusCode !== 401) opened.push(`${id} ${path.includes('{') ? saleId : ''}`);
       }
     }
-    expect(opened).toEqual([`createEntryToken ${rehearsal.saleId}`, `createReservation ${rehearsal.saleId}`]);
+    const allowed = ['createEntryToken', 'createReservation', 'getQueueEntry', 'leaveQueue', 'putQueueEntry'];
+    expect(opened.toSorted()).toEqual(allowed.map((id) => `${id} ${rehearsal.saleId}`));
   });
 
   it('needs a token that the platform has signed, for a rehearsal that lasts', async () => {
@@ -77,6 +78,12 @@ describe('a virtual buyer', () => {
 
 it('a real buyer finds no rehearsal', async () => {
   expect(codeOf(await enter(rehearsal, bearer('buyer-1', 'buyer')))).toEqual([404, 'SALE_NOT_FOUND']);
+  const entry = await callOperation(fixture.gateway.app, 'putQueueEntry', {
+    path: { saleId: rehearsal.saleId },
+    headers: bearer('buyer-1', 'buyer'),
+    body: { items: [{ itemId: `${rehearsal.saleId}-1`, quantity: 1 }] },
+  });
+  expect(codeOf(entry)).toEqual([404, 'SALE_NOT_FOUND']);
   fixture.client.on('list-published', () => ({ sales: [rehearsal, aSale()], next: null }));
   await fixture.gateway.catalogue.refresh();
   const { json } = await callOperation(fixture.gateway.app, 'listSales');

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { Backlog } from './backlog.js';
 
-it('the backlog counts refused buyers who will retry soon, and those who will retry later', () => {
+it('the backlog tells refused buyers when to retry, and is overloaded until they are due', () => {
   const backlog = new Backlog();
   let nowMs = 10_000;
   backlog.now = () => nowMs;
@@ -9,13 +9,10 @@ it('the backlog counts refused buyers who will retry soon, and those who will re
   // At 500 reservations per second, the buyers who wait need ten seconds.
   const waits = Array.from({ length: 40 }, () => backlog.refused());
   for (const wait of waits) expect(wait >= 10_000 && wait <= 15_000).toBe(true);
-  expect(backlog.read()).toMatchObject({ waiting: 5_000, away: 40 });
   nowMs += 9_000;
-  const { waiting, away } = backlog.read();
-  expect(waiting + away).toBe(5_040);
-  expect(waiting).toBe(5_000 + waits.filter((wait) => wait < 11_000).length);
+  expect(backlog.isOverloaded).toBe(true);
   nowMs += 7_000;
-  expect(backlog.read()).toMatchObject({ waiting: 5_000, away: 0 });
+  expect(backlog.isOverloaded).toBe(false);
 });
 
 it('a client that retries too early is told the rest of the same wait, and counts as one buyer', () => {
@@ -25,10 +22,8 @@ it('a client that retries too early is told the rest of the same wait, and count
   const wait = backlog.refused('Bearer a');
   nowMs += 400;
   expect(Math.abs(backlog.refused('Bearer a') - (wait - 400))).toBeLessThanOrEqual(1);
-  backlog.refused('Bearer b');
-  const count = () => backlog.read().waiting + backlog.read().away;
-  expect(count()).toBe(2);
-  expect(backlog.read().soon).toBe(backlog.read().waiting);
+  for (let retry = 0; retry < 2_000; retry++) backlog.refused('Bearer a');
+  expect(backlog.refused('Bearer b')).toBeLessThanOrEqual(1_500);
   nowMs += wait;
   expect(backlog.refused('Bearer a')).toBeGreaterThanOrEqual(1_000);
 });

@@ -4,6 +4,8 @@ import { rememberedCharactersMax } from '../http/readable-request.js';
 
 /** The rate that is assumed before the first reservation was decided. */
 const perSecondFirst = 500;
+/** Shortest and longest wait that a refused buyer is told, without the jitter. */
+const retryMs = { min: 1_000, max: 10_000 };
 const periodMs = 250;
 /** Reservations are decided in batches, so a single period says little about their rate. */
 const ratePeriods = 4;
@@ -16,8 +18,6 @@ const clientsMax = 10_000;
 export class Backlog {
   /** Requests and attempts that wait in this process. */
   waitingHere: () => number = () => 0;
-  /** Shortest and longest wait that a refused buyer is told, without the jitter. */
-  retryMs = { min: 1_000, max: 10_000 };
   /** Monotonic milliseconds. */
   now: () => number = () => performance.now();
   /** The number of refused buyers, by the second in which they will retry. */
@@ -44,7 +44,7 @@ export class Backlog {
     if (leftMs > 0) return Math.ceil(leftMs);
     this.turn();
     const neededMs = (this.waiting() / (this.perSecond || perSecondFirst)) * 1_000;
-    const leastMs = Math.min(this.retryMs.max, Math.max(this.retryMs.min, neededMs));
+    const leastMs = Math.min(retryMs.max, Math.max(retryMs.min, neededMs));
     const waitMs = Math.round(leastMs * (1 + Math.random() / 2));
     const second = Math.floor((this.now() + waitMs) / 1_000);
     this.away.set(second, (this.away.get(second) ?? 0) + 1);
@@ -77,7 +77,7 @@ export class Backlog {
     const seconds = (nowMs - this.period.startedMs) / 1_000;
     if (seconds < periodMs / 1_000) return;
     const { judged } = this.period;
-    const isKnown = this.perSecond > 0 && seconds < (this.retryMs.max * 1.5) / 1_000;
+    const isKnown = this.perSecond > 0 && seconds < (retryMs.max * 1.5) / 1_000;
     this.perSecond = isKnown ? this.perSecond + (judged / seconds - this.perSecond) / ratePeriods : judged / seconds;
     this.period = { startedMs: nowMs, judged: 0 };
   }

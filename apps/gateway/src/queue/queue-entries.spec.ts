@@ -78,7 +78,7 @@ describe('a queue entry', () => {
     ['whose earlier sessions are still running', { activity: { id: 'A', oneSessionPerBuyer: true } }, 200, undefined],
     ['that has closed', { closesAtMs: Date.now() - 1_000 }, 409, 'SALE_ENDED'],
     ['that was cancelled', { state: 'WITHDRAWN' }, 409, 'SALE_ENDED'],
-    ['that is a raffle', { mode: 'raffle', entriesCloseAtMs: Date.now() + hour / 2 }, 403, 'NOT_ELIGIBLE'],
+    ['that is a raffle', { mode: 'lottery' }, 403, 'NOT_ELIGIBLE'],
   ])('gets the right response in a sale %s', async (_, changes, status, code) => {
     announce(changes);
     expect([...codeOf(await put()), sent().length]).toEqual([status, code, code ? 0 : 1]);

@@ -1,75 +1,61 @@
-import { accept, refuse, type SaleDocument, type WaitingLine } from '@floodgate/contracts';
-import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
-import { EntryTokens } from '../entry/entry-token.js';
-import { WaitingLines } from '../sale-cache/waiting-lines.js';
-import { callOperation } from '../testing/contract.js';
-import { aSale, bearer } from '../testing/gateway-fixture.js';
-import { buyer, codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
+import { accept, refuse, type SaleDocument } from '@floodgate/contracts';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { Switches } from '../switches/switches.js';
+import { callOperation, type Got } from '../testing/contract.js';
+import { aSale, bearer, startBuyersGateway } from '../testing/gateway-fixture.js';
+import { buyer, ReservationFixture } from '../testing/reservation-fixture.js';
+import { solve } from '../testing/solve.js';
 
 let fixture: ReservationFixture;
 let sale: SaleDocument;
 let sales = 0;
 beforeAll(async () => {
-  fixture = await ReservationFixture.start();
-  fixture.client.on('make-wish', () => refuse('LIMIT_REACHED', 'limit-reached', { limit: 1, scope: 'sale' }));
+  fixture = await ReservationFixture.start(startBuyersGateway);
+  fixture.gateway.app.get(Switches).apply({ version: 1, values: { 'challenge.tries-easiest': 2 } });
 });
 afterAll(() => fixture.gateway.close());
 beforeEach(() => {
-  sale = aSale({ saleId: `List${++sales}`, returns: 'list' });
+  sale = fixture.publish(aSale({ saleId: `List${++sales}`, returns: 'list', challenge: 'proof-of-work' }));
+  const solvers = new Set<string | undefined>();
+  fixture.client
+    .on('make-wish', ({ isVerified }) =>
+      isVerified ? refuse('SALE_ENDED', 'sale-ended') : refuse('CHALLENGE_FAILED', 'solution-needed'),
+    )
+    .on('use-challenges', ({ challenges }) => {
+      for (const { solver } of challenges) solvers.add(solver?.pseudonym);
+      return accept({ fresh: challenges.map(() => true) });
+    })
+    .on('has-solved-challenge', ({ pseudonym }) => accept(solvers.has(pseudonym)));
 });
 
-/** The sale has a line with 50 numbers, in which each account that joins has this one. */
-function withLine(number: number): void {
-  const { saleId, opensAtMs, closesAtMs } = sale;
-  const line = {
-    saleId,
-    version: 1,
-    atMs: Date.now(),
-    opensAtMs,
-    closesAtMs,
-    joined: 0,
-    draw: null,
-    counter: 50,
-    last: 50,
-  };
-  fixture.gateway.app.get(WaitingLines, { strict: false }).apply([{ ...line, drawAtMs: opensAtMs } as WaitingLine]);
-  fixture.client.on('join-line', ({ accounts }) => accept({ numbers: accounts.map(() => number) }));
-}
-
-const tokenWith = (number: number, { accountId = buyer, saleId = sale.saleId } = {}): string =>
-  fixture.gateway.app
-    .get(EntryTokens, { strict: false })
-    .issue({ saleId, accountId, notBeforeMs: sale.opensAtMs, expiresMs: sale.closesAtMs, number });
-
-function wish(entryToken?: string) {
-  fixture.publish(sale);
-  return callOperation(fixture.gateway.app, 'createWish', {
+const call = (operation: string, body?: object, accountId = buyer): Promise<Got> =>
+  callOperation(fixture.gateway.app, operation, {
     path: { saleId: sale.saleId },
-    headers: bearer(buyer, 'buyer'),
-    body: { entryToken, items: [{ itemId: `${sale.saleId}-1`, quantity: 100 }] },
+    headers: bearer(accountId, 'buyer'),
+    body,
   });
+
+/** @returns `verified`, or the code of the refusal */
+async function wish(entryToken?: string, accountId = buyer): Promise<string> {
+  const items = [{ itemId: `${sale.saleId}-1`, quantity: 100 }];
+  const { json } = await call('createWish', { entryToken, items }, accountId);
+  return json.code === 'SALE_ENDED' ? 'verified' : json.code;
 }
 
-const sentLines = () =>
-  fixture.client.bodies('make-wish').flatMap(({ saleId, line }) => (saleId === sale.saleId ? [line] : []));
+describe('a wish in a sale with a challenge', () => {
+  it("is verified by the buyer's own token, even an expired one", async () => {
+    expect(await wish(fixture.entryToken(sale.saleId, -1_000))).toBe('verified');
+    const others = [undefined, 'other', fixture.entryToken(sale.saleId, 60_000, 'eve'), fixture.entryToken('Other')];
+    for (const token of others) expect(await wish(token)).toBe('NOT_ELIGIBLE');
+  });
 
-it('a waitlist entry does not give a sale a line', async () => {
-  await wish();
-  expect(sentLines()).toEqual([null]);
-});
+  it('needs no token from a buyer who has solved a puzzle for one, as released clients do', async () => {
+    await call('createEntryToken', { solution: await solve((await call('createChallenge')).json.puzzle) });
+    expect([await wish(), await wish(undefined, 'eve')]).toEqual(['verified', 'NOT_ELIGIBLE']);
+  });
 
-it("a waitlist entry has the number of the buyer's own token, or else the one that the line gives", async () => {
-  withLine(51);
-  await wish(tokenWith(3));
-  for (const token of [undefined, 'other', tokenWith(3, { accountId: 'eve' }), tokenWith(3, { saleId: 'Other' })])
-    await wish(token);
-  expect(sentLines()).toEqual([
-    { number: 3, last: 50 },
-    ...Array.from({ length: 4 }, () => ({ number: 51, last: 51 })),
-  ]);
-});
-
-it('a buyer whose number is not drawn yet must ask again', async () => {
-  withLine(0);
-  expect([codeOf(await wish(tokenWith(0))), sentLines()]).toEqual([[503, 'UNAVAILABLE'], []]);
+  it('can be retried if seckill cannot say who has solved one', async () => {
+    fixture.client.fail('has-solved-challenge', 'TIMEOUT');
+    expect(await wish()).toBe('UNAVAILABLE');
+  });
 });

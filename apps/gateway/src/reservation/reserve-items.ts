@@ -137,22 +137,22 @@ export class ReserveItems {
   ): Refusal | null {
     if (gate === 'clear' || !this.sales.sellsForSure(document)) return null;
     if (gate !== 'entry-token-forged' && this.mayHold(document.saleId, actor.accountId)) return null;
-    const unknown = gate.startsWith('rate-')
-      ? body.items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId))
-      : undefined;
+    const unknown =
+      gate === 'not-called' || gate.startsWith('rate-')
+        ? body.items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId))
+        : undefined;
     return unknown ? itemNotFound(unknown.itemId) : refusal;
   }
 
   /**
    * Returns a verdict if the order would cost more than the buyer accepts. Seckill still gets the attempt, because it may be the replay
-   * of one that was made at the earlier price. It treats it like an attempt over a rate limit, which every release knows: it takes no
-   * units, and does not use the buyer's turn.
+   * of one that was made at the earlier price. Otherwise it takes no units, and does not use the buyer's rank.
    */
   private priceVerdict(document: SaleDocument, { body: { items, maxTotal } }: ReservationCall): GateVerdict | null {
     if (!maxTotal) return null;
     const { amount } = this.sales.catalogue.costOf(document, items);
     if (amount <= maxTotal.amount) return null;
-    return { gate: 'rate-limited-sale', refusal: refusePrice(amount, maxTotal.amount, document.currency) };
+    return { gate: 'price-changed', refusal: refusePrice(amount, maxTotal.amount, document.currency) };
   }
 
   private mayHold(saleId: string, accountId: string): boolean {

@@ -75,15 +75,13 @@ describe('attempts of one lane', () => {
     );
   });
 
-  it.each([
-    ['buyers who come when nobody waits', false, batching.paceMs],
-    ['buyers from a waiting line', true, batching.paceFromWaitingLineMs],
-  ])('of %s wait for a short time after a batch, and are sent together', async (_, fromWaitingLine, paceMs) => {
+  it('wait for a short time after a batch, and are sent together', async () => {
+    const { paceMs } = batching;
     jest.useFakeTimers({ doNotFake: ['setImmediate'] });
     try {
       const { batches, client } = startClient();
       const sizes = () => batches.map(({ request }) => request.attempts.length);
-      const reserve = (number: number) => void client.reserve('sale', 0, attempt(number), { fromWaitingLine });
+      const reserve = (number: number) => void client.reserve('sale', 0, attempt(number));
       reserve(0);
       await settled();
       batches[0]?.answer();

@@ -137,12 +137,24 @@ export class SeckillClient {
       // Results come in the order of the attempts. If their number differs, none can be assigned.
       return results.length === batch.length ? results : batch.map(() => ({ word: 'outcome-unknown' }));
     } catch (error) {
+      if (isSchemaRejection(error) && batch.some(hasNewGate))
+        return this.request(saleId, lane, batch.map(withReleasedGate));
       if (!(error instanceof RequestError)) logger.error(errorText(error));
       const result: AttemptResult = { word: wordOf(error) };
       return batch.map(() => result);
     }
   }
 }
+
+/** Up to 1.1, seckill rejects a whole batch, before executing any of it, if an attempt has a gate that it does not know. */
+const isSchemaRejection = (error: unknown): boolean =>
+  error instanceof RequestError && error.message.includes('the ask does not fit its schema');
+
+const hasNewGate = ({ attempt: { gate } }: Sent): boolean => gate === 'not-called' || gate === 'price-changed';
+
+/** Seckill applies this gate at the same point. The buyer's refusal does not depend on the name. */
+const withReleasedGate = (sent: Sent): Sent =>
+  hasNewGate(sent) ? { ...sent, attempt: { ...sent.attempt, gate: 'rate-limited-sale' } } : sent;
 
 /** Logs which reservation each request may have made: a batch does not carry the requests' ids. */
 function logUnknown(batch: readonly Sent[], results: readonly AttemptResult[]): void {

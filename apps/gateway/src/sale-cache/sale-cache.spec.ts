@@ -27,11 +27,10 @@ const beat = (changes: Partial<LaneUpdate>, message: { seq?: number; source?: st
 const available = (itemId: string) => saleCache.trustedLanes(sale)?.[0]?.items.get(itemId)?.available;
 
 describe('the sale cache', () => {
-  it('starts the clock only when it was received as a whole, with the waiting lines', () => {
+  it('starts the clock only when it was received as a whole', () => {
     clock = new PlatformClock();
     saleCache = new SaleCache(clock);
     beat({ whole: true });
-    saleCache.see(atMs);
     saleCache.applyWhole({ atMs, lanes: [aLane(sale, { atMs })] }, null);
     expect(clock.nowMs()).toBeNull();
     saleCache.applyWhole({ atMs, lanes: [aLane(sale, { atMs })] }, saleCache.gapCount);

@@ -113,8 +113,11 @@ export function demandOf({
 
 const isOpen = ({ atMs, opensAtMs, closesAtMs }: WaitingLine): boolean => atMs >= opensAtMs && atMs < closesAtMs;
 
+/** Entries have numbers too, but only entry-token clients wait for a call. */
+export const hasUncalled = ({ last, counter, queue }: WaitingLine): boolean => last > counter && queue?.silent !== 0;
+
 const isCalling = (waitingLine: WaitingLine): boolean =>
-  waitingLine.last > waitingLine.counter && !waitingLine.stopped && isOpen(waitingLine);
+  hasUncalled(waitingLine) && !waitingLine.stopped && isOpen(waitingLine);
 
 /** Hash of the draw's seed. It is public from the approval of the sale on; see `drawSeed`. */
 export const seedHashOf = ({ ridSecret }: Pick<SaleDocument, 'ridSecret'>): string => seedHash(drawSeed(ridSecret));

@@ -6,8 +6,8 @@ import { lane, listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 
 /**
- * Why the gateway would refuse an attempt. The reserve script applies it only after replay and the sale's state, and a rate limit only
- * after the items (docs/build/api.md has the order of refusals).
+ * Why the gateway would refuse an attempt. The reserve script applies it only after replay and the sale's state, and a rate limit, an
+ * uncalled number or a changed price only after the items (docs/build/api.md has the order of refusals).
  */
 const gates = [
   'clear',
@@ -18,6 +18,8 @@ const gates = [
   'rate-limited-ip',
   'rate-limited-account',
   'rate-limited-sale',
+  'not-called',
+  'price-changed',
 ] as const;
 export type Gate = (typeof gates)[number];
 

@@ -3,7 +3,7 @@ import { placePseudonymsOf, type Refusal, type SaleDocument } from '@floodgate/c
 import { Batchers } from '@floodgate/platform';
 import { Backlog } from '../../limits/backlog.js';
 import { isRefusal, Services } from '../../services.js';
-import { WaitingLines } from '../../sale-cache/waiting-lines.js';
+import { hasUncalled, WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** A person's place in the line. The number is 0 while it takes part in the draw. */
 interface Place {
@@ -38,7 +38,7 @@ export class WaitingLineClient {
   mustWait(saleId: string, joins: boolean): boolean {
     const waitingLine = this.waitingLines.of(saleId);
     if (!waitingLine) return joins && this.backlog.isOverloaded;
-    return joins || waitingLine.last > waitingLine.counter;
+    return joins || hasUncalled(waitingLine);
   }
 
   /** Returns the place of the account's person. One who has none, or has used it, gets the next number. */

@@ -1,27 +1,20 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import {
+  accept,
   drawnNumber,
   pseudonymOf,
   type AttemptResult,
   type WaitingLine,
   type SaleDocument,
 } from '@floodgate/contracts';
-import { Shutdown, type RequestClient } from '@floodgate/platform';
-import { AttemptCounts } from '../../figures/attempt-counts.js';
-import type { AttemptTallies } from '../../figures/attempt-tallies.js';
+import { SaleCacheConsumer } from '../../server/sale-cache.consumer.js';
 import { SaleCacheRefresher } from '../../sale-cache/sale-cache-refresher.js';
-import { Services } from '../../services.js';
 import { aLane, aSale, bearer, hour, startGateway } from '../../testing/gateway-fixture.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { callOperation, type Got } from '../../testing/contract.js';
 import { buyer, codeOf, ReservationFixture } from '../../testing/reservation-fixture.js';
-import { turnLimits } from '../../direct/turn-limits.js';
-import { EarlyRefusal } from '../admission.js';
-import { WaitingLineReporter, type WaitingLineLoad } from './waiting-line-reporter.js';
 import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { waitingLineStatus } from './waiting-line-view.js';
-import { Newcomers } from './newcomers.js';
-import { Turns } from './turns.js';
 
 let fixture: ReservationFixture;
 let sale: SaleDocument;
@@ -39,9 +32,11 @@ beforeEach(() => {
   give(0);
 });
 
-/** Sets the number that seckill gives to each account that joins. */
+/** Sets the number that the order service gives to each account that joins. */
 const give = (number: number) =>
-  fixture.client.on('join-line', ({ accounts }) => ({ ok: true, value: { numbers: accounts.map(() => number) } }));
+  fixture.client.on('take-line-places', ({ people }) =>
+    accept({ drawAtMs: sale.opensAtMs - 60_000, places: people.map((names) => ({ number, pseudonym: names[0]! })) }),
+  );
 
 function show(changes: Partial<WaitingLine>): WaitingLine {
   const waitingLine: WaitingLine = {
@@ -88,7 +83,7 @@ describe('a sale without a line', () => {
     expect(await look()).toMatchObject({ beacon: null, digest: null, draw: null });
     expect((await enter({ join: true })).json.line).toBeNull();
     expect((await reserve((await enter()).json.token)).status).toBe(202);
-    expect(fixture.client.bodies('join-line').filter(({ saleId }) => saleId === sale.saleId)).toEqual([]);
+    expect(fixture.client.bodies('take-line-places').filter(({ saleId }) => saleId === sale.saleId)).toEqual([]);
   });
 });
 
@@ -114,15 +109,6 @@ describe('before the opening', () => {
     show({ joined: 500, beacon: { ...round, atMs: sale.opensAtMs }, digest: 'd1' });
     const at = new Date(sale.opensAtMs).toISOString();
     expect(await look()).toMatchObject({ state: 'joining', beacon: { ...round, at }, digest: 'd1', draw: null });
-  });
-
-  it('buyers can compute their numbers from the published draw', async () => {
-    const draw = { joined: 500, digest: 'd1', beacon: null };
-    show({ joined: 500, draw });
-    const waitingLine = await look();
-    expect([waitingLine.state, waitingLine.draw.joined]).toEqual(['drawn', 500]);
-    const { number, pseudonym } = (await enter({ join: true })).json.line;
-    expect(number).toBe(drawnNumber(waitingLine.draw.key, pseudonym, 500));
   });
 });
 
@@ -168,22 +154,22 @@ describe('a number', () => {
   it('belongs to the person, unless an earlier release has given the account one', async () => {
     sale = fixture.publish(aSale({ saleId: `Person${sales}`, personRule: 'mailbox' }));
     show({ counter: 100 });
-    const pseudonymFor = async (accountId: string) => (await enter({ join: true }, accountId)).json.line.pseudonym;
-    fixture.client.on('join-line', () => ({ ok: true, value: { numbers: [5], ofPersons: [0] } }));
-    expect(await pseudonymFor('Ann+x@shop.example')).toBe(pseudonymOf(sale.ridSecret, 'ann@shop.example'));
-    fixture.client.on('join-line', () => ({ ok: true, value: { numbers: [5] } }));
-    expect(await pseudonymFor('Ann+x@shop.example')).toBe(pseudonymOf(sale.ridSecret, 'Ann+x@shop.example'));
+    await enter({ join: true }, 'Ann+x@shop.example');
+    const pseudonyms = ['Ann+x@shop.example', 'ann@shop.example'].map((name) => pseudonymOf(sale.ridSecret, name));
+    expect(fixture.client.bodies('take-line-places').at(-1)!.people).toEqual([pseudonyms]);
   });
 
-  it('goes to seckill with the attempt, which is sent again while lower numbers may come', async () => {
-    show({ counter: 100 });
+  it('in a token from before the draw follows from the published draw', async () => {
+    show({ perSecond: 0, draw: { joined: 500, digest: 'd1', beacon: null } });
+    const { token, line } = (await enter({ join: true })).json;
+    expect((await reserve(token)).json.number).toBe(drawnNumber((await look()).draw.key, line.pseudonym, 500));
+  });
+
+  it('is not needed for an attempt to be held while better ranks may come', async () => {
     const results: AttemptResult[] = [{ word: 'waits', waitMs: 1 }, reserved];
     fixture.client.on('reserve', () => ({ results: [results.shift()!] }));
     const held = { 'server-timing': expect.stringMatching(/^held;dur=\d+$/) };
-    expect(await reserve(await tokenOf(40))).toMatchObject({ status: 202, headers: held });
-    const sent = fixture.client.bodies('reserve').filter(({ saleId }) => saleId === sale.saleId);
-    const place = { pseudonym: pseudonymOf(sale.ridSecret, buyer), number: 40, hasReserved: false };
-    expect(sent.map(({ attempts }) => attempts[0]!.place)).toMatchObject([place, place]);
+    expect(await fixture.reserve(sale)).toMatchObject({ status: 202, headers: held });
   });
 
   it.each([
@@ -195,71 +181,20 @@ describe('a number', () => {
     expect((await reserve(await tokenOf(40))).json).toMatchObject(problem);
   });
 
-  it('is computed before the request is read if others wait, and only if it would be too early', async () => {
-    show({ counter: 0, perSecond: 0, last: 500, draw: { joined: 500, digest: 'd1', beacon: null } });
-    const early = fixture.gateway.app.get(EarlyRefusal, { strict: false });
-    const { authorization } = bearer(buyer, 'buyer');
-    const isBefore = (isBusy: boolean) => early.isBeforeTurn(sale.saleId, authorization, isBusy);
-    expect([isBefore(false), isBefore(true), isBefore(false)]).toEqual([false, true, true]);
-    const numberShown = () => early.refusalFor(sale.saleId, authorization)?.extra?.['number'];
-    expect(numberShown()).toBeUndefined(); // The account may have joined after the draw.
-    show({ counter: 500, last: 501 });
-    expect(isBefore(true)).toBe(false);
-    const body = { entryToken: await tokenOf(600), items: [{ itemId: `${sale.saleId}-1`, quantity: 1 }] };
-    await fixture.reserve(sale, { headers: { authorization, 'idempotency-key': 'key-1' }, body });
-    expect([isBefore(false), numberShown()]).toEqual([true, 600]);
-  });
-
-  it('is given to as many newcomers as the gateway can take; the others are told when to ask again', async () => {
-    show({ counter: 100 });
-    give(2_000);
-    const limits: { waitingMax: number } = turnLimits.patient.newcomers;
-    const limit = jest.replaceProperty(limits, 'waitingMax', 2);
-    const enterAll = () =>
-      Promise.all(['buyer-4', 'buyer-5', 'buyer-6'].map((account) => enter({ join: true }, account)));
-    const responses = await enterAll();
-    fixture.gateway.app.get(WaitingLines, { strict: false }).forgetOld(Infinity);
-    const withoutWaitingLine = await enterAll();
-    limit.restore();
-    expect(responses.map(({ status }) => status)).toEqual([200, 200, 503]);
-    expect(responses[2]!.json).toMatchObject({ code: 'OVERLOADED' });
-    expect(Number(responses[2]!.headers['retry-after'])).toBeGreaterThanOrEqual(5);
-    expect(withoutWaitingLine.map(({ status }) => status)).toEqual([200, 200, 200]);
-  });
-
-  it('is asked for at a random time by newcomers, as long as a long line calls others', async () => {
-    const waitMs = async () =>
-      (await callOperation(fixture.gateway.app, 'getSaleStock', { path: { saleId: sale.saleId } })).json
-        .newcomersWaitMs;
-    expect(await waitMs()).toBe(0);
-    sale = fixture.publish(aSale({ saleId: `Long${sales}` }));
-    show({ counter: 100, last: 1e6 });
-    expect(await waitMs()).toBeGreaterThanOrEqual(3_000);
-  });
-
-  it('is not delayed for others by requests without a login, or by an account that asks again', async () => {
-    show({ counter: 100 });
-    const came = jest.spyOn(fixture.gateway.app.get(Newcomers, { strict: false }), 'came');
-    const path = { saleId: sale.saleId };
-    expect((await callOperation(fixture.gateway.app, 'createEntryToken', { path })).status).toBe(401);
-    for (const account of ['buyer-7', 'buyer-7', 'buyer-8']) await enter({ join: true }, account);
-    expect(came).toHaveBeenCalledTimes(2);
-    came.mockRestore();
-  });
-
-  it('cannot reserve while the gateway does not know the line', async () => {
+  it('is left to the order service while the gateway does not know the line', async () => {
     show({ counter: 100 });
     const token = await tokenOf(50);
     fixture.gateway.app.get(WaitingLines, { strict: false }).forgetOld(Infinity);
-    expect(codeOf(await reserve(token))).toEqual([429, 'RATE_LIMITED']);
+    expect((await reserve(token)).status).toBe(202);
   });
 });
 
-it('is known to a new gateway from its start, so that newcomers do not get in ahead of it', async () => {
+it('is known to a new gateway from its start', async () => {
   const waitingLine = show({ counter: 100 });
   const client = new FakeClient()
-    .on('get-board', () => ({ atMs: Date.now(), lanes: [aLane(sale)], lines: [waitingLine] }))
-    .on('join-line', () => ({ ok: true, value: { numbers: [1_001] } }));
+    .on('get-board', () => ({ atMs: Date.now(), lanes: [aLane(sale)] }))
+    .on('list-sale-queues', () => ({ lines: [waitingLine] }))
+    .on('take-line-places', () => accept({ drawAtMs: 0, places: [{ number: 1_001, pseudonym: 'ab'.repeat(16) }] }));
   const started = await startGateway(client);
   started.catalogue.approved(sale);
   await started.app.get(SaleCacheRefresher, { strict: false }).closeGap();
@@ -308,7 +243,7 @@ describe('an operator', () => {
   });
 });
 
-it('the gateway knows whether any line calls buyers', () => {
+it('the gateway knows whether a line calls buyers', () => {
   const waitingLines = fixture.gateway.app.get(WaitingLines, { strict: false });
   const states: [Partial<WaitingLine>, boolean][] = [
     [{ counter: 5, last: 6 }, true],
@@ -317,42 +252,55 @@ it('the gateway knows whether any line calls buyers', () => {
     [{ counter: 5, last: 6, opensAtMs: Date.now() + hour }, false],
     [{ counter: 5, last: 6, closesAtMs: Date.now() - hour }, false],
   ];
-  for (const { saleId } of waitingLines.all())
-    waitingLines.apply([{ ...waitingLines.of(saleId)!, version: ++version, stopped: 'operator' }]);
   for (const [changes, calls] of states) {
     show(changes);
-    expect([changes, waitingLines.areCalling]).toEqual([changes, calls]);
+    expect([changes, waitingLines.isCalling(sale.saleId)]).toEqual([changes, calls]);
   }
 });
 
-describe('the load of a gateway', () => {
-  const report = async (decided: number, attempted = false) => {
-    const client = new FakeClient();
-    const waitingLines = new WaitingLines();
-    const turns = fixture.gateway.app.get(Turns, { strict: false });
-    const load = { judged: decided, waitedMs: 5, waiting: 0, away: 0, calling: true, pace: 0 };
-    client.on('report-line', () => ({ ok: true, value: null }));
-    const services = new Services(client as unknown as RequestClient);
-    const attempts = new AttemptCounts(fixture.gateway.catalogue, {
-      count: () => undefined,
-    } as unknown as AttemptTallies);
-    if (attempted) attempts.count(sale.saleId, null);
-    await new WaitingLineReporter(services, new Shutdown(), waitingLines, turns, {
-      attempts,
-      read: () => load,
-    } as WaitingLineLoad).report();
-    return client.bodies('report-line');
-  };
+describe('the broadcast of a queue', () => {
+  const demand = (nth: number) => ({ itemId: `${sale.saleId}-${nth}`, waiting: nth, servedUpToRank: 9 });
+  const queueOf = () => ({ isDrawn: true, waiting: 3, silent: 4, items: [demand(1), demand(2)] });
 
-  it('is reported also without a line if it is busy, so that a later line knows what the platform can process', async () => {
-    expect(await report(99)).toEqual([]);
-    expect(await report(100)).toEqual([expect.objectContaining({ judged: 100, waitedMs: 5, lines: [] })]);
+  it('shows buyers its progress in the cacheable stock, and staff everyone who waits', async () => {
+    const { app } = fixture.gateway;
+    const drawAt = new Date(show({ counter: 1_000, queue: queueOf() }).drawAtMs).toISOString();
+    const { items } = queueOf();
+    const stock = await callOperation(app, 'getSaleStock', { path: { saleId: sale.saleId } });
+    expect(stock.json.queue).toEqual({ drawAt, isDrawn: true, waiting: 3, items });
+    expect(stock.headers['cache-control']).toContain('public');
+    const { json } = await callOperation(app, 'listLines', { headers: bearer('me', 'operator') });
+    expect(json.items).toContainEqual(expect.objectContaining({ saleId: sale.saleId, waiting: 7, items }));
   });
 
-  it('is reported from a quiet sale too if somebody has tried to buy, for the live page', async () => {
-    expect(await report(1, true)).toEqual([
-      expect.objectContaining({ sales: [{ saleId: sale.saleId, attempts: 0, refused: {} }] }),
-    ]);
+  it('replaces the line of an earlier release, and older states of the queue', () => {
+    const counters = [
+      { version: 90, atMs: 0 },
+      { version: 5, atMs: 10, queue: queueOf() },
+      { version: 91, atMs: 20 },
+      { version: 4, atMs: 30, queue: queueOf() },
+      // Postgres was restored from a backup.
+      { version: 2, atMs: 60_000, queue: queueOf() },
+    ].map((changes, counter) => {
+      show({ ...changes, counter });
+      return fixture.gateway.app.get(WaitingLines).of(sale.saleId)!.counter;
+    });
+    expect(counters).toEqual([0, 1, 1, 1, 4]);
+  });
+
+  it('gives a program that does not join a number only while entry-token clients wait', async () => {
+    give(1_001);
+    show({ queue: { ...queueOf(), silent: 0 } });
+    expect((await enter()).json.line).toBeNull();
+    show({ queue: queueOf() });
+    expect((await enter()).json.line.number).toBe(1_001);
+  });
+
+  it("does not set the platform's clock", () => {
+    const { app, clock } = fixture.gateway;
+    const nowMs = clock.nowMs()!;
+    app.get(SaleCacheConsumer).onStockUpdate({ source: 'order', seq: 0, atMs: nowMs + hour, lanes: [], lines: [] });
+    expect(clock.nowMs()).toBe(nowMs);
   });
 });
 
@@ -383,6 +331,6 @@ it('before the opening, buyers and operators see that nobody is called', () => {
   const waitingLine = { ...show({ counter: 5 }), saleId: document.saleId };
   const viewAt = (atMs: number) =>
     waitingLineStatus({ document, waitingLine, draw: null, lanes: [], drawAtMs: nowMs, nowMs: atMs });
-  expect(viewAt(nowMs)).toMatchObject({ counter: 0, waiting: waitingLine.last });
-  expect(viewAt(document.opensAtMs)).toMatchObject({ counter: 5, waiting: waitingLine.last - 5 });
+  expect(viewAt(nowMs)).toMatchObject({ counter: 0 });
+  expect(viewAt(document.opensAtMs)).toMatchObject({ counter: 5 });
 });
