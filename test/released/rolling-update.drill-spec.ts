@@ -19,10 +19,12 @@ import { RunningLine } from './running-line.js';
 
 const release = releases.at(-1)!;
 type Version = 'released' | 'new';
-/** A new gateway meets old services, and then an old gateway meets each new service. */
+/** A new gateway meets old services, and then an old gateway meets each new service. Seckill goes both before and after order. */
 const steps: readonly (readonly [service: string, Version])[] = [
   ['gateway', 'new'],
   ['gateway', 'released'],
+  ['seckill', 'new'],
+  ['seckill', 'released'],
   ...serviceNames.filter((name) => name !== 'gateway').map((name) => [name, 'new'] as const),
   ['gateway', 'new'],
 ];
@@ -57,11 +59,13 @@ describe(`promise: a platform of release ${release} sells while it is updated se
   let api: Api;
   let sale: Awaited<ReturnType<Api['armedSale']>>;
   let line: RunningLine;
+  const installed = new Map<string, Version>();
   let sold = 0;
   /** The reads that the release has, by the name of their operation. */
   let releasedReads: string[];
 
   function install(service: string, version: Version): void {
+    installed.set(service, version);
     rmSync(path.join(mixedDist, service), { force: true });
     symlinkSync(path.join(distOf[version], service), path.join(mixedDist, service));
   }
@@ -124,7 +128,10 @@ describe(`promise: a platform of release ${release} sells while it is updated se
     expect(releasedReads.length).toBeGreaterThan(20);
     const succeeded = await sellAndRead();
     expect(releasedReads.filter((name) => !succeeded.includes(name))).toEqual([]);
-    await line.expectKept();
+    // The release keeps its line in seckill, and this version in the order service.
+    const allRun = (wanted: Version, ...names: string[]) => names.every((name) => installed.get(name) === wanted);
+    if (allRun('released', 'gateway', 'seckill') || allRun('new', 'seckill', 'order')) await line.expectKept();
+    else await line.expectJoinsPostponed();
 
     const shop = { name: `The shop after ${sold} orders` };
     expect(expectStatus(200, await api.admin('merchant', 'PUT', '/shop', shop))).toMatchObject(shop);

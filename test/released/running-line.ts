@@ -56,6 +56,15 @@ export class RunningLine {
     this.places.push({ buyer, entryToken: token, number: line.number });
   }
 
+  /** Checks that a newcomer is asked to try again, instead of getting a number that someone else may have. */
+  async expectJoinsPostponed(): Promise<void> {
+    await eventually(async () => {
+      const request = { token: this.api.buyer().token, body: { join: true } };
+      const { status, body } = await this.api.call('POST', `/v1/sales/${this.sale.id}/entry-token`, request);
+      expect([status, body.code]).toEqual([503, 'UNAVAILABLE']);
+    });
+  }
+
   /** Each entry token still stands for its number, and gets a unit at its turn. @returns how many have got one */
   async sellToAll(): Promise<number> {
     const reserve = ({ buyer, entryToken }: Place): Promise<ApiResponse> =>

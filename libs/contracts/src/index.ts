@@ -88,15 +88,9 @@ export type {
   StockCheck,
 } from './requests/lane-requests.js';
 export type { SaleProof } from './requests/operator-requests.js';
-export { busyFrom, reserveWords } from './requests/reserve-requests.js';
-export type {
-  Attempt,
-  AttemptPlace,
-  AttemptResult,
-  BuyerAttempt,
-  Gate,
-  SaleAttempts,
-} from './requests/reserve-requests.js';
+export type { EarlierLine, EarlierPlace } from './requests/earlier-line-requests.js';
+export { reserveWords } from './requests/reserve-requests.js';
+export type { Attempt, AttemptResult, BuyerAttempt, Gate, SaleAttempts } from './requests/reserve-requests.js';
 export type { SoldOrder, SoldSale, SoldSum } from './requests/sold-order-requests.js';
 export type { CreatedSale } from './requests/sale-requests.js';
 export { audienceChunkMax, foundMax, saleActions } from './requests/sale-requests.js';

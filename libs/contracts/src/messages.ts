@@ -131,8 +131,6 @@ export const syncRowSchema = reservationSchema.omit({ maxTotal: true }).extend({
   abandoned: z.boolean().optional(),
   /** Overrides the rule that a reservation counts for this limit while it is not settled, or is abandoned. */
   countsAsUnpaid: z.boolean().optional(),
-  /** Postgres has refused the reservation, because the order would cost more than its buyer accepts. */
-  priceChanged: z.boolean().optional(),
   /** Units that were refunded by item. The reservation still holds them, but they do not count for the buyer's limits. */
   refunded: syncedItems.optional(),
 });
@@ -229,7 +227,7 @@ export const messages = {
   /** seckill → order: units taken out of a lane for an operator or another lane, to be booked. They may come again in another message. */
   'book-take-back': z.object({ saleId: idSchema, lane, epoch, takeBacks: z.array(takeBackSchema).min(1).max(256) }),
   /**
-   * seckill → order: places in a sale's waiting line, to be kept for the proof: when the list of the draw is closed, and all again after
+   * seckill of 1.1 → order: places in a sale's waiting line, to be kept for the proof: when the list of the draw is closed, and all again after
    * the end of the sale. The draw itself follows without places.
    * `places`: pseudonym and number; 0 took part in the draw, from which its number follows.
    * `lastPlaces`: items, each with the highest number that reserved it. They follow without places whenever they change.

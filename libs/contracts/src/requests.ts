@@ -20,6 +20,7 @@ import { personRequests } from './requests/person-requests.js';
 import { pictureRequests } from './requests/picture-requests.js';
 import { platformRequests } from './requests/platform-requests.js';
 import { purchaseRequests } from './requests/purchase-requests.js';
+import { earlierLineRequests } from './requests/earlier-line-requests.js';
 import { queueRequests } from './requests/queue-requests.js';
 import { raffleRequests } from './requests/raffle-requests.js';
 import { recipientRequests } from './requests/recipient-requests.js';
@@ -40,6 +41,7 @@ type Groups = typeof saleRequests &
   typeof reserveRequests &
   typeof purchaseRequests &
   typeof queueRequests &
+  typeof earlierLineRequests &
   typeof raffleRequests &
   typeof buyerWithdrawalRequests &
   typeof recipientRequests &
@@ -85,6 +87,7 @@ export const requests: Requests = {
   ...purchaseRequests,
   /** order: buyers enter raffles. */
   ...queueRequests,
+  ...earlierLineRequests,
   ...raffleRequests,
   /** order: buyers withdraw from their purchases. */
   ...buyerWithdrawalRequests,

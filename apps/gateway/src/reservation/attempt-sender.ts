@@ -47,6 +47,6 @@ export class AttemptSender {
     );
     request.heldMs = heldMs;
     if (result.word === 'needs-number') return refuse('ENTRY_TOKEN_INVALID', 'number-needed');
-    return result.word === 'waits' || result.word === 'behind' ? this.turns.refusalBehind(saleId, number) : result;
+    return result.word === 'waits' ? this.turns.refusalBehind(saleId, number) : result;
   }
 }

@@ -185,8 +185,27 @@ const triggers = `
   CREATE TRIGGER wish_changed AFTER UPDATE ON wish REFERENCING OLD TABLE AS before NEW TABLE AS after EXECUTE FUNCTION follow_wishes();
   CREATE TRIGGER wish_removed AFTER DELETE ON wish REFERENCING OLD TABLE AS before EXECUTE FUNCTION follow_wishes()`;
 
+const upgrade = `
+  -- Ranks up to this one keep the order of an earlier release's line and waitlist, so they need not be those of the draw.
+  ALTER TABLE queue ADD COLUMN adopted_to_rank int NOT NULL DEFAULT 0;
+  CREATE INDEX wish_to_adopt ON wish (sale_id) WHERE rid IS NULL AND pseudonym IS NULL;
+
+  -- Has a row only if an earlier release has used this database.
+  CREATE TABLE queue_upgrade (
+    is_only boolean PRIMARY KEY DEFAULT true CHECK (is_only),
+    -- Whether Redis has been searched for waiting lines. Until then, no sale can get a queue.
+    knows_lines boolean NOT NULL DEFAULT false,
+    -- The sales whose line or waitlist has yet to become a queue.
+    pending text[] NOT NULL
+  );
+  INSERT INTO queue_upgrade (pending) SELECT ARRAY(
+    SELECT sale_id FROM sale WHERE state NOT IN ('ENDED', 'WITHDRAWN') AND (
+      sale_id IN (SELECT sale_id FROM sale_draw) AND closes_at_ms > extract(epoch FROM now()) * 1000
+      OR sale_id IN (SELECT sale_id FROM wish WHERE rid IS NULL) AND closes_at_ms > extract(epoch FROM now() - interval '1 day') * 1000))
+  WHERE current_setting('floodgate.is_upgrade', true) = 'true'`;
+
 /** One durable queue per sale: `line_place` says who has which rank, and `wish` what they want. */
 export const addQueue: Migration = {
   name: 'AddQueue1798801000000',
-  sql: [tables, derivedTables, triggers],
+  sql: [tables, derivedTables, triggers, upgrade],
 };

@@ -30,6 +30,7 @@ import { QueueStore } from './queue/queue.store.js';
 import { QueueDraw } from './queue/rank/queue-draw.js';
 import { LineController } from './queue/token-clients/line.controller.js';
 import { WishController } from './queue/token-clients/wish.controller.js';
+import { QueueUpgradeJob } from './queue/upgrade/queue-upgrade.job.js';
 import { DueRafflesJob } from './raffle/due-raffles.job.js';
 import { EnterRaffle } from './raffle/enter-raffle.js';
 import { RaffleEntryController } from './raffle/raffle-entry.controller.js';
@@ -112,6 +113,7 @@ const exported = [
     QueueStore,
     QueueSettings,
     QueueJob,
+    QueueUpgradeJob,
     QueueDraw,
     PutEntries,
     LeaveQueue,

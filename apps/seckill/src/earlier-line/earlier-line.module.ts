@@ -1,6 +1,14 @@
 import { Module } from '@nestjs/common';
-import { EarlierGatewayController } from './earlier-gateway.controller.js';
+import { RedisModule } from '../redis/redis.module.js';
+import { StockModule } from '../stock/stock.module.js';
+import { EarlierLineController } from './earlier-line.controller.js';
+import { EarlierLineStore } from './earlier-line.store.js';
 
 /** Only for upgrades from 1.1 or earlier, which kept their waiting lines in Redis. */
-@Module({ controllers: [EarlierGatewayController] })
+@Module({
+  imports: [RedisModule, StockModule],
+  controllers: [EarlierLineController],
+  providers: [EarlierLineStore],
+  exports: [EarlierLineStore],
+})
 export class EarlierLineModule {}

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { EarlierLineModule } from '../earlier-line/earlier-line.module.js';
 import { RedisModule } from '../redis/redis.module.js';
 import { StockModule } from '../stock/stock.module.js';
 import { Fence } from './fence.js';
@@ -13,7 +14,7 @@ import { RedisLink } from './redis-link.js';
 
 /** Loads lanes into Redis, and stops selling from a lane whose data may be lost. */
 @Module({
-  imports: [RedisModule, StockModule],
+  imports: [EarlierLineModule, RedisModule, StockModule],
   controllers: [LoadLanesConsumer],
   providers: [Fence, LaneList, LaneLoader, LaneRegistry, LaneWatch, RedisClock, RedisLifecycle, RedisLink],
   exports: [Fence, LaneList, LaneRegistry, LaneWatch, RedisClock, RedisLink],

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { virtualBuyersMax } from '../rehearsal.js';
 import type * as View from '../views.js';
 import { actor, nowMs, saleId } from './fields.js';
-import { toPromotion, toSeckill } from './row.js';
+import { toPromotion } from './row.js';
 
 const reservationsPerSecond = z.int().min(1).max(1_000_000);
 
@@ -23,6 +23,4 @@ export const rehearsalRequests = {
     saleId,
     reservationsPerSecond: reservationsPerSecond.nullable(),
   }).outcome<null>(),
-  /** Sets the pace with which waiting lines begin. The platform then adapts it to what it measures. */
-  'set-line-pace': toSeckill({ reservationsPerSecond }).outcome<null>(),
 };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { laneUpdateSchema, waitingLineSchema } from '../stock-update.js';
+import { laneUpdateSchema } from '../stock-update.js';
 import { accountSchema } from '../account.js';
 import { idSchema, maxTotal } from '../message-fields.js';
 import { lane, listOf, nowMs, rid, saleId } from './fields.js';
@@ -23,22 +23,6 @@ const gates = [
 ] as const;
 export type Gate = (typeof gates)[number];
 
-const pseudonym = z.string().regex(/^[0-9a-f]{32}$/);
-/** A pseudonym, and its number in the draw as the gateway has computed it; 0 before the draw. */
-const entrant = z.object({ pseudonym, drawn: z.int().min(0) });
-
-/** The buyer's place in the waiting line, from the entry token. */
-const placeSchema = z.object({
-  pseudonym,
-  /** 0: the buyer has none. */
-  number: z.int().min(0),
-  /** Decides between buyers who have drawn the same number. */
-  joinedAtMs: z.int().min(0),
-  /** Whether the account has had a reservation in this sale. It is used if Redis has lost which places are used. */
-  hasReserved: z.boolean(),
-});
-export type AttemptPlace = z.infer<typeof placeSchema>;
-
 /** One attempt to reserve. A request contains a batch of attempts. `items` has the format of {@link packItems}. */
 const attemptSchema = z.object({
   rid,
@@ -51,16 +35,14 @@ const attemptSchema = z.object({
   gate: z.enum([...gates, 'readmitted']),
   items: z.string().min(3).max(2048),
   maxTotal,
-  /** Only from gateways, in a sale with a waiting line, if the attempt is clear or is refused only for its price. */
-  place: placeSchema.optional(),
 });
 export type Attempt = z.infer<typeof attemptSchema>;
 /** An attempt that a gateway sends. */
 export type BuyerAttempt = Attempt & { gate: Gate };
 
 /**
- * How an attempt ends: the words of the reserve script, two for errors, and three for an attempt with a place. `waits`: lower numbers may
- * still take its units. `behind`: the same, and its turn is far. `needs-number`: buyers wait, and this one has no place, or has used it.
+ * How an attempt ends: the words of the reserve script, two for errors, and two from a sale's queue. `waits`: better ranks may
+ * still take its units. `needs-number`: people are waiting, and this buyer has no unused place.
  */
 export const reserveWords = [
   'reserved',
@@ -77,7 +59,6 @@ export const reserveWords = [
   'unavailable',
   'outcome-unknown',
   'waits',
-  'behind',
   'needs-number',
 ] as const;
 const attemptResultSchema = z.object({
@@ -113,8 +94,7 @@ const saleAttemptsSchema = z.object({
 });
 export type SaleAttempts = z.infer<typeof saleAttemptsSchema>;
 
-/** Only a gateway that decides this many reservations a second shows what the platform can process. */
-export const busyFrom = 100;
+const pseudonym = z.string().regex(/^[0-9a-f]{32}$/);
 
 /** The requests of a buyer who reserves, from the solved challenge to the reservation. */
 export const reserveRequests = {
@@ -133,69 +113,29 @@ export const reserveRequests = {
   }).outcome<{ fresh: boolean[] }>(),
   /** Whether this account was the `solver` of any challenge of the sale. */
   'has-solved-challenge': toSeckill({ saleId, pseudonym }).outcome<boolean>(),
-  /**
-   * Adds persons to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in the draw. `joined`
-   * and `last` are the values that the gateway knows. They are used if Redis has lost the line.
-   *
-   * `ofPerson` is for an account that is spelled otherwise than its person, and `ofPersons` has the indexes of those whose place is under
-   * it. Earlier releases know neither, so during an update they find the places that they have given to accounts.
-   */
-  'join-line': toSeckill({
-    saleId,
-    drawAtMs: nowMs,
-    opensAtMs: nowMs,
-    closesAtMs: nowMs,
-    joined: z.int().min(0),
-    last: z.int().min(0),
-    accounts: listOf(entrant.extend({ ofPerson: entrant.optional() }), 1_000),
-  }).outcome<{ numbers: number[]; ofPersons?: number[] }>(),
-  /** Which of these pseudonyms are in the waiting line of the sale. Null if it has none. */
-  'find-line-places': toSeckill({
-    saleId,
-    pseudonyms: listOf(pseudonym, 1_000),
-  }).outcome<{ pseudonyms: string[] | null }>(),
-  /**
-   * What a gateway has measured since its last report. The pace of the waiting lines depends on it. The response has the attempts at all
-   * gateways in the sales of `watched`.
-   */
+  /** A gateway's attempts in each sale. The response has the totals of all gateways for the sales in `watched`. */
   'report-line': toSeckill({
     gateway: z.string().max(64),
-    /** Reservations that Postgres decided per second, and how long they waited on average. */
+    sales: z.array(saleAttemptsSchema).max(1_000).optional(),
+    watched: z.array(saleId).max(1_000).optional(),
+    // Seckill instances of 1.1 require the remaining fields, and pace their lines by them during a rolling update.
     judged: z.number().min(0),
     waitedMs: z.number().min(0),
-    /**
-     * `waiting`: buyers whose request waits, or who will repeat it in a moment, which are `soon`. `away`: buyers who will repeat it later.
-     */
     waiting: z.int().min(0),
     soon: z.int().min(0).default(0),
     away: z.int().min(0).default(0),
-    /** The operator's switches. */
     calling: z.boolean(),
     pace: z.int().min(0),
-    /**
-     * For each line: the called buyers who tried to reserve for the first time since the last report, and their units. `known` is the
-     * line as the gateway knows it. It is used if Redis has lost the line. `servedTo` is 0: only earlier releases require it.
-     */
-    lines: z.array(
-      z.object({
-        saleId,
-        came: z.int().min(0),
-        units: z.int().min(0),
-        servedTo: z.int().min(0),
-        known: waitingLineSchema,
-      }),
-    ),
-    sales: z.array(saleAttemptsSchema).max(1_000).optional(),
-    watched: z.array(saleId).max(1_000).optional(),
+    lines: z.array(z.unknown()),
   }).outcome<SaleAttempts[] | null>(),
-  /** The complete stock update of these sales, or with null of all sales. Only the stock update of all sales has the waiting lines. */
+  /** The complete stock update of these sales, or with null of all sales. */
   'get-board': toSeckill({
     saleIds: z.array(saleId).nullable(),
     /** Admissions that the response leaves out, because the asker has this many of a load, or needs none. */
     known: z
       .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
-  }).checkedResponse({ atMs: nowMs, lanes: z.array(laneUpdateSchema), lines: z.array(waitingLineSchema).optional() }),
+  }).checkedResponse({ atMs: nowMs, lanes: z.array(laneUpdateSchema) }),
   /**
    * The hot path: a batch of attempts of one lane, with the results in the same order. Not executed after
    * `deadlineAtMs` by Redis's clock.

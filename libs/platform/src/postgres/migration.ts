@@ -1,6 +1,9 @@
 type Rows = readonly Record<string, unknown>[];
 
-/** A change of a service's schema. It runs once, in a transaction of its own, and is never reverted. */
+/**
+ * A change of a service's schema. It runs once, in a transaction of its own, and is never reverted. The setting `floodgate.is_upgrade`
+ * tells it whether the schema existed before this start.
+ */
 export interface Migration {
   /** Stored in the table `migrations`, so it never changes. Its last 13 digits decide the order of the migrations. */
   readonly name: string;

@@ -47,7 +47,9 @@ async function migrateOnce(options: MigrationOptions): Promise<void> {
   try {
     await dataSource.initialize();
     const pending = await inTurn(dataSource, schema, (runner) => prepareSchema(runner, options));
-    for (const migration of pending) await inTurn(dataSource, schema, (runner) => runUnlessDone(runner, migration));
+    const isUpgrade = pending.length < options.migrations.length;
+    for (const migration of pending)
+      await inTurn(dataSource, schema, (runner) => runUnlessDone(runner, migration, isUpgrade));
   } finally {
     if (dataSource.isInitialized) await dataSource.destroy().catch(() => undefined); // must not hide a migration's error
   }
@@ -105,9 +107,10 @@ async function prepareSchema(
 }
 
 /** Another instance may have run the migration since the last turn of this one. */
-async function runUnlessDone(runner: QueryRunner, migration: TypeOrmMigration): Promise<void> {
+async function runUnlessDone(runner: QueryRunner, migration: TypeOrmMigration, isUpgrade: boolean): Promise<void> {
   const done = (await runner.query('SELECT FROM migrations WHERE name = $1', [migration.name])) as unknown[];
   if (done.length > 0) return;
+  await runner.query(`SET LOCAL floodgate.is_upgrade = '${isUpgrade}'`);
   try {
     await migration.instance!.up(runner);
   } catch (error) {

@@ -310,7 +310,6 @@ export function syncRow(order: CountedOrder): SyncRow {
     settled: isSettled(order.state),
     ...(order.refundedUnits ? { refunded: allOf(order.refundedUnits) } : {}),
     ...unpaidFields(order),
-    ...(order.cause === 'price-changed' ? { priceChanged: true } : {}),
   };
 }
 

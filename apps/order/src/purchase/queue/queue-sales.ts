@@ -15,7 +15,7 @@ import type { ItemLimits, Limits } from '../steps/purchase-limits.js';
 import { unlessDown } from './unless-down.js';
 
 /** With `returns: list`, returned units go to the queue for this long after the sale closes. */
-const servedAfterCloseMs = 86_400_000;
+export const servedAfterCloseMs = 86_400_000;
 const documentKeptMs = 2_000;
 
 type Shared =

@@ -6,6 +6,7 @@ import { lockQueue, readQueue, saveQueue, type Queue } from './queue-row.js';
 import type { QueueSale } from './queue-sales.js';
 import { QueueSettings } from './queue-settings.js';
 import { unlessDown } from './unless-down.js';
+import { assertNothingToAdopt } from './upgrade/upgrade-sql.js';
 
 /** Creates the queues of sales, and changes them under their lock. */
 @Injectable()
@@ -20,6 +21,7 @@ export class QueueStore {
   async open(sale: QueueSale): Promise<void> {
     const { saleId, opensAtMs } = sale;
     if (await readQueue(this.database, saleId)) return;
+    await assertNothingToAdopt(this.database, saleId);
     await this.settings.refreshSwitches();
     const leadMs = isRehearsal(saleId) ? rehearsalDrawMs : this.settings.switches['line.draw-seconds'] * 1_000;
     await this.database.query(

@@ -1,18 +1,14 @@
 import type { Allotment } from '@floodgate/contracts';
-import { texts, type Transaction } from '@floodgate/platform';
+import type { Transaction } from '@floodgate/platform';
+import { lockLane } from './lane-lock.js';
 
-const allotmentColumns = `l.item_id AS "itemId", l.allotment_version AS version, l.allotment - l.written_off AS allotment`;
-
-/** Ends the keeping of these items' units. Returns their number, with the allotments for Redis. Call it under the lane's lock. */
-export async function releaseKept(
-  tx: Transaction,
-  saleId: string,
-  itemIds: readonly string[],
-): Promise<(Allotment & { units: number })[]> {
+/** Frees the units that earlier releases kept for a sale's waitlist, and returns the allotments for Redis. Such a sale has one lane. */
+export async function releaseKept(tx: Transaction, saleId: string): Promise<Allotment[]> {
+  await lockLane(tx, saleId, 0);
   return tx.query(
-    `UPDATE lane_item l SET for_wishes = 0, written_off = l.written_off - l.for_wishes, allotment_version = l.allotment_version + 1
-     FROM (SELECT lane, item_id, for_wishes FROM lane_item WHERE sale_id = $1 AND item_id = ANY($2) AND for_wishes > 0) AS kept
-     WHERE l.sale_id = $1 AND l.lane = kept.lane AND l.item_id = kept.item_id RETURNING ${allotmentColumns}, kept.for_wishes AS units`,
-    [saleId, texts(itemIds)],
+    `UPDATE lane_item SET for_wishes = 0, written_off = written_off - for_wishes, allotment_version = allotment_version + 1
+     WHERE sale_id = $1 AND lane = 0 AND for_wishes > 0
+     RETURNING item_id AS "itemId", allotment_version AS version, allotment - written_off AS allotment`,
+    [saleId],
   );
 }

@@ -66,7 +66,7 @@ describe('a reservation that names its highest total', () => {
     const order = await orderOf(sale, 'ann');
     expect([order.cause, isAbandoned(order)]).toEqual(['price-changed', false]);
     const [row] = (await at.messages('sync-stock', sale))[0]!.rows;
-    expect(row).toMatchObject({ holds: false, settled: true, priceChanged: true });
+    expect(row).toMatchObject({ holds: false, settled: true });
     expect([row!.abandoned, row!.countsAsUnpaid]).toEqual([undefined, undefined]);
   });
 

@@ -27,7 +27,6 @@ const meanings = {
   'outcome-unknown': 'unknown',
   // Only attempts with a place in a waiting line get these.
   waits: 'unknown',
-  behind: 'unknown',
   'needs-number': 'unknown',
 } as const satisfies Record<AttemptResult['word'], Reserved>;
 

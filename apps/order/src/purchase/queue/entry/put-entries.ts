@@ -129,6 +129,8 @@ async function write(
     const waiting = latest?.rid === null ? latest : null;
     if (waiting && isRepeated(waiting, request)) return accept(waiting);
     if (request.refusal) return request.refusal;
+    // An earlier release has just added this wish, and `QueueUpgradeJob` has yet to give it a place.
+    if (waiting && !waiting.pseudonym) return refuse('UNAVAILABLE', 'waiting-line-unavailable');
     const person = waiting ? [waiting.pseudonym] : request.person;
     if (person.some((pseudonym) => winners.has(pseudonym))) return beingOrdered();
     if (!request.isVerified && !places.unused(person)) return unverified();

@@ -2,7 +2,7 @@ import type { Draw } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 
 /** Long enough for the largest queue. */
-const wholeListMs = 300_000;
+export const wholeListMs = 300_000;
 /** Entries that get their rank in one transaction, during which nobody can join. */
 const entriesAtOnce = 5_000;
 
@@ -25,9 +25,14 @@ export async function rankPlaces(tx: Transaction, saleId: string, draw: Draw, ke
     [saleId, draw.joined, draw.digest, draw.beacon && JSON.stringify(draw.beacon)],
   );
   if (recorded.length === 0) return false;
-  await tx.query(`SET LOCAL work_mem = '128MB'; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off`);
-  await tx.queryLong(rankSql, [saleId, paddedKey(key, 0x5c), paddedKey(key, 0x36), draw.joined], wholeListMs);
+  await rankByKey(tx, saleId, draw.joined, key);
   return true;
+}
+
+/** Gives the places in the draw their ranks and drawn numbers. */
+export async function rankByKey(tx: Transaction, saleId: string, joined: number, key: string): Promise<void> {
+  await tx.query(`SET LOCAL work_mem = '128MB'; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off`);
+  await tx.queryLong(rankSql, [saleId, paddedKey(key, 0x5c), paddedKey(key, 0x36), joined], wholeListMs);
 }
 
 /** Copies the drawn ranks to the next page of entries. Returns the `after` of the following page, or null at the end. */

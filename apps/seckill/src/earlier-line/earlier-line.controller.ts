@@ -1,11 +1,25 @@
 import { accept, type RequestOf, type ResponseOf } from '@floodgate/contracts';
 import { Answers, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { EarlierLineStore } from './earlier-line.store.js';
 
-/** During a rolling update, gateways of 1.1 still send these requests here. They belong to the order service's queue. */
+/** Hands the lines in Redis over to the order service, and forwards what gateways of 1.1 still send here during a rolling update. */
 @Controller()
-export class EarlierGatewayController {
-  constructor(private readonly client: RequestClient) {}
+export class EarlierLineController {
+  constructor(
+    private readonly store: EarlierLineStore,
+    private readonly client: RequestClient,
+  ) {}
+
+  @Answers('list-earlier-lines')
+  async list(): Promise<ResponseOf<'list-earlier-lines'>> {
+    return { saleIds: await this.store.list() };
+  }
+
+  @Answers('read-earlier-line')
+  async read({ saleId, cursor }: RequestOf<'read-earlier-line'>): Promise<ResponseOf<'read-earlier-line'>> {
+    return { line: await this.store.line(saleId), ...(await this.store.places(saleId, cursor)) };
+  }
 
   @Answers('join-line')
   async join({ saleId, accounts }: RequestOf<'join-line'>): Promise<ResponseOf<'join-line'>> {

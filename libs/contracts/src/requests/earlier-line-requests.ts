@@ -1,0 +1,51 @@
+import { z } from 'zod';
+import type { Draw, NamedRound } from '../waiting-line.js';
+import { listOf, saleId } from './fields.js';
+import { toSeckill } from './row.js';
+
+const entrant = z.object({ pseudonym: z.string().regex(/^[0-9a-f]{32}$/) });
+
+/** A waiting line as 1.1 or an earlier release has left it in Redis. */
+export interface EarlierLine {
+  drawAtMs: number;
+  opensAtMs: number;
+  beaconRound: NamedRound | 'none' | 'unknown';
+  digest: string | null;
+  draw: Draw | null;
+  joined: number;
+  /** The last number that was given out, and the last that was called. */
+  last: number;
+  counter: number;
+  /** Up to this number, Redis has not noted which places were used. */
+  usesUnknownTo: number;
+}
+
+export interface EarlierPlace {
+  pseudonym: string;
+  inDraw: boolean;
+  /** The newest number by arrival. */
+  number: number | null;
+  isUsed: boolean;
+}
+
+/** Only for upgrades from releases that kept their waiting lines in Redis. */
+export const earlierLineRequests = {
+  /** The sales whose lines the order service has to adopt. An instance of an earlier release answers with an error. */
+  'list-earlier-lines': toSeckill({}).response<{ saleIds: string[] }>(),
+  /** A line, and one page of its places. `cursor` is null for the first page, and after the last. */
+  'read-earlier-line': toSeckill({ saleId, cursor: z.string().regex(/^\d+$/).nullable() }).response<{
+    line: EarlierLine | null;
+    places: EarlierPlace[];
+    cursor: string | null;
+  }>(),
+  /**
+   * What gateways of 1.1 send instead of `take-line-places`. `ofPerson` is for an account that is spelled differently from its person, and
+   * `ofPersons` has the indexes of the accounts whose place is stored under it.
+   */
+  'join-line': toSeckill({
+    saleId,
+    accounts: listOf(entrant.extend({ ofPerson: entrant.optional() }), 1_000),
+  }).outcome<{ numbers: number[]; ofPersons: number[] }>(),
+  /** What they send instead of `set-call-pace`. */
+  'set-line-pace': toSeckill({ reservationsPerSecond: z.int().min(1).max(1_000_000) }).outcome<null>(),
+};
