@@ -516,19 +516,23 @@ export interface components {
             pseudonym: string;
             /** @description The draw from which `number` follows. Null: it was given after the draw. */
             draw: components["schemas"]["LineDraw"] | null;
+            /** @description The newest rank in the queue. Unlike `number`, it is unique. Absent in sales of earlier releases. */
+            rank?: number;
             /** @description The number from the draw, if the buyer got another one later. */
             drawnNumber?: number;
         };
-        /** @description The highest number of the waiting line that reserved an item. Orders from the waitlist do not count. */
+        /** @description The highest number of the waiting line that reserved an item. */
         LastPlace: {
             itemId: components["schemas"]["Id"];
             title: string;
             number: number;
+            /** @description The highest rank that got the item. Absent in sales of earlier releases. */
+            rank?: number;
         };
         PlaceExplanation: {
-            /** @description Null if the buyer had no place, or if it is not recorded yet. Numbers that were given after the draw are recorded when the sale has ended. */
+            /** @description Null if the buyer had no place, or if the draw has not happened yet. */
             line: components["schemas"]["RecordedPlace"] | null;
-            /** @description A few seconds old. Items that no number has reserved are missing. */
+            /** @description Items that no number has reserved are missing. */
             lastPlaces: components["schemas"]["LastPlace"][];
         };
         QueueEntryRequest: {
