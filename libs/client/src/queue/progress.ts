@@ -1,4 +1,3 @@
-import type { Refusal } from '../http/refusal.js';
 import { totalOf } from '../reserve/total.js';
 import { nextUnitsAt, type SalePhase } from '../session/sale-view.js';
 import type { QueueEntry, Sale, SaleItem } from '../types.js';
@@ -37,19 +36,4 @@ export function placeOfEntry({ items, rank, undeclaredAhead }: QueueEntry, sale:
     waitMs: null,
     odds: state === 'waiting' && items.length === 1 && !undeclaredAhead ? oddsOf(ahead / unitsLeft) : null,
   };
-}
-
-/**
- * The refusal for a buyer who does not want to wait for returned units. Null while the entry can be served, and while the whole sale is
- * waiting for more units, because there is nothing else to choose then.
- */
-export function soldOutFor({ items, allowPartial }: QueueEntry, sale: Sale): Refusal | null {
-  const short = sale.items.filter(({ id, remaining }) =>
-    items.some((one) => one.itemId === id && one.quantity > remaining),
-  );
-  if (sale.state !== 'OPEN' || short.length < (allowPartial ? items.length : 1)) return null;
-  const { id: itemId, remaining, unpaid, nextUnitsAt: moreAt } = short[0]!;
-  if ((unpaid || moreAt) && sale.items.every(({ soldOut }) => soldOut)) return null;
-  const more = { mayReturn: !!unpaid, ...(moreAt && { nextUnitsAt: moreAt }) };
-  return { ok: false, code: 'SOLD_OUT', detail: 'Too few units are left.', status: 0, itemId, remaining, ...more };
 }

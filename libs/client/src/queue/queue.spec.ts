@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { buyerState, describeState, getSale, openSale, reserve, type Client, type SaleSession } from '../index.js';
 import { connectedTabs } from '../testing/connected-tabs.js';
 import { FakeDrop } from '../testing/fake-drop.js';
@@ -20,6 +20,8 @@ let sent: (Sent & { name: string })[];
 let faults: Record<string, ((request: Sent) => unknown)[]>;
 const sessions: SaleSession[] = [];
 
+// Loading a module takes real time, which the fake clock does not wait for.
+beforeAll(() => import('./entry-refusal.js'));
 beforeEach(() => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
   drop = new FakeDrop();

@@ -4,7 +4,7 @@ import type { QueueEntry, ReservationItem, Schemas } from '../types.js';
 export interface FakeSale {
   sale: Pick<Schemas['SaleDescription'], 'items' | 'shipping' | 'opensAt'>;
   stock: Pick<Schemas['SaleStock'], 'state' | 'items'>;
-  reserve: (items: ReservationItem[]) => { reservationId?: unknown };
+  reserve: (items: ReservationItem[]) => Record<string, unknown>;
 }
 
 /** A sale's queue with one buyer in it. The entry wins once the sale is open, nobody is ahead, and its items are in stock. */
@@ -75,6 +75,6 @@ export class FakeQueue {
       made.stock.items.some(({ id, remaining }) => id === itemId && remaining >= quantity),
     );
     if (orderedItems.length >= (entry.allowPartial ? 1 : entry.items.length))
-      this.order = { reservationId: made.reserve(orderedItems).reservationId as string, orderedItems };
+      this.order = { reservationId: made.reserve(orderedItems)['reservationId'] as string, orderedItems };
   }
 }

@@ -82,6 +82,7 @@ export function BuyRow(props: Props): JSX.Element {
       {binds && (
         <TermsLinks shop={sale.shop} lead={main.text === usual.text || usual.text === t.buy ? undefined : usual.text} />
       )}
+      {hasOthers && item?.soldOut && item.nextUnitsAt && <p>{t.moreAt(words.time(item.nextUnitsAt))}</p>}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
       {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
       {refusal && (

@@ -131,7 +131,9 @@ const mustWait = (items: readonly ReservationItem[], view: SaleView): boolean =>
 function withItem({ items, isAsked = false }: Choice, item: ReservationItem, view: SaleView): Choice {
   const others = items.filter(({ itemId }) => itemId !== item.itemId);
   if (item.quantity === 0 || !view.sale) return { items: others, isAsked: isAsked && others.length > 0 };
-  const waits = mustWait([item], view);
+  // Only a button joins the queue, not a change of quantity.
+  const isResized = items.some(({ itemId, quantity }) => itemId === item.itemId && quantity !== item.quantity);
+  const waits = !isResized && mustWait([item], view);
   // Joining the waitlist for one item must not order others that are merely selected.
   const kept = waits && !isAsked && !laterIn(view) ? [] : others;
   const wanted = [...(waits ? withoutProductOf(item.itemId, kept, view.sale) : kept), item];

@@ -1,0 +1,37 @@
+import type { Refusal } from '../http/refusal.js';
+import type { QueueEntry, Sale } from '../types.js';
+
+/** Why a waiting entry cannot be served, in the terms of a direct reservation. Null if it is worth waiting. */
+export const refusalFor = (entry: QueueEntry, sale: Sale): Refusal | null =>
+  skipRefusal(entry, sale) ?? soldOutFor(entry, sale);
+
+/** The entry does not say which purchase limit applies, so this names the strictest. */
+function skipRefusal({ skipReason, items }: QueueEntry, { limits, items: offered }: Sale): Refusal | null {
+  if (!skipReason || skipReason === 'part-costs-more') return null;
+  const refusal = { ok: false, detail: `The entry was skipped: ${skipReason}.`, status: 0 } as const;
+  if (skipReason === 'buyer-blocked') return { ...refusal, code: 'BUYER_BLOCKED' };
+  const reached = { ...refusal, code: 'LIMIT_REACHED', scope: 'sale' } as const;
+  if (skipReason === 'other-session') return { ...reached, limit: 1, otherSession: true };
+  if (skipReason === 'unpaid-limit-reached')
+    return { ...reached, limit: limits.unpaidReservations ?? 1, unpaidReservations: true };
+  const ofItems = offered.flatMap(({ id, perAccount, productLimit }) =>
+    items.some(({ itemId }) => itemId === id) ? [perAccount, productLimit] : [],
+  );
+  const limit = Math.min(...[limits.perAccount, limits.perIp, ...ofItems].map((one) => one ?? Infinity));
+  return { ...reached, limit, scope: limit === limits.perAccount ? 'sale' : limit === limits.perIp ? 'ip' : 'item' };
+}
+
+/**
+ * The refusal for a buyer who does not want to wait for returned units. Null while the entry can be served, and while the whole sale is
+ * waiting for more units, because there is nothing else to choose then.
+ */
+function soldOutFor({ items, allowPartial }: QueueEntry, sale: Sale): Refusal | null {
+  const short = sale.items.filter(({ id, remaining }) =>
+    items.some((one) => one.itemId === id && one.quantity > remaining),
+  );
+  if (sale.state !== 'OPEN' || short.length < (allowPartial ? items.length : 1)) return null;
+  const { id: itemId, remaining, unpaid, nextUnitsAt: moreAt } = short[0]!;
+  if ((unpaid || moreAt) && sale.items.every(({ soldOut }) => soldOut)) return null;
+  const more = { mayReturn: !!unpaid, ...(moreAt && { nextUnitsAt: moreAt }) };
+  return { ok: false, code: 'SOLD_OUT', detail: 'Too few units are left.', status: 0, itemId, remaining, ...more };
+}
