@@ -52,7 +52,7 @@ export interface OrderOffer {
  * with `sale.changed`.
  */
 export const offerMessages = {
-  /** promotion: a sale that the order service may have copied has other words from `fromMs` on. Only what has changed is present. */
+  /** promotion: a public sale has other words from `fromMs` on. Only what has changed is present. */
   'sale.reworded': z.object({
     saleId: z.string(),
     version: z.int().min(1),

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { isRaffle, namesOf, saleTerms, type ChangedPrice, type MessageBody } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
-import { rewordingOf } from './change/rewording.js';
+import { rewordingsOf } from './change/rewording.js';
 import { idOfItem, type Sale } from './sale.js';
 import { unpublished } from './sale-rows.js';
 import { hasSameWords, SaleWords } from './search/sale-words.store.js';
@@ -38,8 +38,8 @@ export class SaleUpdates {
         ...(isReworded(before, after) ? { reworded: true } : {}),
       },
     ]);
-    const rewording = rewordingOf(before, after);
-    if (rewording) await this.outbox.add(tx, 'sale.reworded', [rewording]);
+    const rewordings = isPublic(before) ? rewordingsOf(before, after) : [];
+    if (rewordings.length > 0) await this.outbox.add(tx, 'sale.reworded', rewordings);
   }
 }
 

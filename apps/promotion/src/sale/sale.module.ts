@@ -11,6 +11,7 @@ import { AudienceMembers } from './audience-members.js';
 import { ComparisonController } from './change/comparison.controller.js';
 import { ProposalController } from './change/proposal.controller.js';
 import { UpdateController } from './change/update.controller.js';
+import { WaitingBuyers } from './change/waiting-buyers.js';
 import { CopyController } from './draft/copy.controller.js';
 import { DraftCodes } from './draft/draft-codes.js';
 import { DraftController } from './draft/draft.controller.js';
@@ -59,6 +60,7 @@ import { SaleUnits } from './units/sale-units.js';
     PreflightFacts,
     SaleUnits,
     SaleUpdates,
+    WaitingBuyers,
     SaleStore,
     SaleWords,
     SelfPublisherStore,

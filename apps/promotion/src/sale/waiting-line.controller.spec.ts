@@ -9,7 +9,7 @@ it('finds accounts by the place of their person, and by the place that an earlie
     ['buyer999@shop.example', 'Buyer7@shop.example'].map((one) => pseudonymOf(sale.ridSecret, one)),
   );
   const client = {
-    request(name: 'find-line-places', body: RequestOf<'find-line-places'>) {
+    request(name: 'find-queue-places', body: RequestOf<'find-queue-places'>) {
       const { pseudonyms } = requests[name].request.parse(body);
       return Promise.resolve(accept({ pseudonyms: pseudonyms.filter((one) => inLine.has(one)) }));
     },
@@ -19,4 +19,17 @@ it('finds accounts by the place of their person, and by the place that an earlie
   expect(await controller.find({ saleId: 'Sale000001', accountIds })).toEqual(
     accept({ accountIds: ['Buyer7@shop.example', 'Buyer999@shop.example'] }),
   );
+});
+
+it.each([
+  ['APPROVED', ['ann']],
+  ['WITHDRAWN', []],
+])('in a sale that is %s, finds these buyers with an entry: %j', async (state, accountIds) => {
+  const client = {
+    request: (_name: string, { pseudonyms, withEntries }: RequestOf<'find-queue-places'>) =>
+      Promise.resolve(accept({ pseudonyms: withEntries ? pseudonyms : [] })),
+  };
+  const sales = { find: () => Promise.resolve({ ...sale, state }) };
+  const controller = new WaitingLineController(sales as never, client as never);
+  expect(await controller.find({ saleId: 'Sale000001', accountIds: ['ann'] })).toEqual(accept({ accountIds }));
 });

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { notFound } from './draft/edit-sale.js';
 import { SaleStore } from './sale.store.js';
 
-/** The most that one `find-line-places` takes. */
+/** The most that one `find-queue-places` takes. */
 const pseudonymsAtOnce = 1_000;
 
 /** Finds accounts in a waiting line, which has only pseudonyms. They follow from the sale's secret, which stays in this service. */
@@ -21,10 +21,12 @@ export class WaitingLineController {
     if (!sale) return notFound();
     const ofAccounts = accountIds.map((accountId) => placePseudonymsOf(sale, accountId));
     const wanted = [...new Set(ofAccounts.flat())];
+    // The entries of a withdrawn sale get their closing email instead.
+    const withEntries = sale.state !== 'WITHDRAWN';
     const inLine = new Set<string>();
     for (let at = 0; at < wanted.length; at += pseudonymsAtOnce) {
       const pseudonyms = wanted.slice(at, at + pseudonymsAtOnce);
-      const found = await this.client.request('find-line-places', { saleId, pseudonyms });
+      const found = await this.client.request('find-queue-places', { saleId, pseudonyms, withEntries });
       if (!found.ok) return found;
       if (found.value.pseudonyms === null) return accept({ accountIds: null });
       for (const pseudonym of found.value.pseudonyms) inLine.add(pseudonym);

@@ -42,7 +42,12 @@ export const queueRequests = {
       queueBatchMax,
     ),
   }).response<{ all: Outcome<QueueEntryWithOrder>[] }>(),
-  'get-queue-entries': toOrder({ saleId, accountIds: listOf(accountId, readsMax) }).response<{
+  /** `isForEmail`: the reader is not the buyer, so an entry's order does not count as seen. */
+  'get-queue-entries': toOrder({
+    saleId,
+    accountIds: listOf(accountId, readsMax),
+    isForEmail: z.boolean().optional(),
+  }).response<{
     all: Outcome<QueueEntryWithOrder>[];
   }>(),
   /**
@@ -52,6 +57,10 @@ export const queueRequests = {
   'take-line-places': toOrder({ saleId, saleVersion, people: listOf(listOf(pseudonym, 2), 1_000) }).outcome<{
     drawAtMs: number;
     places: { number: number; pseudonym: string }[];
+  }>(),
+  /** Which of these pseudonyms hold an unused entry-token place or, with `withEntries`, a waiting entry. Null if the sale has no queue. */
+  'find-queue-places': toOrder({ saleId, pseudonyms: listOf(pseudonym, 1_000), withEntries: z.boolean() }).outcome<{
+    pseudonyms: string[] | null;
   }>(),
   /** The queues that are not over, for a gateway that has missed their broadcasts. */
   'list-sale-queues': toOrder({}).checkedResponse({ lines: z.array(waitingLineSchema) }),

@@ -50,12 +50,13 @@ export function ChangeReview({ tried, onAgree, onClose }: Props): JSX.Element {
   const { changes = [], more = 0 } = tried.preview ?? {};
   const losses = lossesOf(tried);
   const hasLosses = losses.length > 0;
+  const aboutQueue = tried.warnings?.filter(({ check }) => check === 'queue') ?? [];
   return (
     <Dialog title={hasLosses ? loses : t.reviewTitle} onClose={onClose}>
       <Form class="consequence" onSend={onAgree}>
-        {losses.map((loss) => (
-          <div key={loss.detail}>
-            <ReasonText of={loss} english={loss.detail} />
+        {[...losses, ...aboutQueue].map((warning) => (
+          <div key={warning.detail}>
+            <ReasonText of={warning} english={warning.detail} />
           </div>
         ))}
         {tried.state !== 'DRAFT' && <p>{t.atOnce}</p>}

@@ -609,7 +609,7 @@ components:
       type: object
       required: [check, detail]
       properties:
-        check: { type: string, description: 'A check of the preflight, `pictures` or `lost-data`.' }
+        check: { type: string, description: 'A check of the preflight, `pictures`, `lost-data` or `queue`.' }
         detail: { type: string, description: 'In words, with SKU and row.' }
         reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
         params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }

@@ -1,4 +1,13 @@
-import { accept, may, refuse, type Actor, type ResponseOf, type RequestOf, type Outcome } from '@floodgate/contracts';
+import {
+  accept,
+  may,
+  refuse,
+  type Actor,
+  type ResponseOf,
+  type RequestOf,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { SelfPublisherStore } from '../self-publisher.store.js';
@@ -10,6 +19,7 @@ import { isOwner, maySee } from '../sale-transitions.js';
 import { saleView } from '../sale-view.js';
 import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { approveProposal, nothingProposed } from './change-sale.js';
+import { WaitingBuyers } from './waiting-buyers.js';
 
 /** Lets a second person, or a merchant who needs none, apply or discard a change of an approved sale. */
 @Controller()
@@ -17,6 +27,7 @@ export class ProposalController {
   constructor(
     private readonly sales: SaleStore,
     private readonly publishers: SelfPublisherStore,
+    private readonly waiting: WaitingBuyers,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
@@ -28,6 +39,8 @@ export class ProposalController {
     ...request
   }: RequestOf<'judge-proposal'>): Promise<ResponseOf<'judge-proposal'>> {
     const actor = await this.publishers.check(request.actor);
+    const refusal = approves && (await this.queueRefusal(saleId, actor, approves.proposedAtMs, nowMs));
+    if (refusal) return refusal;
     const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change' };
     const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!maySee(sale, actor) && !may(actor, 'approve', sale)) return notFound();
@@ -35,6 +48,19 @@ export class ProposalController {
       return approves ? this.approve(sale, actor, approves.proposedAtMs, nowMs) : reject(sale, actor, nowMs);
     });
     return outcome.ok ? accept(saleView(outcome.value, nowMs)) : outcome;
+  }
+
+  /** Asks the order service before the sale is locked, and only about an approval that would otherwise succeed. */
+  private async queueRefusal(
+    saleId: string,
+    actor: CheckedActor,
+    seenAtMs: number,
+    nowMs: number,
+  ): Promise<Refusal | null> {
+    const sale = await this.sales.find(saleId);
+    if (!sale) return null;
+    const changes = approveProposal(sale, actor, seenAtMs, nowMs);
+    return changes.ok ? this.waiting.refusal(sale, changes.value, nowMs) : null;
   }
 
   private approve(sale: Sale, actor: CheckedActor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {

@@ -2,7 +2,7 @@ import { Database } from '@floodgate/platform';
 import { callOf, eventually, runStatements } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { announceOffers } from '../../migrations/1776000076103-announce-offers.migration.js';
-import { merchant, PromotionFixture } from '../../support/promotion-fixture.js';
+import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
 import { saleInput } from '../../support/sale-samples.js';
 
 let at: PromotionFixture;
@@ -31,6 +31,18 @@ it('the order service gets only the words that have changed, and each seller', a
     ]);
     expect(sellers()).toEqual([{ merchantId: merchant.accountId, fromMs: expect.any(Number), seller }]);
   });
+});
+
+it('a change before arming also sends the words that earlier queue entries saw', async () => {
+  const { id } = await at.approved({ opensAt: fromNow(600 * minuteMs), closesAt: fromNow(660 * minuteMs) });
+  const [lamp, other] = saleInput().items;
+  await patch(id, { items: [{ ...lamp, title: 'Size 44' }, other] });
+  await eventually(() =>
+    expect(at.messagesOf('sale.reworded', id)).toMatchObject([
+      { version: 1, fromMs: 0, items: [{ title: lamp!.title }] },
+      { items: [{ title: 'Size 44' }] },
+    ]),
+  );
 });
 
 it('an upgrade sends the present sellers, and the words of running sales', async () => {

@@ -2,12 +2,19 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ItemWording, MessageBody } from '@floodgate/contracts';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 
+type Rewording = MessageBody<'sale.reworded'>;
+
 /**
- * The words that later orders get after a change. Null if they stay the same, or if the order service has no copy of the sale yet: it
- * will get only the new ones.
+ * The messages about changed words of a public sale. A sale that is not armed yet will be copied with the new words, so the old ones are
+ * sent too, for buyers who have already joined the queue. They count as version 1, of which the order service keeps the first it gets.
  */
-export function rewordingOf(before: Sale, after: Sale): MessageBody<'sale.reworded'> | null {
-  if (!before.isCopied) return null;
+export function rewordingsOf(before: Sale, after: Sale): Rewording[] {
+  const original = before.isCopied ? null : rewordingOf(after, { ...before, version: 1, updatedAtMs: 0 });
+  return [original, rewordingOf(before, after)].filter((rewording) => rewording !== null);
+}
+
+/** The words that later orders get after a change. Null if they stay the same. */
+function rewordingOf(before: Sale, after: Sale): Rewording | null {
   const earlier = new Map(before.items.map((item) => [item.number, item]));
   const items = after.items.flatMap((item) => {
     const old = earlier.get(item.number);

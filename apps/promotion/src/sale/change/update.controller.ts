@@ -27,6 +27,7 @@ import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { approveProposal } from './change-sale.js';
 import { changeList, counted } from './change-list.js';
 import { applied } from './changed-fields.js';
+import { WaitingBuyers } from './waiting-buyers.js';
 
 type Request = RequestOf<'update-sale'> & { actor: CheckedActor };
 
@@ -47,6 +48,7 @@ export class UpdateController {
     private readonly lostData: LostData,
     private readonly facts: PreflightFacts,
     private readonly publishers: SelfPublisherStore,
+    private readonly waiting: WaitingBuyers,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
@@ -88,12 +90,17 @@ export class UpdateController {
     const update = this.updateOf(sale, request);
     if (!update.ok) return update;
     const { changes, proposal } = update.value;
-    const error = (await this.sales.decide(sale, changes)) ?? (await this.priceError(sale, proposal));
+    const proposed = applied(sale, proposal?.changes ?? []);
+    const error =
+      (await this.sales.decide(sale, changes)) ??
+      (await this.priceError(sale, proposal)) ??
+      (await this.waiting.refusal(sale, proposed, request.nowMs));
     if (error) return error;
     const changed = { ...sale, ...changes };
     const similar = similarNames(changed);
     const warnings = [
       ...(await this.lostData.warnings(sale, changed)),
+      ...(await this.waiting.warnings(sale, proposed)),
       ...pictureWarnings(changed),
       ...(similar ? [warningOf('distinct-skus', similar)] : []),
     ];

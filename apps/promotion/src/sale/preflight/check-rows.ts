@@ -11,7 +11,7 @@ export function passedRow(check: CheckName, detail: string | null, warning: Caus
   return { check, ok: true, detail: detail ?? text, warning: text, ...keyOf(warning) };
 }
 
-export const warningOf = (check: CheckName | 'pictures' | 'lost-data', cause: Cause): SaleWarning => ({
+export const warningOf = (check: CheckName | 'pictures' | 'lost-data' | 'queue', cause: Cause): SaleWarning => ({
   check,
   detail: whyOf(cause).detail,
   ...keyOf(cause),

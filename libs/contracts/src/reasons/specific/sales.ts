@@ -107,6 +107,12 @@ export const saleReasons = {
     { skuId: 'SHOE-42' },
     ({ skuId }) => `The variants of the product of SKU ${skuId} would have different limits.`,
   ),
+  'pickup-fixed-by-queue':
+    'Buyers are already in the queue, so the sale cannot switch between online payment and pickup. Cancel it and publish a copy instead.',
+  'queue-must-accept-price':
+    'Buyers in the queue whose total goes up will be asked to accept the new price. They keep their position, but are skipped until they accept.',
+  'waitlist-keeps-price':
+    'Buyers who joined through the older waitlist API (wishes) keep their old price, even for stock that you add later.',
   'raffle-price-fixed': withParams(
     { skuId: 'SHOE-42' },
     ({ skuId }) =>
