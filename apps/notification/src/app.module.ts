@@ -20,6 +20,7 @@ import { DoctorModule } from './doctor/doctor.module.js';
 import { LoginModule } from './login/login.module.js';
 import { migrations } from './migrations/migrations.js';
 import { MovedSaleModule } from './moved/moved-sale.module.js';
+import { QueueModule } from './queue/queue.module.js';
 import { RaffleModule } from './raffle/raffle.module.js';
 import { ReminderModule } from './remind/reminder.module.js';
 import { SaleModule } from './sale/sale.module.js';
@@ -52,6 +53,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     LoginModule,
     MovedSaleModule,
     NotifyBuyerModule,
+    QueueModule,
     RaffleModule,
     ReminderModule,
     SaleModule,

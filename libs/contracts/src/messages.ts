@@ -319,6 +319,13 @@ export const messages = {
   'order.shipped': parcelEvents,
   /** fulfilment: the buyer has the goods. */
   'order.delivered': parcelEvents,
+  /** order → notification: email the buyers of these queue entries, which have no order. The kinds are listed by urgency. */
+  'notify-queue': z.object({
+    saleId: idSchema,
+    saleVersion: z.int().min(1),
+    kind: z.enum(['queue-price-changed', 'queue-cancelled', 'queue-ended']),
+    accountIds: z.array(accountSchema).min(1).max(1_000),
+  }),
   /** order: these accounts have entered a raffle at `atMs`, or have changed their entries. */
   'raffle.entered': z.object({ saleId: idSchema, atMs: timeMs, accountIds: z.array(accountSchema).min(1).max(1_000) }),
   /** order: a raffle is drawn, and its first winners have their orders. */

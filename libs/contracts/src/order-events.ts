@@ -61,6 +61,10 @@ export const orderEventSchema = z.object({
   won: z.boolean().optional(),
   /** With `won`: other entries wait for the item, and the raffle still runs at `payByMs`. */
   passesOn: z.boolean().optional(),
+  /** In `order.created`: the queue placed the order for an entry, so its buyer may not be watching. */
+  fromQueue: z.boolean().optional(),
+  /** With `fromQueue`: the requested items that were sold out. */
+  soldOut: items.optional(),
 });
 export type OrderEvent = z.infer<typeof orderEventSchema>;
 export const orderEvents = z.object({ saleId: idSchema, orders: z.array(orderEventSchema).min(1) });

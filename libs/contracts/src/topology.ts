@@ -55,6 +55,7 @@ export const queues = {
   'notification.forget-sale': { binds: ['sale.purged'], prefetch: 1, attempts: 20 },
   'notification.note-sale': { binds: ['sale.approved', 'sale.changed', 'stock.changed'], prefetch: 8, attempts: 20 },
   'notification.confirm-withdrawal': { binds: ['confirm-buyer-withdrawal'], prefetch: 8, attempts: 20 },
+  'notification.notify-queue': { binds: ['notify-queue'], prefetch: 1, attempts: 20 },
   'notification.confirm-entries': { binds: ['raffle.entered'], prefetch: 8, attempts: 20 },
   'notification.tell-entrants': { binds: ['raffle.results'], prefetch: 1, attempts: 20 },
   'notification.tell-buyer': {

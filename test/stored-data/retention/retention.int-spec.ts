@@ -114,6 +114,10 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     `INSERT INTO digest_sale (sale_id, version, state, closes_at) VALUES ($1, 1, 'ENDED', $2)`,
     `INSERT INTO reminder (sale_id, account_id, token) VALUES ($1, 'ann', gen_random_uuid())`,
   ],
+  queue_mail: [
+    'sale_id',
+    `INSERT INTO queue_mail (sale_id, account_id, kind, sale_version, claimed_until) VALUES ($1, 'ann', 'queue-ended', 1, $2)`,
+  ],
   raffle_mail: [
     'sale_id',
     `INSERT INTO digest_sale (sale_id, version, state, closes_at) VALUES ($1, 1, 'ENDED', $2)`,

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { DeliveryModule } from '../delivery/delivery.module.js';
+import { QueueModule } from '../queue/queue.module.js';
 import { RaffleModule } from '../raffle/raffle.module.js';
 import { ReminderModule } from '../remind/reminder.module.js';
 import { NotifyBuyerModule } from '../notify-buyer/notify-buyer.module.js';
@@ -7,7 +8,7 @@ import { BulkJob } from './bulk.job.js';
 
 /** Sends the mails that go to many buyers, the most urgent list first. */
 @Module({
-  imports: [DeliveryModule, NotifyBuyerModule, RaffleModule, ReminderModule],
+  imports: [DeliveryModule, NotifyBuyerModule, QueueModule, RaffleModule, ReminderModule],
   providers: [BulkJob],
 })
 export class BulkModule {}

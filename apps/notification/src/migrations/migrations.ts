@@ -12,6 +12,7 @@ import { loginLink } from './1777000077500-login-link.migration.js';
 import { mailDelivery } from './1778000078100-mail-delivery.migration.js';
 import { movedSale } from './1769000045000-moved-sale.migration.js';
 import { pickup } from './1770000047000-pickup.migration.js';
+import { queueMail } from './1798801000100-queue-mail.migration.js';
 import { raffleMail } from './1775000068300-raffle-mail.migration.js';
 import { reminder } from './1775000066500-reminder.migration.js';
 import { reminderPerson } from './1777000077103-reminder-person.migration.js';
@@ -44,4 +45,5 @@ export const migrations: readonly Migration[] = [
   mailDelivery,
   staffMails,
   entryMail,
+  queueMail,
 ];

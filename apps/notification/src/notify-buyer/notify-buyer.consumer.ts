@@ -28,7 +28,7 @@ export class NotifyBuyerConsumer {
       .filter(({ order }) => !isErasedAccount(order.accountId))
       // An order that costs nothing is paid as soon as it exists, so one message says both. A winner does not expect an
       // order, and gets two.
-      .filter(({ kind, order }) => kind !== 'created' || order.amount > 0 || order.won)
+      .filter(({ kind, order }) => kind !== 'created' || order.amount > 0 || order.won || order.fromQueue)
       .sort((a, b) => a.order.version - b.order.version);
     for (const [channel, some] of Map.groupBy(changes, ({ order }) => this.channel.of(order.accountId)))
       await this.notifyBy(channel, some);

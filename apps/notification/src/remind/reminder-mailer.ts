@@ -56,8 +56,8 @@ export class ReminderMailer {
 
   private async send(reminder: ClaimedReminder, until: AbortSignal): Promise<'sent'> {
     const { saleId, token, version } = reminder;
-    const title = reminder.title ?? (await this.sales.fetchTitle(saleId));
-    if (title === null) throw new Error(`the title of the sale ${saleId} is not known`);
+    const title = reminder.title ?? (await this.sales.fetchFacts(saleId))?.title;
+    if (title === undefined) throw new Error(`the title of the sale ${saleId} is not known`);
     const stop = `${this.settings.reminders?.gatewayUrl}/v1/reminders/${token}/stop`;
     // Servers log ids, so the id must not have the token.
     const id = `${createHash('sha256').update(token).digest('hex').slice(0, 32)}.${kindOf(reminder)}.${version}`;

@@ -2,6 +2,8 @@ import { modeSql, reminderLeavesByMs, type SaleMode } from '@floodgate/contracts
 import { Database, stateIs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
+import type { QueueMailKind } from '../queue/queue-mail.js';
+import { dueQueueKindsSql } from '../queue/queue-mail.store.js';
 import { dueRaffleMailsSql } from '../raffle/raffle-mail-queue.js';
 import { dueMessagesSql } from '../delivery/buyer-message.store.js';
 import type { ReminderKey } from './reminder.store.js';
@@ -11,6 +13,7 @@ interface Plan {
   lists: ReminderList[];
   hasWaitingLineMails: boolean;
   hasRaffleMails: boolean;
+  queueKinds: QueueMailKind[];
 }
 
 /** A reminder that one instance sends, with its sale as it was at the claim. */
@@ -123,6 +126,7 @@ FROM digest_sale s WHERE ${isCurrent}`;
 
 const planSql = `
 SELECT coalesce(json_agg(list), '[]') AS lists, (SELECT true ${dueRaffleMailsSql} LIMIT 1) IS TRUE AS "hasRaffleMails",
+  ${dueQueueKindsSql} AS "queueKinds",
   (SELECT true ${dueMessagesSql('bulk')} LIMIT 1) IS TRUE AS "hasWaitingLineMails"
 FROM (${listsSql}) AS list`;
 

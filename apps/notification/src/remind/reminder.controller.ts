@@ -53,7 +53,7 @@ export class ReminderController {
   async useLink({ token, stops }: RequestOf<'use-stop-link'>): Promise<ResponseOf<'use-stop-link'>> {
     if (stops) await this.reminders.stopByToken(token);
     const reminder = await this.reminders.findByToken(token);
-    if (reminder) reminder.title ??= await this.sales.fetchTitle(reminder.saleId);
+    if (reminder) reminder.title ??= (await this.sales.fetchFacts(reminder.saleId))?.title ?? null;
     const chosen = reminder && (await this.contacts.settingsOf([reminder.accountId])).get(reminder.accountId);
     return accept(stopPageOf(reminder, (chosen ?? this.settings.reader).language));
   }

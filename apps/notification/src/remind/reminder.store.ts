@@ -87,6 +87,16 @@ export class ReminderStore {
     return new Set(rows.map(({ accountId }) => accountId));
   }
 
+  /** Whether a correction of the buyer's reminder says that the sale was withdrawn, or is about to. */
+  async getsCancellation({ saleId, accountId }: ReminderKey): Promise<boolean> {
+    const rows = await this.database.query(
+      `SELECT FROM reminder WHERE sale_id = $1 AND account_id = $2
+         AND (state = 'called-off' OR told_opens_at > statement_timestamp() AND state <> 'failed' AND NOT is_stopped)`,
+      [saleId, accountId],
+    );
+    return rows.length > 0;
+  }
+
   /** The waiting reminders of a sale, and those of the sales that open in the day before it, which go first. */
   async countWaiting(saleId: string, opensAtMs: number): Promise<{ own: number; earlier: number }> {
     const [counts] = await this.database.query<{ own: number; earlier: number }>(waitingSql, [saleId, opensAtMs]);

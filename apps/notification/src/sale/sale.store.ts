@@ -43,12 +43,12 @@ export interface StoredSale extends SaleFacts {
 
 export const saleReader = serviceActor('notification');
 const requestTimeoutMs = 2_000;
-const titleKeptMs = 10_000;
+const factsKeptMs = 10_000;
 
 /** Copies of the sales, for messages about them. Changes may arrive twice and in any order. */
 @Injectable()
 export class SaleStore {
-  private readonly titles = new QuickLRU<string, string>({ maxSize: 1_000, maxAge: titleKeptMs });
+  private readonly fetched = new QuickLRU<string, SaleFacts>({ maxSize: 1_000, maxAge: factsKeptMs });
 
   constructor(
     private readonly database: Database,
@@ -145,13 +145,16 @@ export class SaleStore {
     return new Map(rows.map((sale) => [sale.saleId, sale]));
   }
 
-  /** Asks promotion for a title, because the sale itself arrives only when it is armed. Null while promotion does not answer. */
-  async fetchTitle(saleId: string): Promise<string | null> {
-    const known = this.titles.get(saleId);
-    if (known !== undefined) return known;
-    const title = (await this.fetchSale(saleId))?.title ?? null;
-    if (title !== null) this.titles.set(saleId, title);
-    return title;
+  /** Asks promotion for the titles, because the sale itself arrives only when it is armed. Null while promotion does not answer. */
+  async fetchFacts(saleId: string): Promise<SaleFacts | null> {
+    const known = this.fetched.get(saleId);
+    if (known) return known;
+    const sale = await this.fetchSale(saleId);
+    if (!sale) return null;
+    const goods = sale.items.map(({ id, title, quota }) => ({ itemId: id, title, quota }));
+    const facts = { saleId, title: sale.title, goods };
+    this.fetched.set(saleId, facts);
+    return facts;
   }
 
   /** Asks promotion for the items of a sale that an earlier release stored without them. Null while promotion does not answer. */

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { MessageSettingsView, View } from '@floodgate/contracts';
 import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
 import { loginMailOf } from '../login/login-mail.js';
+import { queueMailOf, type QueueMailKind } from '../queue/queue-mail.js';
 import { raffleMailOf, type RaffleUpdate } from '../raffle/raffle-mail.js';
 import { reminderMailOf } from '../remind/reminder-mail.js';
 import type { MailKind, OrderUpdate, SaleUpdate } from '../templates/mail-texts.js';
@@ -85,6 +86,18 @@ const toLine =
     );
   };
 
+const toQueueEntry =
+  (kind: QueueMailKind): Write =>
+  ({ order, reader, links }) => {
+    const { items, amount, currency } = order.unpaid;
+    const entry = {
+      items: items.map((item) => ({ ...item, ahead: null })),
+      total: { amount, currency },
+      maxTotal: { amount: Math.floor(amount * 0.9), currency },
+    };
+    return queueMailOf(kind, entry, order.sale, reader, links.sale);
+  };
+
 const toEntrant =
   (kind: RaffleUpdate['kind']): Write =>
   ({ sale, order, reader, links }) => {
@@ -105,6 +118,10 @@ export const sampleMails = {
   'reminder-called-off': reminder('called-off'),
   moved: toLine('moved'),
   'called-off': toLine('called-off'),
+  'queue-won': aboutOrder('created', ({ unpaid }) => ({ ...unpaid, fromQueue: true })),
+  'queue-price-changed': toQueueEntry('queue-price-changed'),
+  'queue-ended': toQueueEntry('queue-ended'),
+  'queue-cancelled': toQueueEntry('queue-cancelled'),
   'raffle-entered': toEntrant('raffle-entered'),
   'raffle-won': aboutOrder('created', ({ unpaid }) => ({ ...unpaid, won: true, passesOn: true })),
   'not-drawn': toEntrant('not-drawn'),
@@ -125,7 +142,8 @@ export const sampleMails = {
   replaced: aboutOrder('replaced', ({ unpaid }) => ({ ...unpaid, replacedBy: `${unpaid.rid.split('.')[0]}.new` })),
   returned: aboutOrder('returned', ({ unpaid }) => unpaid),
   kept: aboutOrder('kept', ({ paid }) => paid),
-} satisfies Record<MailKind | SaleUpdate['kind'] | RaffleUpdate['kind'], Write> & Record<SampleKind, Write>;
+} satisfies Record<MailKind | QueueMailKind | SaleUpdate['kind'] | RaffleUpdate['kind'], Write> &
+  Record<SampleKind, Write>;
 
 export type SampleKind = View.Schema<'MailKind'>;
 export const sampleKinds = Object.keys(sampleMails) as SampleKind[];
@@ -137,6 +155,9 @@ export const bulkKinds: ReadonlySet<string> = new Set<SampleKind>([
   'reminder-called-off',
   'moved',
   'called-off',
+  'queue-price-changed',
+  'queue-ended',
+  'queue-cancelled',
   'raffle-entered',
   'not-drawn',
   'raffle-over',

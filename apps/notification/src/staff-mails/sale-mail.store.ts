@@ -38,8 +38,9 @@ FROM reminder r LEFT JOIN digest_sale s USING (sale_id),
   LATERAL (SELECT s.state = 'ENDED' OR opens_at <= statement_timestamp() + $2 * interval '1 millisecond' AS is_late) AS sale
 WHERE account_id = $1`;
 
-const resultsSql =
-  'SELECT kind, sale_id, state, problem, last_error, claimed_until FROM raffle_mail WHERE account_id = $1';
+const resultsSql = ['raffle_mail', 'queue_mail']
+  .map((table) => `SELECT kind, sale_id, state, problem, last_error, claimed_until FROM ${table} WHERE account_id = $1`)
+  .join(' UNION ALL ');
 
 /** The condition is that of the index `buyer_message_line_news`. */
 const waitingLineUpdatesSql = `

@@ -209,6 +209,20 @@ Sale: Autumn`);
     },
   );
 
+  it('tells a queue winner by when to pay, and what was sold out', () => {
+    const of = { ...sale(), goods: [...sale().goods, { itemId: 'S1-2', title: 'Mug', quota: 1 }] };
+    const changes = { fromQueue: true, soldOut: [{ itemId: 'S1-2', quantity: 2 }] };
+    expect(mail('created', { of, changes })).toMatchObject({
+      subject: 'You got it: 3 × Teapot',
+      sentences: [
+        expect.stringContaining('Pay £12.34 by Friday 27 November at 10:32 UTC'),
+        'Sold out, and not part of this order: 2 × Mug.',
+      ],
+      button: { label: 'Pay now' },
+    });
+    expect(text('created', { of: { ...of, isPickup: true }, changes })).not.toContain('Pay £');
+  });
+
   it('says where to pay an order that is collected, and shows its code', () => {
     const of = { ...sale(), isPickup: true };
     const made = mail('created', { of });

@@ -1,11 +1,12 @@
 import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
 import type { MessageSettingsView, Seller, ShopTerms } from '@floodgate/contracts';
+import { queueTexts } from './queue-texts.js';
 import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
 import type { MailKind, MailTexts, OrderUpdate, SaleUpdate, Wording } from './mail-texts.js';
-import { billOf, itemsOf, type Bill } from './mail-bill.js';
+import { billOf, describeUnits, itemsOf, type Bill } from './mail-bill.js';
 import { dayFor, moneyFor, oneLine, timeFor } from './mail-formats.js';
 import { factsOf } from './order-facts.js';
 
@@ -157,6 +158,7 @@ function wordsOf(
   const taken = order.taken ?? order.amount;
   const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
   const returnedInAll = order.returned ?? taken;
+  const payBy = order.payByMs === null ? null : timeFor(order.payByMs, reader);
   const { heading = title.replace(/[.。]$/, ''), sentences } = mailTexts(reader.language).letters[kind]({
     order,
     amount: money(taken),
@@ -167,13 +169,19 @@ function wordsOf(
     isRefunded,
     replacedBy: order.replacedBy === undefined ? null : orderNumber(order.replacedBy),
     isPickup: sale?.isPickup ?? false,
-    payBy: order.payByMs === null ? null : timeFor(order.payByMs, reader),
+    payBy,
     at: timeFor(order.returnedAtMs ?? order.updatedAtMs, reader),
   });
   const described = details.map(oneLine);
   // Why an order has ended comes before what happens to its money.
   const all = kind === 'closed' ? [...described, ...sentences] : [...sentences, ...described];
   const isToCollect = status === 'to-collect';
+  if (order.fromQueue) {
+    const { won, checkOutBy } = queueTexts(reader.language);
+    const isToPay = taken > 0 && !isToCollect && payBy !== null;
+    const next = isToPay ? [checkOutBy(money(taken), payBy), ...described] : all;
+    return { heading: won, sentences: [...next, ...soldOutNotice(order, sale, reader)], isToCollect, isRefunded };
+  }
   if (!order.won) return { heading, sentences: all, isToCollect, isRefunded };
   const { won, orNext } = raffleTexts(reader.language);
   return {
@@ -182,6 +190,13 @@ function wordsOf(
     isToCollect,
     isRefunded,
   };
+}
+
+/** Names what a partial cart did not get. The order's offer has only the ordered items, so the titles come from the sale. */
+function soldOutNotice({ soldOut = [] }: OrderUpdate, sale: OfferedSale | undefined, { language }: Reader): string[] {
+  const items = describeUnits(soldOut, sale && { saleId: sale.saleId, title: sale.title, goods: sale.goods });
+  const lines = items.map(({ quantity, title }) => mailTexts(language).goods(quantity, title));
+  return lines.length > 0 ? [queueTexts(language).soldOut(lines)] : [];
 }
 
 /** @param link the sale's page; null: none is configured */

@@ -886,6 +886,24 @@ export const shopMails = {
   testNotice: 'Dies ist eine Test-E-Mail mit Beispieldaten. Sie müssen nichts tun.',
 };
 
+export const queueMails = {
+  won: 'Es hat geklappt',
+  checkOutBy: (amount: string, time: string) =>
+    `Sie sind an der Reihe, und Ihre Bestellung ist reserviert. Bitte bezahlen Sie ${amount} bis ${time}, damit sie nicht verfällt.`,
+  soldOut: (items: readonly string[]) => `Ausverkauft und nicht in dieser Bestellung enthalten: ${items.join(', ')}.`,
+  priceChanged: 'Bitte bestätigen Sie den neuen Preis',
+  newTotal: (total: string, accepted: string) =>
+    `Während Sie gewartet haben, hat sich der Preis geändert. Ihre Auswahl kostet jetzt ${total} statt ${accepted}.`,
+  confirmPrice:
+    'Sie behalten Ihren Platz, aber wir bestellen erst für Sie, wenn Sie dem neuen Preis zustimmen. Bis dahin können andere vor Ihnen zum Zug kommen.',
+  reviewPrice: 'Neuen Preis ansehen',
+  ended: 'Der Verkauf ist beendet',
+  noOrder: 'Leider hat es mit Ihrer Auswahl diesmal nicht geklappt.',
+  cancelled: 'Der Verkauf wurde abgesagt',
+  queueClosed: 'Leider mussten wir diesen Verkauf absagen. Die Warteschlange ist damit geschlossen.',
+  notCharged: 'Für diese Anfrage entstehen Ihnen keine Kosten. Vielen Dank für Ihre Geduld.',
+};
+
 export const raffleMails = {
   entered: 'Sie nehmen an der Verlosung teil',
   changeUntil: (time: string) =>

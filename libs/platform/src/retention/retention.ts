@@ -200,6 +200,14 @@ export const retention: readonly RetentionRule[] = [
   },
   {
     schema: 'notification',
+    table: 'queue_mail',
+    holds: 'which buyers in a queue were told about a new price or the end of the sale',
+    keepMinutes: 30 * day,
+    old: 'claimed_until < $1',
+    why: 'support can see what a buyer was told, and a redelivered message sends no second email',
+  },
+  {
+    schema: 'notification',
     table: 'raffle_mail',
     holds: 'which entrants of a raffle got a confirmation, or were told that they have not won',
     keepMinutes: 30 * day,

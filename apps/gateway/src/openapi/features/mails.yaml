@@ -127,6 +127,10 @@ components:
         - reminder-called-off
         - moved
         - called-off
+        - queue-won
+        - queue-price-changed
+        - queue-ended
+        - queue-cancelled
         - raffle-entered
         - raffle-won
         - not-drawn

@@ -1,0 +1,157 @@
+import {
+  accept,
+  refuse,
+  type QueueEntryView,
+  type RequestOf,
+  type ResponseOf,
+  type SaleView,
+} from '@floodgate/contracts';
+import { Answers, Database, Jobs } from '@floodgate/platform';
+import { eventually, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
+import { afterAll, afterEach, beforeAll, expect, it } from '@jest/globals';
+import { Controller, Module } from '@nestjs/common';
+import PostalMime from 'postal-mime';
+import { AppModule } from '../app.module.js';
+import { BulkJob } from '../bulk/bulk.job.js';
+import { SaleMailStore } from '../staff-mails/sale-mail.store.js';
+import { MailServer } from '../support/mail-server.js';
+import { NotifyQueueConsumer } from './notify-queue.consumer.js';
+import type { QueueMailKind } from './queue-mail.js';
+
+const saleId = 'Queue1';
+const itemId = `${saleId}-1`;
+const accountOf = (name: string): string => `${name}@buyers.example`;
+const nameOf = (account: string): string => account.split('@')[0]!;
+/** By name, how an entry differs from one that has to accept a new price. */
+const entries = new Map<string, Partial<QueueEntryView> | 'erased' | 'unavailable'>();
+
+/** The sale is not armed, so this service has no copy of it. */
+@Controller()
+class OtherServices {
+  @Answers('get-sale')
+  sale(): ResponseOf<'get-sale'> {
+    return accept({ id: saleId, title: 'Air One', items: [{ id: itemId, title: 'Size 42' }] } as SaleView);
+  }
+
+  @Answers('get-queue-entries')
+  entry({ accountIds }: RequestOf<'get-queue-entries'>): ResponseOf<'get-queue-entries'> {
+    const changes = entries.get(nameOf(accountIds[0]!));
+    if (changes === 'erased') return { all: [refuse('NOT_FOUND', 'entry-not-found')] };
+    if (changes === 'unavailable') return { all: [refuse('UNAVAILABLE', 'service-unavailable')] };
+    const entry = {
+      state: 'WAITING',
+      skipReason: 'price-changed',
+      reservationId: null,
+      items: [{ itemId, quantity: 2, ahead: null }],
+      maxTotal: { amount: 358, currency: 'EUR' },
+      total: { amount: 35_800, currency: 'EUR' },
+      ...changes,
+    } as QueueEntryView;
+    return { all: [accept({ entry, order: null })] };
+  }
+}
+
+@Module({ controllers: [OtherServices] })
+class WithOtherServices {}
+
+let server: MailServer;
+let service: RunningService;
+beforeAll(async () => {
+  server = await MailServer.start();
+  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: '', address: 'shop@shop.example' } };
+  const bulk = { BUYER_MAIL: '{accountId}', PUBLIC_URL: 'https://shop.example/', BULK_MAILS_PER_HOUR: 61 };
+  service = await startService((urls) => ({
+    module: WithOtherServices,
+    imports: [AppModule.with({ ...urls, ...mail, ...bulk })],
+  }));
+  await service.get(Jobs).stop('bulk-mails');
+});
+afterEach(async () => {
+  await query('TRUNCATE queue_mail, reminder');
+  entries.clear();
+});
+afterAll(async () => {
+  await service.stop();
+  await server.stop();
+});
+
+const query = <T>(sql: string, ...values: unknown[]): Promise<T[]> => service.get(Database).query<T>(sql, values);
+
+function notify(kind: QueueMailKind, names: string[], saleVersion = 3): Promise<void> {
+  const body = { saleId, saleVersion, kind, accountIds: names.map(accountOf) };
+  return service.get(NotifyQueueConsumer).notify([{ body } as never]);
+}
+
+/** Makes all emails due and sends them. Returns the recipient and heading of each. */
+async function sent(): Promise<string[]> {
+  server.mails.length = 0;
+  await query("UPDATE queue_mail SET claimed_until = now() - interval '1 second'");
+  await service.get(BulkJob).run(neverStopping);
+  return server.mails.map(({ to, text }) => `${nameOf(to[0]!)}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`).toSorted();
+}
+
+const newPrice = 'ann: Please confirm the new price';
+const ended = 'ann: The sale has ended';
+
+it('a price email names the request, both totals and the page, even before the sale is armed', async () => {
+  const accountIds = [accountOf('ann'), 'no-address'];
+  await service.publisher.publish('notify-queue', { saleId, saleVersion: 3, kind: 'queue-price-changed', accountIds });
+  await eventually(async () => expect(await sent()).toEqual([newPrice]));
+  const { text } = await PostalMime.parse(server.mails[0]!.text);
+  for (const part of ['2 × Size 42', '€358.00 instead of €3.58', `https://shop.example/sale/${saleId}`])
+    expect(text).toContain(part);
+});
+
+it('sends one email per price change, however messages are repeated or reordered', async () => {
+  const mails = [];
+  for (const version of [3, 3, 5, 4]) mails.push(await notify('queue-price-changed', ['ann'], version).then(sent));
+  expect(mails).toEqual([[newPrice], [], [newPrice], []]);
+});
+
+it('skips buyers who have accepted or won meanwhile, and forgets erased ones', async () => {
+  await notify('queue-price-changed', ['ann', 'bob', 'cid', 'dan']);
+  entries.set('bob', { skipReason: null }).set('cid', { reservationId: 'Queue1.a' }).set('dan', 'erased');
+  expect(await sent()).toEqual([newPrice]);
+  expect(await query('SELECT FROM queue_mail WHERE account_id = $1', accountOf('dan'))).toEqual([]);
+});
+
+it('sends exactly one closing email, which replaces an unsent price email and is visible to support', async () => {
+  await notify('queue-price-changed', ['ann']);
+  expect(await notify('queue-ended', ['ann']).then(sent)).toEqual([ended]);
+  for (const kind of ['queue-ended', 'queue-cancelled', 'queue-price-changed'] as const)
+    expect(await notify(kind, ['ann'], 9).then(sent)).toEqual([]);
+  expect(await service.get(SaleMailStore).ofAccount(accountOf('ann'))).toMatchObject([
+    { kind: 'queue-ended', state: 'sent' },
+  ]);
+});
+
+it('retries while the entry cannot be read', async () => {
+  entries.set('ann', 'unavailable');
+  expect(await notify('queue-ended', ['ann']).then(sent)).toEqual([]);
+  entries.clear();
+  expect(await sent()).toEqual([ended]);
+});
+
+it('does not repeat a cancellation that corrects a reminder', async () => {
+  const reminders = { told: ['called-off', '-1 hour'], due: ['sent', '1 hour'], opened: ['sent', '-1 hour'] };
+  for (const [name, [state, opensIn]] of Object.entries(reminders))
+    await query(
+      'INSERT INTO reminder (sale_id, account_id, token, state, told_opens_at) VALUES ($1, $2, gen_random_uuid(), $3, now() + $4::interval)',
+      saleId,
+      accountOf(name),
+      state,
+      opensIn,
+    );
+  await notify('queue-cancelled', ['ann', ...Object.keys(reminders)]);
+  expect(await sent()).toEqual(['ann: The sale was cancelled', 'opened: The sale was cancelled']);
+});
+
+it('keeps the bulk pace across pages, without delaying price emails', async () => {
+  await notify('queue-ended', ['a', 'b']);
+  await notify('queue-ended', ['c']);
+  await notify('queue-price-changed', ['d']);
+  const rows = await query<{ minutes: number }>(
+    'SELECT ceil(extract(epoch FROM claimed_until - now()) / 60)::int AS minutes FROM queue_mail ORDER BY account_id',
+  );
+  expect(rows.map(({ minutes }) => minutes)).toEqual([1, 2, 3, 1]);
+});

@@ -1,0 +1,79 @@
+import { messages, type MessageBody } from '@floodgate/contracts';
+import { Database, stateIs, texts } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
+import type { QueueMailKind } from './queue-mail.js';
+
+/** An email that this instance is sending. */
+export interface ClaimedQueueMail {
+  saleId: string;
+  accountId: string;
+  kind: QueueMailKind;
+  saleVersion: number;
+  attempts: number;
+  mail: string | null;
+}
+
+/** Stores the emails to queue entries that have no order. Winners get the email about their order instead. */
+@Injectable()
+export class QueueMailStore {
+  readonly rows: MailRows;
+
+  constructor(private readonly database: Database) {
+    const key = ['sale_id', 'account_id', 'kind'];
+    const isOwed = stateIs('state', 'waiting');
+    this.rows = new MailRows(database, { name: 'queue_mail', key, failedState: 'failed', isOwed });
+  }
+
+  /**
+   * Schedules emails at the given pace, after the others of their kind. A price email is replaced by a later one or by the closing email,
+   * and nothing replaces that.
+   */
+  async add({ saleId, saleVersion, kind, accountIds }: MessageBody<'notify-queue'>, perSecond: number): Promise<void> {
+    await this.database.transaction(async (tx) => {
+      // Otherwise two instances would schedule their pages for the same time.
+      await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('queue mails', 0))");
+      await tx.query(addSql, [saleId, saleVersion, kind, texts([...new Set(accountIds)]), perSecond]);
+    });
+  }
+
+  /** Claims the email that has been due the longest, if there is one. */
+  claim(kind: QueueMailKind): Promise<ClaimedQueueMail[]> {
+    return this.database.query<ClaimedQueueMail>(claimSql, [kind]);
+  }
+
+  /** Leaves the row alone if a newer email has replaced the claimed one. */
+  async finish({ saleId, accountId, kind, saleVersion }: ClaimedQueueMail, state: 'sent' | 'skipped'): Promise<void> {
+    await this.database.query(
+      `UPDATE queue_mail SET state = $5, claimed_until = clock_timestamp(), ${noProblemSql}
+       WHERE sale_id = $1 AND account_id = $2 AND kind = $3 AND sale_version = $4`,
+      [saleId, accountId, kind, saleVersion, state],
+    );
+  }
+
+  async remove({ saleId, accountId }: ClaimedQueueMail): Promise<void> {
+    await this.database.query('DELETE FROM queue_mail WHERE sale_id = $1 AND account_id = $2', [saleId, accountId]);
+  }
+}
+
+const addSql = `
+INSERT INTO queue_mail AS known (sale_id, sale_version, kind, account_id, claimed_until)
+SELECT $1, $2, $3, account_id, make_interval(secs => nth / $5::float8) + greatest(statement_timestamp(),
+  (SELECT claimed_until FROM queue_mail WHERE state = 'waiting' AND kind = $3 AND attempts = 0 ORDER BY claimed_until DESC LIMIT 1))
+FROM unnest($4::text[]) WITH ORDINALITY AS page (account_id, nth)
+ON CONFLICT (sale_id, account_id) DO UPDATE SET kind = excluded.kind, sale_version = excluded.sale_version, state = 'waiting',
+  attempts = 0, claimed_until = excluded.claimed_until
+WHERE known.kind = 'queue-price-changed' AND (excluded.kind <> known.kind OR excluded.sale_version > known.sale_version)`;
+
+const dueSql = (kind: string): string =>
+  `FROM queue_mail WHERE state = 'waiting' AND kind = ${kind} AND claimed_until <= statement_timestamp() ORDER BY claimed_until LIMIT 1`;
+
+/** An array of the kinds that have a due email, the most urgent first. */
+export const dueQueueKindsSql = `ARRAY(SELECT wanted
+  FROM unnest('{${messages['notify-queue'].shape.kind.options.join(',')}}'::text[]) AS wanted WHERE (SELECT true ${dueSql('wanted')}))`;
+
+const claimSql = `
+UPDATE queue_mail SET ${claimSetSql}
+WHERE (sale_id, account_id) = (SELECT sale_id, account_id ${dueSql('$1')} FOR UPDATE SKIP LOCKED)
+RETURNING sale_id AS "saleId", account_id AS "accountId", kind, sale_version AS "saleVersion", attempts,
+  (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = queue_mail.account_id) AS mail`;
