@@ -61,7 +61,7 @@ export const orderEventSchema = z.object({
   won: z.boolean().optional(),
   /** With `won`: other entries wait for the item, and the raffle still runs at `payByMs`. */
   passesOn: z.boolean().optional(),
-  /** In `order.created`: the queue placed the order for an entry, so its buyer may not be watching. */
+  /** In the first event of an order: the queue placed it for an entry, so its buyer may not be watching. */
   fromQueue: z.boolean().optional(),
   /** With `fromQueue`: the requested items that were sold out. */
   soldOut: items.optional(),

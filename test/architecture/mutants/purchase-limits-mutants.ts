@@ -19,6 +19,28 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'have none of another session' },
   },
   {
+    name: 'unseen-order-is-hoarding',
+    guard: 'an order that its buyer never saw does not count as hoarding',
+    file: 'apps/order/src/purchase/queue/outcome/unseen-orders.ts',
+    find: 'isCounted: false',
+    replace: 'isCounted: true',
+    test: {
+      path: 'apps/order/src/purchase/queue/outcome/queue-outcome.int-spec.ts',
+      name: 'forgives an order that expired unseen',
+    },
+  },
+  {
+    name: 'blind-entries-hoard',
+    guard: 'only one unseen order per person is forgiven',
+    file: 'apps/order/src/purchase/queue/outcome/unseen-orders.ts',
+    find: 'WHERE NOT known.is_forgiven',
+    replace: 'WHERE true',
+    test: {
+      path: 'apps/order/src/purchase/queue/outcome/queue-outcome.int-spec.ts',
+      name: 'forgives an order that expired unseen',
+    },
+  },
+  {
     name: 'arbiter-ignores-limits',
     guard: 'Postgres enforces the limits per account, even if Redis accepted more',
     file: 'apps/order/src/purchase/steps/hold-stock.ts',

@@ -29,6 +29,8 @@ export class NotifyBuyerConsumer {
       // An order that costs nothing is paid as soon as it exists, so one message says both. A winner does not expect an
       // order, and gets two.
       .filter(({ kind, order }) => kind !== 'created' || order.amount > 0 || order.won || order.fromQueue)
+      // If the order of a queue entry is refused, the entry keeps waiting.
+      .filter(({ kind, order }) => kind !== 'closed' || !order.fromQueue)
       .sort((a, b) => a.order.version - b.order.version);
     for (const [channel, some] of Map.groupBy(changes, ({ order }) => this.channel.of(order.accountId)))
       await this.notifyBy(channel, some);

@@ -22,6 +22,11 @@ const tables = `
     has_direct_orders boolean NOT NULL DEFAULT false,
     -- The version of the sale whose prices were last compared with the entries' accepted totals.
     priced_version int NOT NULL DEFAULT 0,
+    -- When the winners so far will all have had time to reach the payment provider.
+    checkouts_until_ms bigint NOT NULL DEFAULT 0,
+    -- The number of the last entry that was considered for the closing email, and when.
+    closed_up_to bigint NOT NULL DEFAULT 0,
+    closed_at timestamptz,
     -- How many places have the token 'silent', and which of them have been called.
     silent int NOT NULL DEFAULT 0,
     calls jsonb,
@@ -50,6 +55,8 @@ const tables = `
     -- The wishes routes promise the price at the time of the request.
     ADD COLUMN keeps_price boolean NOT NULL DEFAULT true,
     ADD COLUMN skip_reason text,
+    -- The total that the buyer was last asked to accept.
+    ADD COLUMN asked_total bigint,
     -- The queue_clock at which this version of the entry began.
     ADD COLUMN since bigint;
   DROP INDEX wish_of_person, wish_by_item, wish_by_place, wish_by_item_and_place;
@@ -71,10 +78,21 @@ const tables = `
     wish bigint,
     offered_at_ms bigint,
     priced_at_ms bigint,
+    -- Added to the payment window of an entry's order.
+    extra_window_ms int NOT NULL DEFAULT 0,
     -- The buyer tried to leave, so the entry does not return to the queue if the grant fails.
     has_left boolean NOT NULL DEFAULT false,
     sent_at_ms bigint NOT NULL,
     PRIMARY KEY (sale_id, rid)
+  );
+
+  -- A person's latest order from the queue, until they see it. If it expires first, the row stays, so that no second one is forgiven.
+  CREATE TABLE unseen_order (
+    sale_id text COLLATE "C" NOT NULL,
+    pseudonym text COLLATE "C" NOT NULL,
+    rid text COLLATE "C" NOT NULL UNIQUE,
+    is_forgiven boolean NOT NULL DEFAULT false,
+    PRIMARY KEY (sale_id, pseudonym)
   );
 
   -- The request of an entry-token client that has to wait for better ranks. It keeps the units from worse ranks until it is repeated.

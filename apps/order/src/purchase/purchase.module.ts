@@ -22,6 +22,9 @@ import { LeaveQueue } from './queue/entry/leave-queue.js';
 import { PutEntries } from './queue/entry/put-entries.js';
 import { QueueEntryController } from './queue/entry/queue-entry.controller.js';
 import { QueuePrices } from './queue/entry/queue-prices.js';
+import { QueueEmails } from './queue/outcome/queue-emails.js';
+import { QueuePlacesController } from './queue/outcome/queue-places.controller.js';
+import { UnarmedQueuesJob } from './queue/outcome/unarmed-queues.job.js';
 import { QueueSales } from './queue/queue-sales.js';
 import { QueueSettings } from './queue/queue-settings.js';
 import { QueueController } from './queue/queue.controller.js';
@@ -88,6 +91,7 @@ const exported = [
     UnpaidController,
     QueueController,
     QueueEntryController,
+    QueuePlacesController,
     LineController,
     WishController,
     RaffleEntryController,
@@ -121,6 +125,8 @@ const exported = [
     Dispatcher,
     QueueRound,
     GrantSender,
+    QueueEmails,
+    UnarmedQueuesJob,
     EnterRaffle,
     WithdrawRaffleEntry,
     RaffleDraw,

@@ -58,6 +58,7 @@ const moreRows = [
   `INSERT INTO raffle_item VALUES ($1, $1 || '-1', 1)`,
   `INSERT INTO old_move (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
   `INSERT INTO order_country (sale_id, rid, country) SELECT sale_id, rid, 'AT' FROM orders WHERE sale_id = $1`,
+  `INSERT INTO unseen_order (sale_id, pseudonym, rid) VALUES ($1, '${pseudonym}', $1 || '.unseen')`,
   `INSERT INTO forgiven_order (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'CLOSED'`,
   `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)
      SELECT sale_id, rid, 1, $1 || '-1', 1, 'dropped', 'missing' FROM orders WHERE sale_id = $1 AND state = 'CLOSED'

@@ -13,7 +13,7 @@ const buyersCauses: readonly (EndCause | null)[] = [
 
 /** An order with what the limit of unpaid reservations must know of it. */
 export interface CountedOrder extends OrderRow {
-  /** False: staff have forgiven it, or late money has made it and the earlier order counts. Null or absent: no limit applies. */
+  /** False: it was forgiven, or late money has made it and the earlier order counts. Null or absent: no limit applies. */
   isCounted?: boolean | null;
   isPickup?: boolean | null;
 }

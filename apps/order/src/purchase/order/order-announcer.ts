@@ -112,7 +112,7 @@ export class OrderAnnouncer {
   async notify(
     tx: Transaction,
     orders: readonly OrderRow[],
-    more: Pick<OrderEvent, 'handedOver' | 'replacedBy' | 'won' | 'passesOn'> = {},
+    more: Pick<OrderEvent, 'handedOver' | 'replacedBy' | 'won' | 'passesOn' | 'fromQueue' | 'soldOut'> = {},
   ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));

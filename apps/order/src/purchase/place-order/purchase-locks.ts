@@ -8,7 +8,7 @@ import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order-transitions.js';
 import { immediateSync } from '../order/stock-sync.js';
-import { agreementsOfGrants } from '../queue/dispatch/grant-sql.js';
+import { winsOfGrants } from '../queue/dispatch/grant-sql.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
 import { purchaseOf, type Purchase, type SagaWork } from '../steps/purchase.js';
 
@@ -59,8 +59,8 @@ export class PurchaseLocks {
     for (const [rid, order] of replaced) byRid.set(rid, { ...byRid.get(rid)!, ...agreementOf(order) });
     for (const order of existing) byRid.delete(order.rid);
     if (work.sale.hasQueue)
-      for (const [rid, agreement] of await agreementsOfGrants(tx, saleId, [...byRid.keys()]))
-        byRid.set(rid, { ...byRid.get(rid)!, agreement, fromQueue: true });
+      for (const [rid, win] of await winsOfGrants(tx, saleId, [...byRid.keys()]))
+        byRid.set(rid, { ...byRid.get(rid)!, ...win });
     return { work, fresh: [...byRid.values()], existing };
   }
 

@@ -245,10 +245,7 @@ export class PurchaseService {
     state: 'PENDING' | 'STUCK' = 'PENDING',
   ): Promise<Purchase[]> {
     for (const { items } of reservations) for (const { itemId } of items) work.stock.get(lane, itemId); // throws for an unknown item
-    const ofEntries: Origin = origin.kind === 'reservation' ? { ...origin, fromQueue: true } : origin;
-    const purchases = reservations.map((reservation) =>
-      newPurchase(work, lane, reservation, reservation.fromQueue ? ofEntries : origin, state),
-    );
+    const purchases = reservations.map((reservation) => newPurchase(work, lane, reservation, origin, state));
     const tooExpensive = new Set(purchases.filter((purchase, at) => markIfTooExpensive(purchase, reservations[at]!)));
     const { undone } = await this.runner.start(
       work,

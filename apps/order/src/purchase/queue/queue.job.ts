@@ -6,6 +6,7 @@ import { Dispatcher } from './dispatch/dispatcher.js';
 import { GrantSender } from './dispatch/grant-sender.js';
 import type { RoundResult } from './dispatch/queue-round.js';
 import { QueuePrices } from './entry/queue-prices.js';
+import { QueueEmails } from './outcome/queue-emails.js';
 import { showQueues } from './queue-metrics.js';
 import { readProgress } from './queue-progress.js';
 import { queueColumns, type Queue } from './queue-row.js';
@@ -53,6 +54,7 @@ export class QueueJob {
     private readonly settings: QueueSettings,
     private readonly draw: QueueDraw,
     private readonly prices: QueuePrices,
+    private readonly emails: QueueEmails,
     private readonly dispatcher: Dispatcher,
     private readonly sender: GrantSender,
     private readonly publisher: Publisher,
@@ -107,7 +109,7 @@ export class QueueJob {
   /** Everything but the allocation itself. */
   private async prepare(queue: RunningQueue, sale: QueueSale): Promise<void> {
     if (queue.nowMs >= servedUntilMs(sale) + overAfterMs) {
-      if (!queue.hasGrants) await this.end(queue.saleId);
+      if (!queue.hasGrants) await this.end(sale);
       return;
     }
     if (queue.phase === 'joining') await this.draw.schedule(queue, sale);
@@ -116,9 +118,10 @@ export class QueueJob {
     if (queue.pricedVersion < sale.version) await this.prices.reprice(sale);
   }
 
-  private end(saleId: string): Promise<void> {
-    return this.queues.change(saleId, async (_, queue) => {
-      queue.phase = 'over';
+  /** Takes one visit per page of closing emails, so a long queue does not hold up the others. */
+  private end(sale: QueueSale): Promise<void> {
+    return this.queues.change(sale.saleId, async (tx, queue) => {
+      if ((await this.emails.closeNextPage(tx, sale)) === 'done') queue.phase = 'over';
     });
   }
 

@@ -3,6 +3,7 @@ import { countedIn } from '../order/abandoned.js';
 import { OrderAnnouncer } from '../order/order-announcer.js';
 import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
+import { forgiveUnseen } from '../queue/outcome/unseen-orders.js';
 import type { Failure } from '../saga/saga.js';
 import {
   ordersOf,
@@ -29,7 +30,7 @@ export class CreateOrder {
     await this.orders.insert(work.tx, ordersOf(purchases));
     for (const purchase of purchases) purchase.hasRow = true;
     for (const [origin, group] of Map.groupBy(purchases, (purchase) => purchase.origin))
-      await this.announce(work, ordersOf(group), origin);
+      await this.announce(work, group, origin);
   }
 
   /** Sends the state of existing orders to Redis again. Their reservations came again, so Redis may not know it. */
@@ -54,7 +55,7 @@ export class CreateOrder {
     // For orders with missing units, write-off.ts informs Redis, which must get the smaller allotment together with
     // these rows.
     const whole = existing.filter(({ order }) => order.missing === null);
-    await this.sync(work, ordersOf(whole));
+    await work.sync.add(await forgiveUnseen(work.tx, work.sale, ordersOf(whole)));
     await this.announcer.notify(work.tx, ordersOf(existing), replacedBy ? { replacedBy } : {});
   }
 
@@ -84,13 +85,27 @@ export class CreateOrder {
   }
 
   /** Tells Redis and the buyers about new orders. */
-  private async announce(work: SagaWork, orders: readonly OrderRow[], origin: Origin): Promise<void> {
+  private async announce(work: SagaWork, purchases: readonly Purchase[], origin: Origin): Promise<void> {
+    const orders = ordersOf(purchases);
     if (origin.kind === 'reservation' && origin.epoch !== null)
       await this.announcer.confirm(work.tx, orders, origin.epoch);
     else await this.sync(work, orders);
+    if (purchases.some(({ queueWin }) => queueWin)) return this.announceQueueWins(work, purchases);
     if (origin.kind !== 'raffle') return this.announcer.notify(work.tx, orders);
     for (const [passesOn, some] of Map.groupBy(orders, ({ items }) => origin.passingOn.has(items[0]!.itemId)))
       await this.announcer.notify(work.tx, some, { won: true, passesOn });
+  }
+
+  /** Direct orders may be among them. */
+  private async announceQueueWins({ tx }: SagaWork, purchases: readonly Purchase[]): Promise<void> {
+    for (const alike of Map.groupBy(purchases, ({ queueWin }) => JSON.stringify(queueWin)).values()) {
+      const { queueWin } = alike[0]!;
+      await this.announcer.notify(
+        tx,
+        ordersOf(alike),
+        queueWin && { fromQueue: true, soldOut: queueWin.soldOut ?? undefined },
+      );
+    }
   }
 
   private sync({ sale, sync }: SagaWork, orders: readonly OrderRow[]): Promise<void> {

@@ -1,4 +1,11 @@
-import { priceOf, type ChargeAmounts, type PricedUnits, type Reservation, type ShopTerms } from '@floodgate/contracts';
+import {
+  priceOf,
+  type ChargeAmounts,
+  type ItemQuantity,
+  type PricedUnits,
+  type Reservation,
+  type ShopTerms,
+} from '@floodgate/contracts';
 import type { LaneStock } from '../../stock/ledger/lane-stock.js';
 import { priceAt, termsAt, timesOfPrices } from '../../stock/offer/offer-history.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
@@ -12,11 +19,19 @@ export interface Agreement {
   terms?: ShopTerms | null;
 }
 
+/** How the order of a queue entry differs from a direct one. */
+export interface QueueWin {
+  /** Added to the payment window. */
+  extraWindowMs: number;
+  /** The items that a partial cart did not get, or null. */
+  soldOut: ItemQuantity[] | null;
+}
+
 /** Without `agreement`, the buyer has accepted the offer by reserving. */
 export interface AgreedReservation extends Reservation {
   agreement?: Agreement | undefined;
   /** The dispatcher made it for an entry, so its buyer may not be watching. */
-  fromQueue?: true;
+  queueWin?: QueueWin;
 }
 
 type Agreed = Pick<AgreedReservation, 'agreement' | 'maxTotal'>;

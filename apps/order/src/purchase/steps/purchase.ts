@@ -5,7 +5,7 @@ import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { OrderRow } from '../order/order-row.js';
 import { holdsUnits, isSold } from '../order/order-transitions.js';
 import type { StockSync } from '../order/stock-sync.js';
-import { offerFieldsOf, type AgreedReservation } from './order-offer.js';
+import { offerFieldsOf, type AgreedReservation, type QueueWin } from './order-offer.js';
 
 /** A transaction that has locked a sale's stock. `nowMs` is the database's time after the locks were granted. */
 export interface PurchaseWork {
@@ -24,6 +24,8 @@ export interface SagaWork extends PurchaseWork {
 export interface Purchase {
   order: OrderRow;
   readonly origin: Origin;
+  /** Set in a new purchase for a queue entry. */
+  readonly queueWin?: QueueWin | undefined;
   hasRow: boolean;
   holdsStock: 'no' | 'held' | 'sold';
 }
@@ -31,7 +33,7 @@ export interface Purchase {
 /** What brought a purchase into the saga. */
 export type Origin =
   /** Redis reserved the units. `epoch` is the lane's epoch, or null if Redis may have lost the reservation since. */
-  | { kind: 'reservation'; epoch: number | null; fromQueue?: true }
+  | { kind: 'reservation'; epoch: number | null }
   /** `passingOn` lists the items whose units go to the next entries if these winners do not pay. */
   | { kind: 'raffle'; passingOn: ReadonlySet<string> }
   /** What is left of an order with missing units. Staff have these units in hand. */
@@ -76,7 +78,7 @@ export function newPurchase(
     ...offerFieldsOf(work, lane, reservation),
     maxTotal: null,
     currency: sale.currency,
-    payBy: state === 'PENDING' ? payByOf(sale, nowMs) : null,
+    payBy: state === 'PENDING' ? payByOf(sale, nowMs + (reservation.queueWin?.extraWindowMs ?? 0)) : null,
     reservedAt: new Date(reservation.reservedAtMs),
     createdAt: now,
     updatedAt: now,
@@ -86,7 +88,7 @@ export function newPurchase(
     refundedUnits: null,
     reference: null,
   };
-  return { order, origin, hasRow: false, holdsStock: 'no' };
+  return { order, origin, queueWin: reservation.queueWin, hasRow: false, holdsStock: 'no' };
 }
 
 /** Marks the order of a new purchase if it costs more than its buyer accepts. The caller must then refuse it. */

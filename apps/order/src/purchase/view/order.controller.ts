@@ -6,13 +6,14 @@ import {
   type RequestOf,
   type ExplanationView,
 } from '@floodgate/contracts';
-import { Answers, isoTime } from '@floodgate/platform';
+import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { CodeReader } from '../codes/code-reader.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order-transitions.js';
+import { noteOrdersSeen } from '../queue/outcome/unseen-orders.js';
 import { OrderListStore, type ExplainedLedgerEntry } from './order-list.store.js';
 import { withCodes } from './order-views.js';
 
@@ -20,6 +21,7 @@ import { withCodes } from './order-views.js';
 @Controller()
 export class OrderController {
   constructor(
+    private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly sales: SaleStore,
@@ -30,6 +32,7 @@ export class OrderController {
   async getOrder({ rid, accountId }: RequestOf<'get-order'>): Promise<ResponseOf<'get-order'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
+    await noteOrdersSeen(this.database, [order]);
     const view = (await this.lists.views([order]))[0]!;
     return accept(order.state === 'FULFILLED' ? withCodes(view, await this.codes.codesOf(rid)) : view);
   }
@@ -38,6 +41,7 @@ export class OrderController {
   async listOrders({ accountId, limit, cursor }: RequestOf<'list-orders'>): Promise<ResponseOf<'list-orders'>> {
     const page = await this.lists.ofAccount(accountId, null, { limit, cursor });
     if (page === 'invalid-cursor') return refuseCursor();
+    await noteOrdersSeen(this.database, page.orders);
     return accept({ items: await this.lists.views(page.orders), nextCursor: page.nextCursor });
   }
 

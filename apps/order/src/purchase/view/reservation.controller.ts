@@ -1,11 +1,12 @@
 import { accept, refuseCursor, type RequestOf, type ReservationView, type ResponseOf } from '@floodgate/contracts';
-import { Answers, Batcher } from '@floodgate/platform';
+import { Answers, Batcher, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { isSold } from '../order/order-transitions.js';
 import { OrderStore } from '../order/order.store.js';
+import { noteOrdersSeen } from '../queue/outcome/unseen-orders.js';
 import { LimitsLeftStore } from './limits-left.store.js';
 import { OrderListStore } from './order-list.store.js';
 import { reservationView } from './order-views.js';
@@ -23,6 +24,7 @@ export class ReservationController {
   });
 
   constructor(
+    private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly sales: SaleStore,
@@ -67,6 +69,7 @@ export class ReservationController {
   }
 
   private async reservationViews(orders: readonly OrderRow[]): Promise<ReservationView[]> {
+    await noteOrdersSeen(this.database, orders);
     const later = await this.lists.later(orders.filter(mayChangeLater));
     return Promise.all(
       orders.map(async (order) => ({

@@ -136,6 +136,7 @@ const queues: Declaration = {
     exports: '',
   },
   queue: { plain: 'sale_id phase beacon_round digest calls' },
+  unseen_order: { plain: 'sale_id rid', rules: [{ rows: ofPlaces, deletes: 'pseudonym' }] },
   queue_attempt: { plain: 'sale_id items' },
   queue_demand: { plain: 'sale_id item_id' },
   queue_need: { plain: 'sale_id need' },

@@ -95,6 +95,7 @@ const afterOrders: readonly string[] = [
     'code_claim',
     'code_pool',
     'account_usage',
+    'unseen_order',
     'forgiven_order',
     'order_country',
     'move',

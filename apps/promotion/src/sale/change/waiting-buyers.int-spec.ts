@@ -23,7 +23,7 @@ function setWaiting(saleId: string, waiting: number): void {
   jest
     .spyOn(client, 'request')
     .mockImplementation((name, ...rest) =>
-      name === 'list-queues' ? Promise.resolve(queues as never) : request(name, ...rest),
+      name === 'list-sale-queues' ? Promise.resolve(queues as never) : request(name, ...rest),
     );
 }
 

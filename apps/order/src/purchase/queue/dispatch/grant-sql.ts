@@ -1,6 +1,6 @@
 import type { ItemQuantity } from '@floodgate/contracts';
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
-import type { Agreement } from '../../steps/order-offer.js';
+import type { Agreement, QueueWin } from '../../steps/order-offer.js';
 import { isRefusedSql } from '../entry/entry-sql.js';
 import { nowMsSql, type Queue } from '../queue-row.js';
 import { Places } from '../rank/places.js';
@@ -30,6 +30,7 @@ export interface RoundRecord {
   lacking: Record<string, number>;
   grants: readonly NewGrant[];
   deferredFrom: number | null;
+  extraWindowMs: number;
 }
 
 /** Only one sender has a grant for this long. It exceeds the deadline of a request to Redis, so a refusal from there is final. */
@@ -56,8 +57,8 @@ export async function writeGrants(tx: Transaction, saleId: string, round: RoundR
           "maxTotal" bigint, pseudonym text, rank int, wish bigint, "offeredAtMs" bigint, "pricedAtMs" bigint)),
       granted AS (
         INSERT INTO queue_grant (sale_id, rid, account_id, ip_hash, items, max_total, pseudonym, rank, wish, offered_at_ms, priced_at_ms,
-          sent_at_ms)
-        SELECT *, $2 FROM n),
+          sent_at_ms, extra_window_ms)
+        SELECT *, $2, $9 FROM n),
       served AS (UPDATE wish w SET rid = n.rid FROM n WHERE w.sale_id = n.sale_id AND w.number = n.wish RETURNING 1),
       recorded AS (INSERT INTO queue_round (sale_id, at_ms, free, grants, deferred_from, lacking, ledger_entries)
         VALUES ($1, $2, $4, $5, $6, $8, ${ledgerLength})),
@@ -75,6 +76,7 @@ export async function writeGrants(tx: Transaction, saleId: string, round: RoundR
       deferredFrom,
       JSON.stringify(lastPlacesOf(grants)),
       JSON.stringify(lacking),
+      round.extraWindowMs,
     ],
   });
   if (written!.served !== recorded.filter(({ isEntry }) => isEntry).length)
@@ -164,20 +166,27 @@ export async function releaseGrants(database: Database, saleId: string, rids: re
   );
 }
 
-/** The offers that the entries behind these reservations have accepted, by reservation. */
-export async function agreementsOfGrants(
+/** What the orders of these reservations take from the entries behind them, by reservation. */
+export async function winsOfGrants(
   tx: Transaction,
   saleId: string,
   rids: readonly string[],
-): Promise<Map<string, Agreement>> {
-  const rows = await tx.query<Agreement & { rid: string }>({
-    name: 'grant-agreements',
-    text: `SELECT g.* FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS rid OFFSET 0) AS wanted, LATERAL (
-      SELECT rid, offered_at_ms AS "offeredAtMs", priced_at_ms AS "pricedAtMs" FROM queue_grant
-      WHERE sale_id = wanted.sale_id AND rid = wanted.rid AND wish IS NOT NULL OFFSET 0) AS g`,
+): Promise<Map<string, { agreement: Agreement; queueWin: QueueWin }>> {
+  const rows = await tx.query<Agreement & QueueWin & { rid: string }>({
+    name: 'grant-wins',
+    text: `SELECT won.* FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS rid OFFSET 0) AS wanted, LATERAL (
+      SELECT rid, offered_at_ms AS "offeredAtMs", priced_at_ms AS "pricedAtMs", extra_window_ms AS "extraWindowMs",
+        (SELECT jsonb_agg(item) FROM wish w, jsonb_array_elements(w.items) AS item
+         WHERE w.sale_id = g.sale_id AND w.number = g.wish AND w.items <> g.items AND NOT g.items @> jsonb_build_array(item)) AS "soldOut"
+      FROM queue_grant g WHERE sale_id = wanted.sale_id AND rid = wanted.rid AND wish IS NOT NULL OFFSET 0) AS won`,
     values: [saleId, texts(rids)],
   });
-  return new Map(rows.map(({ rid, ...agreement }) => [rid, agreement]));
+  return new Map(
+    rows.map(({ rid, extraWindowMs, soldOut, ...agreement }) => [
+      rid,
+      { agreement, queueWin: { extraWindowMs, soldOut } },
+    ]),
+  );
 }
 
 /** Which of these people have an entry that has won, and may still return to the queue. */

@@ -5,6 +5,8 @@ import { areOtherSessionsSettled } from '../../order/sessions-sql.js';
 import { CheckInventory } from '../../steps/check-inventory.js';
 import { limitsOf } from '../../steps/hold-stock.js';
 import { hasSameItems, writeSkipReasons } from '../entry/entry-sql.js';
+import { bookCheckoutTime } from '../outcome/checkout-time.js';
+import { watchOrders } from '../outcome/unseen-orders.js';
 import { lockQueue, saveQueue, type Queue } from '../queue-row.js';
 import { servedUntilMs, type QueueSale } from '../queue-sales.js';
 import { QueueSettings } from '../queue-settings.js';
@@ -143,7 +145,7 @@ export class QueueRound {
 /** Writes what a round has decided. Skip reasons come first, so that the verifier finds them in force at the round. */
 async function record(
   queue: Queue,
-  { work: { tx, nowMs }, wanted, free, lacking }: RoundStock,
+  { work: { tx, sale, nowMs }, wanted, free, lacking }: RoundStock,
   { walk, attempts, deferredFrom }: { walk: RankWalk; attempts: readonly RankedAttempt[]; deferredFrom: number | null },
 ): Promise<void> {
   const { saleId } = queue;
@@ -154,7 +156,11 @@ async function record(
   await writeSkipReasons(tx, saleId, newlySkipped);
   if (grants.length > 0) {
     const before = Object.fromEntries(wanted.map((itemId) => [itemId, free.get(itemId)!]));
-    await writeGrants(tx, saleId, { atMs: nowMs, free: before, lacking, grants, deferredFrom });
+    const winners = grants.filter(({ wish }) => wish !== null);
+    const round = { nowMs, winners: winners.length, free: winners.length === grantsPerRound ? before : null };
+    const extraWindowMs = await bookCheckoutTime(tx, saleId, round);
+    await watchOrders(tx, sale, winners);
+    await writeGrants(tx, saleId, { atMs: nowMs, free: before, lacking, grants, deferredFrom, extraWindowMs });
     queue.hasDirectOrders ||= grants.some(({ wish }) => wish === null);
     queue.version++;
   }

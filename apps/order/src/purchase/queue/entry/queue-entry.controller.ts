@@ -11,6 +11,7 @@ import {
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Dispatcher } from '../dispatch/dispatcher.js';
+import { noteEntriesSeen } from '../outcome/unseen-orders.js';
 import { QueueSales, type QueueSale } from '../queue-sales.js';
 import { findEntries, type FoundEntry } from './entry-sql.js';
 import { viewsOf } from './entry-views.js';
@@ -54,13 +55,18 @@ export class QueueEntryController {
   }
 
   @Answers('get-queue-entries')
-  async get({ saleId, accountIds }: RequestOf<'get-queue-entries'>): Promise<ResponseOf<'get-queue-entries'>> {
+  async get({
+    saleId,
+    accountIds,
+    isForEmail,
+  }: RequestOf<'get-queue-entries'>): Promise<ResponseOf<'get-queue-entries'>> {
     const sale = await this.sales.find(saleId);
     if (!sale) return { all: accountIds.map(noEntry) };
     const entries = await findEntries(this.database, sale, accountIds);
     return this.respond(
       sale,
       entries.map((entry) => (entry ? accept(entry) : noEntry())),
+      { isForEmail },
     );
   }
 
@@ -72,8 +78,10 @@ export class QueueEntryController {
   private async respond(
     sale: QueueSale,
     results: readonly Outcome<FoundEntry>[],
+    { isForEmail }: { isForEmail?: boolean | undefined } = {},
   ): Promise<{ all: Outcome<QueueEntryWithOrder>[] }> {
     const entries = results.flatMap((result) => (result.ok ? result.value : []));
+    if (!isForEmail) await noteEntriesSeen(this.database, sale.copy, entries);
     const views = await viewsOf(this.database, sale, entries);
     return { all: results.map((result) => (result.ok ? accept(views.shift()!) : result)) };
   }

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { QueueEmails } from '../outcome/queue-emails.js';
 import { readOffer, type QueueSale } from '../queue-sales.js';
 import { QueueStore } from '../queue.store.js';
 import { entryColumns, writeSkipReasons, type Entry } from './entry-sql.js';
@@ -12,7 +13,10 @@ const entriesAtOnce = 5_000;
  */
 @Injectable()
 export class QueuePrices {
-  constructor(private readonly queues: QueueStore) {}
+  constructor(
+    private readonly queues: QueueStore,
+    private readonly emails: QueueEmails,
+  ) {}
 
   async reprice(sale: QueueSale): Promise<void> {
     for (let after: number | null = 0; after !== null;) after = await this.repricePage(sale, after);
@@ -28,11 +32,13 @@ export class QueuePrices {
         [sale.saleId, after, entriesAtOnce],
       );
       const offer = await readOffer(tx, sale, page);
-      const changed = page.flatMap((entry) => {
+      const waiting = page.filter(({ rid }) => rid === null);
+      const changed = waiting.flatMap((entry) => {
         const skipReason = skipReasonAt(entry, offer.totalOf(entry.items));
-        return entry.rid !== null || skipReason === entry.skipReason ? [] : { ...entry, skipReason };
+        return skipReason === entry.skipReason ? [] : { ...entry, skipReason };
       });
       await writeSkipReasons(tx, sale.saleId, changed);
+      await this.emails.askForPrice(tx, sale, waiting, offer);
       if (page.length === entriesAtOnce) return page.at(-1)!.number;
       queue.pricedVersion = sale.version;
       return null;

@@ -5,6 +5,7 @@ import { findEntries, type FoundEntry } from '../entry/entry-sql.js';
 import { countAhead, isAllocated } from '../entry/entry-views.js';
 import { LeaveQueue } from '../entry/leave-queue.js';
 import { PutEntries } from '../entry/put-entries.js';
+import { noteEntriesSeen } from '../outcome/unseen-orders.js';
 import { readCopiedSale } from '../queue-sales.js';
 
 /** The API shows no place beyond this one. */
@@ -32,6 +33,7 @@ export class WishController {
     const sale = await readCopiedSale(this.database, saleId);
     const [entry] = sale ? await findEntries(this.database, sale, [accountId]) : [];
     if (!entry) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
+    if (entry.order) await noteEntriesSeen(this.database, sale!.copy, [entry]);
     const order = entry.order && { number: entry.order.number, reservedAtMs: entry.order.reservedAtMs };
     return accept({ wish: await this.viewOf(saleId, entry), order });
   }

@@ -1,0 +1,34 @@
+import { Database, deleteRows, Job } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+
+/** A closing email reads its entry when it is sent, which a ceiling on bulk emails can delay by days. */
+const keptDays = 30;
+/** Deleting entries writes to the two tables after them. The queue's row goes last, so that an interrupted run is repeated. */
+const tables = [
+  'wish',
+  'wish_history',
+  'queue_demand',
+  'line_place',
+  'sale_draw',
+  'offer_title',
+  'offer_item',
+  'queue',
+];
+
+/** Deletes the queues of sales that ended without being armed. This service has no copy of such a sale, so no purge would find them. */
+@Injectable()
+export class UnarmedQueuesJob {
+  constructor(private readonly database: Database) {}
+
+  @Job({ name: 'unarmed-queues', everyMs: 3_600_000 })
+  async run(stopping: AbortSignal): Promise<void> {
+    const queues = await this.database.query<{ saleId: string }>(
+      `SELECT sale_id AS "saleId" FROM queue q
+       WHERE phase = 'over' AND coalesce(closed_at, created_at) < clock_ms() - make_interval(days => $1)
+         AND NOT EXISTS (SELECT FROM sale WHERE sale_id = q.sale_id)`,
+      [keptDays],
+    );
+    for (const { saleId } of queues)
+      for (const table of tables) await deleteRows(this.database, table, 'sale_id = $1', [saleId], stopping);
+  }
+}
