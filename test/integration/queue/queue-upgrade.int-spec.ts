@@ -160,6 +160,13 @@ describe('a line of an earlier release', () => {
     expect(await byRank(['new', 'late'])).toEqual(['late', 'new']);
   });
 
+  it('is only recorded if its sale has ended', async () => {
+    await storeLine([], ['ann', 'bob']);
+    await queue.change(saleId, { state: 'ENDED' });
+    await upgrade();
+    expect(await readQueue(at.database, saleId)).toMatchObject({ phase: 'over', lastRank: 2 });
+  });
+
   it('is adopted only when no old seckill instance can add to it, and nobody gets a rank before', async () => {
     hasOldSeckill = true;
     await storeLine([], ['ann']);

@@ -8,7 +8,7 @@ import {
 } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
 import { followOpening, lockQueue, saveQueue, type Queue } from '../queue-row.js';
-import type { QueueSale } from '../queue-sales.js';
+import { servedUntilMs, type QueueSale } from '../queue-sales.js';
 import { rankByKey, wholeListMs } from '../rank/draw-sql.js';
 import { noCalls } from '../token-clients/calls.js';
 import { adoptWishes } from './adopt-wishes.js';
@@ -54,6 +54,8 @@ export async function adoptLine(
   await continueLine(tx, queue, line, draw);
   followOpening(queue, opensAtMs);
   await adoptWishes(tx, queue, sale, { ranksAll: queue.phase === 'ranked' });
+  // Nobody should get a closing email now for a sale that ended before the upgrade.
+  if (queue.nowMs >= servedUntilMs(sale)) queue.phase = 'over';
   await saveQueue(tx, queue);
 }
 
