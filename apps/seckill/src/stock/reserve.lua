@@ -17,7 +17,7 @@
 --   word: selling | forgotten | stale-epoch | not-selling | late (only `selling` is followed by attempts)
 --   attempt: reserved|number|reservedAtMs   replayed|number|reservedAtMs|unconfirmed (0, 1)|ipHash|maxTotal   key-reused   not-open   paused
 --            ended   gated   item-not-found|itemId   limit-reached|scope|limit (scope `product`: also |itemId)
---            sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed   queued (the sale's queue has to decide)
+--            sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed   queued
 local saleKey, stockKey, resvKey, buyerKey, ipKey, relayKey, admittedKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6], KEYS[7]
 local maxTotalsKey = KEYS[8]
 local epoch, deadlineAtMs, judgedWithinMs, withTotals = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]), ARGV[4] == '1'
