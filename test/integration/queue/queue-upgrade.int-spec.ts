@@ -5,6 +5,7 @@ import type { Redis } from 'ioredis';
 import { readQueue } from '../../../apps/order/src/purchase/queue/queue-row.js';
 import { QueueStore } from '../../../apps/order/src/purchase/queue/queue.store.js';
 import { QueueUpgradeJob } from '../../../apps/order/src/purchase/queue/upgrade/queue-upgrade.job.js';
+import { exportOf, findingsOf } from '../../../apps/order/src/support/export-findings.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';
 import { itemsOf, QueueFixture } from '../../../apps/order/src/support/queue-fixture.js';
 import { EarlierLineController } from '../../../apps/seckill/src/earlier-line/earlier-line.controller.js';
@@ -215,4 +216,16 @@ describe('a waitlist of an earlier release', () => {
     await upgrade();
     expect(await at.messages('sync-stock', saleId)).toMatchObject([{ allotments: [{ allotment: 10 }] }]);
   });
+});
+
+it('an adopted queue has an export that verifies, although its ranks do not follow from the draw', async () => {
+  const early = people(3);
+  await storeLine(early, ['late'], { draw: drawOf(early).draw });
+  await storeWishes({ oldest: 0, late: 4 });
+  await upgrade();
+  await queue.settle(saleId);
+  const exported = await exportOf(at.database, saleId);
+  expect([exported.grants[0]?.['rank'], await findingsOf(exported)]).toEqual([1, '']);
+  delete exported.certificate['queue'];
+  expect(await findingsOf(exported)).toMatch(/rank 1 does not belong/);
 });

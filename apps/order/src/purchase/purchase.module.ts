@@ -66,7 +66,6 @@ import { SetReference } from './view/set-reference.js';
 export type PurchaseConfig = DrawConfig;
 
 const exported = [
-  QueueSales,
   PurchaseService,
   CodeOwnerStore,
   CodeReader,
@@ -115,6 +114,7 @@ const exported = [
     HoldStock,
     RefundStock,
     QueueStore,
+    QueueSales,
     QueueSettings,
     QueueJob,
     QueueUpgradeJob,

@@ -139,6 +139,7 @@ const queues: Declaration = {
   unseen_order: { plain: 'sale_id rid', rules: [{ rows: ofPlaces, deletes: 'pseudonym' }] },
   queue_attempt: { plain: 'sale_id items' },
   queue_demand: { plain: 'sale_id item_id' },
+  queue_upgrade: { plain: 'pending' },
   queue_need: { plain: 'sale_id need' },
   last_place: { plain: 'sale_id item_id' },
 };

@@ -5,7 +5,6 @@ import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { QueueJob } from '../../purchase/queue/queue.job.js';
 import { QueueRound } from '../../purchase/queue/dispatch/queue-round.js';
 import { lockQueue, readQueue } from '../../purchase/queue/queue-row.js';
-import { QueueSales } from '../../purchase/queue/queue-sales.js';
 import { QueueSettings } from '../../purchase/queue/queue-settings.js';
 import { exportOf, findingsOf } from '../../support/export-findings.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
@@ -34,7 +33,7 @@ const erase = async (accountId: string) => persons().erase(await persons().find(
 const archive = (saleId: string): Promise<boolean> =>
   new ArchiveStore(at.database, at.get(Outbox)).add({ saleId, lanes: 1, loaded: true }, { readAt: '', available: {} });
 const applyRetention = (): Promise<void> =>
-  new QueueRetentionJob(at.database, at.get(QueueSales), new PurgedRowsStore(at.database)).run(signal);
+  new QueueRetentionJob(at.database, new PurgedRowsStore(at.database)).run(signal);
 
 /** A sale of one unit, for which these buyers are waiting. */
 async function saleFor(...accountIds: string[]): Promise<string> {
@@ -75,6 +74,14 @@ describe('an erasure', () => {
     expect((await queue.entry(saleId, 'bob'))?.items).toMatchObject([{ ahead: 0 }]);
     await queue.settle(saleId);
     expect([await queue.winners(saleId), await findingsOf(await exportOf(at.database, saleId))]).toEqual([['bob'], '']);
+  });
+
+  it('finds an entry of a sale that is not armed yet', async () => {
+    await at.database.query(`INSERT INTO queue (sale_id, draw_lead_ms, draw_at_ms) VALUES ('unarmed', 0, 0);
+      INSERT INTO line_place (sale_id, pseudonym, in_draw) VALUES ('unarmed', 'a', true);
+      INSERT INTO wish (sale_id, account_id, pseudonym, ip_hash, items, item_id) VALUES ('unarmed', 'early-bird', 'a', '', '[]', '')`);
+    expect(await erase('early-bird')).toMatchObject({ underPseudonym: [{ place: 'orders.line_place' }] });
+    expect(await tablesWith('early-bird')).toEqual([]);
   });
 
   it('waits for a running round, and is refused if the person wins in it', async () => {
@@ -129,35 +136,17 @@ it('a sale with a pending grant is not settled, keeps its stock and is not archi
   expect(await status()).toEqual({ settling: 0, isFreed: true, isArchived: true });
 });
 
-describe('retention', () => {
-  it('deletes the waiting entries of an archived sale, without changing its export', async () => {
-    const saleId = await saleFor();
-    await queue.put(saleId, 'unlucky', [2]);
-    await queue.change(saleId, { closesAtMs: Date.now() - 3_600_000 });
-    const { certificate } = await exportOf(at.database, saleId);
-    await applyRetention();
-    expect(await tablesWith('unlucky')).toEqual(['wish']);
-    await archive(saleId);
-    await at.get(QueueJob).run(signal);
-    await applyRetention();
-    expect(await tablesWith('unlucky')).toEqual([]);
-    expect((await exportOf(at.database, saleId)).certificate.files).toEqual(certificate.files);
-  });
-
-  it('deletes the queue of a sale that was never armed, a week after its draw', async () => {
-    const drawnDaysAgo = (days: number) =>
-      at.database.query(`UPDATE queue SET draw_at_ms = $1 WHERE sale_id = 'unarmed'`, [Date.now() - days * 86_400_000]);
-    await at.database.query(`INSERT INTO queue (sale_id, draw_lead_ms, draw_at_ms) VALUES ('unarmed', 0, 0);
-      INSERT INTO line_place (sale_id, pseudonym, in_draw) SELECT 'unarmed', unnest('{a,b}'::text[]), true;
-      INSERT INTO wish (sale_id, account_id, pseudonym, ip_hash, items, item_id) VALUES
-        ('unarmed', 'early-bird', 'a', '', '[]', ''), ('unarmed', 'hopeful', 'b', '', '[]', '')`);
-    expect(await erase('early-bird')).toMatchObject({ underPseudonym: [{ place: 'orders.line_place' }] });
-    expect(await tablesWith('early-bird')).toEqual([]);
-    await drawnDaysAgo(6);
-    await applyRetention();
-    expect(await readQueue(at.database, 'unarmed')).not.toBeNull();
-    await drawnDaysAgo(8);
-    await applyRetention();
-    expect(await tablesWith('unarmed')).toEqual([]);
-  });
+it('retention deletes the waiting entries a month after a sale is archived, without changing its export', async () => {
+  const saleId = await saleFor();
+  await queue.put(saleId, 'unlucky', [2]);
+  await queue.change(saleId, { closesAtMs: Date.now() - 3_600_000 });
+  const { certificate } = await exportOf(at.database, saleId);
+  await archive(saleId);
+  await at.get(QueueJob).run(signal);
+  await applyRetention();
+  expect([(await readQueue(at.database, saleId))?.phase, await tablesWith('unlucky')]).toEqual(['over', ['wish']]);
+  await at.database.query(`UPDATE sale SET archived_at = now() - interval '31 days' WHERE sale_id = $1`, [saleId]);
+  await applyRetention();
+  expect(await tablesWith('unlucky')).toEqual([]);
+  expect((await exportOf(at.database, saleId)).certificate.files).toEqual(certificate.files);
 });

@@ -29,6 +29,8 @@ export interface SalePolicy extends VersionedSale {
   /** Null: no product has a limit over its variants. */
   productLimits: ProductLimit[] | null;
   hasQueue: boolean;
+  /** The last rank that the sale's queue took over from an earlier release, if any. */
+  adoptedToRank: number | null;
 }
 
 /** How far a raffle has come. What has not happened yet is null. */
@@ -122,7 +124,7 @@ export class ExportStore {
   async policy(tx: Transaction, saleId: string): Promise<SalePolicy | null> {
     const [policy] = await tx.query<SalePolicy>(
       `SELECT ${saleColumns}, versions, rid_secret AS "ridSecret", ${productLimitsSql('$1')} AS "productLimits",
-         ${hasQueueSql} AS "hasQueue"
+         ${hasQueueSql} AS "hasQueue", (SELECT adopted_to_rank FROM queue WHERE sale_id = $1) AS "adoptedToRank"
        FROM sale WHERE sale_id = $1`,
       [saleId],
     );

@@ -326,6 +326,7 @@ function certificate(
       ...(shipping && { shipping }),
     },
     ...(policy.versions ? { terms: policy.versions.map(shownVersion) } : {}),
+    ...(policy.adoptedToRank ? { queue: { adoptedToRank: policy.adoptedToRank } } : {}),
     // Only the fee depends on the kind of an item.
     items: shipping ? items : items.map(({ kind: _kind, ...item }) => item),
     chain: { genesis: genesisHash(saleId), entries: head.number, head: head.hash },

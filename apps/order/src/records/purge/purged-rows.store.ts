@@ -130,10 +130,6 @@ export class PurgedRowsStore {
     return this.runAll(afterOrders, saleId, stopping);
   }
 
-  deleteQueue(saleId: string, stopping: AbortSignal): Promise<boolean> {
-    return this.runAll(ofQueue, saleId, stopping);
-  }
-
   /** Deletes the entries that got nothing. Their requests stay in `wish_history`, under a pseudonym. */
   deleteWaitingEntries(saleId: string, stopping: AbortSignal): Promise<boolean> {
     return this.repeat(stopping, () =>
