@@ -30,6 +30,14 @@ const itemCounts: Readonly<Record<string, readonly (readonly [number, number, nu
 
 /** A recorded answer as it must be today. The released version has given some wrong results, which this version corrects. */
 export function corrected(release: string, recording: Recording, response: ReadResponse): ReadResponse {
+  // The help texts of these switches now describe the queue.
+  if (response.path.startsWith('/v1/admin/switches')) {
+    const withoutHelp = (_: string, value: { name?: string; meaning?: string } | null): unknown => {
+      if (value?.name?.startsWith('line.')) delete value.meaning;
+      return value;
+    };
+    return { ...response, body: JSON.parse(JSON.stringify(response.body), withoutHelp) };
+  }
   // These releases called a sale sold out although a wave was still to come.
   if (
     ['0c2b779', '986c9e1'].includes(release) &&
