@@ -76,7 +76,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
     await page.getByRole('radio', { name: '38' }).check({ force: true });
     await page.locator('.main').click();
-    await page.locator('.line, .reservation').or(page.getByText('Everything is taken')).first().waitFor();
+    await page.locator('.line, .reservation').first().waitFor();
     return { page, own };
   }
 
@@ -106,7 +106,6 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     await winner.page.getByRole('link', { name: 'Back to the shop' }).click();
     for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
     await loser.page.locator('[data-state=size-gone], [data-state=lost]').waitFor();
-    console.log(winner.own, loser.own);
     expect(winner.own).toContain('PUT recipient');
     expect([winner.own.slice(8), loser.own.slice(2)]).toEqual([[], []]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
