@@ -63,7 +63,9 @@ export class QueueModel {
 
   /** Entries are served after every event, so whatever is free now is of no use to them. */
   buyDirectly(person: string, request: QueueRequest): 'ordered' | 'refused' {
-    return this.tryOrder(person, request) ? 'ordered' : 'refused';
+    if (!this.tryOrder(person, request)) return 'refused';
+    this.allocate();
+    return 'ordered';
   }
 
   freeUnits(itemId: string): number {

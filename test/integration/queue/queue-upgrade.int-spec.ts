@@ -208,7 +208,7 @@ describe('a waitlist of an earlier release', () => {
   it('lets Redis have its kept units only once direct buyers cannot take them', async () => {
     await storeWishes({ ann: 0 });
     await at.database.query('UPDATE lane_item SET for_wishes = 3, written_off = 3 WHERE sale_id = $1', [saleId]);
-    queue.answers['enforce-queue'] = undefined;
+    delete queue.answers['enforce-queue'];
     await upgrade();
     expect(await at.messages('sync-stock', saleId)).toEqual([]);
     queue.answers['enforce-queue'] = () => accept({ isDrained: true });

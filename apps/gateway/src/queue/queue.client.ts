@@ -26,7 +26,8 @@ export class QueueClient {
   private readonly puts = new Batchers<[saleId: string, saleVersion: number], EntryRequest, Result>(
     async ([saleId, saleVersion], entries) =>
       resultsOf(entries, await this.services.request('put-queue-entries', { saleId, saleVersion, entries })),
-    { ...batching, sizeMax: queueBatchMax },
+    // A batch of entries takes a dozen statements, so it pays to wait longer for a full one.
+    { ...batching, sizeMax: queueBatchMax, sizeEarly: 128, rushPaceMs: () => 100 },
   );
   private readonly reads = new Batchers<[saleId: string], string, Result>(
     async ([saleId], accountIds) =>

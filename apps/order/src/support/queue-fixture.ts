@@ -36,7 +36,7 @@ export const itemsOf = (saleId: string, cart: Cart): ItemQuantity[] =>
 /** Queues on Postgres alone. It stands in for promotion and seckill, and nothing is allocated until a test calls {@link settle}. */
 export class QueueFixture {
   /** What the other services answer, by request. A missing one is down. */
-  readonly answers: Record<string, ((request: never) => unknown) | undefined> = {
+  readonly answers: Record<string, (request: never) => unknown> = {
     'read-switches': () => ({ version: 0, values: {} }),
     'list-blocks': ({ after }: RequestOf<'list-blocks'>) => ({ entries: this.blocks.slice(after), more: false }),
     'get-published': () => ({ sale: null }),

@@ -36,8 +36,7 @@ paths:
           too many reservations.
         - `PRICE_CHANGED`: the order would cost more than `maxTotal`. If that shows only after the 202, the reservation is released with
           `priceChanged`.
-        - `RATE_LIMITED`: with `counter`, the account waits in line and is not called yet. This answer may come late
-          (`docs/build/waiting-room.md#bots`).
+        - `RATE_LIMITED`: with `counter`, the account waits in line and is not called yet.
         - `OVERLOADED`: `Retry-After` is the time in which the waiting buyers are served, 1 to 10 s and a random part.
         - `UNAVAILABLE`: a required part is down, or the sale should be open but is not armed. Like `OVERLOADED`, it comes within a
           second, or within about two for a buyer whose number is called.

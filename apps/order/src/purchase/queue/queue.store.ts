@@ -20,7 +20,7 @@ export class QueueStore {
   /** Gives the sale a queue, unless it has one. */
   async open(sale: QueueSale): Promise<void> {
     const { saleId, opensAtMs } = sale;
-    if (await readQueue(this.database, saleId)) return;
+    if (sale.copy?.hasQueue || (await readQueue(this.database, saleId))) return;
     await assertNothingToAdopt(this.database, saleId);
     await this.settings.refreshSwitches();
     const leadMs = isRehearsal(saleId) ? rehearsalDrawMs : this.settings.switches['line.draw-seconds'] * 1_000;

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
-import type { MessageBody, SaleDocument } from '@floodgate/contracts';
+import { accept, type MessageBody, type SaleDocument } from '@floodgate/contracts';
+import { RequestClient } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness, Placed } from '../../support/order-harness.js';
 import { linesOf, payOrder, SaleExportHarness } from '../../support/sale-export-harness.js';
@@ -80,10 +81,34 @@ describe('the price of an order', () => {
     const { saleId } = sale;
     const holder = await orderOf(sale);
     const waitlistEntry = { saleId, accountId: 'ann' };
-    await at.service.client.request('make-wish', { ...waitlistEntry, ipHash: '', items: holder.reservation.items });
+    // These answers stand in for promotion and seckill.
+    const client = at.service.get(RequestClient);
+    const send = client.request.bind(client);
+    const answers = {
+      'read-switches': { version: 0, values: {} },
+      'list-blocks': { entries: [], more: false },
+      'enforce-queue': accept({ isDrained: true }),
+    } as Record<string, unknown>;
+    const requests = jest
+      .spyOn(client, 'request')
+      .mockImplementation(
+        (async (...call: Parameters<typeof send>) => answers[call[0]] ?? send(...call)) as typeof send,
+      );
+    const { items } = holder.reservation;
+    accepted(await at.service.client.request('make-wish', { ...waitlistEntry, ipHash: '', items, isVerified: true }));
     await change(sale, 5, priced(sale, 900, Date.now() + 1));
     await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, saleId, [holder.rid], 'payment-timeout'));
-    const rid = accepted(await at.service.client.request('get-wish', waitlistEntry)).wish.reservationId!;
+    const rid = await eventually(async () => {
+      const grants = await at.database.query<{ rid: string }>('SELECT rid FROM queue_grant WHERE sale_id = $1', [
+        saleId,
+      ]);
+      expect(grants).toHaveLength(1);
+      return grants[0]!.rid;
+    });
+    const reservation = { ...at.reserved(sale, 'ann').reservation, rid };
+    await at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, [reservation]));
+    await eventually(async () => expect(await at.database.query('SELECT FROM queue_grant')).toEqual([]));
+    requests.mockRestore();
     await payOrder(at, { ...holder, ...waitlistEntry, rid });
     const dir = await harness.exported(saleId);
     expect(linesOf(dir, 'orders.ndjson')).toContainEqual(

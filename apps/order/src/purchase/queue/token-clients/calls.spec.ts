@@ -33,6 +33,11 @@ it.each([
   expect([until(resumed, 79_750).settledTo, until(resumed, 80_000).settledTo]).toEqual([100, 1_000]);
 });
 
+it('does not count the time that slow rounds take', () => {
+  const slow = advanceCalls(atOpening(), { ...facts, nowMs: 2_500 });
+  expect([until(slow, 6_000).settledTo, until(slow, 6_250).settledTo]).toEqual([0, 100]);
+});
+
 it('waits once, for 20 s, when a sold-out item gets units', () => {
   const soldOut = until(atOpening(), 60_000, { free: new Map([['shoe', 0]]) });
   expect([until(soldOut, 80_000).recalls, until(soldOut, 80_250).recalls]).toEqual([{ shoe: 80_250 }, {}]);

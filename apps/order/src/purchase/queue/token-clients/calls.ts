@@ -9,6 +9,8 @@ const answerMs = 4_150;
 const recallMs = 20_000;
 /** If the counter has not moved for this long while calls were open, the platform was down. */
 const outageMs = 3_000;
+/** Rounds usually follow each other faster. If they don't, requests are held up here, which must not cost their senders' time. */
+const roundGapMs = 500;
 
 export interface Calls {
   atMs: number;
@@ -64,7 +66,8 @@ export function advanceCalls(before: Calls, facts: CallFacts): Calls {
   const restarts = !isSelling || (lostMs > 0 && !hadRestart);
   const dueAt = (dueMs: number): number => (restarts ? nowMs + recallMs : dueMs + lostMs);
   const wereRestarted = isSelling && areCallsOpen(before, Math.floor(before.counter)) && (hadRestart || restarts);
-  const calls = before.open.map(([upTo, dueMs]): Calls['open'][number] => [upTo, dueAt(dueMs)]);
+  const heldUpMs = restarts || hadRestart ? 0 : Math.max(0, nowMs - before.atMs - roundGapMs);
+  const calls = before.open.map(([upTo, dueMs]): Calls['open'][number] => [upTo, dueAt(dueMs) + heldUpMs]);
   const settledTo = calls.findLast(([, dueMs]) => dueMs <= nowMs)?.[0] ?? before.settledTo;
   const open = calls.filter(([, dueMs]) => dueMs > nowMs);
   const counter = Math.min(lastNumber, before.counter + speed * seconds);
