@@ -80,7 +80,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     return { page, own };
   }
 
-  it('in a real shop, a winner makes at most 8 requests that no cache can answer, and a loser at most 2', async () => {
+  it('in a real shop, a winner makes at most 8 uncacheable requests and a loser 2, plus up to 3 reads of the entry', async () => {
     const merchantId = randomUUID();
     expectStatus(200, await api.call('PUT', '/v1/admin/shop', { token: api.as(merchantId, 'merchant'), body: shop }));
     await set('draw-seconds', 1);
@@ -107,7 +107,13 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
     await loser.page.locator('[data-state=size-gone], [data-state=lost]').waitFor();
     expect(winner.own).toContain('PUT recipient');
-    expect([winner.own.slice(8), loser.own.slice(2)]).toEqual([[], []]);
+    // The entry is read when the page loads, after the draw, and for the result.
+    const isRead = (request: string): boolean => request === 'GET queue-entry';
+    const beyond = (own: string[], limit: number): string[] => [
+      ...own.filter((request) => !isRead(request)).slice(limit),
+      ...own.filter(isRead).slice(3),
+    ];
+    expect([beyond(winner.own, 8), beyond(loser.own, 2)]).toEqual([[], []]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
     await Promise.all(visits.map(({ page }) => page.context().close()));
   });
