@@ -6,8 +6,8 @@ export const fairRaffleMutants: readonly Mutant[] = [
     name: 'raffle-sells-to-winners',
     guard: 'the gateway refuses each reservation in a raffle',
     file: 'apps/gateway/src/sale-cache/sales.ts',
-    find: 'if (document.archived) return ended();\n    if (isRaffle(document)) return onlyByDraw();',
-    replace: 'if (document.archived) return ended();',
+    find: 'if (document.archived) return ended();\n    if (isRaffle(document)) return onlyByDraw();\n    const nowMs',
+    replace: 'if (document.archived) return ended();\n    const nowMs',
     test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'refuses reservations and waitlist entries' },
   },
   {

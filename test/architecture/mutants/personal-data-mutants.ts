@@ -72,7 +72,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'wish-shows-order-of-other-spelling',
     guard: 'only its own account sees the order of a waitlist entry',
-    file: 'apps/order/src/purchase/queue/entry/entry-sql.ts',
+    file: 'apps/order/src/purchase/queue/state/entry-sql.ts',
     find: ' AND account_id = wanted.account AND rid IS NOT NULL',
     replace: ' AND rid IS NOT NULL',
     test: {

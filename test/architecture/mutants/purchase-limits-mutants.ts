@@ -21,7 +21,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
   {
     name: 'unseen-order-is-hoarding',
     guard: 'an order that its buyer never saw does not count as hoarding',
-    file: 'apps/order/src/purchase/queue/outcome/unseen-orders.ts',
+    file: 'apps/order/src/purchase/order/unseen-orders.ts',
     find: 'isCounted: false',
     replace: 'isCounted: true',
     test: {
@@ -32,7 +32,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
   {
     name: 'blind-entries-hoard',
     guard: 'only one unseen order per person is forgiven',
-    file: 'apps/order/src/purchase/queue/outcome/unseen-orders.ts',
+    file: 'apps/order/src/purchase/order/unseen-orders.ts',
     find: 'WHERE NOT known.is_forgiven',
     replace: 'WHERE true',
     test: {

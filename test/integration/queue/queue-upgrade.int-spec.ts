@@ -2,8 +2,8 @@ import { accept, drawKey, drawnNumber, drawSeed, joinedDigest, pseudonymOf } fro
 import { RequestClient, RequestError, setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Redis } from 'ioredis';
-import { readQueue } from '../../../apps/order/src/purchase/queue/queue-row.js';
-import { QueueStore } from '../../../apps/order/src/purchase/queue/queue.store.js';
+import { readQueue } from '../../../apps/order/src/purchase/queue/state/queue-row.js';
+import { QueueStore } from '../../../apps/order/src/purchase/queue/state/queue.store.js';
 import { QueueUpgradeJob } from '../../../apps/order/src/purchase/queue/upgrade/queue-upgrade.job.js';
 import { exportOf, findingsOf } from '../../../apps/order/src/support/export-findings.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';

@@ -1,6 +1,6 @@
 import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { QueueMailer } from '../queue/queue-mailer.js';
+import { QueueMailer } from './queue-mailer.js';
 import { RaffleMailer } from '../raffle/raffle-mailer.js';
 import { ReminderMailer } from '../remind/reminder-mailer.js';
 import { ReminderQueue } from '../remind/reminder-queue.js';

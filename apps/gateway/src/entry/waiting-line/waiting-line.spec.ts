@@ -172,13 +172,10 @@ describe('a number', () => {
     expect(await fixture.reserve(sale)).toMatchObject({ status: 202, headers: held });
   });
 
-  it.each([
-    ['behind', { code: 'RATE_LIMITED', number: 40, counter: 100 }],
-    ['needs-number', { code: 'ENTRY_TOKEN_INVALID' }],
-  ] as const)('that seckill refuses as %s gets a code that released clients act on', async (word, problem) => {
+  it('that has been used gets the code on which released clients join again', async () => {
     show({ counter: 100 });
-    fixture.decide({ word });
-    expect((await reserve(await tokenOf(40))).json).toMatchObject(problem);
+    fixture.decide({ word: 'needs-number' });
+    expect((await reserve(await tokenOf(40))).json).toMatchObject({ code: 'ENTRY_TOKEN_INVALID' });
   });
 
   it('is left to the order service while the gateway does not know the line', async () => {

@@ -7,7 +7,7 @@ import { ordersOfPeople } from '../order/orders-of-person-sql.js';
 import { keptUnitsSql } from '../order/refunded-units.js';
 import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { demandsOf, type Limits } from '../steps/purchase-limits.js';
-import type { QueueSale } from './queue-sales.js';
+import type { QueueSale } from './state/queue-sales.js';
 
 export interface BuyerRequest {
   accountId: string;

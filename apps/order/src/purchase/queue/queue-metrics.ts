@@ -1,6 +1,6 @@
 import { paceLimits, type WaitingLine } from '@floodgate/contracts';
 import { gaugeFrom } from '@floodgate/platform';
-import type { QueueSettings } from './queue-settings.js';
+import type { QueueSettings } from './state/queue-settings.js';
 
 const length = gaugeFrom(
   'floodgate_waiting_line_length',

@@ -1,8 +1,8 @@
 import type { Draw, WaitingLine } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
-import { queueColumns, type Queue } from './queue-row.js';
-import { servedUntilMs, type QueueSale } from './queue-sales.js';
-import type { QueueSettings } from './queue-settings.js';
+import { queueColumns, type Queue } from './state/queue-row.js';
+import { servedUntilMs, type QueueSale } from './state/queue-sales.js';
+import type { QueueSettings } from './state/queue-settings.js';
 import { noCalls, speedOf } from './token-clients/calls.js';
 
 interface ProgressRow extends Queue {

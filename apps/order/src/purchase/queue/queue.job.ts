@@ -5,15 +5,15 @@ import { Injectable } from '@nestjs/common';
 import { Dispatcher } from './dispatch/dispatcher.js';
 import { GrantSender } from './dispatch/grant-sender.js';
 import type { RoundResult } from './dispatch/queue-round.js';
-import { QueuePrices } from './entry/queue-prices.js';
+import { QueuePrices } from './outcome/queue-prices.js';
 import { QueueEmails } from './outcome/queue-emails.js';
 import { showQueues } from './queue-metrics.js';
 import { readProgress } from './queue-progress.js';
-import { queueColumns, type Queue } from './queue-row.js';
-import { QueueSales, servedUntilMs, type QueueSale } from './queue-sales.js';
-import { QueueSettings } from './queue-settings.js';
-import { QueueStore } from './queue.store.js';
-import { QueueDraw } from './rank/queue-draw.js';
+import { queueColumns, type Queue } from './state/queue-row.js';
+import { QueueSales, servedUntilMs, type QueueSale } from './state/queue-sales.js';
+import { QueueSettings } from './state/queue-settings.js';
+import { QueueStore } from './state/queue.store.js';
+import { QueueDraw } from './draw/queue-draw.js';
 
 const broadcastEveryMs = 2_000;
 /** The pause after a round if nothing changes in the queue, the sale or its stock. Blocks and real inventory still can. */

@@ -3,7 +3,7 @@ import { countedIn } from '../order/abandoned.js';
 import { OrderAnnouncer } from '../order/order-announcer.js';
 import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { forgiveUnseen } from '../queue/outcome/unseen-orders.js';
+import { forgiveUnseen } from '../order/unseen-orders.js';
 import type { Failure } from '../saga/saga.js';
 import {
   ordersOf,

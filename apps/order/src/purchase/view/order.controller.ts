@@ -13,7 +13,7 @@ import { CodeReader } from '../codes/code-reader.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order-transitions.js';
-import { noteOrdersSeen } from '../queue/outcome/unseen-orders.js';
+import { noteOrdersSeen } from '../order/unseen-orders.js';
 import { OrderListStore, type ExplainedLedgerEntry } from './order-list.store.js';
 import { withCodes } from './order-views.js';
 

@@ -6,7 +6,7 @@ import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { isSold } from '../order/order-transitions.js';
 import { OrderStore } from '../order/order.store.js';
-import { noteOrdersSeen } from '../queue/outcome/unseen-orders.js';
+import { noteOrdersSeen } from '../order/unseen-orders.js';
 import { LimitsLeftStore } from './limits-left.store.js';
 import { OrderListStore } from './order-list.store.js';
 import { reservationView } from './order-views.js';

@@ -5,7 +5,7 @@ import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { EnterRaffle } from '../../purchase/raffle/enter-raffle.js';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';
 import { reservationView } from '../../purchase/view/order-views.js';
-import { WishController } from '../../purchase/queue/token-clients/wish.controller.js';
+import { WishController } from '../../purchase/queue/api/wish.controller.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture } from '../../support/queue-fixture.js';
 import { readOffer } from './read-offers.js';

@@ -11,7 +11,6 @@ export const unavailableReasons = {
   'stock-unknown': 'What is left of the sale is not known at the moment.',
   'platform-starting': 'The platform is starting.',
   'internal-error': 'Something went wrong on our side.',
-  'waiting-line-overloaded': 'More buyers join the waiting line than it can take at once.',
   'credentials-unchecked': 'The token or key cannot be checked at the moment.',
   'switched-off': 'This is switched off for the moment.',
   'audience-unknown': 'Who may buy is not known at the moment.',
@@ -47,7 +46,6 @@ export const unavailableReasons = {
   'provider-unavailable': 'the payment provider cannot be reached',
   'payment-notice-failed': 'the notice could not be handled',
   'payment-notice-unchecked': 'the payment provider cannot be asked what this is about',
-  'waitlist-entry-just-removed': 'The wish was just removed.',
   'erasure-needs-update': 'A service of an earlier release cannot erase everything. Try again after the update.',
   'erasure-unavailable': 'A part of the platform that this needs does not answer. Try again.',
   'reconciliation-incomplete': withParams(

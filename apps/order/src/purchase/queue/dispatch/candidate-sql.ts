@@ -1,6 +1,6 @@
 import { packItems, unpackItems, type ItemQuantity } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
-import { entryColumns, type Entry } from '../entry/entry-sql.js';
+import { entryColumns, type Entry } from '../state/entry-sql.js';
 
 export type RankedEntry = Entry & { rank: number };
 

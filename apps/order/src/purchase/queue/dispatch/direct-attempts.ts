@@ -1,8 +1,8 @@
 import { placePseudonymsOf, type RequestOf, type ResponseOf } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
-import type { Queue } from '../queue-row.js';
-import type { QueueSale } from '../queue-sales.js';
-import { Places, type Place } from '../rank/places.js';
+import type { Queue } from '../state/queue-row.js';
+import type { QueueSale } from '../state/queue-sales.js';
+import { Places, type Place } from '../state/places.js';
 
 /** A reservation request that is open right now. Unlike an entry, it can only get units in the round that answers it. */
 export type DirectAttempt = RequestOf<'reserve-in-queue'>['attempts'][number];

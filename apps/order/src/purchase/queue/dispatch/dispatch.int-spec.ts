@@ -7,7 +7,7 @@ import { PurchaseFixture } from '../../../support/purchase-fixture.js';
 import { QueueFixture } from '../../../support/queue-fixture.js';
 import { RefundStock } from '../../ending/refund-stock.js';
 import { addMoves } from '../../order/order-lines.store.js';
-import { QueueSettings } from '../queue-settings.js';
+import { QueueSettings } from '../state/queue-settings.js';
 import { QueueJob } from '../queue.job.js';
 import { QueueRound } from './queue-round.js';
 

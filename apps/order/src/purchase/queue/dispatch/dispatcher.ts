@@ -1,8 +1,8 @@
 import { Batchers, crashPoint, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessLocked } from '../../../stock/ledger/lane-lock.js';
-import { hasSameItems } from '../entry/entry-sql.js';
-import { QueueSettings } from '../queue-settings.js';
+import { hasSameItems } from '../state/entry-sql.js';
+import { QueueSettings } from '../state/queue-settings.js';
 import { waits, type DirectAttempt, type DirectResult } from './direct-attempts.js';
 import { GrantSender } from './grant-sender.js';
 import { QueueRound, type RoundResult } from './queue-round.js';

@@ -5,8 +5,8 @@ import { limitsOf } from '../../steps/hold-stock.js';
 import { offerFieldsOf, type Agreement } from '../../steps/order-offer.js';
 import type { PurchaseWork } from '../../steps/purchase.js';
 import { BuyerLimits, type BrokenLimit, type BuyerRequest } from '../buyer-limits.js';
-import type { Entry, SkipReason } from '../entry/entry-sql.js';
-import type { QueueSale } from '../queue-sales.js';
+import type { Entry, SkipReason } from '../state/entry-sql.js';
+import type { QueueSale } from '../state/queue-sales.js';
 import type { DirectAttempt } from './direct-attempts.js';
 
 /** The checks that are repeated when units are allocated. */

@@ -3,10 +3,10 @@ import { Database, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../../common/chunks.js';
 import { CheckInventory } from '../../steps/check-inventory.js';
-import type { QueueSale } from '../queue-sales.js';
-import { QueueStore } from '../queue.store.js';
-import { unlessDown } from '../unless-down.js';
-import { leaseOverdueGrants, releaseGrants, revokeGrants, type Grant } from './grant-sql.js';
+import type { QueueSale } from '../state/queue-sales.js';
+import { QueueStore } from '../state/queue.store.js';
+import { unlessDown } from '../state/unless-down.js';
+import { leaseOverdueGrants, releaseGrants, revokeGrants, type Grant } from '../state/grant-sql.js';
 import { lockRoundStock } from './round-stock.js';
 
 const batchMax = 256;

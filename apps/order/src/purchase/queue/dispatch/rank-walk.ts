@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import type { Transaction } from '@floodgate/platform';
-import type { SkipReason } from '../entry/entry-sql.js';
-import { lineNumberOf } from '../rank/places.js';
+import type { SkipReason } from '../state/entry-sql.js';
+import { lineNumberOf } from '../state/places.js';
 import type { StoredAttempt } from '../token-clients/silent-places.js';
 import type { Allocation } from './allocation.js';
 import { nextEntries, type Need, type RankedEntry } from './candidate-sql.js';
 import { waits, type DirectResult, type RankedAttempt } from './direct-attempts.js';
 import type { Eligibility } from './eligibility.js';
-import type { NewGrant } from './grant-sql.js';
+import type { NewGrant } from '../state/grant-sql.js';
 
 const pageMax = 1_000;
 

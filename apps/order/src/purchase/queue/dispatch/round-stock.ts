@@ -4,10 +4,10 @@ import { lockAllLanes, lockStock } from '../../../stock/ledger/lane-stock.js';
 import { isWaveDue } from '../../../stock/stock-change/add-waves.job.js';
 import type { CheckInventory } from '../../steps/check-inventory.js';
 import type { PurchaseWork } from '../../steps/purchase.js';
-import type { Queue } from '../queue-row.js';
-import { readCopiedSale, type QueueSale } from '../queue-sales.js';
+import type { Queue } from '../state/queue-row.js';
+import { readCopiedSale, type QueueSale } from '../state/queue-sales.js';
 import { readUnits } from './candidate-sql.js';
-import { settleGrants, type Grant } from './grant-sql.js';
+import { settleGrants, type Grant } from '../state/grant-sql.js';
 
 /** A sale's stock while all of its lanes are locked. */
 export interface RoundStock {

@@ -1,9 +1,9 @@
 import type { QueueEntryView, QueueEntryWithOrder } from '@floodgate/contracts';
 import { isoTime, numbers, texts, type Database } from '@floodgate/platform';
-import { readQueue } from '../queue-row.js';
-import { readOffer, servedUntilMs, type QueueSale } from '../queue-sales.js';
+import { readQueue } from '../state/queue-row.js';
+import { readOffer, servedUntilMs, type QueueSale } from '../state/queue-sales.js';
 import { firstSilentRanks } from '../token-clients/silent-places.js';
-import type { FoundEntry } from './entry-sql.js';
+import type { FoundEntry } from '../state/entry-sql.js';
 
 const undeclaredCountedMax = 1_000;
 

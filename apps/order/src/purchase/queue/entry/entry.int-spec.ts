@@ -3,7 +3,7 @@ import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PurchaseFixture } from '../../../support/purchase-fixture.js';
 import { QueueFixture } from '../../../support/queue-fixture.js';
-import { readQueue } from '../queue-row.js';
+import { readQueue } from '../state/queue-row.js';
 
 let at: PurchaseFixture;
 let queue: QueueFixture;

@@ -1,10 +1,10 @@
 import { queueBatchMax, type View } from '@floodgate/contracts';
 import { Batchers, Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockQueue, saveQueue } from '../queue-row.js';
-import { QueueSales, type QueueSale } from '../queue-sales.js';
-import { Places } from '../rank/places.js';
-import { findEntries, type FoundEntry } from './entry-sql.js';
+import { lockQueue, saveQueue } from '../state/queue-row.js';
+import { QueueSales, type QueueSale } from '../state/queue-sales.js';
+import { Places } from '../state/places.js';
+import { findEntries, type FoundEntry } from '../state/entry-sql.js';
 import { isAllocated } from './entry-views.js';
 
 type Exit = View.Schema<'QueueExit'>;

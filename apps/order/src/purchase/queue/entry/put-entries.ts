@@ -16,12 +16,12 @@ import { Batchers, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readPricedItems, refusalForTotal } from '../../../stock/offer/present-prices.js';
 import { BuyerLimits, type BrokenLimit } from '../buyer-limits.js';
-import { pseudonymsWithGrant } from '../dispatch/grant-sql.js';
-import { followOpening, readQueue, type Queue } from '../queue-row.js';
-import { readOffer, servedUntilMs, type QueueSale } from '../queue-sales.js';
-import { QueueStore } from '../queue.store.js';
-import { lineNumberOf, Places, type Person } from '../rank/places.js';
-import { findEntries, hasSameItems, writeEntries, type FoundEntry } from './entry-sql.js';
+import { pseudonymsWithGrant } from '../state/grant-sql.js';
+import { followOpening, readQueue, type Queue } from '../state/queue-row.js';
+import { readOffer, servedUntilMs, type QueueSale } from '../state/queue-sales.js';
+import { QueueStore } from '../state/queue.store.js';
+import { lineNumberOf, Places, type Person } from '../state/places.js';
+import { findEntries, hasSameItems, writeEntries, type FoundEntry } from '../state/entry-sql.js';
 import { isAllocated } from './entry-views.js';
 
 export type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number] & {

@@ -2,9 +2,9 @@ import { isRehearsal, type MessageBody } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../../common/chunks.js';
-import type { Entry } from '../entry/entry-sql.js';
+import type { Entry } from '../state/entry-sql.js';
 import { skipReasonAt } from '../entry/entry-views.js';
-import type { Offer, QueueSale } from '../queue-sales.js';
+import type { Offer, QueueSale } from '../state/queue-sales.js';
 
 const accountsPerMessage = 1_000;
 

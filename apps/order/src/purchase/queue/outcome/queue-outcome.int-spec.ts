@@ -9,12 +9,12 @@ import { UnpaidStore } from '../../unpaid/unpaid.store.js';
 import { OrderController } from '../../view/order.controller.js';
 import { ReservationController } from '../../view/reservation.controller.js';
 import { PutEntries } from '../entry/put-entries.js';
-import { QueueEntryController } from '../entry/queue-entry.controller.js';
-import { readQueue } from '../queue-row.js';
-import { QueueSales } from '../queue-sales.js';
+import { QueueEntryController } from '../api/queue-entry.controller.js';
+import { readQueue } from '../state/queue-row.js';
+import { QueueSales } from '../state/queue-sales.js';
 import { QueueJob } from '../queue.job.js';
-import { WishController } from '../token-clients/wish.controller.js';
-import { QueuePlacesController } from './queue-places.controller.js';
+import { WishController } from '../api/wish.controller.js';
+import { QueuePlacesController } from '../api/queue-places.controller.js';
 import { UnarmedQueuesJob } from './unarmed-queues.job.js';
 
 let at: PurchaseFixture;

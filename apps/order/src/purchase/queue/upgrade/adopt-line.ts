@@ -7,9 +7,9 @@ import {
   type EarlierPlace,
 } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
-import { followOpening, lockQueue, saveQueue, type Queue } from '../queue-row.js';
-import { servedUntilMs, type QueueSale } from '../queue-sales.js';
-import { rankByKey, wholeListMs } from '../rank/draw-sql.js';
+import { followOpening, lockQueue, saveQueue, type Queue } from '../state/queue-row.js';
+import { servedUntilMs, type QueueSale } from '../state/queue-sales.js';
+import { rankByKey, wholeListMs } from '../draw/draw-sql.js';
 import { noCalls } from '../token-clients/calls.js';
 import { adoptWishes } from './adopt-wishes.js';
 

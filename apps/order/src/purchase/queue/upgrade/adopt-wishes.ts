@@ -1,9 +1,9 @@
 import { placePseudonymsOf, pseudonymOf } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
-import type { Queue } from '../queue-row.js';
-import type { QueueSale } from '../queue-sales.js';
-import { wholeListMs } from '../rank/draw-sql.js';
-import { Places } from '../rank/places.js';
+import type { Queue } from '../state/queue-row.js';
+import type { QueueSale } from '../state/queue-sales.js';
+import { wholeListMs } from '../draw/draw-sql.js';
+import { Places } from '../state/places.js';
 
 interface EarlierWish {
   number: number;

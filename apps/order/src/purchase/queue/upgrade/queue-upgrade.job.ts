@@ -10,12 +10,12 @@ import {
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { releaseKept } from '../../../stock/ledger/kept-units.js';
-import { QueueSales } from '../queue-sales.js';
-import { QueueSettings } from '../queue-settings.js';
-import { QueueStore } from '../queue.store.js';
+import { QueueSales } from '../state/queue-sales.js';
+import { QueueSettings } from '../state/queue-settings.js';
+import { QueueStore } from '../state/queue.store.js';
 import { adoptLine, copyPlaces } from './adopt-line.js';
 import { adoptWishes } from './adopt-wishes.js';
-import { addPending, readLeftovers, takePending } from './upgrade-sql.js';
+import { addPending, readLeftovers, takePending } from '../state/upgrade-sql.js';
 
 /** Turns the waiting lines and waitlists of 1.1 and earlier into queues. Any instance can resume it at any point. */
 @Injectable()

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { QueueEmails } from '../outcome/queue-emails.js';
-import { readOffer, type QueueSale } from '../queue-sales.js';
-import { QueueStore } from '../queue.store.js';
-import { entryColumns, writeSkipReasons, type Entry } from './entry-sql.js';
-import { skipReasonAt } from './entry-views.js';
+import { QueueEmails } from './queue-emails.js';
+import { readOffer, type QueueSale } from '../state/queue-sales.js';
+import { QueueStore } from '../state/queue.store.js';
+import { entryColumns, writeSkipReasons, type Entry } from '../state/entry-sql.js';
+import { skipReasonAt } from '../entry/entry-views.js';
 
 const entriesAtOnce = 5_000;
 

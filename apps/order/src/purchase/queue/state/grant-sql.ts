@@ -1,9 +1,9 @@
 import type { ItemQuantity } from '@floodgate/contracts';
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import type { Agreement, QueueWin } from '../../steps/order-offer.js';
-import { isRefusedSql } from '../entry/entry-sql.js';
-import { nowMsSql, type Queue } from '../queue-row.js';
-import { Places } from '../rank/places.js';
+import { isRefusedSql } from './entry-sql.js';
+import { nowMsSql, type Queue } from './queue-row.js';
+import { Places } from './places.js';
 
 /** Units that the queue has allocated, and that have no order yet. */
 export interface Grant {

@@ -1,12 +1,12 @@
 import { isRehearsal, rehearsalDrawMs } from '@floodgate/contracts';
 import { Database, RequestClient, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { recordRoundWithoutGrants } from './dispatch/grant-sql.js';
+import { recordRoundWithoutGrants } from './grant-sql.js';
 import { lockQueue, readQueue, saveQueue, type Queue } from './queue-row.js';
 import type { QueueSale } from './queue-sales.js';
 import { QueueSettings } from './queue-settings.js';
 import { unlessDown } from './unless-down.js';
-import { assertNothingToAdopt } from './upgrade/upgrade-sql.js';
+import { assertNothingToAdopt } from './upgrade-sql.js';
 
 /** Creates the queues of sales, and changes them under their lock. */
 @Injectable()

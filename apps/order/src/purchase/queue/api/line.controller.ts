@@ -1,11 +1,11 @@
 import { accept, refuse, type RequestOf, type ResponseOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { followOpening } from '../queue-row.js';
-import { QueueSales } from '../queue-sales.js';
-import { QueueSettings } from '../queue-settings.js';
-import { QueueStore } from '../queue.store.js';
-import { lineNumberOf, Places } from '../rank/places.js';
+import { followOpening } from '../state/queue-row.js';
+import { QueueSales } from '../state/queue-sales.js';
+import { QueueSettings } from '../state/queue-settings.js';
+import { QueueStore } from '../state/queue.store.js';
+import { lineNumberOf, Places } from '../state/places.js';
 
 /** The waiting-line API, in which a buyer takes a rank without saying what they want. */
 @Controller()

@@ -1,12 +1,12 @@
 import { accept, refuse, type RequestOf, type ResponseOf, type WaitlistEntryView } from '@floodgate/contracts';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { findEntries, type FoundEntry } from '../entry/entry-sql.js';
+import { findEntries, type FoundEntry } from '../state/entry-sql.js';
 import { countAhead, isAllocated } from '../entry/entry-views.js';
 import { LeaveQueue } from '../entry/leave-queue.js';
 import { PutEntries } from '../entry/put-entries.js';
-import { noteEntriesSeen } from '../outcome/unseen-orders.js';
-import { readCopiedSale } from '../queue-sales.js';
+import { noteEntriesSeen } from '../../order/unseen-orders.js';
+import { readCopiedSale } from '../state/queue-sales.js';
 
 /** The API shows no place beyond this one. */
 const placeMax = 1_000;

@@ -6,8 +6,8 @@ import { ListMailer } from '../delivery/list-mailer.js';
 import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
 import { ReminderStore } from '../remind/reminder.store.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { queueMailOf, type QueueMailKind } from './queue-mail.js';
-import { QueueMailStore, type ClaimedQueueMail } from './queue-mail.store.js';
+import { queueMailOf, type QueueMailKind } from '../queue/queue-mail.js';
+import { QueueMailStore, type ClaimedQueueMail } from '../queue/queue-mail.store.js';
 
 /** Sends the bulk emails to queue entries. An email can wait for hours, so its entry is read again just before sending. */
 @Injectable()

@@ -1,8 +1,8 @@
 import { texts, type Database, type Transaction } from '@floodgate/platform';
-import type { SaleCopy } from '../../../stock/sale/sale.store.js';
-import { countedIn, type CountedOrder } from '../../order/abandoned.js';
-import type { OrderRow } from '../../order/order-row.js';
-import { causeOf } from '../../order/order-transitions.js';
+import type { SaleCopy } from '../../stock/sale/sale.store.js';
+import { countedIn, type CountedOrder } from './abandoned.js';
+import type { OrderRow } from './order-row.js';
+import { causeOf } from './order-transitions.js';
 
 /*
  * An order that the queue placed does not count as hoarding if it expires before its buyer has read it or started to pay. This holds once

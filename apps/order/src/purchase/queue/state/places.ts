@@ -1,6 +1,6 @@
 import { queueEntriesMax } from '@floodgate/contracts';
-import { texts, type Transaction } from '@floodgate/platform';
-import type { Queue } from '../queue-row.js';
+import { texts, type Database, type Transaction } from '@floodgate/platform';
+import type { Queue } from './queue-row.js';
 
 /** A person's newest rank in a queue. */
 export interface Place {
@@ -97,6 +97,22 @@ export class Places {
     });
     this.changed.clear();
   }
+}
+
+/** Which of these people wait with an entry token, or with an entry if those count. */
+export async function findWaiting(
+  database: Database,
+  saleId: string,
+  pseudonyms: readonly string[],
+  withEntries: boolean,
+): Promise<string[]> {
+  const rows = await database.query<{ pseudonym: string }>(
+    `SELECT pseudonym FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS pseudonym OFFSET 0) AS n
+       WHERE (SELECT token = 'silent' FROM line_place p WHERE p.sale_id = n.sale_id AND p.pseudonym = n.pseudonym)
+         OR $3 AND (SELECT true FROM wish w WHERE w.sale_id = n.sale_id AND w.pseudonym = n.pseudonym AND w.rid IS NULL)`,
+    [saleId, texts(pseudonyms), withEntries],
+  );
+  return rows.map(({ pseudonym }) => pseudonym);
 }
 
 /** The number of a place in the waiting-line API, which is 0 before the draw. */

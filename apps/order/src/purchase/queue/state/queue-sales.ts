@@ -10,8 +10,8 @@ import {
 import { Database, InfrastructureError, RequestClient, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import QuickLRU from 'quick-lru';
-import { saleColumns, type SaleCopy } from '../../stock/sale/sale.store.js';
-import type { ItemLimits, Limits } from '../steps/purchase-limits.js';
+import { saleColumns, type SaleCopy } from '../../../stock/sale/sale.store.js';
+import type { ItemLimits, Limits } from '../../steps/purchase-limits.js';
 import { unlessDown } from './unless-down.js';
 
 /** With `returns: list`, returned units go to the queue for this long after the sale closes. */

@@ -1,9 +1,9 @@
 import type { RequestOf, ResponseOf } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { Dispatcher } from './dispatch/dispatcher.js';
-import { QueueSettings } from './queue-settings.js';
-import { QueueJob } from './queue.job.js';
+import { Dispatcher } from '../dispatch/dispatcher.js';
+import { QueueSettings } from '../state/queue-settings.js';
+import { QueueJob } from '../queue.job.js';
 
 /** What the other services ask and tell the dispatcher. */
 @Controller()

@@ -1,6 +1,6 @@
 import { letterCaseKeySql, personKeyInSale, type ItemQuantity, type QueueEntryView } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
-import type { QueueSale } from '../queue-sales.js';
+import type { QueueSale } from './queue-sales.js';
 
 export type SkipReason = NonNullable<QueueEntryView['skipReason']>;
 

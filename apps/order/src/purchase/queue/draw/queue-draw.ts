@@ -1,10 +1,10 @@
 import { drawKey, drawSeed, isRehearsal, roundFrom, type BeaconRound } from '@floodgate/contracts';
 import { counter, createLogger, Database, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { followOpening, queueColumns, type Queue } from '../queue-row.js';
-import { QueueSales, type QueueSale } from '../queue-sales.js';
-import { QueueStore } from '../queue.store.js';
-import { unlessDown } from '../unless-down.js';
+import { followOpening, queueColumns, type Queue } from '../state/queue-row.js';
+import { QueueSales, type QueueSale } from '../state/queue-sales.js';
+import { QueueStore } from '../state/queue.store.js';
+import { unlessDown } from '../state/unless-down.js';
 import { digestOfList, rankEntries, rankPlaces } from './draw-sql.js';
 
 /** The time between closing the list and the beacon's round, in which another instance can take over after a crash. */

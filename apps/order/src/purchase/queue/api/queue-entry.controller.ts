@@ -11,12 +11,12 @@ import {
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Dispatcher } from '../dispatch/dispatcher.js';
-import { noteEntriesSeen } from '../outcome/unseen-orders.js';
-import { QueueSales, type QueueSale } from '../queue-sales.js';
-import { findEntries, type FoundEntry } from './entry-sql.js';
-import { viewsOf } from './entry-views.js';
-import { LeaveQueue } from './leave-queue.js';
-import { PutEntries } from './put-entries.js';
+import { noteEntriesSeen } from '../../order/unseen-orders.js';
+import { QueueSales, type QueueSale } from '../state/queue-sales.js';
+import { findEntries, type FoundEntry } from '../state/entry-sql.js';
+import { viewsOf } from '../entry/entry-views.js';
+import { LeaveQueue } from '../entry/leave-queue.js';
+import { PutEntries } from '../entry/put-entries.js';
 
 /** How long a new entry's response waits for the dispatcher, so that with enough stock it already names the reservation. */
 const firstRoundMs = 300;
