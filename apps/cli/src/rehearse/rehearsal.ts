@@ -42,7 +42,7 @@ export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
     const { utilization } = performance.eventLoopUtilization(busy);
     if (stop.aborted) throw new Failure('interrupted', 'stopped; the platform removes the copy of the sale');
     await pause(await msUntil(gateway, copy.opensAt), stop);
-    const closesAtMs = performance.now() + rehearsal.seconds * 1_000;
+    const closesAtMs = performance.now() + (await msUntil(gateway, copy.closesAt));
     const lines = await gateway.call('listLines');
     const winners = winnersAmong(crowd.entered, copy);
     while (reserved < winners && performance.now() < closesAtMs && !stop.aborted) {

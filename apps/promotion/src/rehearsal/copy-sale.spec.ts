@@ -41,5 +41,7 @@ describe('the copy of a sale', () => {
     const large = copyOf({}, 60_000);
     expect(large.opensAtMs - small.opensAtMs).toBe(39_800);
     expect(small.closesAtMs - small.opensAtMs).toBe(30_000);
+    // The large draw lasts until 7 s after the opening.
+    expect(large.closesAtMs - large.opensAtMs).toBe(37_000);
   });
 });

@@ -6,6 +6,8 @@ import { lanesFor } from '../sale/sale-lanes.js';
 const armMs = 8_000;
 /** How many buyers can join the line per millisecond. Even a small platform is faster, so all buyers have joined before the draw. */
 const joinsPerMs = 1.5;
+/** How many entries the draw ranks per millisecond on a small platform. A large draw lasts beyond the opening. */
+const ranksPerMs = 5;
 
 export interface RehearsalPlan {
   accountId: string;
@@ -32,7 +34,7 @@ export function copySale(sale: Sale, random: string, secretHex: string, plan: Re
     state: 'APPROVED',
     version: 1,
     opensAtMs,
-    closesAtMs: opensAtMs + seconds * 1_000,
+    closesAtMs: opensAtMs + Math.max(0, Math.ceil(buyers / ranksPerMs) - rehearsalDrawMs) + seconds * 1_000,
     items: sale.items.map(({ stockVersion: _stock, priceFromMs: _price, wavesAddedAtMs: _times, ...item }) => ({
       ...item,
       ...rehearsedTerms(itemTerms, item),
