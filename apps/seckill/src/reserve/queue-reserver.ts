@@ -60,7 +60,8 @@ export class QueueReserver {
       return (await this.client.request('reserve-in-queue', { saleId, attempts: candidates }, { timeoutMs })).results;
     } catch (error) {
       this.logger.warn({ saleId }, errorText(error));
-      const word = error instanceof RequestError && error.outcome === 'not-executed' ? 'unavailable' : 'outcome-unknown';
+      const word =
+        error instanceof RequestError && error.outcome === 'not-executed' ? 'unavailable' : 'outcome-unknown';
       return attempts.map(() => ({ word }));
     }
   }

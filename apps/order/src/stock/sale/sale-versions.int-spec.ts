@@ -91,9 +91,7 @@ describe('the price of an order', () => {
     } as Record<string, unknown>;
     const requests = jest
       .spyOn(client, 'request')
-      .mockImplementation(
-        (async (...call: Parameters<typeof send>) => answers[call[0]] ?? send(...call)) as typeof send,
-      );
+      .mockImplementation(async (...call: Parameters<typeof send>) => answers[call[0]] ?? send(...call));
     const { items } = holder.reservation;
     accepted(await at.service.client.request('make-wish', { ...waitlistEntry, ipHash: '', items, isVerified: true }));
     await change(sale, 5, priced(sale, 900, Date.now() + 1));
