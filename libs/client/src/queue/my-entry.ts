@@ -26,6 +26,8 @@ export class MyEntry {
   readonly listeners = new Set<() => void>();
   #account: string | null = null;
   #progress = '';
+  /** Whether the last read knew of the queue. */
+  #hadQueue = false;
   /** Counts requests, so that a slow read cannot overwrite a newer result. */
   #requests = 0;
   #writes: Promise<unknown> = Promise.resolve();
@@ -45,6 +47,7 @@ export class MyEntry {
 
   /** Call it before joining, so that other tabs and later visits look for the entry even if the response is lost. */
   expectQueue(): void {
+    this.#hadQueue = true;
     this.client.storage.setItem(this.#joinedKey, 'yes');
   }
 
@@ -54,9 +57,9 @@ export class MyEntry {
 
   /** Takes the latest stock, and reads the entry if it may have changed. */
   see(sale: Sale): void {
-    const { entry, hasQueue } = this;
+    const { entry } = this;
     this.sale = sale;
-    const hasNews = isPending(entry) ? progressOf(entry, sale) !== this.#progress : hasQueue !== this.hasQueue;
+    const hasNews = isPending(entry) ? progressOf(entry, sale) !== this.#progress : this.#hadQueue !== this.hasQueue;
     if (hasNews && entry !== undefined) void this.read();
     else this.#notify();
   }
@@ -118,7 +121,8 @@ export class MyEntry {
     if (entry && sale) this.#progress = progressOf(entry, sale);
     this.setAccount(await client.account());
     const request = ++this.#requests;
-    const mayExist = this.#account !== null && this.hasQueue;
+    this.#hadQueue = this.hasQueue;
+    const mayExist = this.#account !== null && this.#hadQueue;
     await this.#take(mayExist ? await getQueueEntry(client, saleId) : { ok: true, value: null }, request, false, sale);
   }
 

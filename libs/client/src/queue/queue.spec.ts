@@ -74,6 +74,15 @@ describe('joining', () => {
     expect([sent.filter(({ method }) => method !== 'GET'), bodies('GET queue-entry').length]).toEqual([[], 1]);
   });
 
+  it('shows in another tab at once, even if its storage and the cached stock lag behind', async () => {
+    drop.queue = undefined;
+    drop.postpone(10);
+    const tabs = connectedTabs();
+    const other = await open(device(tabs));
+    await join(device(tabs));
+    expect(other.view.wanted).toEqual(size('42'));
+  });
+
   it('is not needed in an open sale without a queue', async () => {
     drop.queue = undefined;
     await join();

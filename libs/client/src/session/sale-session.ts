@@ -232,7 +232,11 @@ class Session implements SaleSession {
       (of, refusal) => this.#report(of, refusal),
     );
     this.#mine.listeners.add(this.#showEntry);
-    this.#tabs = this.client.tabs.channel(`queue ${this.saleId}`, this.recallPlace);
+    this.#tabs = this.client.tabs.channel(`queue ${this.saleId}`, () => {
+      // The other tab's message can arrive before what it has written to the storage.
+      this.#mine.expectQueue();
+      this.recallPlace();
+    });
     this.#stopWake = onWake(() => void this.#wake());
     void this.refresh();
   }
