@@ -2,6 +2,9 @@ import type { RequestOf, ResponseOf } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Dispatcher } from '../dispatch/dispatcher.js';
+import { QueueSales } from '../state/queue-sales.js';
+import { QueueStore } from '../state/queue.store.js';
+import { unlessDown } from '../state/unless-down.js';
 import { QueueSettings } from '../state/queue-settings.js';
 import { QueueJob } from '../queue.job.js';
 
@@ -11,12 +14,18 @@ export class QueueController {
   constructor(
     private readonly dispatcher: Dispatcher,
     private readonly settings: QueueSettings,
+    private readonly sales: QueueSales,
+    private readonly queues: QueueStore,
     private readonly job: QueueJob,
   ) {}
 
   @Answers('reserve-in-queue')
   async reserve({ saleId, attempts }: RequestOf<'reserve-in-queue'>): Promise<ResponseOf<'reserve-in-queue'>> {
-    return { results: await Promise.all(attempts.map((attempt) => this.dispatcher.decide(saleId, attempt))) };
+    const results = await Promise.all(attempts.map((attempt) => this.dispatcher.decide(saleId, attempt)));
+    // After Postgres is restored from a backup, Redis can enforce a queue that no longer exists, and everyone would wait for ever.
+    const sale = results.every(({ word }) => word === 'waits') ? await this.sales.find(saleId) : null;
+    if (sale) await unlessDown(this.queues.open(sale));
+    return { results };
   }
 
   @Answers('list-sale-queues')

@@ -7,6 +7,7 @@ import { PurchaseFixture } from '../../../support/purchase-fixture.js';
 import { QueueFixture } from '../../../support/queue-fixture.js';
 import { RefundStock } from '../../ending/refund-stock.js';
 import { addMoves } from '../../order/order-lines.store.js';
+import { QueueController } from '../api/queue.controller.js';
 import { QueueSettings } from '../state/queue-settings.js';
 import { QueueJob } from '../queue.job.js';
 import { QueueRound } from './queue-round.js';
@@ -185,6 +186,14 @@ describe('the dispatcher allocates', () => {
     expect(result.toSend?.grants).toHaveLength(1);
     expect(rows).toBeLessThan(5);
   });
+});
+
+it('a sale keeps selling if Redis enforces a queue that Postgres has lost', async () => {
+  const saleId = await at.sale();
+  const request = { saleId, attempts: [{ ...at.reservation(saleId), isReadmitted: false }] };
+  expect((await at.get(QueueController).reserve(request)).results).toMatchObject([{ word: 'waits' }]);
+  await queue.draw(saleId);
+  expect((await at.get(QueueController).reserve(request)).results).toEqual([{ word: 'granted' }]);
 });
 
 describe('a grant', () => {
