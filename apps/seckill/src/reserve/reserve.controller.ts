@@ -1,10 +1,14 @@
 import { holderOf, packItems, stockAccount, type ResponseOf, type RequestOf, type Attempt } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { RedisClock } from '../fence/redis-clock.js';
 import type { ReserveAttempt } from '../stock/stock.store.js';
 import { unlessAway } from '../unless-away.js';
 import { QueueEnforcer } from './queue-enforcer.js';
 import { QueueReserver } from './queue-reserver.js';
+
+/** Redis ignores a batch of grants after this time. The deadline is set here, because the order service does not know Redis's clock. */
+const grantsWithinMs = 1_000;
 
 /** Receives all requests that take units out of a sale: from buyers, from its queue, and from operators. */
 @Controller()
@@ -14,6 +18,7 @@ export class ReserveController {
   constructor(
     private readonly sale: QueueReserver,
     private readonly enforcer: QueueEnforcer,
+    private readonly clock: RedisClock,
   ) {}
 
   /** Handles buyers' attempts. A gateway sends several of them in one request. Most load of a sale is here, so this code must be fast. */
@@ -31,7 +36,9 @@ export class ReserveController {
       items: packItems(grant.items),
       gate: 'granted',
     }));
-    return { results: await this.sale.reserve({ ...batch, attempts }) };
+    return {
+      results: await this.sale.reserve({ ...batch, deadlineAtMs: this.clock.now() + grantsWithinMs, attempts }),
+    };
   }
 
   @Answers('enforce-queue')

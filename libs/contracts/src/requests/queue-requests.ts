@@ -3,7 +3,7 @@ import type { Outcome } from '../errors.js';
 import { itemQuantitySchema, maxTotal } from '../message-fields.js';
 import { waitingLineSchema } from '../stock-update.js';
 import type * as View from '../views.js';
-import { accountId, lane, listOf, nowMs, readsMax, rid, saleId } from './fields.js';
+import { accountId, lane, listOf, readsMax, rid, saleId } from './fields.js';
 import type { AttemptResult } from './reserve-requests.js';
 import { toOrder, toSeckill } from './row.js';
 
@@ -84,7 +84,6 @@ export const queueRequests = {
   'reserve-granted': toSeckill({
     saleId,
     lane,
-    deadlineAtMs: nowMs,
     grants: listOf(z.object({ rid, ...buyerRequest }), 256),
   }).response<{ results: AttemptResult[] }>(),
 };

@@ -10,7 +10,7 @@ import { leaseOverdueGrants, releaseGrants, revokeGrants, type Grant } from '../
 import { lockRoundStock } from './round-stock.js';
 
 const batchMax = 256;
-/** Redis ignores a batch after this time. */
+/** The time for all requests. With the second that seckill adds, it stays within the grants' lease. */
 const deadlineMs = 2_000;
 
 /** Results that no retry can change. */
@@ -44,7 +44,7 @@ export class GrantSender {
   private async reserve(sale: QueueSale, grants: readonly Grant[]): Promise<Map<string, AttemptResult>> {
     const { saleId, copy } = sale;
     const results = new Map<string, AttemptResult>();
-    const deadlineAtMs = Date.now() + deadlineMs;
+    const deadlineAtMs = performance.now() + deadlineMs;
     const reserveBatch = async (lane: number, batch: readonly Grant[]): Promise<void> => {
       const sent = batch.map(({ rid, accountId, ipHash, items, maxTotal }) => ({
         rid,
@@ -53,13 +53,14 @@ export class GrantSender {
         items: [...items],
         maxTotal: maxTotal ?? undefined,
       }));
-      const request = { saleId, lane, deadlineAtMs, grants: sent };
-      const response = await unlessDown(this.client.request('reserve-granted', request, { timeoutMs: deadlineMs }));
+      const request = { saleId, lane, grants: sent };
+      const timeoutMs = Math.max(1, Math.ceil(deadlineAtMs - performance.now()));
+      const response = await unlessDown(this.client.request('reserve-granted', request, { timeoutMs }));
       for (const [index, result] of response?.results.entries() ?? []) results.set(batch[index]!.rid, result);
     };
     // One lane at a time, so that lanes do not keep taking the last units from each other.
     for (const [lane, ofLane] of Map.groupBy(grants, ({ accountId }) => laneOf(copy!, accountId)))
-      if (Date.now() < deadlineAtMs)
+      if (performance.now() < deadlineAtMs)
         await Promise.all(chunks(ofLane, batchMax).map((batch) => reserveBatch(lane, batch)));
     return results;
   }
