@@ -19,7 +19,6 @@ const secondsOf = {
   'payment-poller.int': 30,
   'private-infra.int': 25,
   'reconcile.int': 25,
-  'beacon-draw.int': 25,
   'raffle-proof.int': 20,
   'walk.e2e': 120,
   'counts.e2e': 60,
