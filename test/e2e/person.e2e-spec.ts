@@ -168,7 +168,7 @@ describe('promise: a person who has used every feature can be exported and erase
     expect(await markedResponses(await person.exportOrders())).toEqual([]);
     expect(expectStatus(200, await erase(person.otherSpelling))).toMatchObject({
       kept: [],
-      underPseudonym: [{ place: 'promotion.ended_login' }],
+      underPseudonym: ['orders.line_place', 'orders.queue_round', 'promotion.ended_login'].map((place) => ({ place })),
     });
     expect(await dump()).toEqual([]);
   });
