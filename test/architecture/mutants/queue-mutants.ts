@@ -118,7 +118,7 @@ export const queueMutants: readonly Mutant[] = [
     file: `${queue}/dispatch/eligibility.ts`,
     find: "return 'buyer-blocked'",
     replace: 'return null',
-    test: simulation,
+    test: { path: `${queue}/dispatch/dispatch.int-spec.ts`, name: 'its person is blocked' },
   },
   {
     name: 'queue-passes-address-limit',

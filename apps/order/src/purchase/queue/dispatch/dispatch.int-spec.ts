@@ -36,6 +36,16 @@ async function enter(sale: string, ...buyers: string[]): Promise<void> {
 }
 
 describe('an entry is skipped, and keeps its rank,', () => {
+  it('for as long as its person is blocked', async () => {
+    const sale = await at.sale({ items: [{ quota: 1 }] });
+    await enter(sale, 'eve@shop.example', 'bob', 'cat');
+    queue.block('Eve+1@shop.example');
+    expect(await winnersOf(sale)).toEqual(['bob']);
+    queue.block('Eve+1@shop.example', false);
+    await queue.restock(sale, [1]);
+    expect(await winnersOf(sale)).toEqual(['bob', 'eve@shop.example']);
+  });
+
   it('if its address has reached the limit, counting grants without an order', async () => {
     const sale = await at.sale({ more: { limits: { perAccount: null, perIp: 1 } } });
     queue.cutOff.add(sale);
