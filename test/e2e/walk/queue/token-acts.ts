@@ -60,13 +60,19 @@ export async function takePlace(scene: QueueScene): Promise<string | null> {
   return `${buyer.name} joins with an entry token`;
 }
 
+/** A token is not valid before the opening that it was issued for, which the walk brings forward. The new one has the same rank. */
+async function renewToken({ caller, saleId }: QueueScene, buyer: Buyer): Promise<string> {
+  const { token } = await caller.accepted(asAccount(buyer), 'createEntryToken', { at: [saleId], body: { join: true } });
+  return token as string;
+}
+
 /** All entries are decided by now, so the client is too late for anything but the leftovers. A refusal keeps its rank. */
 async function reserveAtPlace(scene: QueueScene): Promise<string | null> {
   const { records } = scene;
   const buyer = anyEligible(scene, records.silent);
   if (!buyer || records.phase !== 'open') return null;
   const items = anyCart(scene, buyer);
-  const result = await reserve(scene, buyer, buyer.entryToken!, items);
+  const result = await reserve(scene, buyer, await renewToken(scene, buyer), items);
   if (result === 'ordered') records.model.leave(buyer.account);
   return `${buyer.name} reserves ${records.describe(items)} with the token: ${result}`;
 }
@@ -84,9 +90,10 @@ async function answerRecall(scene: QueueScene): Promise<string | null> {
     records.enter(buyer, undeclared);
     return null;
   }
+  const entryToken = await renewToken(scene, buyer);
   const dueAtMs = Date.now() + recallMs;
   await changeStock(scene, item.itemId, 1);
-  const request = { at: [saleId], body: { entryToken: buyer.entryToken, items }, key: randomUUID(), isInvalid: true };
+  const request = { at: [saleId], body: { entryToken, items }, key: randomUUID(), isInvalid: true };
   const hasWon = await caller.until(async () => {
     const { isAccepted, body } = await caller.send(asAccount(buyer), 'createReservation', request);
     // A kill can keep the client from answering in time. The unit then goes to the next rank.
@@ -129,8 +136,6 @@ async function reserve(
 ): Promise<'ordered' | 'refused'> {
   const request = { at: [saleId], body: { entryToken, items } };
   const result = records.model.buyDirectly(buyer.account, { items });
-  // A skipped cart may qualify now that one of its items is gone.
-  records.model.change({});
   if (result === 'ordered') await caller.accepted(asAccount(buyer), 'createReservation', request);
   else {
     const { isAccepted } = await caller.send(asAccount(buyer), 'createReservation', { ...request, isInvalid: true });
