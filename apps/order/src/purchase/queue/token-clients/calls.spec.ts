@@ -21,6 +21,11 @@ it('calls numbers at the pace, and gives each more than three seconds', () => {
   expect(until(atOpening(), 4_250)).toMatchObject({ settledTo: 100 });
 });
 
+it('does not wait for the old opening if the sale opens early', () => {
+  const opened = advanceCalls(atOpening({ opensAtMs: 600_000 }), { ...facts, nowMs: 0 });
+  expect(until(opened, 4_250).settledTo).toBe(100);
+});
+
 it('calls a few token clients among many entries all at once', () => {
   expect(atOpening({ silent: 3, lastNumber: 100_000 }).counter).toBe(100_000);
 });

@@ -51,10 +51,12 @@ export function advanceCalls(before: Calls, facts: CallFacts): Calls {
   const { nowMs, opensAtMs, isSelling, lastNumber, pace } = facts;
   const silentMax = Math.max(before.silentMax, facts.silent);
   const speed = speedOf(pace, lastNumber, silentMax);
-  if (nowMs < opensAtMs) {
+  // Calls from the future were planned for an opening that has since been brought forward.
+  if (nowMs < opensAtMs || before.atMs > nowMs + outageMs) {
     // The first numbers are called early, so that the gateways know them at the opening.
     const counter = Math.min(lastNumber, Math.floor(speed));
-    return { ...noCalls, atMs: opensAtMs, silentMax, counter, open: [[counter, opensAtMs + answerMs]] };
+    const atMs = Math.max(nowMs, opensAtMs);
+    return { ...noCalls, atMs, silentMax, counter, open: [[counter, atMs + answerMs]] };
   }
   const seconds = isSelling ? Math.min(1, Math.max(0, nowMs - before.atMs) / 1_000) : 0;
   const allowance = Math.min(before.allowance + pace * seconds, pace + 1);
