@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { audienceHash, packHashes, unpackHashes, type RequestOf, type AttemptResult } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../../testing/gateway-fixture.js';
@@ -77,6 +77,8 @@ describe('a sale with an audience', () => {
     });
 
   it('admits members without a request to promotion, and sends others to seckill as not eligible', async () => {
+    // The background refresh asks promotion too.
+    jest.spyOn(gateway.app.get(Audiences, { strict: false }), 'followAll').mockResolvedValue();
     expect((await reserve('stranger')).json).toMatchObject({ status: 403, code: 'NOT_ELIGIBLE' });
     const requested = client.count('list-guests');
     expect((await reserve('member')).status).toBe(202);
