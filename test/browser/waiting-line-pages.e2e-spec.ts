@@ -73,8 +73,10 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     else late.addEventListener('abort', close);
     page.on('response', (response) => {
       const isShared = response.headers()['cache-control']?.startsWith('public');
-      if (!isShared && response.url().startsWith(platform.run.gatewayUrl))
-        own.push(`${response.request().method()} ${response.url().split('/').at(-1)}`);
+      const request = `${response.request().method()} ${response.url().split('/').at(-1)}`;
+      // After a slow round trip the clock takes a second sample, which the client's clock.spec.ts covers.
+      const isSecondSample = request === 'GET time' && own.includes(request);
+      if (!isShared && !isSecondSample && response.url().startsWith(platform.run.gatewayUrl)) own.push(request);
     });
     await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
     await page.getByRole('radio', { name: '38' }).check({ force: true });
