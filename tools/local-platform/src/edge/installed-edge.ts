@@ -16,6 +16,8 @@ import { signalIfRunning, spawnOwned } from '../process/owned-process.js';
 
 export interface EdgeOptions {
   readonly gatewayUrl: string;
+  /** The version whose configuration is used. Default: this one. */
+  readonly checkout?: string;
   /** Default: the limit in the installation's Compose file. The proxy sizes itself by it, but nothing enforces it here. */
   readonly memoryBytes?: number;
   /** Further texts to replace in the configuration. */
@@ -46,7 +48,7 @@ export class InstalledEdge {
     const [https, http, health, certificates] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
     const edge = new InstalledEdge(
       { https, http, health, certificates },
-      options.memoryBytes ?? memoryLimits()['proxy']!,
+      options.memoryBytes ?? memoryLimits(options.checkout)['proxy']!,
     );
     try {
       edge.writeConfig(options);
@@ -85,11 +87,11 @@ export class InstalledEdge {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private writeConfig({ gatewayUrl, changes }: EdgeOptions): void {
+  private writeConfig({ gatewayUrl, changes, checkout }: EdgeOptions): void {
     chmodSync(this.folder, 0o755); // The workers may run as another user.
     const config = this.inside('config');
-    cpSync(inDeploy('server/config/proxy'), config, { recursive: true });
-    cpSync(inDeploy('nginx'), config, { recursive: true });
+    cpSync(inDeploy('server/config/proxy', checkout), config, { recursive: true });
+    cpSync(inDeploy('nginx', checkout), config, { recursive: true });
     writeFileSync(this.inside('memory.max'), String(this.memoryBytes));
     const replacements = Object.entries({
       '/tmp': this.folder,
@@ -108,7 +110,8 @@ export class InstalledEdge {
       .map((entry) => path.join(entry.parentPath, entry.name));
     for (const [from, to] of replacements) {
       const found = files.filter((file) => readFileSync(file, 'utf8').includes(from));
-      if (found.length === 0) throw new Error(`the proxy's configuration no longer has "${from}"`);
+      if (found.length === 0 && checkout === undefined)
+        throw new Error(`the proxy's configuration no longer has "${from}"`);
       for (const file of found) writeFileSync(file, readFileSync(file, 'utf8').replaceAll(from, to));
     }
   }
@@ -145,8 +148,8 @@ export class InstalledEdge {
 }
 
 /** The memory limits of the installation's containers, in bytes. */
-export function memoryLimits(): Record<string, number> {
-  const compose = readFileSync(inDeploy('server/compose.yaml'), 'utf8');
+export function memoryLimits(checkout?: string): Record<string, number> {
+  const compose = readFileSync(inDeploy('server/compose.yaml', checkout), 'utf8');
   const { services } = parse(compose) as { services: Record<string, { mem_limit: string }> };
   return Object.fromEntries(
     Object.entries(services).map(([name, service]) => [name, Number.parseInt(service.mem_limit, 10) * 2 ** 20]),
@@ -157,4 +160,4 @@ export function memoryLimits(): Record<string, number> {
 export const installedSemiSpaceMb = (): number =>
   Number(/SEMI_SPACE_MB: '(\d+)'/.exec(readFileSync(inDeploy('server/compose.yaml'), 'utf8'))![1]);
 
-const inDeploy = (name: string): string => path.join(repositoryRoot(), 'deploy', name);
+const inDeploy = (name: string, checkout = repositoryRoot()): string => path.join(checkout, 'deploy', name);
