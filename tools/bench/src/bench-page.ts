@@ -8,28 +8,27 @@ const rowHeight = 52;
 const colours = ['#2f6f9f', '#c8682b', '#3f8f5b', '#8a5aa8', '#b0423f', '#7a6a4f', '#4f9a9a', '#a39a2f'] as const;
 
 /**
- * The report as an HTML page without external files: the CPU cost of each operation by process, the throughput, and the targets.
+ * The report as an HTML page without external files: the CPU cost of each operation by process, the throughput, and the key figures.
  */
 export function benchPage(report: BenchReport): string {
   const { machine, rounds, secondsPerRound } = report;
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Floodgate bench</title>
-<style>body{font:15px/1.45 system-ui,sans-serif;max-width:760px;margin:2rem auto;padding:0 1rem;color:#222;background:#fff}svg{width:100%;height:auto}text{font-size:13px;fill:currentColor}table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.25rem .5rem;border-bottom:1px solid #ccc}.missed{font-weight:bold}@media(prefers-color-scheme:dark){body{color:#ddd;background:#181818}th,td{border-color:#444}}</style>
+<style>body{font:15px/1.45 system-ui,sans-serif;max-width:760px;margin:2rem auto;padding:0 1rem;color:#222;background:#fff}svg{width:100%;height:auto}text{font-size:13px;fill:currentColor}table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.25rem .5rem;border-bottom:1px solid #ccc}@media(prefers-color-scheme:dark){body{color:#ddd;background:#181818}th,td{border-color:#444}}</style>
 <h1>Bench</h1><p>${escapeHtml(`${report.at}, Node ${machine.node}, ${machine.cpus} × ${machine.model}, ${machine.memoryGiB} GiB; medians of ${rounds} rounds, ${secondsPerRound} s of load each.`)}</p>
 ${report.comparisons.map(section).join('\n')}</html>
 `;
 }
 
-function section({ title, operation, subjects, targets, versions }: ComparisonReport): string {
-  const rows = targets.map(
-    ({ name, value, sense, must, stretch, verdict }) =>
-      `<tr class="${verdict}"><td>${escapeHtml(name)}</td><td>${figure(value.median)}</td><td>${sense === 'at-least' ? '≥' : '≤'} ${must}</td><td>${sense === 'at-least' ? '≥' : '≤'} ${stretch}</td><td>${verdict === 'missed' ? 'no' : 'yes'}</td></tr>`,
+function section({ title, operation, subjects, keyFigures, versions }: ComparisonReport): string {
+  const rows = keyFigures.map(
+    ({ name, value }) => `<tr><td>${escapeHtml(name)}</td><td>${figure(value.median)}</td></tr>`,
   );
   return `<h2>${escapeHtml(title)}</h2><h3>CPU-µs per ${escapeHtml(operation)}</h3>${costs(title, subjects)}
 <h3>A second</h3>${bars(
     `${title}, per second`,
     subjects.map(({ name, perSecond }) => ({ name, parts: [{ name: 'per second', value: perSecond.median }] })),
   )}
-${tableOf(['target', 'measured', 'must', 'stretch', 'reached'], rows)}${tableOf(versionHeads, versions.map(versionRow))}`;
+${tableOf(['key figure', 'measured'], rows)}${tableOf(versionHeads, versions.map(versionRow))}`;
 }
 
 /** Empty if there are no rows. */

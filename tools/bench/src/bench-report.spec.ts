@@ -21,9 +21,9 @@ const comparison: Comparison = {
   operation: 'thing',
   subjects: ['ours', 'theirs'],
   measure: () => Promise.reject(new Error('this test does not measure')),
-  targets: [
-    { name: 'easy', of: times(cpuPerOperation, 'theirs', 'ours'), sense: 'at-least', must: 2, stretch: 4 },
-    { name: 'hard', of: times(cpuPerOperation, 'ours', 'theirs'), sense: 'at-most', must: 0.1, stretch: 0.05 },
+  keyFigures: [
+    { name: 'gain', of: times(cpuPerOperation, 'theirs', 'ours') },
+    { name: 'cost', of: times(cpuPerOperation, 'ours', 'theirs') },
   ],
 };
 const round = (ours: number, theirs: number, audit: 'clean' | 'unknown' = 'clean') =>
@@ -44,9 +44,9 @@ describe('the report', () => {
       ['ours', { median: 10, least: 10, most: 20 }, { gateway: 7, redis: 3 }],
       ['theirs', { median: 60, least: 30, most: 100 }, { gateway: 42, redis: 18 }],
     ]);
-    expect(found?.targets.map(({ name, value, verdict }) => [name, value.median, verdict])).toEqual([
-      ['easy', 3, 'must'],
-      ['hard', 1 / 3, 'missed'],
+    expect(found?.keyFigures.map(({ name, value }) => [name, value.median])).toEqual([
+      ['gain', 3],
+      ['cost', 1 / 3],
     ]);
   });
 
@@ -55,10 +55,10 @@ describe('the report', () => {
     expect(isClean(reportOf([{ comparison, rounds: [round(1, 2), round(1, 2, 'unknown')] }], options))).toBe(false);
   });
 
-  it('is also available as Markdown with missed targets, and as an HTML page without external files', () => {
+  it('is also available as Markdown, and as an HTML page without external files', () => {
     const table = benchTable(report);
     expect(table).toContain('| theirs | 60.0 (30.0–100) | gateway 42.0, redis 18.0 |');
-    expect(table).toContain('| hard | 0.333 (0.100–0.333) | ≤ 0.1 | ≤ 0.05 | **no** |');
+    expect(table).toContain('| cost | 0.333 (0.100–0.333) |');
     expect(table).toContain('Audits of the sales: 3 clean.');
     const page = benchPage(report);
     expect(page).toContain('A &lt;comparison&gt;');
@@ -151,7 +151,7 @@ describe('a comparison between versions', () => {
     expect(table).toContain(
       '| floodgate | in turn | 1.000 ± 1.242 | 1.00 (0.500–1.50) | gateway 1.00 ± 1.24, redis 1.00 ± 1.24 | 2.00 (2.00–2.00) |  |  |',
     );
-    expect(table).not.toContain('| target |');
+    expect(table).not.toContain('| key figure |');
     expect(benchPage(report)).toContain('this version ÷ the other');
   });
 });

@@ -1,7 +1,7 @@
 import { cpus, totalmem } from 'node:os';
 
 import { isDuet } from './comparisons/between-versions.js';
-import { times, type TargetRow } from './comparisons/comparison.js';
+import { times } from './comparisons/comparison.js';
 import { cpuPerOperation, perSecond, type Measurement } from './measurement.js';
 import type { BenchOptions, Measured } from './run-bench.js';
 import { ratioOf, spreadOf, type Ratio, type Spread } from './statistics.js';
@@ -30,7 +30,7 @@ export interface ComparisonReport {
   /** The unit of the `extra` figures, if they have a table; else null. */
   readonly figures: string | null;
   readonly subjects: readonly SubjectReport[];
-  readonly targets: readonly TargetReport[];
+  readonly keyFigures: readonly { readonly name: string; readonly value: Spread }[];
   readonly versions: readonly VersionReport[];
 }
 
@@ -65,16 +65,7 @@ export interface SubjectReport {
   readonly audits: readonly NonNullable<Measurement['audit']>[];
 }
 
-export interface TargetReport {
-  readonly name: string;
-  readonly value: Spread;
-  readonly sense: TargetRow['sense'];
-  readonly must: number;
-  readonly stretch: number;
-  readonly verdict: 'stretch' | 'must' | 'missed';
-}
-
-/** Summarises a run: medians with their spread, and the result for each target. */
+/** Summarises a run: medians with their spread. */
 export function reportOf(
   measured: readonly Measured[],
   { seconds, connections, against }: Pick<BenchOptions, 'seconds' | 'connections' | 'against'>,
@@ -103,7 +94,7 @@ export function reportOf(
           all.map((round) => round.get(name)!),
         ),
       ),
-      targets: comparison.targets.map((target) => targetReport(target, all)),
+      keyFigures: comparison.keyFigures.map(({ name, of }) => ({ name, value: spreadOf(all.map(of)) })),
       versions: (comparison.versions ?? []).map(({ subject, other }) => ({
         ...versionReport(subject, other, all),
         duet: isDuet(comparison),
@@ -129,19 +120,6 @@ function subjectReport(name: string, all: readonly Measurement[]): SubjectReport
     extra: spreads(all.flatMap(({ extra }) => (extra ? [extra] : []))),
     remarks: all.flatMap(({ remarks }) => remarks ?? []),
     audits: all.flatMap(({ audit }) => audit ?? []),
-  };
-}
-
-function targetReport({ name, of, sense, must, stretch }: TargetRow, rounds: Measured['rounds']): TargetReport {
-  const value = spreadOf(rounds.map(of));
-  const reaches = (bound: number): boolean => (sense === 'at-least' ? value.median >= bound : value.median <= bound);
-  return {
-    name,
-    value,
-    sense,
-    must,
-    stretch,
-    verdict: reaches(stretch) ? 'stretch' : reaches(must) ? 'must' : 'missed',
   };
 }
 

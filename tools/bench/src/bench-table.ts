@@ -1,9 +1,7 @@
-import type { BenchReport, ComparisonReport, SubjectReport, TargetReport, VersionReport } from './bench-report.js';
+import type { BenchReport, ComparisonReport, SubjectReport, VersionReport } from './bench-report.js';
 import type { Ratio, Spread } from './statistics.js';
 
-const words = { stretch: 'yes, and the stretch goal', must: 'yes', missed: '**no**' } as const;
-
-/** The report as Markdown, with tables of results and targets for each comparison. */
+/** The report as Markdown, with tables of results for each comparison. */
 export function benchTable(report: BenchReport): string {
   const { machine, rounds, secondsPerRound, connections, against } = report;
   return [
@@ -16,7 +14,7 @@ export function benchTable(report: BenchReport): string {
   ].join('\n');
 }
 
-function section({ title, operation, figures, subjects, targets, versions }: ComparisonReport): string[] {
+function section({ title, operation, figures, subjects, keyFigures, versions }: ComparisonReport): string[] {
   const audits = subjects.flatMap((subject) => subject.audits);
   return [
     '',
@@ -27,7 +25,10 @@ function section({ title, operation, figures, subjects, targets, versions }: Com
     ...subjects.map(row),
     ...(figures === null ? [] : tableOf([figures, ...subjects.map(({ name }) => name)], figureRows(subjects))),
     ...subjects.flatMap(remarksOf),
-    ...tableOf(['target', 'measured', 'must', 'stretch', 'reached'], targets.map(targetRow)),
+    ...tableOf(
+      ['key figure', 'measured'],
+      keyFigures.map(({ name, value }) => `| ${name} | ${shown(value)} |`),
+    ),
     ...tableOf(
       versionHeads,
       versions.map((version) => `| ${versionCells(version).join(' | ')} |`),
@@ -102,11 +103,6 @@ export function versionCells({
 
 const shownRatio = ({ value, margin }: Ratio, digits: number): string =>
   `${value.toFixed(digits)}${margin === null ? '' : ` ± ${margin.toFixed(digits)}`}`;
-
-const targetRow = ({ name, value, sense, must, stretch, verdict }: TargetReport): string => {
-  const sign = sense === 'at-least' ? '≥' : '≤';
-  return `| ${name} | ${shown(value)} | ${sign} ${must} | ${sign} ${stretch} | ${words[verdict]} |`;
-};
 
 /** Three significant digits, because the measurements are not more precise. */
 export const figure = (value: number): string =>

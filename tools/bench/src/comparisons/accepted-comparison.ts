@@ -1,5 +1,5 @@
 import { cpuPerOperation, perSecond } from '../measurement.js';
-import { atLeast, atMost, extraOf, times, type Comparison } from './comparison.js';
+import { keyFigure, extraOf, times, type Comparison } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 /** Measures a sale from the first byte of the request to the committed row. */
@@ -9,24 +9,12 @@ export const accepted: Comparison = {
   operation: 'sale on record',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
   duet: true,
-  targets: [
-    atLeast('CPU per sale, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate'), {
-      must: 12,
-      stretch: 18,
-    }),
-    atLeast('CPU per sale, tuned ÷ floodgate', times(cpuPerOperation, 'tuned', 'floodgate'), { must: 7, stretch: 10 }),
-    atMost('CPU, floodgate sale ÷ bare HTTP request', times(cpuPerOperation, 'floodgate', 'floor'), {
-      must: 3.5,
-      stretch: 2.5,
-    }),
-    atLeast('sales on record per second, floodgate ÷ tutorial', times(perSecond, 'floodgate', 'tutorial'), {
-      must: 8,
-      stretch: 12,
-    }),
-    atMost('reservation → committed row at saturation, p99 ms', extraOf('floodgate', 'reserved → row p99 ms'), {
-      must: 250,
-      stretch: 80,
-    }),
+  keyFigures: [
+    keyFigure('CPU per sale, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate')),
+    keyFigure('CPU per sale, tuned ÷ floodgate', times(cpuPerOperation, 'tuned', 'floodgate')),
+    keyFigure('CPU, floodgate sale ÷ bare HTTP request', times(cpuPerOperation, 'floodgate', 'floor')),
+    keyFigure('sales on record per second, floodgate ÷ tutorial', times(perSecond, 'floodgate', 'tutorial')),
+    keyFigure('reservation → committed row at saturation, p99 ms', extraOf('floodgate', 'reserved → row p99 ms')),
   ],
   warmUp,
   measure: (arena, subject, options) => measureSales(arena.subject(subject), options),

@@ -21,7 +21,7 @@ export function betweenVersions(comparison: Comparison): Comparison | null {
     ...comparison,
     subjects: versions.flatMap(({ subject, other }) => [subject, other]),
     versions,
-    targets: versions.flatMap(({ subject, other }) => comparison.versionTargets?.(subject, other) ?? []),
+    keyFigures: versions.flatMap(({ subject, other }) => comparison.versionKeyFigures?.(subject, other) ?? []),
     measure(arena, name, options) {
       const found = versions.find(({ other }) => other === name);
       return found

@@ -46,9 +46,9 @@ export interface Comparison {
   /** Called once per subject before the first round, even if several comparisons use it; absent: no warm-up. */
   readonly warmUp?: (subject: Subject, options: RoundOptions) => Promise<void>;
   measure(arena: Arena, subject: string, options: RoundOptions): Promise<Measurement>;
-  readonly targets: readonly TargetRow[];
-  /** The targets if two versions are measured; absent: none. */
-  readonly versionTargets?: (subject: string, other: string) => readonly TargetRow[];
+  readonly keyFigures: readonly KeyFigure[];
+  /** The key figures if two versions are measured; absent: none. */
+  readonly versionKeyFigures?: (subject: string, other: string) => readonly KeyFigure[];
   /** True if one measurement takes minutes, so that it has only one round. */
   readonly once?: true;
   /** True if the services should have the small heaps of the installation for one server. They get them if it is measured alone. */
@@ -63,14 +63,10 @@ export interface Comparison {
   readonly versions?: readonly { readonly subject: string; readonly other: string }[];
 }
 
-/** A figure that is calculated in each round, usually a ratio of two subjects, and its target. */
-export interface TargetRow {
+/** A figure that is calculated in each round, usually a ratio of two subjects. */
+export interface KeyFigure {
   readonly name: string;
   readonly of: Figure;
-  /** Whether the targets are minimums or maximums. */
-  readonly sense: 'at-least' | 'at-most';
-  readonly must: number;
-  readonly stretch: number;
 }
 
 /** Calculates a figure from the measurements of a round. */
@@ -80,23 +76,15 @@ export interface Figure {
   readonly subjects?: readonly string[];
 }
 
-/** The comparison with only these of its subjects, and with the targets that need no others. */
+/** The comparison with only these of its subjects, and with the key figures that need no others. */
 export function withSubjects(comparison: Comparison, names: readonly string[]): Comparison {
   const subjects = comparison.subjects.filter((name) => names.includes(name));
-  const isMeasured = (target: TargetRow): boolean =>
-    (target.of.subjects ?? comparison.subjects).every((name) => subjects.includes(name));
-  return { ...comparison, subjects, targets: comparison.targets.filter(isMeasured) };
+  const isMeasured = (figure: KeyFigure): boolean =>
+    (figure.of.subjects ?? comparison.subjects).every((name) => subjects.includes(name));
+  return { ...comparison, subjects, keyFigures: comparison.keyFigures.filter(isMeasured) };
 }
 
-type Bounds = Pick<TargetRow, 'must' | 'stretch'>;
-
-export function atLeast(name: string, of: Figure, bounds: Bounds): TargetRow {
-  return { name, of, sense: 'at-least', ...bounds };
-}
-
-export function atMost(name: string, of: Figure, bounds: Bounds): TargetRow {
-  return { name, of, sense: 'at-most', ...bounds };
-}
+export const keyFigure = (name: string, of: Figure): KeyFigure => ({ name, of });
 
 /** One of the `extra` figures of a subject. */
 export function extraOf(subject: string, name: string): Figure {

@@ -2,7 +2,7 @@ import { playCrowdedSale, type CrowdedSaleResult } from '../crowd/crowded-sale.j
 import { perSecond, type Measurement } from '../measurement.js';
 import { pinned } from '../pinned.js';
 import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
-import { atLeast, atMost, extraOf, type Comparison, type RoundOptions } from './comparison.js';
+import { keyFigure, extraOf, type Comparison, type RoundOptions } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 const entriesPerUnit: Readonly<Record<string, number>> = { '3 times': 3, '5 times': 5, '10 times': 10 };
@@ -26,16 +26,10 @@ export const crowd: Comparison = {
   figures: 'long and short queue',
   once: true,
   ownVersion: true,
-  targets: sizes.flatMap((size) => [
-    atLeast(`${size}: orders per second, % of the best`, extraOf(size, '% of the best rate'), {
-      must: 80,
-      stretch: 100,
-    }),
+  keyFigures: sizes.flatMap((size) => [
+    keyFigure(`${size}: orders per second, % of the best`, extraOf(size, '% of the best rate')),
     ...flatCosts.map((cost) =>
-      atMost(`${size}: ${cost}, % of the short queue`, extraOf(size, `${cost}, % of the short queue`), {
-        must: 200,
-        stretch: 125,
-      }),
+      keyFigure(`${size}: ${cost}, % of the short queue`, extraOf(size, `${cost}, % of the short queue`)),
     ),
   ]),
   measure: ({ floodgate }, size, options) =>

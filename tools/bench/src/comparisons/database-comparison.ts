@@ -1,6 +1,6 @@
 import { perSecond, type Measurement } from '../measurement.js';
 import { withPrograms } from '../program.js';
-import { atLeast, extraOf, times, type Comparison } from './comparison.js';
+import { keyFigure, extraOf, times, type Comparison } from './comparison.js';
 
 const empty = '8 lanes';
 const filled = '8 lanes after a million orders';
@@ -23,15 +23,9 @@ export const database: Comparison = {
   figures: 'costs of one, and time of the transactions',
   programs: true,
   once: true,
-  targets: [
-    atLeast('orders a second per core of Postgres', extraOf(empty, 'orders: a second per core of Postgres'), {
-      must: 10_000,
-      stretch: 12_000,
-    }),
-    atLeast('orders per core of Postgres, after a million ÷ at first', times(perCoreSecond, filled, empty), {
-      must: 0.8,
-      stretch: 0.95,
-    }),
+  keyFigures: [
+    keyFigure('orders a second per core of Postgres', extraOf(empty, 'orders: a second per core of Postgres')),
+    keyFigure('orders per core of Postgres, after a million ÷ at first', times(perCoreSecond, filled, empty)),
   ],
   measure: ({ servers: { postgres, rabbitmq } }, subject, options) => {
     const env = { TEST_DATABASE_URL: postgres.url, TEST_AMQP_URL: rabbitmq.url, ...subjects[subject] };

@@ -8,10 +8,9 @@ import { crowdSaleOf } from '../crowd/crowded-sale.js';
 import { connectedLoad } from '../load/load.js';
 import { cpuPerOperation, startMeter, type Measurement } from '../measurement.js';
 import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
-import { atMost, times, type Comparison, type RoundOptions } from './comparison.js';
+import { keyFigure, times, type Comparison, type RoundOptions } from './comparison.js';
 
 const units = 1_000;
-const bounds = { must: 1, stretch: 0.8 };
 /** Soon enough that the sale is armed, and late enough that no draw falls into a round. */
 const decidedInSeconds = 590;
 const tables = { queue: 'orders.wish', raffle: 'orders.raffle_entry' };
@@ -24,12 +23,11 @@ export const entry: Comparison = {
   operation: 'entry',
   subjects: ['floodgate', 'raffle'],
   duet: true,
-  targets: [atMost('CPU, queue entry ÷ raffle entry', times(cpuPerOperation, 'floodgate', 'raffle'), bounds)],
-  versionTargets: (ours, others) => [
-    atMost(
+  keyFigures: [keyFigure('CPU, queue entry ÷ raffle entry', times(cpuPerOperation, 'floodgate', 'raffle'))],
+  versionKeyFigures: (ours, others) => [
+    keyFigure(
       'CPU, queue entry ÷ entry of the other version (in a raffle, if it has no queue)',
       times(cpuPerOperation, ours, others),
-      bounds,
     ),
   ],
   async measure({ floodgate }, name, options) {

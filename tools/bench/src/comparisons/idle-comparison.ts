@@ -13,7 +13,7 @@ export const idle: Comparison = {
   operation: 'second',
   subjects: ['floodgate'],
   duet: true,
-  targets: [],
+  keyFigures: [],
   warmUp: (_subject, { signal }) => pause(calmSeconds * 1_000, undefined, { signal }),
   async measure({ floodgate }, _name, { duet, seconds, signal }) {
     await duet?.meet();

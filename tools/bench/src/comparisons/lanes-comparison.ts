@@ -1,5 +1,5 @@
 import { cpuPerOperation, perSecond } from '../measurement.js';
-import { atLeast, atMost, times, type Comparison } from './comparison.js';
+import { keyFigure, times, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const one = 'one lane' as const;
@@ -16,9 +16,9 @@ export const lanes: Comparison = {
   operation: 'sale on record',
   subjects: [one, eight],
   duet: true,
-  targets: [
-    atMost('CPU per sale, eight lanes ÷ one', times(cpuPerOperation, eight, one), { must: 1.25, stretch: 1.05 }),
-    atLeast('sales on record per second, eight lanes ÷ one', times(perSecond, eight, one), { must: 0.8, stretch: 1 }),
+  keyFigures: [
+    keyFigure('CPU per sale, eight lanes ÷ one', times(cpuPerOperation, eight, one)),
+    keyFigure('sales on record per second, eight lanes ÷ one', times(perSecond, eight, one)),
   ],
   measure: ({ floodgate }, subject, options) => measureSales(floodgate, options, { lanes: lanesOf[subject]! }),
 };

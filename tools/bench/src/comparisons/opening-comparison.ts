@@ -10,7 +10,7 @@ import { boundsOf, nextCrowd } from '../opening/search.js';
 import { loadStorefront } from '../opening/storefront.js';
 import { pinned } from '../pinned.js';
 import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
-import { atLeast, times, type Comparison, type RoundOptions } from './comparison.js';
+import { keyFigure, times, type Comparison, type RoundOptions } from './comparison.js';
 
 /** Real visitors arrive over minutes, and pay more slowly. So this opening is harder than a real one with as many visitors. */
 export const openingShape: OpeningShape = {
@@ -45,12 +45,11 @@ export const opening: Comparison = {
   figures: 'largest crowd',
   once: true,
   onOneServer: true,
-  targets: [],
-  versionTargets: (ours, others) => [
-    atLeast(
+  keyFigures: [],
+  versionKeyFigures: (ours, others) => [
+    keyFigure(
       'visitors, this version ÷ the other',
       times(({ extra }) => extra!['visitors']!, ours, others),
-      { must: 1, stretch: 3 },
     ),
   ],
   measure: async ({ floodgate }, _name, options) => {

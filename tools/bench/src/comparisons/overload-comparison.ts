@@ -1,6 +1,6 @@
 import { perSecond } from '../measurement.js';
 import { pinned } from '../pinned.js';
-import { atLeast, atMost, extraOf, type Comparison } from './comparison.js';
+import { keyFigure, extraOf, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const three = '3 times' as const;
@@ -20,19 +20,13 @@ export const overload: Comparison = {
   title: 'Three and ten times as many buyers as can be served, open loop',
   operation: 'sale on record',
   subjects: [three, ten],
-  targets: [three, ten].flatMap((subject) => [
-    atLeast(`sales on record per second, ${subject} too many buyers ÷ at its best`, extraOf(subject, 'of the best'), {
-      must: 0.9,
-      stretch: 1,
-    }),
-    atMost(`answer to a reservation, p99 ms, ${subject} too many`, extraOf(subject, 'answer p99 ms'), {
-      must: 2_000,
-      stretch: 1_000,
-    }),
-    atMost(`answer to a poll of the status meanwhile, p99 ms, ${subject} too many`, extraOf(subject, 'status p99 ms'), {
-      must: 500,
-      stretch: 100,
-    }),
+  keyFigures: [three, ten].flatMap((subject) => [
+    keyFigure(`sales on record per second, ${subject} too many buyers ÷ at its best`, extraOf(subject, 'of the best')),
+    keyFigure(`answer to a reservation, p99 ms, ${subject} too many`, extraOf(subject, 'answer p99 ms')),
+    keyFigure(
+      `answer to a poll of the status meanwhile, p99 ms, ${subject} too many`,
+      extraOf(subject, 'status p99 ms'),
+    ),
   ]),
   measure({ floodgate }, name, options) {
     return pinned(floodgate.roots, async () => {

@@ -1,5 +1,5 @@
 import type { Measurement } from '../measurement.js';
-import { atLeast, times, type Comparison } from './comparison.js';
+import { keyFigure, times, type Comparison } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 /** All subjects can process this rate, so the latency shows their design and not a growing queue. */
@@ -13,7 +13,7 @@ export const paced: Comparison = {
   operation: 'sale on record',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
   duet: true,
-  targets: [atLeast('p99, tutorial ÷ floodgate', times(p99, 'tutorial', 'floodgate'), { must: 5, stretch: 12 })],
+  keyFigures: [keyFigure('p99, tutorial ÷ floodgate', times(p99, 'tutorial', 'floodgate'))],
   warmUp,
   measure: (arena, subject, options) => measureSales(arena.subject(subject), options, { perSecond: salesPerSecond }),
 };

@@ -2,7 +2,7 @@ import { connectedLoad, load } from '../load/load.js';
 import { cpuPerOperation, startMeter, type Measurement } from '../measurement.js';
 import { browserHeaders } from '../opening/browser-headers.js';
 import { addressOf, type Subject } from '../subjects/subject.js';
-import { atMost, times, type Comparison, type RoundOptions } from './comparison.js';
+import { keyFigure, times, type Comparison, type RoundOptions } from './comparison.js';
 
 const paths: Readonly<Record<string, (saleId: string) => string>> = {
   stock: (saleId) => `/v1/sales/${saleId}/stock`,
@@ -26,13 +26,7 @@ export const poll: Comparison = {
   operation: 'response',
   subjects: [...names, 'floor'],
   duet: true,
-  targets: names.map((name) =>
-    atMost(
-      `CPU, ${name} ÷ bare request`,
-      times(cpuPerOperation, name, 'floor'),
-      name === 'stock' || name === 'line' ? { must: 1.5, stretch: 1.2 } : { must: 2, stretch: 1.5 },
-    ),
-  ),
+  keyFigures: names.map((name) => keyFigure(`CPU, ${name} ÷ bare request`, times(cpuPerOperation, name, 'floor'))),
   async measure(arena, name, options) {
     if (name === 'floor') {
       const floor = arena.subject(name);

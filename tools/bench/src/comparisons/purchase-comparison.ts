@@ -5,7 +5,7 @@ import { cpuPerOperation, startMeter, totalUs, type Measurement } from '../measu
 import { readExactCpu, usedBetween } from '../process-cpu.js';
 import { purchaseSteps, type Shop } from '../subjects/shop.js';
 import type { Subject } from '../subjects/subject.js';
-import { atLeast, atMost, extraOf, times, type Comparison, type RoundOptions } from './comparison.js';
+import { keyFigure, extraOf, times, type Comparison, type RoundOptions } from './comparison.js';
 
 /** The buyers of a round, for each of its seconds: 6,000 by default. */
 const buyersPerSecond = 1_200;
@@ -29,16 +29,10 @@ export const purchase: Comparison = {
   subjects: ['floodgate', 'tutorial'],
   duet: true,
   figures: 'CPU-µs per purchase',
-  targets: [
-    atMost('CPU-µs per purchase, in calm phases', (round) => cpuPerOperation(round.get('floodgate')!), {
-      must: 1_150,
-      stretch: 900,
-    }),
-    atLeast('CPU per purchase, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate'), {
-      must: 6,
-      stretch: 9,
-    }),
-    atMost(`CPU-µs per purchase, ${mixed}`, extraOf('floodgate', mixed), { must: 2_500, stretch: 1_500 }),
+  keyFigures: [
+    keyFigure('CPU-µs per purchase, in calm phases', (round) => cpuPerOperation(round.get('floodgate')!)),
+    keyFigure('CPU per purchase, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate')),
+    keyFigure(`CPU-µs per purchase, ${mixed}`, extraOf('floodgate', mixed)),
   ],
   warmUp: async (subject, options) =>
     void (await measureMixed(subject, Math.round((options.seconds * buyersPerSecond) / 3), options)),
@@ -66,12 +60,7 @@ export const winner: Comparison = {
   title: `A purchase, while ${winnersPerSecond} buyers a second come one by one`,
   operation: 'purchase',
   subjects: ['floodgate'],
-  targets: [
-    atMost('CPU-µs per purchase', (round) => cpuPerOperation(round.get('floodgate')!), {
-      must: 15_000,
-      stretch: 10_000,
-    }),
-  ],
+  keyFigures: [keyFigure('CPU-µs per purchase', (round) => cpuPerOperation(round.get('floodgate')!))],
   warmUp: async (subject, options) => void (await measureOneByOne(subject, options)),
   measure: ({ floodgate }, _name, options) => measureOneByOne(floodgate, options),
 };

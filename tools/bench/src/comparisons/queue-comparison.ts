@@ -1,5 +1,5 @@
 import { measurePrograms, type Program } from '../program.js';
-import { atLeast, extraOf, type Comparison } from './comparison.js';
+import { keyFigure, extraOf, type Comparison } from './comparison.js';
 
 /** The reservations in a message. A gateway sends 128 as soon as so many wait for a lane. */
 const subjects: Readonly<Record<string, number>> = { '1 a message': 1, '16 a message': 16, '128 a message': 128 };
@@ -17,9 +17,7 @@ export const queue: Comparison = {
   figures: 'CPU time of the broker, and the rate that is calculated from it',
   programs: true,
   // Eight and sixteen cores of Postgres, at 74 µs an order.
-  targets: [
-    atLeast(`${perCore}, 128 a message`, extraOf('128 a message', perCore), { must: 108_000, stretch: 216_000 }),
-  ],
+  keyFigures: [keyFigure(`${perCore}, 128 a message`, extraOf('128 a message', perCore))],
   async measure(arena, subject, options) {
     const { rabbitmq } = arena.servers;
     const batch = subjects[subject]!;

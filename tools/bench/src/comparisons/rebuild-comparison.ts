@@ -1,5 +1,5 @@
 import { startMeter } from '../measurement.js';
-import { atMost, type Comparison } from './comparison.js';
+import { keyFigure, type Comparison } from './comparison.js';
 
 const few = '1,000 on record' as const;
 const many = '250,000 on record' as const;
@@ -11,8 +11,8 @@ export const rebuild: Comparison = {
   title: 'Time from the loss of Redis’s scripts until a buyer gets a unit again',
   operation: 'reservation on record',
   subjects: [few, many],
-  targets: [few, many].map((subject) =>
-    atMost(`seconds closed, ${subject}`, (round) => round.get(subject)?.seconds ?? NaN, { must: 30, stretch: 10 }),
+  keyFigures: [few, many].map((subject) =>
+    keyFigure(`seconds closed, ${subject}`, (round) => round.get(subject)?.seconds ?? NaN),
   ),
   async measure({ floodgate }, name, { signal }) {
     const operations = ordersOf[name]!;

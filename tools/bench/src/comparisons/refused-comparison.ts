@@ -1,6 +1,6 @@
 import { load } from '../load/load.js';
 import { cpuPerOperation, perSecond, startMeter } from '../measurement.js';
-import { atLeast, atMost, times, type Comparison } from './comparison.js';
+import { keyFigure, times, type Comparison } from './comparison.js';
 import { warmUp } from './sales.js';
 
 /** Measures refusals after a sale has sold out. Most requests of a flash sale are such refusals. */
@@ -10,16 +10,10 @@ export const refused: Comparison = {
   operation: 'refusal',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
   duet: true,
-  targets: [
-    atMost('CPU, floodgate ÷ bare early reply', times(cpuPerOperation, 'floodgate', 'floor'), {
-      must: 1.35,
-      stretch: 1.1,
-    }),
-    atLeast('CPU, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate'), { must: 8, stretch: 12 }),
-    atLeast('refusals per second, floodgate ÷ tutorial', times(perSecond, 'floodgate', 'tutorial'), {
-      must: 4.5,
-      stretch: 7,
-    }),
+  keyFigures: [
+    keyFigure('CPU, floodgate ÷ bare early reply', times(cpuPerOperation, 'floodgate', 'floor')),
+    keyFigure('CPU, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate')),
+    keyFigure('refusals per second, floodgate ÷ tutorial', times(perSecond, 'floodgate', 'tutorial')),
   ],
   warmUp,
   async measure(arena, name, options) {

@@ -13,7 +13,7 @@ export const status: Comparison = {
   operation: 'status request',
   subjects: ['floodgate'],
   duet: true,
-  targets: [],
+  keyFigures: [],
   async measure({ floodgate }, _name, options) {
     const { origin, polls } = await floodgate.offer(1);
     const play = await connectedLoad({ ...options, origin, request: await polls!(buyers), perSecond });

@@ -1,5 +1,5 @@
 import { startMeter } from '../measurement.js';
-import { atMost, extraOf, type Comparison } from './comparison.js';
+import { keyFigure, extraOf, type Comparison } from './comparison.js';
 
 /** Number of orders. Each has its own buyer, so that the limits per account are stored too. */
 const orders = 4_000;
@@ -13,7 +13,7 @@ export const storage: Comparison = {
   operation: 'paid order',
   subjects: ['floodgate'],
   figures: 'bytes per order',
-  targets: [atMost('bytes per paid order', extraOf('floodgate', total), { must: 2_200, stretch: 1_900 })],
+  keyFigures: [keyFigure('bytes per paid order', extraOf('floodgate', total))],
   async measure({ floodgate }, _name, { signal }) {
     const used = startMeter(floodgate.roots);
     const grown = await floodgate.storePaid(orders, signal);

@@ -1,6 +1,6 @@
 import { perSecond } from '../measurement.js';
 import { measurePrograms } from '../program.js';
-import { atLeast, times, type Comparison } from './comparison.js';
+import { keyFigure, times, type Comparison } from './comparison.js';
 
 /** The number of orders in one transaction of a busy lane. */
 const batch = 256;
@@ -18,12 +18,7 @@ export const writer: Comparison = {
   operation: 'row',
   subjects: Object.keys(subjects),
   programs: true,
-  targets: [
-    atLeast('rows per second, order service ÷ COPY', times(perSecond, 'order service', 'COPY'), {
-      must: 0.55,
-      stretch: 0.75,
-    }),
-  ],
+  keyFigures: [keyFigure('rows per second, order service ÷ COPY', times(perSecond, 'order service', 'COPY'))],
   measure: (arena, subject, options) => {
     const { postgres } = arena.servers;
     const { program, batchSize, seals = false } = subjects[subject]!;

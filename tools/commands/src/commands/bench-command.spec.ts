@@ -60,9 +60,9 @@ describe('npm run bench', () => {
     expect(all).not.toContain('queue');
   });
 
-  it('measures single subjects, with the targets that need no others', () => {
+  it('measures single subjects, with the key figures that need no others', () => {
     const { comparisons: found } = readArguments(['--only', 'poll,crowd', '--subjects', 'stock,floor']);
-    expect(found.map(({ subjects, targets }) => [subjects, targets.map(({ name }) => name)])).toEqual([
+    expect(found.map(({ subjects, keyFigures }) => [subjects, keyFigures.map(({ name }) => name)])).toEqual([
       [['stock', 'floor'], ['CPU, stock ÷ bare request']],
     ]);
   });

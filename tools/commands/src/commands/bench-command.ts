@@ -39,8 +39,7 @@ export interface BenchArguments extends BenchSettings {
 }
 
 /**
- * Measures the platform and other designs in one run. Exit code 0: every audit is clean, 1: not. Missed targets do not change it;
- * they are in the report.
+ * Measures the platform and other designs in one run. Exit code 0: every audit is clean, 1: not.
  */
 export async function benchCommand({ args, note, stop, hurry }: CommandContext): Promise<number> {
   const options = readArguments(args);
