@@ -137,6 +137,9 @@ export abstract class PaymentProvider {
   /** Identifies the settings with which the provider is called: a check counts only for them. Null: it needs no check, like the sandbox. */
   credentialsHash: string | null = null;
 
+  /** How many payments all instances together can start per second. Null: no limit is known. */
+  readonly paymentsPerSecond: number | null = null;
+
   /** Null: the provider does not take this currency. */
   amounts(_currency: string): AmountRange | null {
     return { min: 1, max: Number.MAX_SAFE_INTEGER, step: 1 };

@@ -49,6 +49,7 @@ const eventSchema = z.object({ id: idSchema, type: z.string(), created: z.number
 export class StripeProvider extends PaymentProvider {
   readonly name = 'stripe';
   override readonly needsMail = true;
+  override readonly paymentsPerSecond: number;
   private readonly budget: CallBudget;
   private readonly clients: StripeClients;
   private readonly sessions: CheckoutSessions;
@@ -61,6 +62,7 @@ export class StripeProvider extends PaymentProvider {
   ) {
     super();
     this.budget = new CallBudget(settings.limits);
+    this.paymentsPerSecond = this.budget.opensPerSecond; // Before the budget is divided among instances.
     this.clients = stripeClients(settings.secretKey, settings.apiUrl, this.budget);
     const line = new OpeningQueue(this.budget, store);
     this.sessions = new CheckoutSessions(this.clients, store, line, settings.returnUrl);
