@@ -55,16 +55,16 @@ describe('the login at an OpenID Connect provider', () => {
   });
   afterEach(() => context.close());
 
-  /** Lets the stored login end in half a minute. On a page without a script, which could begin to renew it and be interrupted. */
+  /** Lets the stored login expire, as during a break. On a page without a script, which could begin to renew it and be interrupted. */
   async function ageLogin(key: string): Promise<void> {
     await page.goto(`${url}/favicon.svg`);
     await page.evaluate((name) => {
       const login = JSON.parse(localStorage.getItem(name)!) as object;
-      localStorage.setItem(name, JSON.stringify({ ...login, expiresAtMs: Date.now() + 30_000 }));
+      localStorage.setItem(name, JSON.stringify({ ...login, expiresAtMs: Date.now() - 600_000 }));
     }, key);
   }
 
-  it('returns buyers to their page, and only one of their tabs renews the login', async () => {
+  it('returns buyers to their page, and only one of their tabs renews an expired login', async () => {
     provider.person = { sub: 'auth0|ann', name: 'Ann' };
     provider.accessTokens = 'jwt';
     // The provider knows only the storefront's own address, but the buyer returns to the sale.

@@ -76,6 +76,7 @@ export { stateText } from './texts/state-texts.js';
 export { addTexts } from './texts/texts.js';
 export type { CheckedSection, SameKeys } from './texts/translation-check.js';
 export { splitTextTable, textTable, type TextsIn } from './texts/translation.js';
+export { fetchedLogin, renewalPauseMs, tokenRenewal, type RenewableLogin, type TokenRenewal } from './token-renewal.js';
 export type * from './types.js';
 export { getUnpaidReservations } from './reserve/unpaid.js';
 export { getWish, makeWish, removeWish } from './waitlist.js';

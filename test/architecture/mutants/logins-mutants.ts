@@ -265,4 +265,12 @@ export const loginsMutants: readonly Mutant[] = [
     replace: 'call',
     test: { path: 'libs/platform/src/messaging/fallback/fallback-call.spec.ts', name: 'is refused after a minute' },
   },
+  {
+    name: 'renewal-undoes-logout',
+    guard: 'a token that arrives after a logout logs nobody in',
+    file: 'libs/pages/src/login/login-store.ts',
+    find: 'if (!isUnchanged()) return;',
+    replace: '',
+    test: { path: 'libs/pages/src/login/login-store.spec.ts', name: 'stays logged out' },
+  },
 ];

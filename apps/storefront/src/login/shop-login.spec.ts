@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { ShopLogin } from './shop-login.js';
-import { FetchedTokens } from './shop-tokens.js';
+import { fetchedTokens } from './shop-tokens.js';
 
 /** A shop whose tokens last ten minutes and have serial numbers, and a gateway that accepts them from a number on. */
 function start() {
@@ -15,7 +15,7 @@ function start() {
     const isValid = serial >= world.validFrom;
     return isValid ? Response.json({}) : Response.json({ type: 'urn', code: 'UNAUTHENTICATED' }, { status: 401 });
   });
-  const login = new ShopLogin('https://sale.example', new FetchedTokens('/token'), () => true);
+  const login = new ShopLogin('https://sale.example', fetchedTokens('/token'), () => true);
   const press = async (): Promise<string> => {
     const response = await login.client.request('/v1/orders/R1/cancel', { method: 'POST' });
     return response.ok ? 'done' : response.code;

@@ -1,5 +1,5 @@
-import { createClient, type Client } from '@floodgate/client';
-import { FetchedTokens, pauseMs, type ShopTokens } from './shop-tokens.js';
+import { createClient, renewalPauseMs, type Client } from '@floodgate/client';
+import { fetchedTokens, type ShopTokens } from './shop-tokens.js';
 
 export type TokenSource = ShopTokens['token'];
 
@@ -45,7 +45,7 @@ export class ShopLogin {
       this.saw(Boolean(given) && !isRefused);
       return isRefused ? null : given;
     } catch (error) {
-      this.retrying ??= setTimeout(this.retry, pauseMs.failed * (1 + Math.random() / 2));
+      this.retrying ??= setTimeout(this.retry, renewalPauseMs.failed * (1 + Math.random() / 2));
       throw error;
     }
   }
@@ -58,8 +58,8 @@ export class ShopLogin {
 
   /** If the shop has no other token, the buyer counts as logged out, and the page offers the login. */
   private async renew(token: string): Promise<void> {
-    await this.tokens.renew?.(token);
-    this.refused = { token, untilMs: performance.now() + pauseMs.answered };
+    await this.tokens.onTokenRefused?.(token);
+    this.refused = { token, untilMs: performance.now() + renewalPauseMs.answered };
     await this.token();
   }
 
@@ -79,7 +79,7 @@ export class ShopLogin {
 /** The login that the page around an element has set with `token` or `token-url`. Null: it has set none. */
 export function shopLoginOf(element: HTMLElement, gateway: string, token: TokenSource | null): ShopLogin | null {
   const tokenUrl = element.getAttribute('token-url');
-  const source = token ? { token } : tokenUrl === null ? null : new FetchedTokens(tokenUrl);
+  const source = token ? { token } : tokenUrl === null ? null : fetchedTokens(tokenUrl);
   return source && new ShopLogin(gateway, source, () => openLogin(element));
 }
 

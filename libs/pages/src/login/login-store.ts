@@ -1,17 +1,14 @@
-import { createClient, type Client, type Result } from '@floodgate/client';
+import { createClient, tokenRenewal, type Client, type RenewableLogin, type Result } from '@floodgate/client';
 import { fetchEarly } from './early.js';
 import type { Login, LoginOffer } from './login.js';
 import { deviceStorage, readJson, writeJson } from '../storage.js';
-
-/** A token is renewed this long before it expires, so that it does not expire while a request is on its way. */
-const renewMs = 60_000;
 
 /** Stores who is logged in, for all tabs of this browser. */
 export class LoginStore {
   private readonly key: string;
   private readonly subscribers = new Set<() => void>();
   private offer: Promise<Result<LoginOffer>> | undefined;
-  private renewing: Promise<void> | undefined;
+  private readonly renewal = tokenRenewal({ read: () => this.read(), renew: () => this.renewInOneTab() });
   private wasRefused = false;
   private hasSent = false;
   private wasLoggedIn: boolean;
@@ -29,7 +26,12 @@ export class LoginStore {
     private readonly onLogin?: (client: Client) => unknown,
   ) {
     this.key = `floodgate ${area}login ${url}`;
-    this.client = createClient({ url, token: () => this.token(), fetch: (to, init) => this.send(to, init) });
+    this.client = createClient({
+      url,
+      token: () => this.token(),
+      onTokenRefused: (token) => this.refused(token),
+      fetch: (to, init) => this.send(to, init),
+    });
     this.wasLoggedIn = this.isLoggedIn;
     addEventListener('storage', ({ key }) => {
       if (key === this.key || key === null) this.changed();
@@ -38,7 +40,7 @@ export class LoginStore {
 
   get current(): Login | null {
     const login = this.stored;
-    return login && login.expiresAtMs > this.nowMs ? login : null;
+    return login && (login.isRenewable || login.expiresAtMs > this.nowMs) ? login : null;
   }
 
   get isLoggedIn(): boolean {
@@ -79,18 +81,18 @@ export class LoginStore {
     return () => void this.subscribers.delete(callback);
   }
 
-  /**
-   * Forgets a buyer's login that has expired or was ended elsewhere, so that the page offers a new one. The console
-   * asks staff in a dialog.
-   */
+  /** Forgets a buyer's login that has expired, so that the page offers a new one. The console asks staff in a dialog. */
   private async send(url: string, init: RequestInit): Promise<Response> {
     this.hasSent = true;
     const response = await fetchEarly(url, init);
-    const isRefused = response.status === 401 && this.area === '';
-    if (!isRefused) return response;
-    const isOwn = new Headers(init.headers).get('authorization') === `Bearer ${this.current?.token}`;
-    if (isOwn || (this.hasExpired && !this.wasRefused)) this.set(null, true);
+    if (response.status === 401 && this.area === '' && this.hasExpired && !this.wasRefused) this.set(null, true);
     return response;
+  }
+
+  /** Forgets a buyer's login that the gateway refuses, unless it can be renewed. */
+  private async refused(token: string): Promise<void> {
+    if (this.stored?.isRenewable) await this.renewal.onTokenRefused(token);
+    if (this.area === '' && this.stored?.token === token) this.set(null, true);
   }
 
   /** The clock would ask for the time at its first use. A sale's page gets it with its first requests instead. */
@@ -102,35 +104,35 @@ export class LoginStore {
     return readJson<Login>(deviceStorage, this.key);
   }
 
-  private get expiresSoon(): boolean {
+  private read(): ReturnType<RenewableLogin['read']> {
     const login = this.current;
-    return login !== null && login.expiresAtMs - this.nowMs < renewMs;
+    // Logins stored by version 1.1 don't say whether they are renewable, so they get a try.
+    const mayRenew = login && login.isRenewable !== false;
+    return { token: login?.token ?? null, leftMs: mayRenew ? login.expiresAtMs - this.nowMs : Infinity };
   }
 
   private async token(): Promise<string | null> {
-    if (this.expiresSoon) {
-      this.renewing ??= this.renewInOneTab().finally(() => (this.renewing = undefined));
-      await this.renewing;
-    }
+    const token = await this.renewal.token();
     // A login that expires causes no event.
     if (this.isLoggedIn !== this.wasLoggedIn) this.changed();
-    return this.current?.token ?? null;
+    return token;
   }
 
   /** Many providers accept a refresh token only once, and end the login if a second tab sends it, too. */
   private async renewInOneTab(): Promise<void> {
-    await this.client.tabs.alone(this.key, async () => {
-      if (this.expiresSoon) await this.renew();
-    });
-  }
-
-  /** Only an identity provider can renew a login. */
-  private async renew(): Promise<void> {
+    const login = this.stored;
+    const isUnchanged = (): boolean => JSON.stringify(this.stored) === JSON.stringify(login);
     const offer = await this.howToLogIn();
-    if (!offer.ok || offer.value.kind !== 'openid-connect') return;
-    const { renewLogin } = await import('./openid-login.js');
-    const renewed = await renewLogin(this, offer.value);
-    if (renewed) this.set(renewed);
+    if (!offer.ok) throw new Error(offer.detail);
+    const provider = offer.value.kind === 'openid-connect' ? await import('./openid-login.js') : null;
+    await this.client.tabs.alone(this.key, async () => {
+      if (!login || !isUnchanged()) return;
+      const renewed = await provider?.renewLogin(this, offer.value);
+      // The buyer may have logged out in the meantime.
+      if (!isUnchanged()) return;
+      writeJson(deviceStorage, this.key, renewed ?? { ...login, isRenewable: false });
+      if (renewed || !this.isLoggedIn) this.changed();
+    });
   }
 
   private changed(): void {

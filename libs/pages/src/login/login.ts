@@ -13,4 +13,6 @@ export interface Login {
   name: string;
   /** Epoch milliseconds by the platform's clock. */
   expiresAtMs: number;
+  /** Whether an identity provider has issued a refresh token, so that the login outlasts `token`. */
+  isRenewable?: boolean;
 }

@@ -1,11 +1,13 @@
 import type { Client } from '@floodgate/client';
-import { UserManager, type StateStore, type User } from 'oidc-client-ts';
+import { ErrorResponse, UserManager, type StateStore, type User } from 'oidc-client-ts';
 import { homeUrl } from '../home.js';
 import type { Login, LoginOffer } from './login.js';
 import { deviceStorage } from '../storage.js';
 
 /** What this file needs of the LoginStore. */
 type Logins = { area: string; client: Client };
+
+const temporaryErrors = new Set<unknown>(['server_error', 'temporarily_unavailable', 'too_many_requests', 'slow_down']);
 
 /** Sends somebody from this page to the identity provider. @param mustAsk also if this browser is logged in there already */
 export async function startLogin(logins: Logins, offer: LoginOffer, mustAsk = false): Promise<void> {
@@ -25,14 +27,17 @@ export async function finishLogin(logins: Logins, offer: LoginOffer): Promise<Lo
   }
 }
 
-/** Null if the provider wants a new login. */
+/** Null if the provider wants a new login. Rejects if it is unreachable or overloaded. */
 export async function renewLogin(logins: Logins, offer: LoginOffer): Promise<Login | null> {
   const manager = managerOf(logins, offer);
   const user = await manager.getUser();
   if (!user?.refresh_token) return null;
   return manager.signinSilent().then(
     (renewed) => renewed && loginOf(renewed, logins.client.clock.now()),
-    () => null,
+    (error: unknown) => {
+      if (error instanceof ErrorResponse && !temporaryErrors.has(error.error)) return null;
+      throw error;
+    },
   );
 }
 
@@ -45,7 +50,7 @@ function managerOf({ area }: Logins, { issuer = '', clientId = '', scope = 'open
     redirect_uri: homeUrl(),
     userStore: storeWith(`${area}oidc.`),
     stateStore: storeWith('oidc.'),
-    // Every request of the page waits for a renewal.
+    // Once the token has expired, every request of the page waits for its renewal.
     requestTimeoutInSeconds: 10,
     automaticSilentRenew: false,
     monitorSession: false,
@@ -75,5 +80,6 @@ function loginOf(user: User, nowMs: number): Login {
     name: name ?? username ?? email ?? user.profile.sub,
     // Not `expires_at`: it was made with this device's clock, which may be wrong.
     expiresAtMs: nowMs + (user.expires_in ?? 3_600) * 1_000,
+    isRenewable: Boolean(user.refresh_token),
   };
 }

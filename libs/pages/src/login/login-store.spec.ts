@@ -1,0 +1,91 @@
+import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { deviceStorage, writeJson } from '../storage.js';
+import { LoginStore } from './login-store.js';
+
+const issuer = 'https://id.example';
+const tokenOf = (serial: number): string => `head.${btoa('{"sub":"ann"}')}.${serial}`;
+const issued = (): Response => Response.json({ access_token: tokenOf(2), expires_in: 300 });
+
+let logins: LoginStore;
+let validFrom: number;
+const refresh = jest.fn<() => Response>();
+
+async function respond(url: unknown, init?: RequestInit): Promise<Response> {
+  if (url === '/v1/login') return Response.json({ kind: 'openid-connect', issuer, clientId: 'shop' });
+  if (url === '/v1/time') return Response.json({ now: new Date() });
+  if (url === `${issuer}/token`) return refresh();
+  if (url !== '/v1/me') return Response.json({ token_endpoint: `${issuer}/token` });
+  const serial = Number(new Headers(init?.headers).get('authorization')?.split('.')[2]);
+  if (serial >= validFrom) return Response.json({});
+  return Response.json({ type: 'urn', code: 'UNAUTHENTICATED' }, { status: 401 });
+}
+
+function logIn(leftMs: number): void {
+  logins.set({ token: tokenOf(1), name: 'ann', expiresAtMs: Date.now() + leftMs, isRenewable: true });
+}
+
+async function request(): Promise<[outcome: string, isLoggedIn: boolean]> {
+  const result = await logins.client.request('/v1/me');
+  return [result.ok ? 'ok' : result.code, logins.isLoggedIn];
+}
+
+beforeEach(() => {
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
+  const document = { querySelector: () => null };
+  Object.assign(globalThis, { addEventListener: () => {}, document, location: new URL('https://shop.example') });
+  jest.spyOn(globalThis, 'fetch').mockImplementation(respond);
+  refresh.mockReset().mockImplementation(issued);
+  writeJson(deviceStorage, `oidc.user:${issuer}:shop`, { refresh_token: 'r', profile: { sub: 'ann' } });
+  logins = new LoginStore('');
+  validFrom = 2;
+});
+afterEach(() => {
+  jest.useRealTimers();
+  jest.restoreAllMocks();
+});
+
+it.each([
+  ['has expired', -600_000],
+  ['the gateway refuses', 600_000],
+])("renews a provider's token that %s, once for all requests", async (_, leftMs) => {
+  logIn(leftMs);
+  expect((await Promise.all([request(), request()])).flat()).toEqual(['ok', true, 'ok', true]);
+  expect(refresh).toHaveBeenCalledTimes(1);
+});
+
+it('renews a login stored by version 1.1 shortly before it expires', async () => {
+  logins.set({ token: tokenOf(1), name: 'ann', expiresAtMs: Date.now() + 30_000 });
+  await Promise.all([new Promise<void>((resolve) => logins.subscribe(resolve)), logins.client.account()]);
+  expect(logins.current).toMatchObject({ token: tokenOf(2), isRenewable: true });
+});
+
+it.each([
+  ['an error page', () => new Response('Bad gateway', { status: 502 })],
+  ['a temporary error', () => Response.json({ error: 'temporarily_unavailable' }, { status: 503 })],
+])('keeps the login while the provider returns %s', async (_, outage) => {
+  logIn(-1_000);
+  refresh.mockImplementationOnce(outage);
+  expect(await request()).toEqual(['NO_ANSWER', true]);
+  jest.advanceTimersByTime(2_000);
+  expect(await request()).toEqual(['ok', true]);
+});
+
+it.each([
+  ['the provider has ended it', () => Response.json({ error: 'invalid_grant' }, { status: 400 })],
+  ['the gateway refuses the new token too', issued],
+])('ends the login if %s', async (_, response) => {
+  logIn(600_000);
+  validFrom = 3;
+  refresh.mockImplementation(response);
+  expect(await request()).toEqual(['UNAUTHENTICATED', false]);
+  expect(refresh).toHaveBeenCalledTimes(1);
+});
+
+it('stays logged out after a logout during a renewal', async () => {
+  logIn(-1_000);
+  refresh.mockImplementation(() => {
+    logins.set(null);
+    return issued();
+  });
+  expect(await request()).toEqual(['UNAUTHENTICATED', false]);
+});
