@@ -1,5 +1,6 @@
 import { answerOf, noAnswer } from './http/response.js';
 import { createClock, type ServerClock } from './clock.js';
+import { requireHostApi } from './browser/host-api.js';
 import { isBrowser } from './browser/is-browser.js';
 import { clientStore, type KeyStore } from './browser/key-store.js';
 import type { Result } from './http/refusal.js';
@@ -57,7 +58,7 @@ export interface Client {
   readonly tabs: Tabs;
   readonly patienceMs: number;
   readonly solve: ClientOptions['solve'];
-  /** Sends one request, without retries. It never throws. @param path starts with `/v1/` */
+  /** Sends one request, without retries. It throws only if the runtime lacks an API. @param path starts with `/v1/` */
   request<T>(path: string, options?: RequestOptions): Promise<Result<T>>;
   /** The raw response, for event streams. Throws if there is none. */
   open(path: string, options: RequestOptions & { accept: string }): Promise<Response>;
@@ -75,8 +76,10 @@ export function createClient(options: ClientOptions = {}): Client {
       const response = await open(path, { ...call, signal, accept: 'application/json' });
       return answerOf<T>(response, await response.text());
     };
+    requireHostApi('fetch', options.fetch ?? globalThis.fetch);
+    requireHostApi('AbortController', globalThis.AbortController);
+    const sentAtMs = performance.now();
     try {
-      const sentAtMs = performance.now();
       const result = await withTimeout(send, call.timeoutMs ?? timeoutMs, call.signal);
       // Some responses to one buyer carry the platform's time, which saves the request for it.
       const now = result.ok && !call.anonymous && (result.value as Partial<Schemas['Time']> | null)?.now;
@@ -102,7 +105,7 @@ export function createClient(options: ClientOptions = {}): Client {
     request,
     open,
     // If the login fails, the buyer has to repeat it.
-    account: () => withTimeout(async () => accountIn(await token()), timeoutMs).catch(() => null),
+    account: () => withTimeout(async () => token(), timeoutMs).then(accountIn, () => null),
   };
 }
 
@@ -125,7 +128,7 @@ function initOf({ method = 'GET', body, key, signal, accept }: Call, bearer: str
   const headers: Record<string, string> = { accept };
   if (bearer) headers['authorization'] = `Bearer ${bearer}`;
   if (key) headers['idempotency-key'] = key;
-  const isFile = body instanceof Blob;
+  const isFile = typeof Blob !== 'undefined' && body instanceof Blob;
   if (body !== undefined) headers['content-type'] = isFile ? body.type : 'application/json';
   return {
     method,
@@ -170,8 +173,9 @@ function checkedUrl(url: string): string {
 /** The claim `sub` of a JSON web token. The gateway checks the signature, so this does not. */
 function accountIn(token: string | null | undefined): string | null {
   if (!token) return null;
+  requireHostApi('atob', globalThis.atob);
   try {
-    const claims = atob((token.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/'));
+    const claims = atob((token.split('.')[1] ?? '').replace(/-/g, '+').replace(/_/g, '/'));
     const { sub } = JSON.parse(claims) as { sub?: unknown };
     return typeof sub === 'string' ? sub : null;
   } catch {

@@ -25,8 +25,8 @@ export async function requestLoginCode(
   try {
     const solve = client.solve ?? (await import('./entry/puzzle.js')).solvePuzzle;
     return await send({ ...request, solution: await solve(first.puzzle) });
-  } catch {
-    return first; // Without https, browsers cannot solve puzzles.
+  } catch (error) {
+    return { ...first, detail: `The puzzle was not solved: ${String(error)}` };
   }
 }
 

@@ -1,9 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createClient } from './client.js';
+import { requestLoginCode } from './mail-login.js';
+import { reserve } from './reserve/reserve.js';
 import { reserveAll } from './reserve/reserve-all.js';
 import { listSales } from './sales.js';
 import { firstLoad } from './session/first-load.js';
-import { scriptedClient } from './testing/scripted-client.js';
+import { problem, scriptedClient } from './testing/scripted-client.js';
 
 const restores: (() => void)[] = [];
 afterEach(() => {
@@ -30,6 +32,37 @@ it.each([
   });
   expect(await client.request('/v1/sales/S1/line', { anonymous: true })).toEqual({ ok: true, value: mode });
   expect(await client.request('/v1/orders')).toEqual({ ok: true, value: {} });
+});
+
+describe('a missing host API', () => {
+  const items = [{ itemId: 'I1', quantity: 1 }];
+
+  it.each(['fetch', 'AbortController'])('is named by a request: %s', async (name) => {
+    replace(globalThis, name, undefined);
+    await expect(listSales(createClient())).rejects.toThrow(`needs ${name},`);
+  });
+
+  it.each([
+    ['atob', 'atob'],
+    ['crypto', 'crypto.getRandomValues'],
+  ])('is named by a reservation: %s', async (global, name) => {
+    const { client } = scriptedClient(() => ({}));
+    replace(globalThis, global, undefined);
+    await expect(reserve(client, 'S1', items)).rejects.toThrow(`needs ${name},`);
+  });
+
+  it('is named when a puzzle cannot be solved', async () => {
+    const { client } = scriptedClient(() => problem(403, 'CHALLENGE_FAILED', { puzzle: {} }));
+    replace(globalThis, 'crypto', {});
+    const result = await requestLoginCode(client, { email: 'ann@example.com' });
+    expect(result).toMatchObject({ code: 'CHALLENGE_FAILED', detail: expect.stringContaining('crypto.subtle') });
+  });
+
+  it.each(['fetch', 'Blob', 'atob', 'crypto'])('does not matter to a call that has no use for it: %s', async (name) => {
+    const client = createClient({ fetch: async () => Response.json({ items: [] }) });
+    replace(globalThis, name, undefined);
+    expect(await listSales(client)).toMatchObject({ ok: true });
+  });
 });
 
 describe('without the APIs that React Native lacks', () => {

@@ -1,3 +1,5 @@
+import { requireHostApi } from './host-api.js';
+
 /** The part of `Storage` that is used. */
 export interface KeyStore {
   getItem(name: string): string | null;
@@ -48,5 +50,6 @@ export const clientStore = (given?: KeyStore): KeyStore =>
 
 /** An idempotency key that nobody can guess. `crypto.randomUUID` exists only on pages with https. */
 export function newKey(): string {
+  requireHostApi('crypto.getRandomValues', typeof globalThis.crypto?.getRandomValues === 'function');
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }

@@ -12,6 +12,7 @@ export interface Puzzle {
 
 /** @returns the `solution` of a request for an entry token */
 export async function solvePuzzle(puzzle: unknown): Promise<string> {
+  if (!globalThis.crypto?.subtle) throw new TypeError('crypto.subtle is missing. Use https or the solve option.');
   const { parameters } = puzzle as Puzzle;
   const solution = await inWorker(parameters).catch(() => findCounter(parameters));
   return btoa(JSON.stringify({ challenge: puzzle, solution }));

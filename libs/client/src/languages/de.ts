@@ -6,8 +6,8 @@ import { formatCount, formatMoney, formatTime } from '../texts/format.js';
 import { roughly, secondsOf, type TranslatedTextTable } from '../texts/text-table.js';
 
 const number = (count: number): string => formatCount(count, 'de');
-const plurals = new Intl.PluralRules('de');
-const plural = (count: number, one: string, other: string): string => (plurals.select(count) === 'one' ? one : other);
+// React Native has no `Intl.PluralRules`.
+const plural = (count: number, one: string, other: string): string => (count === 1 ? one : other);
 const counted =
   (one: string, other: string) =>
   (count: number): string =>

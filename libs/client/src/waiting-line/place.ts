@@ -102,7 +102,7 @@ const returnOdds = (wantedBefore: number, unitsUnpaid: number): Odds =>
  * @returns null before the draw, and on pages without https, which have no web cryptography
  */
 export async function numberOf({ number, pseudonym }: LinePlace, { draw }: SaleLine): Promise<number | null> {
-  const { subtle } = crypto as Partial<Crypto>;
+  const subtle = globalThis.crypto?.subtle;
   if (number !== null || !draw || !subtle) return number;
   const bytes = Uint8Array.from(draw.key.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
   const key = await subtle.importKey('raw', bytes, { name: 'HMAC', hash: 'SHA-256' }, false, ['sign']);
