@@ -22,7 +22,10 @@ export function configFiles(answers: Answers): Record<string, string> {
     'config/redis.conf': read('redis/redis.conf'),
     'config/prometheus/prometheus.yaml':
       read('prometheus/prometheus.yaml') +
-      lines("  - { job_name: backup, metrics_path: /backup.txt, static_configs: [{ targets: ['proxy:9180'] }] }"),
+      lines(
+        "  - { job_name: backup, metrics_path: /backup.txt, static_configs: [{ targets: ['proxy:9180'] }] }",
+        "  - { job_name: edge, static_configs: [{ targets: ['proxy:9180'] }] }",
+      ),
     'config/alertmanager/alertmanager.yaml': alertmanagerConfig(answers),
     'config/owner-channel': lines(`mailto:${answers['OWNER_MAIL']!}`),
     'config/payments.env': paymentSettings(answers),

@@ -74,4 +74,5 @@ printf '%s\n' "$site" |
 settings=$(certificate_settings)
 echo "$settings" > "$generated/host.conf"
 follow_certificate &
+sh "$config/metrics.sh" $((connections * workers)) $$
 exec nginx -e stderr -c "$config/nginx.conf"
