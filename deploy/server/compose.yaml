@@ -1,6 +1,6 @@
 # Production on one server: docs/operate/one-server.md. The setup copies this file, and each update replaces it.
 # Your settings belong in .env, and your changes of this file in compose.override.yaml.
-# The memory limits of everything that keeps running add up to less than a server with 4 GB has.
+# The memory limits are ceilings. The proxy's relies on the other containers not all reaching theirs at once.
 name: floodgate-server
 
 x-server: &server
@@ -40,8 +40,10 @@ services:
     <<: *locked
     image: nginx:1.30.9-alpine
     entrypoint: [sh, /etc/proxy/start.sh]
-    # The number of connections follows from this limit.
-    mem_limit: 512m
+    # The number of connections follows from this limit, which the setup adjusts to the server's memory.
+    mem_limit: 1856m
+    # If the server runs out of memory, losing a worker of the proxy does the least harm: its pages simply reconnect.
+    oom_score_adj: 500
     # Its first process reads the key as root, and starts the workers as another user.
     cap_add: [NET_BIND_SERVICE, CHOWN, SETUID, SETGID, KILL]
     networks: [front, public]

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { tmpdir, totalmem } from 'node:os';
 import path from 'node:path';
 import { parseEnv } from 'node:util';
 
@@ -8,6 +8,7 @@ import { loadConfig, newFakeKeys, walletSettingsFor } from '@floodgate/platform'
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 
+import { proxyMemoryMb } from '../../deploy/server/setup/proxy-memory.js';
 import { appNames, keysOf, schemas } from './environment.js';
 import { root, type Manifest } from './manifests.js';
 
@@ -159,10 +160,20 @@ describe('the Compose file for one server', () => {
     for (const name of ['postgres', 'redis', 'rabbitmq']) expect(compose.services[name].networks).toEqual(['inside']);
   });
 
-  it('has memory limits that fit 4 GB together', () => {
+  it("gives the proxy a share of the server's memory", () => {
+    expect([2e9, 4e9, 8e9, 64e9].map(proxyMemoryMb)).toEqual([512, 1_856, 3_776, 8_192]);
+    expect(compose.services.proxy.mem_limit).toBe(`${proxyMemoryMb(4e9)}m`);
+    expect(setUp(responses, secrets)).toBe('');
+    expect(parse(read('compose.yaml'), { merge: true }).services).toEqual({
+      ...compose.services,
+      proxy: { ...compose.services.proxy, mem_limit: `${proxyMemoryMb(totalmem())}m` },
+    });
+  });
+
+  it('has memory limits that fit 4 GB together with the smallest proxy', () => {
     const limits = services
-      .filter(([, { profiles }]) => !profiles)
+      .filter(([name, { profiles }]) => !profiles && name !== 'proxy')
       .map(([, one]) => /^(\d+)m$/.exec(one.mem_limit)![1]);
-    expect(limits.reduce((sum, limit) => sum + Number(limit), 0) * 2 ** 20).toBeLessThan(4e9);
+    expect(limits.reduce((sum, limit) => sum + Number(limit), proxyMemoryMb(0)) * 2 ** 20).toBeLessThan(4e9);
   });
 });

@@ -105,7 +105,8 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   });
 
   it('the proxy sizes itself by the memory limit of its container', async () => {
-    expect(await server.command('logs proxy')).toContain('connections, with 512 MiB');
+    const [, limit] = /mem_limit: (\d+)m/.exec(read('compose.yaml'))!;
+    expect(await server.command('logs proxy')).toContain(`connections, with ${limit!} MiB`);
   });
 
   it('the doctor finds certificate, proxy, alerts and backup in order', async () => {

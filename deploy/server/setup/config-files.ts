@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { totalmem } from 'node:os';
 import path from 'node:path';
 
+import { withProxyMemory } from './proxy-memory.ts';
 import { providersOf, questions, type Answers } from './questions.ts';
 
 const deploy = path.resolve(import.meta.dirname, '../..');
@@ -12,7 +14,7 @@ export function configFiles(answers: Answers): Record<string, string> {
   const hasSandbox = providersOf(answers).includes('sandbox');
   return {
     'floodgate-server': read('server/floodgate-server'),
-    'compose.yaml': read('server/compose.yaml'),
+    'compose.yaml': withProxyMemory(read('server/compose.yaml'), totalmem()),
     ...copies('server/config', 'config'),
     ...copies('prometheus/rules', 'config/prometheus/rules'),
     // Alerts and the doctor name these pages.

@@ -141,6 +141,18 @@ describe('the proxy', () => {
     await open;
   });
 
+  it('has room for 40,000 idle pages as shipped, even with a low limit on open files', async () => {
+    await start({ changes: { '$(ulimit -H -n)': '16384' } });
+    // nginx keeps a sixteenth of its connections free.
+    expect((Number(/room for (\d+)/.exec(edge.log)![1]) * 15) / 16).toBeGreaterThan(40_000);
+  });
+
+  it("applies the template's idle timeout to HTTP/2", async () => {
+    const client = await start({ changes: { 'keepalive_timeout 10m': 'keepalive_timeout 1s' } });
+    await client.get(stock);
+    await eventually(() => expect(client.session.destroyed).toBe(true));
+  });
+
   it('closes idle connections when its memory is full, and keeps those with a request', async () => {
     const payer = await start({ memoryBytes: 134 * 2 ** 20 });
     const room = Number(/room for (\d+)/.exec(edge.log)![1]);

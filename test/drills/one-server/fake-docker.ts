@@ -35,6 +35,7 @@ interface Service {
   security_opt?: string[];
   hostname?: string;
   mem_limit: string;
+  oom_score_adj?: number;
   shm_size?: string;
   stop_signal?: string;
   stop_grace_period?: string;
@@ -128,6 +129,7 @@ function containerOf(project: Project, name: string, command?: string[]): Contai
     cap_add: each('--cap-add', service.cap_add),
     security_opt: each('--security-opt', security),
     hostname: each('--hostname', [service.hostname]),
+    oom_score_adj: each('--oom-score-adj', [service.oom_score_adj?.toString()]),
     mem_limit: ['--memory', service.mem_limit, '--memory-swap', service.mem_limit],
     shm_size: each('--shm-size', [service.shm_size]),
     stop_signal: each('--stop-signal', [service.stop_signal]),

@@ -8,6 +8,7 @@ generated=/tmp
 connection_kb=40
 reserve_kb=131072
 workers=2
+workers_max=16
 
 write_size() {
   limit=$(cat /sys/fs/cgroup/memory.max 2> /dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes 2> /dev/null || echo max)
@@ -19,8 +20,12 @@ write_size() {
     exit 1
   fi
   files=$(ulimit -H -n)
-  # A request may also have a file of the cache open.
-  if [ "$connections" -gt $((files / 2)) ]; then connections=$((files / 2)); fi
+  # A request may also have a file of the cache open, but the budgets allow fewer than 4,000 of those.
+  per_worker=$((files > 8000 ? files - 4000 : files / 2))
+  # The limit on open files applies to each process, so more workers make up for a low one.
+  total=$((connections * workers))
+  while [ $((workers * per_worker)) -lt "$total" ] && [ "$workers" -lt "$workers_max" ]; do workers=$((workers + 1)); done
+  connections=$((total / workers < per_worker ? total / workers : per_worker))
   echo "worker_processes $workers; worker_rlimit_nofile $files; events { worker_connections $connections; }" > "$generated/size.conf"
   echo "the proxy has room for $((connections * workers)) connections, with $((limit / 1024 / 1024)) MiB and $files open files"
 }
@@ -31,7 +36,7 @@ scaled_template() {
   needed=$(sed -n 's/.*worker connections in total: //p' "$template")
   available=$((connections * workers))
   # Any further memory goes to idle pages, because requests in flight also take memory in the single gateway.
-  if [ "$available" -gt $((2 * needed)) ]; then available=$((2 * needed)); fi
+  if [ "$available" -gt "$needed" ]; then available=$needed; fi
   while IFS= read -r line; do
     directive=${line%'; # scaled'}
     if [ "$directive" != "$line" ]; then
