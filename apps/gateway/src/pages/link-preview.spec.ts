@@ -2,13 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { rehearsalId, type SaleDocument } from '@floodgate/contracts';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { aSale, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
+import { aSale, hour, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 import { withPreview } from './link-preview.js';
 
-const html = '<!doctype html><title>Sales</title><script src="./assets/main.js"></script>';
+const html = '<!doctype html><title>Sales</title><script src="./assets/main.js"></script><script></script>';
 const client = new FakeClient();
 let folder: string;
 let gateway: Gateway;
@@ -57,6 +58,19 @@ describe('the address of a sale', () => {
     expect((await shared(sale, { 'if-none-match': String(headers.etag) })).statusCode).toBe(304);
     const changed = await shared({ ...sale, version: sale.version + 1, title: 'New' }, { 'accept-encoding': 'br' });
     expect(brotliDecompressSync(changed.rawPayload).toString()).toContain('<title>New</title>');
+  });
+
+  it('has the stock, which is valid for 15 s and never beyond the opening', async () => {
+    const nowMs = Date.now();
+    const clock = jest.spyOn(gateway.app.get(PlatformClock), 'nowMs').mockReturnValue(nowMs);
+    const validMs: (number | null)[] = [];
+    for (const leftMs of [hour / 2, 2_000, 0]) {
+      const { body } = await shared(aSale({ saleId: `in${leftMs}`, state: 'APPROVED', opensAtMs: nowMs + leftMs }));
+      const found = /stock" data-until="(\d+)">[^<]*"remaining"/.exec(body);
+      validMs.push(found && Number(found[1]) - nowMs);
+    }
+    clock.mockRestore();
+    expect(validMs).toEqual([15_000, 2_000, null]);
   });
 
   it.each(['/', '/?utm_source=letter', '.'])('may end with %s', async (tail) => {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import type { SaleDocument } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -10,7 +10,7 @@ import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { PreparedResponse } from '../http/prepared-response.js';
 import { SaleParts } from '../sale/sale-parts.js';
-import { withDescription } from './embedded-description.js';
+import { withDescription, withStock } from './embedded-description.js';
 import { escaped, hasPreview, withPreview } from './link-preview.js';
 
 const htmlType = 'text/html; charset=utf-8';
@@ -24,6 +24,10 @@ const types: Record<string, string> = {
 
 /** For files without a hash in their names, so that a new version is visible soon. */
 const cachedShortly = cachedFor(30, 'stale-while-revalidate=3600', 'stale-if-error=86400');
+
+/** A page that contains the stock is rebuilt this often, so it gets a faster level of Brotli. */
+const stockReusedMs = 1_000;
+const quickQuality = 5;
 
 const inOwnFrames = { 'x-frame-options': 'SAMEORIGIN' };
 
@@ -90,7 +94,7 @@ export class PageFiles {
       .replace('<title>', '<meta name="floodgate-home" content="/">\n<title>');
     const policy = pagePolicy(html, this.config.LOGIN_ISSUER);
     const plain = pageOf(html, policy);
-    const pages = new WeakMap<SaleDocument, PreparedResponse>();
+    const pages = new WeakMap<SaleDocument, { page: PreparedResponse; hasStock: boolean; madeAtMs: number }>();
     const htmlOf = (sale: SaleDocument): string =>
       withDescription(
         withPreview(html, sale, this.config.PUBLIC_URL),
@@ -100,8 +104,14 @@ export class PageFiles {
     /** Drafts are not in the catalogue, so they get the plain page, like unknown ids. */
     const pageFor = (sale: SaleDocument | undefined): PreparedResponse => {
       if (!sale || !hasPreview(sale)) return plain;
-      const page = pages.get(sale) ?? pageOf(htmlOf(sale), policy);
-      pages.set(sale, page);
+      const kept = pages.get(sale);
+      if (kept && performance.now() - kept.madeAtMs < stockReusedMs) return kept.page;
+      const stock = this.parts.stockBeforeOpening(sale);
+      if (kept && !kept.hasStock && !stock) return kept.page;
+      const page = stock
+        ? pageOf(withStock(htmlOf(sale), sale.saleId, stock), policy, quickQuality)
+        : pageOf(htmlOf(sale), policy);
+      pages.set(sale, { page, hasStock: stock !== null, madeAtMs: performance.now() });
       return page;
     };
     this.storefront.set('/', plain);
@@ -164,9 +174,10 @@ function builtBodies(file: string): Bodies {
   return Object.entries({ ...br, gzip, identity });
 }
 
-function pageOf(html: string, policy: string): PreparedResponse {
+function pageOf(html: string, policy: string, quality: number = constants.BROTLI_MAX_QUALITY): PreparedResponse {
   const headers = { 'content-type': htmlType, ...cachedShortly, 'content-security-policy': policy };
-  const bodies = { br: brotliCompressSync(html), gzip: gzipSync(html), identity: Buffer.from(html) };
+  const br = brotliCompressSync(html, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+  const bodies = { br, gzip: gzipSync(html), identity: Buffer.from(html) };
   return storedFile(headers, Object.entries(bodies));
 }
 

@@ -84,6 +84,11 @@ describe('a queue entry', () => {
     expect([...codeOf(await put()), sent().length]).toEqual([status, code, code ? 0 : 1]);
   });
 
+  it('that does not exist is answered with the time, so that a new page need not ask for it', async () => {
+    fixture.client.on('get-queue-entries', () => ({ all: [refuse('NOT_FOUND', 'queue-entry-not-found')] }));
+    expect((await call('getQueueEntry')).json).toMatchObject({ code: 'NOT_FOUND', now: expect.any(String) });
+  });
+
   it('is not passed on if the request is invalid', async () => {
     const bodies = [{ items: [item(), item()] }, { maxTotal: { ...total, currency: 'EUR' } }, { items: [item(9)] }];
     const responses = await Promise.all(bodies.map((body) => put(body)));

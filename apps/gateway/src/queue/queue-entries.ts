@@ -7,6 +7,7 @@ import {
   type QueueEntryView,
   type QueueEntryWithOrder,
 } from '@floodgate/contracts';
+import { isoTime } from '@floodgate/platform';
 import { SolutionCheck } from '../entry/challenge/solution-check.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { ClientAddresses } from '../limits/client-address.js';
@@ -60,7 +61,10 @@ export class QueueEntries {
     const document = await this.sales.catalogue.find(path.saleId);
     const found = isRefusal(document) ? document : await this.queue.get(document.saleId, accountId);
     if (found.ok) return accept(this.handOut(found.value, accountId));
-    return found.code === 'SALE_NOT_FOUND' ? refuse('NOT_FOUND', 'queue-entry-not-found') : found;
+    if (found.code !== 'SALE_NOT_FOUND' && found.code !== 'NOT_FOUND') return found;
+    // This is the first request of a new visitor's page, which needs the time for its countdown.
+    const nowMs = this.sales.clock.nowMs();
+    return refuse('NOT_FOUND', 'queue-entry-not-found', nowMs === null ? {} : { now: isoTime(nowMs) });
   }
 
   private handOut({ entry, order }: QueueEntryWithOrder, accountId: string): QueueEntryView {

@@ -10,15 +10,18 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import { Batchers } from '@floodgate/platform';
+import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import { isRefusal, Services } from '../services.js';
 
 type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number];
 type Result = Outcome<QueueEntryWithOrder>;
 
 /** A lone request is sent at once. Batches are spaced out only in a rush, because most of their cost is fixed. */
-const batching = { batchesInFlightMax: 2, gathers: true, rushPaceMs: () => 25 } as const;
+const batching = { batchesInFlightMax: 2, gathers: true } as const;
 /** Bounds what one sale can occupy in the gateway while the order service is slow. */
 const waitingMax = 4_000;
+/** In a larger crowd, CPU time matters more than a fraction of a second per request. */
+const crowdedPages = 1_500;
 
 /** Stores and reads queue entries in the order service, in batches per sale. */
 @Injectable()
@@ -27,15 +30,22 @@ export class QueueClient {
     async ([saleId, saleVersion], entries) =>
       resultsOf(entries, await this.services.request('put-queue-entries', { saleId, saleVersion, entries })),
     // A batch of entries takes a dozen statements, so it pays to wait longer for a full one.
-    { ...batching, sizeMax: queueBatchMax, sizeEarly: 128, rushPaceMs: () => 100 },
+    { ...batching, sizeMax: queueBatchMax, sizeEarly: 128, rushPaceMs: () => (this.isCrowded ? 300 : 100) },
   );
   private readonly reads = new Batchers<[saleId: string], string, Result>(
     async ([saleId], accountIds) =>
       resultsOf(accountIds, await this.services.request('get-queue-entries', { saleId, accountIds })),
-    { ...batching, sizeMax: readsMax },
+    { ...batching, sizeMax: readsMax, rushPaceMs: () => (this.isCrowded ? 200 : 25) },
   );
 
-  constructor(private readonly services: Services) {}
+  constructor(
+    private readonly services: Services,
+    private readonly waitingLines: WaitingLines,
+  ) {}
+
+  private get isCrowded(): boolean {
+    return this.waitingLines.openPages > crowdedPages;
+  }
 
   put({ saleId, version }: SaleDocument, entry: EntryRequest): Promise<Result> {
     if (this.puts.waitingCount([saleId, version]) >= waitingMax) return overloaded();

@@ -29,7 +29,8 @@ export class RecentLanes {
     if (!document.archived && !this.known(document, ageMs)) void this.refresher.refreshSale(document.saleId);
   }
 
-  private known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {
+  /** Like {@link of}, but without a request. */
+  known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {
     const nowMs = this.sales.clock.nowMs();
     if (nowMs === null) return null;
     const lanes = this.sales.saleCache.lanesOf(document.saleId);

@@ -15,6 +15,9 @@ import { descriptionOf, saleStockOf } from './public-sale.js';
 /** After a failure of the platform, caches may still show what was on offer. */
 const cachedForAMinute = cachedFor(60, 'stale-while-revalidate=600', 'stale-if-error=86400');
 
+/** Longer than the proxy keeps a sale's page. */
+const embeddedForMs = 15_000;
+
 interface Description {
   /** A digest of the content. */
   readonly revision: string;
@@ -55,6 +58,15 @@ export class SaleParts {
   stock(document: SaleDocument): Recent | Promise<Recent> {
     this.pace.polled();
     return this.stocks.of(document);
+  }
+
+  /** The stock for a sale's HTML. Null once it could change without the merchant, or if it would have to be requested. */
+  stockBeforeOpening(document: SaleDocument): { content: object; untilMs: number } | null {
+    const nowMs = this.clock.nowMs();
+    if (nowMs === null || nowMs >= document.opensAtMs) return null;
+    const lanes = this.lanes.known(document, embeddedForMs);
+    const content = lanes && this.stockContent(document, lanes, null);
+    return content && { content, untilMs: Math.min(nowMs + embeddedForMs, document.opensAtMs) };
   }
 
   /** The stock of some items. It is made for each request. */

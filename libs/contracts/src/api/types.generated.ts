@@ -565,6 +565,8 @@ export interface Schemas {
         /** @description Unique within the sale, starting at 1. Null before the draw. */
         rank: number | null;
         drawAt: Schemas["Timestamp"];
+        /** @description When ranking starts, if the draw has to wait for a public beacon. Otherwise it starts at `drawAt`. */
+        ranksAt?: Schemas["Timestamp"];
         /** @description Better-ranked buyers who joined with an entry token and have not said what they want, counted up to 1,000. */
         undeclaredAhead: number;
         /**

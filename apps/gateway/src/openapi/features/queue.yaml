@@ -30,14 +30,14 @@ paths:
     get:
       operationId: getQueueEntry
       summary: Read your entry, with its position or its order
-      description: Reading has no effect on who wins. Pages should poll `queue` in the sale's stock, which is cached, and read the entry when that shows a change.
+      description: Reading has no effect on who wins. Read it once after the draw for its rank. After the opening, `queue` in the sale's cached stock shows whether it can have won.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       responses:
         '200':
           description: The waiting entry, or else the latest one that got an order.
           content: { application/json: { schema: { $ref: '#/components/schemas/QueueEntry' } } }
-        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '404': { $ref: '#/components/responses/NoQueueEntry' }
     delete:
       operationId: leaveQueue
       x-forward: { to: order }
@@ -52,6 +52,20 @@ paths:
 
 components:
   responses:
+    NoQueueEntry:
+      description: The buyer has no entry in this sale.
+      x-codes: [NOT_FOUND]
+      content:
+        application/problem+json:
+          schema:
+            allOf:
+              - { $ref: 'problems.yaml#/components/schemas/Problem' }
+              - type: object
+                properties:
+                  code: { type: string, enum: [NOT_FOUND] }
+                  now:
+                    $ref: 'common.yaml#/components/schemas/Timestamp'
+                    description: The platform's time, which saves a page the request for it.
     QueueForbidden:
       description: Wrong role; challenge not solved; account blocked; account not in the audience; the sale is a raffle.
       x-codes: [FORBIDDEN, CHALLENGE_FAILED, BUYER_BLOCKED, NOT_ELIGIBLE]
@@ -145,6 +159,9 @@ components:
           description: What all of the requested items would cost now, including shipping and fees.
         rank: { type: [integer, 'null'], description: 'Unique within the sale, starting at 1. Null before the draw.' }
         drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        ranksAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: When ranking starts, if the draw has to wait for a public beacon. Otherwise it starts at `drawAt`.
         undeclaredAhead:
           type: integer
           minimum: 0

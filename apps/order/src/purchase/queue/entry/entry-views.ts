@@ -38,6 +38,7 @@ export async function viewsOf(
       total: { amount: total, currency },
       rank,
       drawAt: isoTime(queue?.drawAtMs ?? sale.opensAtMs),
+      ...(typeof queue?.beaconRound === 'object' && { ranksAt: isoTime(queue.beaconRound.atMs) }),
       undeclaredAhead: placed.has(entry) ? silent.filter((other) => other < rank!).length : 0,
       skipReason: state === 'WAITING' ? skipReasonAt(entry, total) : null,
       reservationId: entry.rid,
