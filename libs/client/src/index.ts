@@ -33,6 +33,12 @@ export { orderNumber } from './order/order-number.js';
 export { isWithdrawnFrom, type OrderFacts, type OrderStatus } from './order/order-status.js';
 export { orderTitle } from './order/order-title.js';
 export { refundText } from './order/reservation-texts.js';
+export { describePurchase, type PurchaseDescription } from './purchase/describe-purchase.js';
+export { offerFor, type Offer } from './purchase/offer.js';
+export { openPurchase } from './purchase/purchase-session.js';
+export type { ActionInput, BuyOptions, PurchaseAction, PurchaseAttempt } from './purchase/types.js';
+export type { PurchaseOptions, PurchaseSession, PurchaseState, PurchaseView } from './purchase/types.js';
+export { forgetPurchases, unfinishedSales } from './purchase/unfinished.js';
 export { checkRaffleResult } from './raffle/check.js';
 export { checkRaffleDraw } from './raffle/check-draw.js';
 export {

@@ -266,6 +266,14 @@ export const loginsMutants: readonly Mutant[] = [
     test: { path: 'libs/platform/src/messaging/fallback/fallback-call.spec.ts', name: 'is refused after a minute' },
   },
   {
+    name: 'request-continues-for-next-account',
+    guard: 'a request that met an expired login continues only for the same account',
+    file: 'libs/client/src/purchase/intent.ts',
+    find: '(intent?.account ?? account) === account',
+    replace: 'account',
+    test: { path: 'libs/client/src/purchase/purchase-session.spec.ts', name: 'is not sent for the next account' },
+  },
+  {
     name: 'renewal-undoes-logout',
     guard: 'a token that arrives after a logout logs nobody in',
     file: 'libs/pages/src/login/login-store.ts',

@@ -123,6 +123,14 @@ export const pricesMutants: readonly Mutant[] = [
     test: { path: 'libs/client/src/queue/queue.spec.ts', name: 'names the total that the buyer saw' },
   },
   {
+    name: 'login-orders-at-new-price',
+    guard: 'a request that waits for the login keeps the total of the click',
+    file: 'libs/client/src/purchase/purchase-session.ts',
+    find: 'this.#order(intent.items, intent)',
+    replace: 'this.#order(intent.items, {})',
+    test: { path: 'libs/client/src/purchase/purchase-session.spec.ts', name: 'at a price that has risen since' },
+  },
+  {
     name: 'outdated-terms-applied',
     guard: 'a late message does not bring back older terms',
     file: 'apps/order/src/stock/offer/offer-history.ts',

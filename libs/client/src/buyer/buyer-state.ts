@@ -62,9 +62,9 @@ export type BuyerAction =
   | 'pay';
 
 /** Where a buyer stands in a sale. `docs/build/client.md` explains each name. */
-export type BuyerState = Situation & {
+export type BuyerState<Action = BuyerAction> = Situation & {
   /** The one thing that the buyer should do next. Null: nothing. */
-  action: BuyerAction | null;
+  action: Action | null;
   /** The place in the waiting line, while the buyer still waits in it for something. */
   place: Place | null;
   /** The request that the server keeps, while it is waiting. */
@@ -74,7 +74,8 @@ export type BuyerState = Situation & {
   chosen: readonly SaleItem[];
 };
 
-type Known = SaleView & Omit<BuyerFacts, 'refusal'> & { sale: Sale };
+type Known = Omit<SaleView, 'refusedItems'> &
+  Omit<BuyerFacts, 'refusal'> & { sale: Sale; refusedItems?: readonly ReservationItem[] };
 
 /** After this time, the end of a reservation is no news to its buyer. */
 const newsMs = 10 * 60_000;
@@ -84,6 +85,8 @@ export function buyerState(view: SaleView, facts: BuyerFacts): BuyerState {
   const { sale, wanted, entry } = view;
   if (!sale || view.phase === 'loading') return { name: 'loading', action: null, place: null, sale, chosen: [] };
   const known: Known = { ...view, choice: wanted && { items: wanted, isAsked: true }, ...facts, sale };
+  // A refusal that the page has passed in is about the page's own choice.
+  if (known.refusal !== view.refusal) delete known.refusedItems;
   const situation =
     ofGuest(known) ?? ofPrice(known) ?? ofOpenOrder(known) ?? ofRequest(known) ?? ofPurchase(known) ?? ofSale(known);
   const chosen = (known.choice?.items ?? []).flatMap(({ itemId }) => sale.items.find(({ id }) => id === itemId) ?? []);
@@ -98,7 +101,12 @@ export function buyerState(view: SaleView, facts: BuyerFacts): BuyerState {
 }
 
 /** A guest's view has no reservations, so the page must say where they are. */
-function ofGuest({ isLoggedIn, returnedOrder, beforeLogout, phase }: Known): Situation | null {
+function ofGuest(known: Known): Situation | null {
+  const { isLoggedIn, returnedOrder, beforeLogout, phase, refusal, outdated, toPay, wanted } = known;
+  // The page may keep supplying a token that the gateway no longer accepts.
+  const isRefused = refusal?.code === 'UNAUTHENTICATED' || outdated?.code === 'UNAUTHENTICATED';
+  if (isLoggedIn && isRefused && (toPay || wanted))
+    return { name: 'login-expired', had: toPay ? 'reservation' : 'request' };
   if (isLoggedIn) return null;
   if (returnedOrder) return { name: 'returned', orderNumber: returnedOrder };
   if (!beforeLogout || (beforeLogout === 'request' && phase === 'ended')) return null;
@@ -112,13 +120,13 @@ function ofPrice(known: Known): Situation | null {
   const name = 'price-changed';
   const { items = [], maxTotal } = choice ?? {};
   if (refusal?.code === 'PRICE_CHANGED')
-    return { name, change: { items, total: refusal.total, maxTotal: refusal.maxTotal } };
+    return { name, change: { items: known.refusedItems ?? items, total: refusal.total, maxTotal: refusal.maxTotal } };
   if (isPending(entry) && entry.skipReason === name && entry.maxTotal)
     return { name, change: { items: known.wanted ?? items, total: entry.total, maxTotal: entry.maxTotal } };
   const total = totalOf(sale, items);
   if (total && maxTotal && total.amount > maxTotal.amount) return { name, change: { items, total, maxTotal } };
   const [newest] = reservations;
-  if (!newest?.priceChanged || choice?.isAsked || !isNews(newest, known)) return null;
+  if (!newest?.priceChanged || choice?.isAsked || refusal || !isNews(newest, known)) return null;
   return { name, change: { items: newest.items, ...newest.priceChanged } };
 }
 
@@ -180,12 +188,13 @@ function actionIn(situation: Situation, { sale, phase, canReserve }: Known): Buy
       return phase === 'open' && sale.items.some(({ soldOut }) => !soldOut) ? 'choose-another' : null;
     case 'sold-out':
       return press ?? (sale.returns === 'list' && !nextUnitsAt(sale) ? 'join-waitlist' : null);
+    case 'refused':
+      return situation.refusal.code === 'UNAUTHENTICATED' ? 'log-in' : press;
     case 'upcoming':
     case 'waiting':
     case 'your-turn':
     case 'open':
     case 'paused':
-    case 'refused':
     case 'released':
       return press;
     default:

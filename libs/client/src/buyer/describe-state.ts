@@ -18,7 +18,7 @@ export interface StateDescription {
 }
 
 /** Puts a buyer's state into words. */
-export function describeState(state: BuyerState, language: BuyerLanguage): StateDescription {
+export function describeState(state: BuyerState<string>, language: BuyerLanguage): StateDescription {
   const details = [detailOf(state, language), ...(state.place ? aboutPlace(state, state.place, language) : [])];
   return { sentence: sentenceOf(state, language), details: joined(language, ...details.filter((one) => one !== null)) };
 }
@@ -29,7 +29,7 @@ export function variantName({ title, options = [] }: SaleItem): string {
   return options.map(({ value }) => value).join(', ') || title;
 }
 
-function sentenceOf(state: BuyerState, language: BuyerLanguage): string {
+function sentenceOf(state: BuyerState<string>, language: BuyerLanguage): string {
   const t = stateTexts(language);
   const { sale, place, chosen, entry } = state;
   if ('reservation' in state) return reservationTitles(language)[reservationStatus(state.reservation)];
@@ -64,7 +64,7 @@ function sentenceOf(state: BuyerState, language: BuyerLanguage): string {
 const isOnlyProduct = ({ product }: SaleItem, sale: Sale | null): boolean =>
   !!product && !!sale?.items.every((item) => item.product === product);
 
-function detailOf(state: BuyerState, language: BuyerLanguage): string | null {
+function detailOf(state: BuyerState<string>, language: BuyerLanguage): string | null {
   const t = stateTexts(language);
   const { sale, place } = state;
   if (state.name === 'returned') return t.logInToSee(state.orderNumber);
@@ -89,7 +89,11 @@ function detailOf(state: BuyerState, language: BuyerLanguage): string | null {
   }
 }
 
-function aboutPlace({ name, sale, entry }: BuyerState, place: Place, language: BuyerLanguage): (string | null)[] {
+function aboutPlace(
+  { name, sale, entry }: BuyerState<string>,
+  place: Place,
+  language: BuyerLanguage,
+): (string | null)[] {
   const t = stateTexts(language);
   const { state, ahead, waitMs, odds } = place;
   if (state === 'draw') return [entry ? t.drawAt(formatTime(entry.drawAt, language)) : t.draw];

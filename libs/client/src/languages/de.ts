@@ -191,6 +191,33 @@ export const order = {
   kept: 'Der Shop hat diese Aktion nach der Lieferung abgesagt. Sie behalten Ihre Bestellung; sie wird nicht automatisch erstattet. Gilt sie für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
 };
 
+export const purchaseSteps = {
+  actions: {
+    choose: 'Artikel wählen',
+    'choose-another': 'Auswahl ändern',
+    reserve: 'Jetzt reservieren',
+    request: 'In die Warteschlange',
+    'join-waitlist': 'Auf die Warteliste',
+    'change-request': 'Vormerkung ändern',
+    'log-in': 'Anmelden',
+    'accept-price': (total: string) => `Für ${total} fortfahren`,
+    'enter-code': 'Code einlösen',
+    'enter-address': 'Speichern und weiter',
+    pay: (total: string) => `${total} bezahlen`,
+    retry: 'Erneut versuchen',
+  },
+  cancel: {
+    order: 'Bestellung stornieren',
+    queue: 'Warteschlange verlassen',
+    price: 'Nein, danke',
+    login: 'Abbrechen',
+  },
+  newTotal: (before: string, now: string) => `Die Summe beträgt jetzt ${now} statt ${before}.`,
+  recipient: { address: 'Geben Sie Ihre Lieferadresse ein.', contact: 'Geben Sie Ihre Kontaktdaten ein.' },
+  wrongRecipient: 'Bitte prüfen Sie Ihre Angaben.',
+  wrongCode: 'Dieser Code ist ungültig. Prüfen Sie die Schreibweise oder fragen Sie den Shop.',
+};
+
 export const buyerState = {
   sentences: {
     loading: 'Die Aktion wird geladen.',

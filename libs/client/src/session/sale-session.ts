@@ -16,7 +16,7 @@ import type { TabChannel } from '../browser/tabs.js';
 import { isShown, onWake } from '../browser/wake.js';
 import { failedLoad, firstLoad } from './first-load.js';
 import { MyReservations, queued } from './my-reservations.js';
-import { canReserveIn, isRaffle, mineIn, phaseOf, type SaleView } from './sale-view.js';
+import { canReserveIn, emptyView, isRaffle, mineIn, phaseOf, type SaleView } from './sale-view.js';
 import { hasPaidForAll, nextStockLookMs } from './stock-pace.js';
 
 export type SessionReserveOptions = Omit<ReserveOptions, 'signal' | 'onWait'>;
@@ -53,21 +53,7 @@ export interface SaleSession {
 export const openSale = (client: Client, saleId: string): SaleSession => new Session(client, saleId);
 
 class Session implements SaleSession {
-  view: SaleView = {
-    sale: null,
-    phase: 'loading',
-    reservations: [],
-    toPay: null,
-    isLoggedIn: false,
-    canReserve: null,
-    needsCode: false,
-    repeated: null,
-    place: null,
-    wanted: null,
-    busy: null,
-    refusal: null,
-    outdated: null,
-  };
+  view = emptyView;
   readonly #subscribers = new Map<object, () => void>();
   #reservations: MyReservations | null = null;
   readonly #failures = new Map<string, Refusal>();
@@ -132,7 +118,7 @@ class Session implements SaleSession {
       const { reservationId } = result.value;
       if (reservations.some(({ id }) => id === reservationId)) this.#set({ repeated: reservationId });
       else this.#reservations?.add(queued(this.saleId, items, result.value));
-    } else if (!signal.aborted && result !== notWanted) this.#refuse(result);
+    } else if (!signal.aborted && result !== notWanted) this.#refuse(result, items);
     unsubscribe?.();
     return result;
   };
@@ -175,6 +161,9 @@ class Session implements SaleSession {
   };
 
   readonly refresh = async (): Promise<void> => {
+    // The buyer may have just logged in.
+    for (const [of, { code }] of this.#failures) if (code === 'UNAUTHENTICATED') this.#report(of, null);
+    if (this.view.refusal?.code === 'UNAUTHENTICATED') this.#set({ refusal: null });
     const loading = this.#load();
     // The entry token and the list of reservations carry the time, so a buyer who is logged in need not ask for it.
     const synced = this.client.clock.sync(loading);
@@ -189,8 +178,8 @@ class Session implements SaleSession {
     this.#stop();
   };
 
-  #refuse(refusal: Refusal): void {
-    this.#set({ refusal, needsCode: this.view.needsCode || refusal.code === 'NOT_ELIGIBLE' });
+  #refuse(refusal: Refusal, refusedItems: readonly ReservationItem[]): void {
+    this.#set({ refusal, refusedItems, needsCode: this.view.needsCode || refusal.code === 'NOT_ELIGIBLE' });
     // In a crowd, the next poll may be minutes away.
     if (refusal.code === 'SOLD_OUT' || refusal.code === 'PRICE_CHANGED') void this.#look();
     if (refusal.code === 'OUTCOME_UNKNOWN') this.#reservations?.add(refusal.reservationId);
@@ -216,7 +205,8 @@ class Session implements SaleSession {
 
   /** The list has an order's payment too, so it comes first, unless the buyer is waiting for the entry's result. */
   async #loadMine(): Promise<void> {
-    const listing = this.view.phase !== 'upcoming' && this.#reservations?.load();
+    const isListed = this.view.phase !== 'upcoming' || this.#failures.has('reservations');
+    const listing = isListed && this.#reservations?.load();
     if (!this.view.place) await listing;
     if (this.#reservations) await Promise.all([listing, this.#mine.read()]);
   }
@@ -357,7 +347,9 @@ class Session implements SaleSession {
     const { opensAt, closesAt } = sale;
     const account = await client.account();
     if (account !== this.#account) {
-      this.#set({ needsCode: false, isLoggedIn: account !== null });
+      // The refusal asked for this login, or was meant for the previous account.
+      const isStale = this.view.refusal?.code === 'UNAUTHENTICATED' ? account !== null : this.#account !== null;
+      this.#set({ needsCode: false, isLoggedIn: account !== null, ...(isStale && { refusal: null }) });
       // A shop's login can change without a call of `refresh`.
       if (this.#mine.entry !== undefined) this.recallPlace();
     }

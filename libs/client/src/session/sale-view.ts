@@ -40,9 +40,27 @@ export interface SaleView {
   readonly busy: 'reserving' | 'paying' | 'cancelling' | null;
   /** Why the last action failed. The next action clears it. */
   readonly refusal: Refusal | null;
+  /** The items of the last `reserve` that was refused. */
+  readonly refusedItems?: readonly ReservationItem[];
   /** Why the view may be out of date: the last update failed. Null once one succeeds. */
   readonly outdated: Refusal | null;
 }
+
+export const emptyView: SaleView = {
+  sale: null,
+  phase: 'loading',
+  reservations: [],
+  toPay: null,
+  isLoggedIn: false,
+  canReserve: null,
+  needsCode: false,
+  repeated: null,
+  place: null,
+  wanted: null,
+  busy: null,
+  refusal: null,
+  outdated: null,
+};
 
 /**
  * `upcoming`: before the opening. `open`: the buyer can reserve. `sold-out`: no unit is left, but unpaid ones may return, and

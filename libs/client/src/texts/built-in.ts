@@ -9,7 +9,7 @@ import * as texts from './texts.js';
 
 /** Adds the texts at the first use and not at the import, so that bundlers leave them out of pages that show none. */
 export function withBuiltIn(language: BuyerLanguage): BuyerLanguage {
-  texts.addTexts({ en: english, 'zh-CN': chinese });
+  texts.addMissingTexts({ en: english, 'zh-CN': chinese });
   return language;
 }
 

@@ -11,6 +11,9 @@ export const texts = splitTextTable('client', tables);
 /** For `@floodgate/client/lean`: adds `englishTexts` or `chineseTexts`. A language needs the English ones too, unless `hasAllTexts`. */
 export const addTexts = (added: typeof tables): void => void Object.assign(tables, added);
 
+/** Keeps the tables that a page has added itself. */
+export const addMissingTexts = (added: typeof tables): void => addTexts({ ...added, ...tables });
+
 /**
  * A text about the buyer's place in the waiting line and the units left. It includes the waiting time and the odds as soon as they are
  * known.

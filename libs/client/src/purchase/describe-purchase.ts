@@ -1,0 +1,51 @@
+import { describeState, type StateDescription } from '../buyer/describe-state.js';
+import { isSame } from '../reserve/attempt.js';
+import { refusalText } from '../texts/built-in.js';
+import type { BuyerLanguage } from '../texts/buyer-language.js';
+import { formatMoney } from '../texts/format.js';
+import { purchaseTexts } from './purchase-texts.js';
+import type { PurchaseState } from './types.js';
+
+export interface PurchaseDescription extends StateDescription {
+  /** The text for `state.error`. */
+  error: string | null;
+  /** The label of the button that calls `act`. Null if there is nothing to do. */
+  button: string | null;
+  /** The label of the button that calls `cancelPurchase`. Null if there is nothing to cancel. */
+  cancelButton: string | null;
+}
+
+/** All the texts that a page needs for a state. */
+export function describePurchase(state: PurchaseState, language: BuyerLanguage): PurchaseDescription {
+  const t = purchaseTexts(language);
+  const { sentence, details } = describeState(state, language);
+  const error = errorOf(state, language);
+  const label = state.action && t.actions[state.action];
+  return {
+    ...(state.name === 'loading' && error ? { sentence: error, error: null } : { sentence, error }),
+    details: detailsOf(state, language) ?? details,
+    button: typeof label === 'function' ? label(state.total ? formatMoney(state.total, language) : '') : label,
+    cancelButton: state.canCancel ? t.cancel[cancelledIn(state)] : null,
+  };
+}
+
+function detailsOf(state: PurchaseState, language: BuyerLanguage): string | null {
+  const t = purchaseTexts(language);
+  if (state.action === 'enter-address') return t.recipient[state.sale?.recipient === 'contact' ? 'contact' : 'address'];
+  if (state.name !== 'price-changed') return null;
+  return t.newTotal(formatMoney(state.change.maxTotal, language), formatMoney(state.change.total, language));
+}
+
+function errorOf({ error, attempt }: PurchaseState, language: BuyerLanguage): string | null {
+  const t = purchaseTexts(language);
+  const isWrongInput = error?.code === 'NOT_ELIGIBLE' || error?.code === 'INVALID_REQUEST';
+  if (isWrongInput && attempt?.kind === 'code') return t.wrongCode;
+  if (isWrongInput && attempt?.kind === 'address') return t.wrongRecipient;
+  return error && refusalText(error, language);
+}
+
+function cancelledIn(state: PurchaseState): 'order' | 'queue' | 'price' | 'login' {
+  if ('reservation' in state) return 'order';
+  if (state.name === 'login-needed') return 'login';
+  return state.name === 'price-changed' && !isSame(state.change.items, state.request ?? []) ? 'price' : 'queue';
+}

@@ -1,0 +1,46 @@
+import { textTable } from '../texts/translation.js';
+
+export const purchaseTexts = textTable('purchaseSteps', {
+  en: {
+    actions: {
+      choose: 'Choose an item',
+      'choose-another': 'Choose another',
+      reserve: 'Buy now',
+      request: 'Join the queue',
+      'join-waitlist': 'Join the waitlist',
+      'change-request': 'Update my request',
+      'log-in': 'Log in',
+      'accept-price': (total: string) => `Continue at ${total}`,
+      'enter-code': 'Use code',
+      'enter-address': 'Save and continue',
+      pay: (total: string) => `Pay ${total}`,
+      retry: 'Try again',
+    },
+    cancel: { order: 'Cancel order', queue: 'Leave the queue', price: 'No, thanks', login: 'Cancel' },
+    newTotal: (before: string, now: string) => `Your total is now ${now} instead of ${before}.`,
+    recipient: { address: 'Enter your shipping address.', contact: 'Enter your contact details.' },
+    wrongRecipient: "We couldn't accept these details. Please check them.",
+    wrongCode: "That code isn't valid. Check the spelling, or contact the shop.",
+  },
+  'zh-CN': {
+    actions: {
+      choose: '选择商品',
+      'choose-another': '重新选择',
+      reserve: '立即抢购',
+      request: '加入排队',
+      'join-waitlist': '加入候补',
+      'change-request': '修改预约',
+      'log-in': '登录',
+      'accept-price': (total) => `按 ${total} 继续`,
+      'enter-code': '使用邀请码',
+      'enter-address': '保存并继续',
+      pay: (total) => `支付 ${total}`,
+      retry: '重试',
+    },
+    cancel: { order: '取消订单', queue: '退出排队', price: '暂不购买', login: '取消' },
+    newTotal: (before, now) => `合计已由 ${before} 变为 ${now}。`,
+    recipient: { address: '请填写收货地址。', contact: '请填写联系方式。' },
+    wrongRecipient: '信息有误，请检查后重试。',
+    wrongCode: '邀请码无效。请检查输入，或联系商家。',
+  },
+});

@@ -1,0 +1,104 @@
+import { jest } from '@jest/globals';
+import { type Client, openPurchase, safeStore, totalOf, type PurchaseOptions, type PurchaseSession } from '../index.js';
+import { FakeDrop } from './fake-drop.js';
+import { problem, scriptedClient, tokenOf, type Sent } from './scripted-client.js';
+
+export const seconds = (count: number): Promise<void> => jest.advanceTimersByTimeAsync(count * 1_000);
+
+/** One device on a shop's own page, and a gateway that can refuse it in many ways. It needs Jest's fake timers. */
+export class PurchaseScene {
+  readonly drop = new FakeDrop();
+  readonly sent: Sent[] = [];
+  readonly redirects: string[] = [];
+  readonly recipients = new Map<string, unknown>();
+  account: string | null = null;
+  isTokenExpired = false;
+  isOffline = false;
+  /** The code with which requests for units are refused. */
+  refusal: string | null = null;
+  /** Requests whose path ends like this get a 503. */
+  outage: string | null = null;
+  logins = 0;
+  purchase!: PurchaseSession;
+  private readonly storage = safeStore();
+
+  newClient(): Client {
+    const token = (): string | null => this.account && tokenOf(this.account);
+    return scriptedClient((sent) => this.answer(sent), { token, storage: this.storage, patienceMs: 0 }).client;
+  }
+
+  /** Loads the page, or loads it again. */
+  async open(options: PurchaseOptions = {}): Promise<PurchaseSession> {
+    this.purchase?.close();
+    this.purchase = openPurchase(this.newClient(), 'S1', {
+      onLogin: () => this.logins++,
+      onRedirect: (url) => void this.redirects.push(url),
+      ...options,
+    });
+    this.purchase.subscribe(() => {});
+    await seconds(1);
+    return this.purchase;
+  }
+
+  async refresh(): Promise<void> {
+    await Promise.all([this.purchase.refresh(), seconds(3)]);
+  }
+
+  async logIn(account = 'Ann'): Promise<void> {
+    [this.account, this.isTokenExpired] = [account, false];
+    await this.refresh();
+  }
+
+  async act(code = 'SPRING'): Promise<void> {
+    await Promise.all([this.purchase.act({ code, recipient: { name: 'Ann' } }), seconds(3)]);
+  }
+
+  raisePrice(): void {
+    for (const item of this.drop.sale.items) item.price = { ...item.price, amount: item.price.amount + 100 };
+  }
+
+  endOrders(state: 'PAID' | 'RELEASED', more: object = {}): void {
+    const updatedAt = new Date(Date.now() - 2_000).toISOString();
+    for (const order of this.drop.orders.filter(({ terminal }) => !terminal))
+      Object.assign(order, { state, terminal: true, version: 9, updatedAt, ...more });
+  }
+
+  private answer(sent: Sent): unknown {
+    const { method, path, account, body } = sent;
+    const [id = '', last] = path.split('/').slice(-2);
+    this.sent.push(sent);
+    if (this.isOffline) throw new TypeError('fetch failed');
+    if (last === this.outage) return problem(503, 'UNAVAILABLE');
+    if (account ? this.isTokenExpired : method !== 'GET') return problem(401, 'UNAUTHENTICATED');
+    if (body?.items) return this.refusalOf(sent) ?? this.drop.answer(sent);
+    switch (last) {
+      case 'payments':
+        return { redirectUrl: `https://provider.example/${id}` };
+      case 'cancel':
+        this.endOrders('RELEASED', { reason: 'cancelled-by-buyer' });
+        return {};
+      case 'recipient':
+        if (body) this.recipients.set(id, body);
+        return { orderId: id, asked: 'address', mayChange: true, recipient: this.recipients.get(id) ?? null };
+      case 'audience':
+        if (body.code !== 'SPRING') return problem(403, 'NOT_ELIGIBLE');
+        this.refusal = null;
+        return { saleId: 'S1' };
+      default:
+        return this.drop.answer(sent);
+    }
+  }
+
+  private refusalOf({ method, body: { items, maxTotal } }: Sent): Response | null {
+    const { sale, stock } = this.drop;
+    if (this.refusal) return problem(403, this.refusal);
+    if (items.length === 0) return problem(400, 'INVALID_REQUEST', { errors: [] });
+    if (stock.state === 'ENDED') return problem(409, 'SALE_ENDED');
+    if (method === 'PUT') return null;
+    if (stock.state === 'PAUSED') return problem(409, 'SALE_PAUSED');
+    const total = totalOf(sale, items)!;
+    if (total.amount > maxTotal?.amount) return problem(409, 'PRICE_CHANGED', { total, maxTotal });
+    const gone = stock.items.find(({ id, remaining }) => id === items[0].itemId && remaining === 0);
+    return gone ? problem(409, 'SOLD_OUT', { itemId: gone.id, remaining: 0 }) : null;
+  }
+}
