@@ -1,7 +1,21 @@
 import { paceLimits, type WaitingLine } from '@floodgate/contracts';
 import { gaugeFrom } from '@floodgate/platform';
+import type { DispatcherLag } from './dispatcher-lag.js';
 import type { QueueSettings } from './state/queue-settings.js';
 
+/** Bounds the values of the label `sale`. */
+const salesMax = 50;
+
+const entries = gaugeFrom(
+  'floodgate_waiting_line_entries',
+  "Entries that are waiting in a sale's queue. Every instance reports all of them.",
+  'sale',
+);
+const lagSeconds = gaugeFrom(
+  'floodgate_dispatcher_lag_seconds',
+  "Whole seconds since the dispatcher last caught up with a sale's queue; 0 before the opening.",
+  'sale',
+);
 const length = gaugeFrom(
   'floodgate_waiting_line_length',
   'People who are waiting in all queues, with an entry or with an entry token.',
@@ -19,16 +33,28 @@ const stalled = gaugeFrom(
 );
 
 /** Serves the metrics from the queues' latest broadcasts. */
-export function showQueues(lines: () => WaitingLine[], settings: QueueSettings): void {
+export function showQueues(lines: () => WaitingLine[], lag: DispatcherLag, settings: QueueSettings): void {
   const total = (of: (line: WaitingLine) => number): number => lines().reduce((sum, line) => sum + of(line), 0);
   const stalledMs = (): number =>
     Math.max(0, ...lines().map(({ atMs, stillSinceMs }) => atMs - (stillSinceMs ?? atMs)));
   length.read = () => [[{}, total(({ queue }) => queue!.waiting + queue!.silent)]];
   called.read = () => [[{}, total(({ atMs, opensAtMs, counter }) => (atMs < opensAtMs ? 0 : counter))]];
   pace.read = () => [[{}, settings.callPace]];
-  stalled.read = () => [[{}, stalledMs() / 1_000]];
+  // A queue whose rounds fail or hang broadcasts nothing, so its last broadcast still looks healthy.
+  const unattendedSeconds = (): number[] => lag.read().map(({ unattendedMs }) => Math.floor(unattendedMs / 1_000));
+  stalled.read = () => [[{}, Math.max(stalledMs() / 1_000, ...unattendedSeconds())]];
+  entries.read = () => largest(lines().map(({ saleId, queue }) => [saleId, queue!.waiting]));
+  lagSeconds.read = () => largest(lag.read().map(({ saleId, lagMs }) => [saleId, Math.floor(lagMs / 1_000)]));
   limit.read = () => {
     const automatic = stalledMs() > 0 ? 'postgres' : 'demand';
     return paceLimits.map((by) => [{ by }, Number(by === (settings.operatorPace === null ? automatic : 'operator'))]);
   };
+}
+
+/** Ties go by ID, so that all instances and scrapes choose the same sales. */
+function largest(values: [saleId: string, value: number][]): [{ sale: string }, number][] {
+  return values
+    .toSorted(([oneId, one], [otherId, other]) => other - one || oneId.localeCompare(otherId))
+    .slice(0, salesMax)
+    .map(([sale, value]) => [{ sale }, value]);
 }

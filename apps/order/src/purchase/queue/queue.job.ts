@@ -5,6 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { Dispatcher } from './dispatch/dispatcher.js';
 import { GrantSender } from './dispatch/grant-sender.js';
 import type { RoundResult } from './dispatch/queue-round.js';
+import { DispatcherLag } from './dispatcher-lag.js';
 import { QueuePrices } from './outcome/queue-prices.js';
 import { QueueEmails } from './outcome/queue-emails.js';
 import { showQueues } from './queue-metrics.js';
@@ -44,6 +45,7 @@ interface Visit {
 @Injectable()
 export class QueueJob {
   private readonly visits = new Map<string, Visit>();
+  private readonly lag = new DispatcherLag();
   private readonly source = randomUUID();
   private seq = 0;
 
@@ -60,7 +62,7 @@ export class QueueJob {
     private readonly publisher: Publisher,
     private readonly jobs: Jobs,
   ) {
-    showQueues(() => this.lines, settings);
+    showQueues(() => this.lines, this.lag, settings);
   }
 
   /** The running queues as they were last broadcast. */
@@ -74,12 +76,19 @@ export class QueueJob {
     const running = await this.database.query<RunningQueue>({ name: 'running-queues', text: runningSql });
     const saleIds = new Set(running.map(({ saleId }) => saleId));
     for (const saleId of this.visits.keys()) if (!saleIds.has(saleId)) this.visits.delete(saleId);
+    this.lag.track(running, this.lines);
     this.dispatcher.busyQueues = [...this.visits.values()].filter(({ state }) => pauseMs[state] === 0).length;
     const errors: unknown[] = [];
     for (const queue of running)
-      if (!stopping.aborted) await this.visit(queue).catch((error: unknown) => errors.push(error));
+      if (!stopping.aborted) await this.visitAndMeasure(queue).catch((error: unknown) => errors.push(error));
     if (errors.length > 0) throw errors[0];
     return running.length > 0;
+  }
+
+  private async visitAndMeasure(queue: RunningQueue): Promise<void> {
+    await this.visit(queue);
+    const { state, stuckSinceMs = null } = this.visits.get(queue.saleId) ?? {};
+    this.lag.noteVisit(queue.saleId, { isBehind: state === 'more' || state === 'stalled' || stuckSinceMs !== null });
   }
 
   private async visit(queue: RunningQueue): Promise<void> {

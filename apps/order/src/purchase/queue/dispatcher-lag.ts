@@ -1,0 +1,51 @@
+import type { WaitingLine } from '@floodgate/contracts';
+import type { Queue } from './state/queue-row.js';
+
+/** Times on this process's monotonic clock. */
+interface Progress {
+  opensAtMs: number;
+  visitedAtMs: number;
+  caughtUpAtMs: number;
+}
+
+export interface SaleLag {
+  readonly saleId: string;
+  /** Since the dispatcher last had nothing left to do for the sale. */
+  readonly lagMs: number;
+  /** Since it last got through a visit to the sale's queue. */
+  readonly unattendedMs: number;
+}
+
+/** Tracks how far the dispatcher is behind. Only a success resets a lag, so it also grows while rounds hang or fail. */
+export class DispatcherLag {
+  private sales = new Map<string, Progress>();
+
+  /** Nothing is late before the opening. */
+  read(): SaleLag[] {
+    const nowMs = performance.now();
+    return [...this.sales].map(([saleId, { opensAtMs, visitedAtMs, caughtUpAtMs }]) => {
+      const since = (atMs: number): number => Math.max(0, nowMs - Math.max(atMs, opensAtMs));
+      return { saleId, lagMs: since(caughtUpAtMs), unattendedMs: since(visitedAtMs) };
+    });
+  }
+
+  /** Forgets all other queues. Until a queue has been broadcast, its opening is estimated from its draw. */
+  track(running: readonly Queue[], lines: readonly WaitingLine[]): void {
+    const openings = new Map(lines.map(({ saleId, opensAtMs }) => [saleId, opensAtMs]));
+    const nowMs = performance.now();
+    this.sales = new Map(
+      running.map((queue) => {
+        const known = this.sales.get(queue.saleId) ?? { visitedAtMs: nowMs, caughtUpAtMs: nowMs };
+        const opensInMs = (openings.get(queue.saleId) ?? queue.drawAtMs + queue.drawLeadMs) - queue.nowMs;
+        return [queue.saleId, { ...known, opensAtMs: nowMs + opensInMs }];
+      }),
+    );
+  }
+
+  noteVisit(saleId: string, { isBehind }: { isBehind: boolean }): void {
+    const progress = this.sales.get(saleId);
+    if (!progress) return;
+    progress.visitedAtMs = performance.now();
+    if (!isBehind) progress.caughtUpAtMs = progress.visitedAtMs;
+  }
+}
