@@ -128,6 +128,14 @@ autoscaling:
   # Do not turn it on during a sale: these services have one pod until the autoscaler first acts.
   enabled: false
   cpuPercent: 60
+  # Scales services by the depth of their RabbitMQ queue instead. Needs KEDA, but not `autoscaling.enabled`.
+  queueDepth:
+    enabled: false
+    # order, notification or both. Each runs between its `replicas` (at least 2) and its `maxReplicas` (by default 12 and 8).
+    services: [order]
+    # The Secret entry with the URL of RabbitMQ's management API, such as https://USER:PASSWORD@rabbitmq.example.com:15671/VHOST.
+    # `name` defaults to `existingSecret`, and `key` to RABBITMQ_MANAGEMENT_URL.
+    managementUrl: {}
 
 monitoring:
   # These three need the Prometheus operator.

@@ -87,6 +87,19 @@ const networkPolicy = z.strictObject({
   extraEgress: z.array(kubernetesObject),
 });
 
+const autoscaling = z.strictObject({
+  enabled: z.boolean(),
+  cpuPercent: z.int().min(1).max(100),
+  queueDepth: z
+    .strictObject({
+      enabled: z.boolean(),
+      services: z.array(z.enum(['order', 'notification'])).min(1),
+      managementUrl: secretSource,
+    })
+    .partial()
+    .optional(),
+});
+
 const monitoring = z.strictObject({
   podMonitor: z.boolean(),
   rules: z.boolean(),
@@ -126,7 +139,7 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
       annotations: texts,
     }),
     networkPolicy,
-    autoscaling: z.strictObject({ enabled: z.boolean(), cpuPercent: z.int().min(1).max(100) }),
+    autoscaling,
     monitoring,
     pods: z.strictObject({ annotations: texts, labels: texts, ...placement.shape }),
     // These are optional, because `helm upgrade --reuse-values` keeps the defaults of the release that it replaces.

@@ -1,5 +1,5 @@
 {{- range $name, $service := .Values.services }}
-{{- if and $.Values.autoscaling.enabled $service.maxReplicas }}
+{{- if and $.Values.autoscaling.enabled $service.maxReplicas (not (include "floodgate.scalesByQueue" (dict "root" $ "name" $name))) }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

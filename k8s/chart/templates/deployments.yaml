@@ -8,7 +8,7 @@ kind: Deployment
 metadata:
   {{- include "floodgate.metadata" $component | nindent 2 }}
 spec:
-  {{- if not (and $.Values.autoscaling.enabled $service.maxReplicas) }}
+  {{- if not (or (and $.Values.autoscaling.enabled $service.maxReplicas) (include "floodgate.scalesByQueue" $component)) }}
   replicas: {{ $service.replicas }}
   {{- end }}
   revisionHistoryLimit: 5

@@ -45,7 +45,8 @@
 {{- $problems = append $problems (printf "extraEnv has %s: Floodgate's own settings belong in settings or secrets" .name) | uniq }}
 {{- end }}
 {{- end }}
-{{- if and $.Values.autoscaling.enabled $service.maxReplicas (lt (int $service.maxReplicas) (max 2 $service.replicas)) }}
+{{- $isScaled := or $.Values.autoscaling.enabled (include "floodgate.scalesByQueue" (dict "root" $ "name" $name)) }}
+{{- if and $isScaled $service.maxReplicas (lt (int $service.maxReplicas) (max 2 $service.replicas)) }}
 {{- $problems = append $problems (printf "services.%s.maxReplicas is less than its replicas" $name) }}
 {{- end }}
 {{- end }}
