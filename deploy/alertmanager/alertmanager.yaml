@@ -37,6 +37,11 @@ route:
 inhibit_rules:
   - { source_matchers: ['role = "cause"'], target_matchers: ['role = "effect"'] }
   - { source_matchers: ['alertname = "ServiceDown"'], target_matchers: ['role = "effect"'], equal: [service] }
+  # A reboot of the one-server installation sends one alert. Alerts about wrong stock or money are never held back.
+  - { source_matchers: ['alertname = "ServerRebooted"'], target_matchers: ['role =~ "cause|effect"'] }
+  - source_matchers: ['alertname = "ServerRebooted"']
+    target_matchers:
+      - 'alertname =~ "ServiceDown|EdgeDown|AlertsUndelivered|FallbackFails|MessagesFail|MailServerDown|EventLoopSlow|ClockSkew"'
 receivers:
   - name: wake-somebody
     webhook_configs: &notification

@@ -4,6 +4,7 @@ kind: Component
 configMapGenerator:
   - name: floodgate-dashboards
     files:
+      - dashboards/drop.json
       - dashboards/opening-minute.json
       - dashboards/outside.json
       - dashboards/queues.json

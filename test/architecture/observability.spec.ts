@@ -5,9 +5,11 @@ import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { metricsOf, syntaxError, withoutVariables, type Rule, type RuleFile } from '../support/monitoring/promql.js';
 import { files } from './source.js';
 
-const rules: Rule[] = files('deploy/prometheus/rules/*.yaml').flatMap(({ text }) =>
-  (parse(text) as RuleFile).groups.flatMap((group) => group.rules),
-);
+const ruleFiles = [
+  ...files('deploy/prometheus/rules/*.yaml'),
+  ...files('deploy/server/config/prometheus/rules/edge.yaml'),
+];
+const rules: Rule[] = ruleFiles.flatMap(({ text }) => (parse(text) as RuleFile).groups.flatMap((group) => group.rules));
 const alerts = rules.filter((rule): rule is Rule & { alert: string } => rule.alert !== undefined);
 const recorded = new Set(rules.flatMap(({ record }) => record ?? []));
 /** The test cases of promtool. An alert needs one in which it fires, and one with data in which it does not. */
@@ -127,6 +129,12 @@ describe.each(dashboards.map(({ name, dashboard }) => [name, dashboard] as const
       for (const { datasource, targets } of dashboard.panels)
         for (const one of [datasource, ...targets.map((target) => target.datasource)])
           expect(one.uid).toBe('${datasource}');
+    });
+
+    it('filters every selector by namespace', () => {
+      expect(dashboard.templating.list[1]).toMatchObject({ name: 'namespace', includeAll: true, allValue: '.*' });
+      for (const { expr } of dashboard.panels.flatMap(({ targets }) => targets))
+        expect(expr.match(/[\w:]+(?=\{namespace=~"\$namespace")/g)).toEqual(metricsOf(expr));
     });
 
     it('uses only its own variables', () => {

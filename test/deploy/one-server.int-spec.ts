@@ -65,6 +65,14 @@ describe('the setup for one server', () => {
     for (const page of rules.join().match(/docs\/\S+\.md/g)!) expect(read(page)).toMatch(/^# /);
   });
 
+  it("makes Prometheus scrape the proxy's metrics, under the job that the alerts expect", () => {
+    expect(setUp(responses, secrets)).toBe('');
+    const { scrape_configs: jobs } = parse(read('config/prometheus/prometheus.yaml'));
+    const [, job] = /job="(\w+)"/.exec(read('config/prometheus/rules/edge.yaml'))!;
+    const [, port] = /listen (\d+);[^}]*include metrics.conf/.exec(read('config/proxy/nginx.conf'))!;
+    expect(jobs).toContainEqual({ job_name: job, static_configs: [{ targets: [`proxy:${port}`] }] });
+  });
+
   it('writes settings that every service accepts in production, and that only root can read', () => {
     const wallets = walletSettingsFor(newFakeKeys(), { sandboxUrl: 'http://sandbox', publicUrl: 'https://shop' });
     const [serial, key] = wallets['WECHAT_PAY_PRIVATE_KEY']!.split(':');

@@ -176,17 +176,21 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     }, patiently);
   });
 
-  it.each(Object.entries(dashboards))('every query of the dashboard %s returns series', async (_name, dashboard) => {
-    await eventually(async () => {
-      const empty = await Promise.all(
-        queriesOf(dashboard).map(async (query) => {
-          const { result } = await request<{ result: unknown[] }>('query', { query: withoutVariables(query) });
-          return result.length === 0 ? [query] : [];
-        }),
-      );
-      expect(empty.flat()).toEqual([]);
-    }, patiently);
-  });
+  // The drop dashboard needs a queue and the proxy, so drop-panels.drill-spec.ts checks it.
+  it.each(Object.entries(dashboards).filter(([name]) => name !== 'drop'))(
+    'every query of the dashboard %s returns series',
+    async (_name, dashboard) => {
+      await eventually(async () => {
+        const empty = await Promise.all(
+          queriesOf(dashboard).map(async (query) => {
+            const { result } = await request<{ result: unknown[] }>('query', { query: withoutVariables(query) });
+            return result.length === 0 ? [query] : [];
+          }),
+        );
+        expect(empty.flat()).toEqual([]);
+      }, patiently);
+    },
+  );
 
   it('the stock metrics of a sale add up to its quota', async () => {
     await eventually(async () => {

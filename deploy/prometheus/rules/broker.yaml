@@ -52,7 +52,7 @@ groups:
           runbook: docs/runbooks/consumer-down.md
       - alert: QueueStandsStill
         expr: |
-          label_replace(floodgate:queue_drain_seconds > 120, "service", "$1", "queue", "([a-z]+)[.].*")
+          label_replace(max by (queue) (floodgate:queue_drain_seconds) > 120, "service", "$1", "queue", "([a-z]+)[.].*")
         for: 2m
         labels: { severity: page, role: effect }
         annotations:

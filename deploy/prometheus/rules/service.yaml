@@ -14,7 +14,7 @@ groups:
           runbook: docs/runbooks/orders-slow.md
       - alert: UnavailableFast
         expr: |
-          floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144
+          max(floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144)
         for: 2m
         labels: { severity: page, role: effect }
         annotations:
@@ -22,7 +22,7 @@ groups:
           runbook: docs/runbooks/unavailable-fast.md
       - alert: UnavailableSlow
         expr: |
-          floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006
+          max(floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006)
         for: 15m
         labels: { severity: ticket, role: effect }
         annotations:

@@ -19,7 +19,7 @@ groups:
           runbook: docs/runbooks/stock-unaccounted.md
       - alert: RedisOffersTooMuch
         expr: |
-          -floodgate:available_difference > 0
+          -max by (sale) (floodgate:available_difference) > 0
         for: 30s
         labels: { severity: page }
         annotations:
@@ -27,7 +27,7 @@ groups:
           runbook: docs/runbooks/redis-offers-too-much.md
       - alert: DriftStays
         expr: |
-          floodgate:available_difference != 0
+          max by (sale) (floodgate:available_difference) != 0
             unless on () sum(increase(floodgate_attempts_total{word="reserved"}[90s])) > 0
             unless on () sum(increase(floodgate_orders_total[90s])) > 0
             unless on () sum(floodgate_queue_messages{queue=~"order.place-order|seckill.sync-stock"}) > 0

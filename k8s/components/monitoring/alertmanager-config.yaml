@@ -60,6 +60,22 @@ spec:
           matchType: =
       equal:
         - service
+    - sourceMatch:
+        - name: alertname
+          value: ServerRebooted
+          matchType: =
+      targetMatch:
+        - name: role
+          value: cause|effect
+          matchType: =~
+    - sourceMatch:
+        - name: alertname
+          value: ServerRebooted
+          matchType: =
+      targetMatch:
+        - name: alertname
+          value: ServiceDown|EdgeDown|AlertsUndelivered|FallbackFails|MessagesFail|MailServerDown|EventLoopSlow|ClockSkew
+          matchType: =~
   receivers:
     - name: notification
       webhookConfigs:

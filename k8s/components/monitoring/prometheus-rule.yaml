@@ -64,7 +64,7 @@ spec:
             runbook: docs/runbooks/consumer-down.md
         - alert: QueueStandsStill
           expr: |
-            label_replace(floodgate:queue_drain_seconds > 120, "service", "$1", "queue", "([a-z]+)[.].*")
+            label_replace(max by (queue) (floodgate:queue_drain_seconds) > 120, "service", "$1", "queue", "([a-z]+)[.].*")
           for: 2m
           labels:
             namespace: floodgate
@@ -134,6 +134,42 @@ spec:
           annotations:
             summary: the broker's free disk space is {{ $value | humanizePercentage }} of the limit at which it stops
             runbook: docs/runbooks/broker-disk-full.md
+    - name: floodgate-drop
+      interval: 5s
+      rules:
+        - alert: DispatcherBehind
+          expr: |
+            (max by (sale) (floodgate_dispatcher_lag_seconds) unless on () floodgate_waiting_line_stalled_seconds > 30) > 120
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: the dispatcher has been behind on sale {{ $labels.sale }} for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/dispatcher-behind.md
+        - alert: LoginBacklog
+          expr: |
+            max(floodgate_login_email_wait_seconds) > 300 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: guests have to wait {{ $value | humanizeDuration }} for a login code
+            runbook: docs/runbooks/login-backlog.md
+        - alert: PaymentBacklog
+          expr: |
+            max by (provider) (floodgate_payment_wait_seconds) > 180
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: buyers have to wait {{ $value | humanizeDuration }} to pay with {{ $labels.provider }}
+            runbook: docs/runbooks/payment-backlog.md
     - name: floodgate-orders
       interval: 5s
       rules:
@@ -408,7 +444,7 @@ spec:
             runbook: docs/runbooks/orders-slow.md
         - alert: UnavailableFast
           expr: |
-            floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144
+            max(floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144)
           for: 2m
           labels:
             namespace: floodgate
@@ -419,7 +455,7 @@ spec:
             runbook: docs/runbooks/unavailable-fast.md
         - alert: UnavailableSlow
           expr: |
-            floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006
+            max(floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006)
           for: 15m
           labels:
             namespace: floodgate
@@ -581,7 +617,7 @@ spec:
             runbook: docs/runbooks/stock-unaccounted.md
         - alert: RedisOffersTooMuch
           expr: |
-            -floodgate:available_difference > 0
+            -max by (sale) (floodgate:available_difference) > 0
           for: 30s
           labels:
             namespace: floodgate
@@ -591,7 +627,7 @@ spec:
             runbook: docs/runbooks/redis-offers-too-much.md
         - alert: DriftStays
           expr: |
-            floodgate:available_difference != 0
+            max by (sale) (floodgate:available_difference) != 0
               unless on () sum(increase(floodgate_attempts_total{word="reserved"}[90s])) > 0
               unless on () sum(increase(floodgate_orders_total[90s])) > 0
               unless on () sum(floodgate_queue_messages{queue=~"order.place-order|seckill.sync-stock"}) > 0
@@ -663,38 +699,43 @@ spec:
       rules:
         - record: floodgate:queue_waiting
           expr: |
-            max by (queue) (
+            max by (namespace, queue) (
               label_replace(
                 rabbitmq_detailed_queue_messages{queue=~"[^.]+[.](gateway|promotion|seckill|order|fulfilment|notification)[.][a-z-]+"},
                 "queue", "$1", "queue", "[^.]+[.](.+)"))
             or
-            max by (queue) (floodgate_queue_messages{kind="ready"})
-              + (sum by (queue) (floodgate_queue_messages{kind="unsettled"}) or 0 * max by (queue) (floodgate_queue_messages{kind="ready"}))
+            max by (namespace, queue) (floodgate_queue_messages{kind="ready"})
+              + (sum by (namespace, queue) (floodgate_queue_messages{kind="unsettled"}) or 0 * max by (namespace, queue) (floodgate_queue_messages{kind="ready"}))
         - record: floodgate:queue_drain_seconds
           expr: |
             clamp_max(
               floodgate:queue_waiting
-                / clamp_min(sum by (queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m])) or 0 * floodgate:queue_waiting, 1e-6),
+                / clamp_min(
+                  sum by (namespace, queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))
+                    or (0 * floodgate:queue_waiting unless on (namespace) up{job="floodgate"})
+                      + on (queue) group_left () sum by (queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))
+                    or 0 * floodgate:queue_waiting,
+                  1e-6),
               86400)
         - record: floodgate:available_difference
           expr: |
-            max by (sale) (floodgate_available_difference)
+            max by (namespace, sale) (floodgate_available_difference)
         - record: floodgate:unavailable:ratio_rate5m
           expr: |
-            sum(rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[5m]))
-              / clamp_min(sum(rate(floodgate_requests_total[5m])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[5m]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[5m])), 1e-3)
         - record: floodgate:unavailable:ratio_rate30m
           expr: |
-            sum(rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[30m]))
-              / clamp_min(sum(rate(floodgate_requests_total[30m])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[30m]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[30m])), 1e-3)
         - record: floodgate:unavailable:ratio_rate1h
           expr: |
-            sum(rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[1h]))
-              / clamp_min(sum(rate(floodgate_requests_total[1h])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[1h]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[1h])), 1e-3)
         - record: floodgate:unavailable:ratio_rate6h
           expr: |
-            sum(rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[6h]))
-              / clamp_min(sum(rate(floodgate_requests_total[6h])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[6h]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
         - record: floodgate:pre_scale_age_seconds
           expr: |
             time() - max(

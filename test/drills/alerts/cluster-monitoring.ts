@@ -84,16 +84,15 @@ export class ClusterMonitoring {
 
   private brokerScrapes(): object[] {
     const targets = [new URL(this.platform.run.rabbitmq.metricsUrl!).host];
-    return named(this.manifests, 'PodMonitor/rabbitmq').spec.podMetricsEndpoints.map(
-      (endpoint: Manifest, at: number) => ({
-        job_name: `rabbitmq-${at}`,
-        scrape_interval: endpoint.interval,
-        scrape_timeout: endpoint.scrapeTimeout,
-        metrics_path: endpoint.path,
-        params: endpoint.params,
-        static_configs: [{ targets }],
-      }),
-    );
+    const { metadata, spec } = named(this.manifests, 'PodMonitor/rabbitmq');
+    return spec.podMetricsEndpoints.map((endpoint: Manifest, at: number) => ({
+      job_name: `rabbitmq-${at}`,
+      scrape_interval: endpoint.interval,
+      scrape_timeout: endpoint.scrapeTimeout,
+      metrics_path: endpoint.path,
+      params: endpoint.params,
+      static_configs: [{ targets, labels: { namespace: metadata.namespace } }],
+    }));
   }
 
   /** The operator makes one route of each AlertmanagerConfig. It gets the alerts of its namespace, and hides none from the next route. */

@@ -8,9 +8,10 @@ export interface RunbookCommand {
 }
 
 /**
- * Commands that a test cannot run: they need a cluster, the machine's clock or disk, control of the broker, a dead letter, or a settlement.
+ * Commands that a test cannot run: they need a cluster or Docker, the machine's clock or disk, control of the broker, a dead letter,
+ * or a settlement.
  */
-const elsewhere = /^(?:chronyc|iostat|kubectl|rabbitmqctl|npx floodgate payments|.*LETTER_ID)/;
+const elsewhere = /^(?:chronyc|docker|iostat|kubectl|rabbitmqctl|npx floodgate payments|.*LETTER_ID)/;
 
 /** The commands of the runbooks that can run on a healthy platform. */
 export const runbookCommands = (): RunbookCommand[] =>

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { parser } from '@prometheus-io/lezer-promql';
 import { parse } from 'yaml';
 import type { Dashboard, Panel } from './dashboard.js';
 import { rulesDir } from './observer.js';
@@ -11,15 +12,17 @@ const height = 8;
 
 /** A dashboard as JSON for Grafana 11 and later, with two graphs per row and a choice of the data source. */
 export function dashboardJson(name: string, dashboard: Dashboard): string {
-  const variables = Object.entries(dashboard.variables ?? {}).map(([variable, query]) => ({
+  const own = Object.entries(dashboard.variables ?? {}).map(([label, series]) => [label, inNamespace(series)] as const);
+  const variables = [['namespace', 'up{job="floodgate"}'] as const, ...own].map(([variable, series]) => ({
     type: 'query',
     name: variable,
     datasource,
-    query: { query, refId: variable },
+    query: { query: `label_values(${series}, ${variable})`, refId: variable },
     refresh: 2,
     includeAll: true,
     multi: true,
     current: { text: 'All', value: '$__all' },
+    // This also matches series without the label, such as all series outside Kubernetes for `namespace`.
     allValue: '.*',
   }));
   return `${JSON.stringify(
@@ -68,10 +71,24 @@ function panelJson({ title, unit, queries, description, alert }: Panel, at: numb
     targets: Object.entries(queries).map(([legend, expr], index) => ({
       refId: String.fromCodePoint(65 + index),
       datasource,
-      expr,
+      expr: inNamespace(expr),
       legendFormat: legend,
     })),
   };
+}
+
+/** Adds the namespace filter to every selector of a query, so that no panel can forget it. */
+function inNamespace(query: string): string {
+  const nameEnds: number[] = [];
+  parser.parse(query).iterate({
+    enter: ({ name, node }) => {
+      if (name === 'VectorSelector') nameEnds.push(node.getChild('Identifier')!.to);
+    },
+  });
+  return nameEnds.reduceRight((text, at) => {
+    const rest = text[at] === '{' ? `, ${text.slice(at + 1)}` : `}${text.slice(at)}`;
+    return `${text.slice(0, at)}{namespace=~"$namespace"${rest}`;
+  }, query);
 }
 
 /** A red line at the limit. Grafana needs a first step without a value. */

@@ -12,7 +12,7 @@ export interface Panel {
 
 export interface Dashboard {
   readonly title: string;
-  /** Variables that users can choose; each is a query for a label's values. */
+  /** Labels that users can filter by, besides `namespace`, each with the series that supply its values. */
   readonly variables?: Readonly<Record<string, string>>;
   readonly panels: readonly Panel[];
 }

@@ -1,4 +1,5 @@
 import type { Dashboard } from './dashboard.js';
+import { dropDashboard } from './drop-dashboard.js';
 import { outsideDashboard } from './outside-dashboard.js';
 import { serviceDashboard } from './service-dashboard.js';
 
@@ -223,13 +224,16 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
   },
   'stock-and-audit': {
     title: 'Floodgate: stock and audit',
-    variables: { sale: 'label_values(floodgate_stock_units, sale)' },
+    variables: { sale: 'floodgate_stock_units' },
     panels: [
       {
         title: 'Units by fate',
         unit: 'short',
-        description: 'Together they are the quota, always.',
-        queries: { '{{fate}}': 'max by (fate) (floodgate_stock_units{sale=~"$sale"})' },
+        description: 'The total of the selected sales. Together they add up to the quota.',
+        // Every order instance reports every sale, so only one report per sale counts.
+        queries: {
+          '{{fate}}': 'sum by (fate) (max by (namespace, sale, fate) (floodgate_stock_units{sale=~"$sale"}))',
+        },
       },
       {
         title: 'Units without a fate',
@@ -316,6 +320,7 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
       },
     ],
   },
+  drop: dropDashboard,
   outside: outsideDashboard,
   service: serviceDashboard,
 };

@@ -14,6 +14,9 @@ import { providePrometheus } from './prometheus-programs.js';
 /** Short enough to show the first minute of a sale. */
 const intervalSeconds = 5;
 export const rulesDir = (): string => path.join(repositoryRoot(), 'deploy', 'prometheus', 'rules');
+/** The alerts about the proxy, which only the one-server installation loads. */
+export const edgeRulesFile = (): string =>
+  path.join(repositoryRoot(), 'deploy/server/config/prometheus/rules/edge.yaml');
 
 export interface ObserverOptions {
   readonly stateDir: string;

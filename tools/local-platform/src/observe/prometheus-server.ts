@@ -14,6 +14,8 @@ export interface PrometheusOptions extends MonitoringOptions {
   /** The addresses of the broker's metrics and of an Alertmanager, if there are any. */
   readonly brokerMetricsUrl?: string | undefined;
   readonly alertmanagerUrl?: string | undefined;
+  /** The internal port of the one-server proxy, if there is one. */
+  readonly edgeUrl?: string;
   /** Rule files; Prometheus expands wildcards. */
   readonly ruleFiles: readonly string[];
   readonly intervalSeconds: number;
@@ -28,7 +30,7 @@ export function prometheusServer(options: PrometheusOptions): ServerSpec {
 }
 
 function configuration(options: PrometheusOptions): object {
-  const { targets, ruleFiles, intervalSeconds, brokerMetricsUrl, alertmanagerUrl } = options;
+  const { targets, ruleFiles, intervalSeconds, brokerMetricsUrl, alertmanagerUrl, edgeUrl } = options;
   const only = (url: string): object[] => [{ targets: [new URL(url).host] }];
   return {
     global: {
@@ -45,6 +47,7 @@ function configuration(options: PrometheusOptions): object {
         honor_labels: true,
         static_configs: targets.map(({ service, url }) => ({ targets: [new URL(url).host], labels: { service } })),
       },
+      ...(edgeUrl ? [{ job_name: 'edge', static_configs: only(edgeUrl) }] : []),
       ...(brokerMetricsUrl
         ? [
             { job_name: 'rabbitmq', static_configs: only(brokerMetricsUrl) },

@@ -3,7 +3,7 @@ import type { Dashboard } from './dashboard.js';
 /** Processor, memory and requests of one service, and the servers that it needs. */
 export const serviceDashboard: Dashboard = {
   title: 'Floodgate: one service',
-  variables: { service: 'label_values(up{job="floodgate"}, service)' },
+  variables: { service: 'up{job="floodgate"}' },
   panels: [
     {
       title: 'Up',
