@@ -51,7 +51,9 @@ describe('a budget of calls', () => {
     const open = calls(budget, 'open', 500);
     await jest.advanceTimersByTimeAsync(1_000);
     expect(open.madeMs.length).toBeLessThanOrEqual(40);
-    expect(budget.isFree('close', 'close')).toBe(true);
+    const close = calls(budget, 'close', 1);
+    await jest.advanceTimersByTimeAsync(0);
+    expect(close.madeMs).toHaveLength(1);
   });
 
   it('gives up a call that waits too long, and says when to try again', async () => {

@@ -76,11 +76,6 @@ export class CallBudget {
     });
   }
 
-  /** Whether the call can be made now, and no other call for this purpose is waiting. */
-  isFree(purpose: CallPurpose, endpoint: string): boolean {
-    return this.waiting[purpose].length === 0 && this.waitMs(purpose, endpoint, performance.now()) === 0;
-  }
-
   /** Call this method when the provider has refused a call because of its limits. */
   refused(purpose: CallPurpose): void {
     callsCounter.inc({ purpose, outcome: 'refused' });

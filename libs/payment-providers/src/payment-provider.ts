@@ -116,6 +116,12 @@ export interface WebhookReply {
   body: string;
 }
 
+/** The buyers at this instance who are waiting for the provider's rate limit, and how long the next one would wait. */
+export interface PaymentBacklog {
+  buyers: number;
+  waitMs: number;
+}
+
 /** The amounts that a provider takes in one currency, in minor units (ISO 4217); each is a multiple of `step`. */
 export interface AmountRange {
   min: number;
@@ -139,6 +145,10 @@ export abstract class PaymentProvider {
 
   /** How many payments all instances together can start per second. Null: no limit is known. */
   readonly paymentsPerSecond: number | null = null;
+
+  get backlog(): PaymentBacklog {
+    return { buyers: 0, waitMs: 0 };
+  }
 
   /** Null: the provider does not take this currency. */
   amounts(_currency: string): AmountRange | null {

@@ -251,4 +251,42 @@ export const paymentsMutants: readonly Mutant[] = [
     replace: 'values: [batchMax, 0]',
     test: { path: 'libs/platform/src/jobs/leased-rows.int-spec.ts', name: 'two instances never work on the same row' },
   },
+  {
+    name: 'wait-costs-the-unit',
+    guard: "waiting for the payment provider doesn't use up the time to pay",
+    file: 'apps/order/src/payment/start/start-payment.ts',
+    find: 'await this.waits.extendDeadline(payment, error.retryAfterMs);',
+    replace: '',
+    test: {
+      path: 'apps/order/src/payment/start/payment-waits.int-spec.ts',
+      name: 'adds the wait to the deadline once',
+    },
+  },
+  {
+    name: 'wait-counts-twice',
+    guard: 'asking again during a wait gains no time',
+    file: 'apps/order/src/payment/start/payment-waits.ts',
+    find: 'greatest(w.now, o.waits_until)',
+    replace: 'w.now',
+    test: {
+      path: 'apps/order/src/payment/start/payment-waits.int-spec.ts',
+      name: 'adds the wait to the deadline once',
+    },
+  },
+  {
+    name: 'endless-wait',
+    guard: 'waiting holds units for an extra hour at most',
+    file: 'apps/order/src/payment/start/payment-waits.ts',
+    find: "interval '1 hour'",
+    replace: "interval '1 year'",
+    test: { path: 'apps/order/src/payment/start/payment-waits.int-spec.ts', name: 'by an hour at most' },
+  },
+  {
+    name: 'wait-for-every-payment',
+    guard: 'starting new payments does not keep extending a deadline',
+    file: 'apps/order/src/payment/start/payment-waits.ts',
+    find: '<= ${paymentsMax}',
+    replace: '>= 0',
+    test: { path: 'apps/order/src/payment/start/payment-waits.int-spec.ts', name: 'keeps starting new payments' },
+  },
 ];

@@ -38,6 +38,7 @@ import { addOutboxOrigin } from './add-outbox-origin.migration.js';
 import { lightenLedgerSeals } from './lighten-ledger-seals.migration.js';
 import { addPersonRule } from './add-person-rule.migration.js';
 import { addProductLimits } from './add-product-limits.migration.js';
+import { addPaymentWaits } from './add-payment-waits.migration.js';
 import { addQueue } from './add-queue.migration.js';
 import { addRaffleProofs } from './add-raffle-proofs.migration.js';
 import { addRaffles } from './add-raffles.migration.js';
@@ -175,4 +176,5 @@ export const migrations: readonly Migration[] = [
   shortenPaymentIndexes,
   omitWebhookBodies,
   addQueue,
+  addPaymentWaits,
 ];

@@ -68,6 +68,7 @@ import { SettlementService } from './settlement/settlement.service.js';
 import { SettlementStore } from './settlement/settlement.store.js';
 import { OpenedPayments } from './start/opened-payments.js';
 import { PaymentClaims } from './start/payment-claims.js';
+import { PaymentWaits } from './start/payment-waits.js';
 import { ReturnAddresses } from './start/return-addresses.js';
 import { StartChecks } from './start/start-checks.js';
 import { StartPayment } from './start/start-payment.js';
@@ -150,6 +151,7 @@ const exported = [
     SettlementRecordsStore,
     SettlementStore,
     OpenedPayments,
+    PaymentWaits,
     PaymentClaims,
     StartChecks,
     StartPayment,

@@ -70,7 +70,10 @@ export class CheckoutSessions {
     try {
       return await this.create(payment, record.failures, 'open');
     } catch (error) {
-      if (error instanceof ProviderBusyError) await this.store.undoRequest(payment.paymentId);
+      if (error instanceof ProviderBusyError) {
+        await this.store.undoRequest(payment.paymentId);
+        throw this.line.postpone(error);
+      }
       throw error instanceof StripeRefusal ? new PaymentRefusedError(error.message, { cause: error }) : error;
     }
   }

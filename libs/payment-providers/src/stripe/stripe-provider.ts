@@ -9,6 +9,7 @@ import {
   type AmountRange,
   type MovedMoney,
   type WebhookReading,
+  type PaymentBacklog,
   type PaymentOrder,
   type ProviderFinding,
   type ProviderWebhook,
@@ -52,6 +53,7 @@ export class StripeProvider extends PaymentProvider {
   override readonly paymentsPerSecond: number;
   private readonly budget: CallBudget;
   private readonly clients: StripeClients;
+  private readonly queue: OpeningQueue;
   private readonly sessions: CheckoutSessions;
   private readonly charges: StripeCharges;
   private readonly refunds: StripeRefunds;
@@ -64,10 +66,14 @@ export class StripeProvider extends PaymentProvider {
     this.budget = new CallBudget(settings.limits);
     this.paymentsPerSecond = this.budget.opensPerSecond; // Before the budget is divided among instances.
     this.clients = stripeClients(settings.secretKey, settings.apiUrl, this.budget);
-    const line = new OpeningQueue(this.budget, store);
-    this.sessions = new CheckoutSessions(this.clients, store, line, settings.returnUrl);
+    this.queue = new OpeningQueue(this.budget, store);
+    this.sessions = new CheckoutSessions(this.clients, store, this.queue, settings.returnUrl);
     this.charges = new StripeCharges(this.clients);
     this.refunds = new StripeRefunds(this.clients, this.charges);
+  }
+
+  override get backlog(): PaymentBacklog {
+    return this.queue.backlog;
   }
 
   override amounts(currency: string): AmountRange {

@@ -5,7 +5,7 @@ export interface SessionRecord {
   paymentId: string;
   /** Null: Stripe has created no session, or its response was lost. */
   sessionId: string | null;
-  /** From when on the buyer may open the session. Null: all turns within the time to pay are taken. */
+  /** From when on the buyer may open the session. Null: the payment got no turn, and need not wait. */
   turnAtMs: number | null;
   /** How often Stripe was asked to create the session, and when last. If the response was lost, the session may exist. */
   asks: number;

@@ -40,11 +40,13 @@ export abstract class StripeHttp extends LocalServer {
   trouble: 'none' | 'lose' | 'break' | 'fail' | 'fail-late' = 'none';
   /** How many calls are answered within any second. Further calls get 429 and have no effect. */
   callsPerSecond = Infinity;
+  /** The same for each endpoint. Stripe documents 100 in all and 25 per endpoint: https://docs.stripe.com/rate-limits */
+  callsPerEndpoint = Infinity;
   /** How many calls got 429. */
   refusedCalls = 0;
   /** How far the fake's clock is ahead. A test can set it to several days. */
   aheadMs = 0;
-  private recentMs: number[] = [];
+  private recent: { atMs: number; endpoint: string }[] = [];
   private serial = 0;
 
   protected abstract get(path: string, query: Params): Reply;
@@ -77,18 +79,21 @@ export abstract class StripeHttp extends LocalServer {
   }
 
   private refusal({ method, headers }: IncomingMessage, { pathname }: URL): Reply | null {
-    if (this.isOneTooMany()) return errorReply(429, 'invalid_request_error', 'rate_limit');
+    if (this.isOneTooMany(`${method} ${pathname.replaceAll(/\w+_\d+/g, 'id')}`))
+      return errorReply(429, 'invalid_request_error', 'rate_limit');
     const key = this.keys.find((one) => headers.authorization === `Bearer ${one}`);
     if (key === undefined) return errorReply(401, 'invalid_request_error');
     const isForbidden = key.startsWith('rk_') && this.forbidden.some((one) => `${method} ${pathname}`.startsWith(one));
     return isForbidden ? errorReply(403, 'invalid_request_error') : null;
   }
 
-  private isOneTooMany(): boolean {
+  private isOneTooMany(endpoint: string): boolean {
     const nowMs = performance.now();
-    this.recentMs = this.recentMs.filter((atMs) => atMs > nowMs - 1_000);
-    if (this.recentMs.length >= this.callsPerSecond) return ++this.refusedCalls > 0;
-    this.recentMs.push(nowMs);
+    this.recent = this.recent.filter(({ atMs }) => atMs > nowMs - 1_000);
+    const toEndpoint = this.recent.filter((call) => call.endpoint === endpoint).length;
+    if (this.recent.length >= this.callsPerSecond || toEndpoint >= this.callsPerEndpoint)
+      return ++this.refusedCalls > 0;
+    this.recent.push({ atMs: nowMs, endpoint });
     return false;
   }
 

@@ -29,7 +29,8 @@ export class PaymentPageStore {
   async find(paymentId: string): Promise<PagePayment | null> {
     const [row] = await this.database.query<PagePayment>({
       name: 'payment-page-find',
-      text: `SELECT ${paymentColumns}, o.account_id AS "accountId", o.state AS "orderState", p.expires_at > clock_timestamp() AS "isInTime",
+      text: `SELECT ${paymentColumns}, o.account_id AS "accountId", o.state AS "orderState",
+          CASE WHEN o.waits_until IS NULL THEN p.expires_at ELSE o.pay_by END > clock_timestamp() AS "isInTime",
           (SELECT p.payment_id FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND ${liveSql}) AS "liveId",
             ${shopNameSql} AS shop,
           (SELECT coalesce(json_agg(json_build_object('title', g.title, 'quantity', g.quantity) ORDER BY g.place), '[]')

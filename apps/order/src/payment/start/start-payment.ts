@@ -18,6 +18,7 @@ import { paymentOrderOf, type PaymentRow } from '../money-records/payment.store.
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { OpenedPayments } from './opened-payments.js';
 import { PaymentClaims, scopeOf } from './payment-claims.js';
+import { PaymentWaits } from './payment-waits.js';
 import { fingerprintOf } from './start-response.js';
 import { StartChecks } from './start-checks.js';
 
@@ -32,6 +33,7 @@ export class StartPayment {
     private readonly checks: StartChecks,
     private readonly claims: PaymentClaims,
     private readonly opened: OpenedPayments,
+    private readonly waits: PaymentWaits,
     private readonly orders: OrderStore,
     private readonly providers: PaymentProviders,
   ) {}
@@ -77,8 +79,10 @@ export class StartPayment {
           because('payment-refused', { problem: error.message, provider: payment.provider }),
         );
       }
-      if (error instanceof ProviderBusyError)
+      if (error instanceof ProviderBusyError) {
+        await this.waits.extendDeadline(payment, error.retryAfterMs);
         return refuse('UNAVAILABLE', 'too-many-payments', { retryAfterMs: error.retryAfterMs });
+      }
       if (!(error instanceof ProviderUnavailableError)) throw error;
       this.log.warn({ paymentId: payment.paymentId, problem: errorText(error) }, 'a payment could not be opened');
       return refuse('UNAVAILABLE', 'provider-unavailable');
