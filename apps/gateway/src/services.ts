@@ -46,10 +46,13 @@ const bundled = new Set<RequestName>([
   'get-raffle-entry',
 ]);
 
-/** The steps of buyers who have a unit. In a rush they leave together, so that the broker and each service wake up once for all. */
-const ofWinners = new Set<RequestName>(['set-recipient', 'start-payment', 'check-payment', 'list-reservations']);
-/** The time between two departures. It is longer only on a busy machine, where single steps would wait longer for the CPU. */
-const departureMs = { least: 25, most: 150 };
+/**
+ * The steps of buyers who have a unit. In a rush they leave together, so that the broker and each service wake up once for all.
+ * Addresses need not wait here, because they follow a batched read of their orders.
+ */
+const ofWinners = new Set<RequestName>(['start-payment', 'check-payment', 'list-reservations']);
+/** The time between two departures. It is longer on a busy machine, and while many buyers are checking out. */
+const departureMs = { least: 25, most: 150, steady: 250 };
 /** These wait for no lock and no provider, so their duration shows how busy the machine is. */
 const plainReads = new Set<RequestName>(['get-reservation', 'get-reservations', 'list-reservations']);
 
@@ -62,6 +65,7 @@ export class Services {
     batchesInFlightMax: Infinity,
     paceMs: () => departureMs.least,
     rushPaceMs: () => Math.min(departureMs.most, 4 * this.readMs),
+    steadyPaceMs: departureMs.steady,
   });
   /** The average duration of the last plain reads. */
   private readMs = 0;

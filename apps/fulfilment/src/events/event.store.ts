@@ -21,10 +21,10 @@ export class EventStore {
   /**
    * Gives numbers to committed events, and makes them due for the merchant's webhooks: at once, or for a server that
    * refuses them in a minute. A merchant's row stays locked until the commit, so a reader never sees a number before a
-   * lower one. Returns false if there was none.
+   * lower one. Returns `more` if further events may be waiting.
    */
-  async number(): Promise<boolean> {
-    const rows = await this.database.query({
+  async number(): Promise<'none' | 'all' | 'more'> {
+    const [taken] = await this.database.query<{ count: number }>({
       name: 'event-number',
       text: `WITH taken AS (
           DELETE FROM new_event WHERE id = ANY (ARRAY(SELECT id FROM new_event ORDER BY id LIMIT ${numberedMax})) RETURNING *
@@ -39,10 +39,11 @@ export class EventStore {
           UPDATE webhook w SET due_at = least(w.due_at, clock_timestamp() + CASE WHEN w.failures = 0 THEN interval '0'
             ELSE interval '1 minute' END)
           FROM counted c WHERE w.merchant_no = c.merchant_no
-        ) SELECT 1 FROM taken LIMIT 1`,
+        ) SELECT count(*) AS count FROM taken HAVING count(*) > 0`,
       values: [],
     });
-    return rows.length > 0;
+    if (!taken) return 'none';
+    return taken.count < numberedMax ? 'all' : 'more';
   }
 
   /** The next events of a merchant, and the number of the last one. Both are read at the same moment. */

@@ -12,6 +12,10 @@ export class NumberEventsJob {
 
   @Job({ name: 'number-events', everyMs: 250, watches: ['new_event', 'sold_order'] })
   async run(stopping: AbortSignal): Promise<void> {
-    while (!stopping.aborted && (await this.events.number())) this.jobs.wake('send-webhooks');
+    while (!stopping.aborted) {
+      const numbered = await this.events.number();
+      if (numbered !== 'none') this.jobs.wake('send-webhooks');
+      if (numbered !== 'more') return;
+    }
   }
 }

@@ -18,6 +18,8 @@ const together: BatcherOptions = {
   sizeMax: webhooksMax,
   batchesInFlightMax: Infinity,
   paceMs: (tookMs) => pauseBetweenBatchesMs(25, tookMs),
+  // Buyers are back from the provider after about half a second, and their order should be paid by then.
+  steadyPaceMs: 300,
 };
 
 /**

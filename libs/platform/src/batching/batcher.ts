@@ -1,6 +1,7 @@
 import { together } from '../telemetry/trace.js';
 import { currentWork, type Work } from '../telemetry/work.js';
 import { isolateFailures } from './isolate-failures.js';
+import { SteadyTraffic } from './steady-traffic.js';
 
 export interface BatcherOptions {
   /** Most questions in one batch. */
@@ -14,6 +15,8 @@ export interface BatcherOptions {
   readonly paceMs?: (tookMs: number) => number;
   /** A longer pace, for the time after a batch of several questions. A caller that asks one question after another never meets it. */
   readonly rushPaceMs?: () => number;
+  /** The longest pace while traffic is {@link SteadyTraffic steady}. */
+  readonly steadyPaceMs?: number;
   /** Absent: `sizeMax`. */
   readonly sizeEarly?: number;
   /** Collects the questions of one event-loop turn, instead of sending the first one alone. */
@@ -44,6 +47,7 @@ export class Batcher<A, R> {
   private waiting: Waiting<A, R>[] = [];
   private inFlight = 0;
   private tookMs = 0;
+  private readonly traffic = new SteadyTraffic();
   /** Runs until the next batch may begin. */
   private pace: NodeJS.Timeout | null = null;
   /** Set while questions are gathered until the end of this event-loop turn. */
@@ -67,6 +71,7 @@ export class Batcher<A, R> {
    * @param waitedMs time that counts as waited already
    */
   request(request: A, waitedMs = 0): Promise<R> {
+    if (this.options.steadyPaceMs) this.traffic.note(this.waiting.length + this.inFlight > 0);
     return new Promise<R>((resolve, reject) => {
       this.waiting.push({ request, work: currentWork(), sinceMs: performance.now() - waitedMs, resolve, reject });
       const { waitMaxMs } = this.options;
@@ -101,7 +106,8 @@ export class Batcher<A, R> {
 
   private keepPace(isRush: boolean): void {
     const rushPaceMs = isRush ? this.options.rushPaceMs?.() : 0;
-    const paceMs = Math.max(this.options.paceMs?.(this.tookMs) ?? 0, rushPaceMs ?? 0);
+    const steadyPaceMs = this.traffic.paceMs(this.options.steadyPaceMs ?? 0);
+    const paceMs = Math.max(this.options.paceMs?.(this.tookMs) ?? 0, rushPaceMs ?? 0, steadyPaceMs);
     if (this.pace) clearTimeout(this.pace);
     this.pace = null;
     if (paceMs <= 0) return;

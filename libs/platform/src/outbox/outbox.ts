@@ -14,9 +14,15 @@ export class Outbox {
 
   /**
    * Adds one message per body. They are published soon after the commit, at least once and in any order, so consumers compare versions.
+   * With `canWait`, they go out with the relay's next run, within a second.
    * @throws PermanentError if a body does not fit its schema
    */
-  async add<N extends MessageName>(tx: Transaction, name: N, bodies: MessageBody<N>[]): Promise<void> {
+  async add<N extends MessageName>(
+    tx: Transaction,
+    name: N,
+    bodies: MessageBody<N>[],
+    { canWait = false }: { canWait?: boolean } = {},
+  ): Promise<void> {
     if (bodies.length === 0) return;
     const { requestId = null, traceparent = null } = workHeaders();
     for (let from = 0; from < bodies.length; from += rowsMax) {
@@ -32,7 +38,7 @@ export class Outbox {
       );
     }
     // Always the same function: a second wake-up would make the relay run again, and find nothing.
-    tx.afterCommit(this.wakeRelay);
+    if (!canWait) tx.afterCommit(this.wakeRelay);
   }
 
   onWake(wake: () => void): void {

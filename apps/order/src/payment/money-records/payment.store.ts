@@ -102,7 +102,7 @@ export const paymentOrderOf = (row: PaymentRow): PaymentOrder => ({
  * LATERAL with OFFSET 0 looks up each row by its key. With a plain join, Postgres reads all payments or orders of a new
  * sale, because it expects the sale to have one.
  */
-const paymentsOfOrders = `unnest($1::text[], $2::text[]) AS w (sale_id, rid)
+const paymentsOfOrders = `unnest(${hiddenLengthSql('$1::text[]')}, $2::text[]) AS w (sale_id, rid)
         JOIN LATERAL (SELECT * FROM payment WHERE sale_id = w.sale_id AND rid = w.rid OFFSET 0) AS p ON true`;
 const paymentsWithOrders = `unnest(${hiddenLengthSql('$1::text[]')}) AS w (payment_id)
         JOIN LATERAL (SELECT * FROM payment WHERE payment_id = w.payment_id OFFSET 0) AS p ON true

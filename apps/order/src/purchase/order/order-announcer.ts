@@ -71,7 +71,7 @@ export class OrderAnnouncer {
         ...(index === 0 && allotments.length > 0 ? { allotments: [...allotments] } : {}),
       })),
     );
-    await this.outbox.add(tx, 'sync-stock', bodies);
+    await this.outbox.add(tx, 'sync-stock', bodies, { canWait: allotments.length === 0 && arePaidInRush(orders) });
   }
 
   /** As {@link sync}, but always in one message, in this order. All orders belong to one lane. */
@@ -146,7 +146,7 @@ export class OrderAnnouncer {
       ...lines.get(order.rid),
       ...money.get(order.rid),
     }));
-    await this.outbox.add(tx, 'order.paid', bodies);
+    await this.outbox.add(tx, 'order.paid', bodies, { canWait: arePaidInRush(orders) });
   }
 
   /** Sends order.changed. Ignores orders that were never paid. */
@@ -270,6 +270,10 @@ export class OrderAnnouncer {
     return found;
   }
 }
+
+/** A payment frees no units, and the buyer's page reads it from Postgres. So in a rush, its messages can wait for others. */
+const arePaidInRush = (orders: readonly OrderRow[]): boolean =>
+  orders.length >= 3 && orders.every(({ state }) => state === 'PAID');
 
 type EventMoney = Pick<OrderEvent, 'money' | 'taken' | 'tax'>;
 type EventOrderLines = Pick<OrderEvent, 'lines' | 'linesVersion'>;

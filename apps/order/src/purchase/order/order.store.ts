@@ -91,7 +91,7 @@ export class OrderStore {
   async read(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
     return tx.query<OrderRow>({
       name: 'orders-read',
-      text: `SELECT ${orderColumns} FROM ${eachOf('$2', 'OFFSET 0')} AS o ON true`,
+      text: `SELECT ${orderColumns} FROM ${eachOf(hiddenLengthSql('$2::text[]'), 'OFFSET 0')} AS o ON true`,
       values: [saleId, texts(rids)],
     });
   }
@@ -301,7 +301,7 @@ export class OrderStore {
   private async findAll(wanted: readonly { saleId: string; rid: string }[]): Promise<(OrderRow | null)[]> {
     const rows = await this.database.query<OrderRow>({
       name: 'orders-find',
-      text: `SELECT ${orderColumns} FROM unnest($1::text[], $2::text[]) AS w (sale_id, rid)
+      text: `SELECT ${orderColumns} FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[]) AS w (sale_id, rid)
         JOIN LATERAL (SELECT * FROM orders WHERE sale_id = w.sale_id AND rid = w.rid OFFSET 0) AS o ON true`,
       values: [texts(wanted.map((one) => one.saleId)), texts(wanted.map((one) => one.rid))],
     });

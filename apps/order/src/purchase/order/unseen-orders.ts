@@ -76,8 +76,11 @@ const hasExpired = (order: OrderRow): boolean =>
 async function noteSeen(database: Database, rids: readonly string[]): Promise<void> {
   if (rids.length === 0) return;
   await database.query(
-    `DELETE FROM unseen_order WHERE ctid = ANY (ARRAY(
+    {
+      name: 'orders-seen',
+      text: `DELETE FROM unseen_order WHERE ctid = ANY (ARRAY(
        SELECT ctid FROM unseen_order WHERE rid = ANY($1) AND NOT is_forgiven FOR UPDATE SKIP LOCKED))`,
+    },
     [texts(rids)],
   );
 }

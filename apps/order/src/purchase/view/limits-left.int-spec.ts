@@ -31,3 +31,21 @@ it("a buyer's reservations come with what each limit still allows this buyer", a
     { scope: 'sale', left: 4 },
   ]);
 });
+
+it('buyers who ask at the same moment each get their own reservations and limits', async () => {
+  const saleId = await at.sale({ items: [{}], more: { limits: { perAccount: 5, perIp: null } } });
+  const items = [{ itemId: `${saleId}-1`, quantity: 1 }];
+  const batch = ['cleo', 'dan', 'dan'].map((accountId) => at.reservation(saleId, { accountId, items }));
+  await at.place(saleId, batch);
+  const pages = await Promise.all(
+    ['dan', 'eve', 'cleo'].map((accountId) =>
+      at.get(ReservationController).listReservations({ accountId, saleId, limit: 1, cursor: null }),
+    ),
+  );
+  const left = (units: number): unknown => expect.arrayContaining([{ scope: 'sale', left: units }]);
+  expect(pages).toMatchObject([
+    { value: { items: [{}], nextCursor: expect.any(String), limitsLeft: left(3) } },
+    { value: { items: [] } },
+    { value: { items: [{ id: batch[0]!.rid }], nextCursor: null, limitsLeft: left(4) } },
+  ]);
+});

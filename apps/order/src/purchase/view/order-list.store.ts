@@ -1,6 +1,8 @@
 import { idEndIn, idEndSql, moneyView, type OrderView, type ReservationState } from '@floodgate/contracts';
-import { bindPerson, Database, packCursor, texts, unpackCursor } from '@floodgate/platform';
+import { Batcher, bindPerson, Database, packCursor, texts, unpackCursor } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { columnsOf } from '../../common/columns-of.js';
+import { hiddenLengthSql } from '../../common/hidden-length-sql.js';
 import { readOffers, type Offer } from '../../stock/offer/read-offers.js';
 import { readOrderMoney } from '../money/read-order-money.js';
 import { buyerWithdrawalsOf } from '../order/buyer-withdrawal.js';
@@ -34,6 +36,15 @@ export interface ExplainedLedgerEntry {
   freeAfter: number;
 }
 
+/** An account's orders that are older than the cursor's. An empty `saleId` means all sales. */
+interface AccountPage {
+  accountId: string;
+  saleId: string;
+  beforeMs: number;
+  beforeRid: string;
+  limit: number;
+}
+
 type LaterUpdate = Replacement & Pick<OrderView, 'refund'>;
 interface LaterRow {
   rid: string;
@@ -54,6 +65,12 @@ const endOfTimeMs = 1e14;
  */
 @Injectable()
 export class OrderListStore {
+  private readonly accountPages = new Batcher((pages: AccountPage[]) => this.readAccountPages(pages), {
+    sizeMax: 128,
+    batchesInFlightMax: 4,
+    gathers: true,
+  });
+
   constructor(private readonly database: Database) {}
 
   /** The orders of an account, newest first. */
@@ -64,15 +81,13 @@ export class OrderListStore {
   ): Promise<OrderPage | 'invalid-cursor'> {
     const after = page.cursor === null ? [endOfTimeMs, ''] : unpackCursor(page.cursor, 2);
     if (!after || typeof after[0] !== 'number' || !Number.isSafeInteger(after[0])) return 'invalid-cursor';
-    const orders = await this.database.query<OrderRow>(
-      {
-        name: 'orders-of-account',
-        text: `SELECT ${orderColumns} FROM orders o
-       WHERE o.account_id = $1 AND ($2::text IS NULL OR o.sale_id = $2) AND (o.created_at, o.rid) < (to_timestamp($3::float8 / 1000), $4)
-       ORDER BY o.created_at DESC, o.rid DESC LIMIT $5`,
-      },
-      [accountId, saleId, Math.min(after[0], endOfTimeMs), String(after[1]), page.limit + 1],
-    );
+    const orders = await this.accountPages.request({
+      accountId,
+      saleId: saleId ?? '',
+      beforeMs: Math.min(after[0], endOfTimeMs),
+      beforeRid: String(after[1]),
+      limit: page.limit + 1,
+    });
     return pageOf(orders, page.limit, (order) => packCursor([order.createdAt.getTime(), order.rid]));
   }
 
@@ -145,7 +160,7 @@ export class OrderListStore {
     const rows = await this.database.query<LaterRow>({
       name: 'order-later',
       text: `WITH wanted AS (SELECT *
-          FROM unnest($1::text[], $2::text[], $3::boolean[], $4::boolean[]) AS w (sale_id, rid, is_paid, is_free))
+          FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::boolean[], $4::boolean[]) AS w (sale_id, rid, is_paid, is_free))
         SELECT r.rid, r.new_rid AS "newRid", NULL::float8 AS amount, NULL::timestamptz AS "madeAt" FROM reacquisition r
         JOIN wanted w ON r.sale_id = w.sale_id AND r.rid = w.rid WHERE r.state = 'REACQUIRED'
         UNION SELECT r.rid, r.new_rid, NULL, NULL FROM reacquisition r JOIN wanted w ON r.sale_id = w.sale_id
@@ -201,6 +216,23 @@ export class OrderListStore {
       [order.saleId, order.lane, order.items.map((item) => item.itemId), order.createdAt],
     );
     return new Map(rows.map((row) => [row.itemId, row.free]));
+  }
+
+  private async readAccountPages(pages: readonly AccountPage[]): Promise<OrderRow[][]> {
+    const rows = await this.database.query<OrderRow & { nth: number }>({
+      name: 'orders-of-account',
+      text: `SELECT w.nth, ${orderColumns}
+        FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::float8[], $4::text[], $5::int[])
+          WITH ORDINALITY AS w (account_id, sale_id, before_ms, before_rid, rows_max, nth)
+        JOIN LATERAL (SELECT * FROM orders WHERE account_id = w.account_id AND (w.sale_id = '' OR sale_id = w.sale_id)
+          AND (created_at, rid) < (to_timestamp(w.before_ms / 1000), w.before_rid)
+          ORDER BY created_at DESC, rid DESC LIMIT w.rows_max) AS o ON true
+        ORDER BY o.created_at DESC, o.rid DESC`,
+      values: columnsOf(pages, 'accountId', 'saleId', 'beforeMs', 'beforeRid', 'limit'),
+    });
+    const found = pages.map((): OrderRow[] => []);
+    for (const { nth, ...order } of rows) found[nth - 1]!.push(order);
+    return found;
   }
 }
 
