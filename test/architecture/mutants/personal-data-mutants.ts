@@ -187,4 +187,12 @@ export const personalDataMutants: readonly Mutant[] = [
     replace: 'false',
     test: { path: 'apps/order/src/records/person/queue-data.int-spec.ts', name: 'deletes the waiting entries' },
   },
+  {
+    name: 'orders-of-a-batch-mixed-up',
+    guard: 'buyers whose lists are read together each get their own orders',
+    file: 'apps/order/src/purchase/view/order-list.store.ts',
+    find: 'found[nth - 1]!',
+    replace: 'found.at(-nth)!',
+    test: { path: 'apps/order/src/purchase/view/limits-left.int-spec.ts', name: 'each get their own reservations' },
+  },
 ];

@@ -418,12 +418,4 @@ export const rightsMutants: readonly Mutant[] = [
       name: 'has units that other merchants cannot read',
     },
   },
-  {
-    name: 'orders-of-a-batch-mixed-up',
-    guard: 'buyers whose lists are read together each get their own orders',
-    file: 'apps/order/src/purchase/view/order-list.store.ts',
-    find: 'found[nth - 1]!',
-    replace: 'found.at(-nth)!',
-    test: { path: 'apps/order/src/purchase/view/limits-left.int-spec.ts', name: 'each get their own reservations' },
-  },
 ];
