@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import { LoadConnection } from '@floodgate/platform/load';
+import { LoadConnection, VirtualBuyer } from '@floodgate/platform/load';
 import { addressOf, grabsInTurn, type Grab } from '../../../tools/bench/src/subjects/subject.js';
 import { mapAtOnce } from '../../../tools/scenario/src/buyers/at-once.js';
 import { HttpClient } from '../../../tools/scenario/src/buyers/http-client.js';
@@ -43,11 +43,13 @@ async function attemptsOf(api: Api, { id, stock }: AbsentBuyers): Promise<Grab[]
   const http = new HttpClient(api.run.gatewayUrl, loginsAtOnce);
   const attemptOf = async (buyer: number): Promise<Grab> => {
     const sender = { token: api.as(`direct-${buyer}`, 'buyer'), from: addressOf(buyer) };
-    const response = await http.call({ method: 'POST', path: `/v1/sales/${id}/entry-token`, ...sender, body: {} });
-    if (response.kind === 'lost' || response.status !== 200) throw new Error(JSON.stringify(response));
     const items = [{ itemId: stock[buyer % stock.length]!.itemId, quantity: 1 }];
-    const body = JSON.stringify({ entryToken: response.body['token'], items });
-    return { path: `/v1/sales/${id}/reservations`, ...sender, body: () => body };
+    const steps = new VirtualBuyer((call) => call, { saleId: id, items, ...sender });
+    const response = await http.call(steps.takeEntryToken());
+    if (response.kind === 'lost' || response.status !== 200) throw new Error(JSON.stringify(response));
+    const { path, body } = steps.reserve(String(response.body['token']));
+    const json = JSON.stringify(body);
+    return { path, ...sender, body: () => json };
   };
   const buyers = Array.from({ length: directBuyers }, (_, buyer) => buyer);
   return mapAtOnce(buyers, loginsAtOnce, (buyer) => eventually(() => attemptOf(buyer))).finally(() => http.close());

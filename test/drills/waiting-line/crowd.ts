@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from '@jest/globals';
 import { drawnNumber } from '@floodgate/contracts';
+import { VirtualBuyer } from '@floodgate/platform/load';
 import { addressOf } from '../../../tools/bench/src/subjects/subject.js';
 import { mapAtOnce } from '../../../tools/scenario/src/buyers/at-once.js';
 import { isUncertain, type Exchange } from '../../../tools/scenario/src/buyers/history.js';
@@ -26,7 +27,7 @@ export interface Waiting extends Contender {
   readonly habit: Habit;
   readonly accountId: string;
   readonly token: string;
-  readonly from: string;
+  readonly steps: VirtualBuyer<Promise<HttpResult>>;
   readonly entryToken: string;
   readonly pseudonym: string;
   number: number;
@@ -83,7 +84,14 @@ export class WaitingLineCrowd {
     await mapAtOnce([...habits.entries()], joinersAtOnce, async ([nth, habit]) => {
       if (isDrawn) return;
       const accountId = `${this.saleId}-${nth}`;
-      const account = { accountId, token: this.gateways[0]!.as(accountId, 'buyer'), from: addressOf(nth) };
+      const token = this.gateways[0]!.as(accountId, 'buyer');
+      const profile = {
+        saleId: this.saleId,
+        token,
+        from: addressOf(nth),
+        items: [{ itemId: habit.itemId, quantity: 1 }],
+      };
+      const account = { accountId, token, steps: new VirtualBuyer((call) => this.send(call), profile) };
       const { token: entryToken, line } = await eventually(() => this.enter(account));
       isDrawn ||= line?.number !== null;
       if (isDrawn) return;
@@ -175,10 +183,7 @@ export class WaitingLineCrowd {
 
   private async press(attempt: Attempt): Promise<Exchange> {
     const { buyer, key, entryToken } = attempt;
-    const path = `/v1/sales/${this.saleId}/reservations`;
-    const body = { entryToken, items: [{ itemId: buyer.itemId, quantity: 1 }] };
-    const { token, from } = buyer;
-    const exchange = toExchange(await this.send({ method: 'POST', path, token, from, key, body }));
+    const exchange = toExchange(await buyer.steps.reserve(entryToken, key));
     this.presses.push({ ...exchange, buyer });
     buyer.askedAtMs = Math.min(buyer.askedAtMs, exchange.sentAtMs);
     if (isUncertain(exchange)) this.unsure.add(attempt);
@@ -187,9 +192,8 @@ export class WaitingLineCrowd {
     return exchange;
   }
 
-  private async enter({ token, from }: { token: string; from: string }): Promise<any> {
-    const path = `/v1/sales/${this.saleId}/entry-token`;
-    const response = await this.send({ method: 'POST', path, token, from, body: { join: true } });
+  private async enter({ steps }: Pick<Waiting, 'steps'>): Promise<any> {
+    const response = await steps.takeEntryToken({ join: true });
     if (response.kind === 'lost' || response.status !== 200) throw new Error(JSON.stringify(response));
     return response.body;
   }

@@ -25,9 +25,14 @@ export class Caller {
   /** The response, also if it is a refusal. Throws a one-sentence error if there is none in time. */
   request<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<Responded>;
   async request(name: OperationName, input: { body?: unknown }, key?: string): Promise<Responded> {
-    const { calm, pauses } = this.stage;
     const { method, url: path } = requestOf(name, input);
-    const call = { method, path, ...this.sender, key, body: input.body };
+    return this.send({ method, path, ...this.sender, key, body: input.body });
+  }
+
+  /** Like {@link request}, for a call that is already complete. */
+  async send(call: Call): Promise<Responded> {
+    const { calm, pauses } = this.stage;
+    const { method, path } = call;
     const response = await persist(() => calm.call(call), { pauses, untilMs: Date.now() + this.patienceMs });
     if (response) return response;
     throw new Error(pauses.stopped ? 'stopped' : `${method} ${path} had no answer for ${this.patienceMs / 1000} s`);

@@ -1,7 +1,13 @@
-import { setTimeout as pause } from 'node:timers/promises';
-
 import { LatencyRecorder, type Latency } from './latency-recorder.js';
 import { LoadConnection } from './load-connection.js';
+import {
+  isFailure,
+  retrying,
+  VirtualBuyer,
+  type BuyerProfile,
+  type BuyerRequest,
+  type BuyerResponse,
+} from './virtual-buyer.js';
 
 /** A sale and its buyers, who are numbered from 0. */
 export interface CrowdSale {
@@ -59,56 +65,70 @@ export class Crowd {
   }
 
   private async enterOne(connection: LoadConnection, buyer: number, stop: AbortSignal): Promise<void> {
-    while (!stop.aborted) {
-      const { status, response } = await this.send(connection, entryRequest(this.sale, buyer));
-      if (status === 200) return void this.entered.push(buyer);
-      const text = response.toString();
-      const isFailure = status === 0 || status === 408 || status >= 500;
-      if (isFailure) countIn(this.errors, codeOf(status, text));
-      else if (status !== 429)
-        throw new Error(`a buyer could not join the queue: ${status} ${text.split('\r\n\r\n')[1]?.slice(0, 500)}`);
-      await pause(retryAfterMs(text), undefined, { signal: stop }).catch(() => undefined);
-    }
+    const transport = retrying((request) => this.send(connection, request), stop);
+    const { status, body } = await new VirtualBuyer(transport, profileOf(this.sale, buyer)).enter();
+    if (status === 200) this.entered.push(buyer);
+    else if (!stop.aborted)
+      throw new Error(`a buyer could not join the queue: ${status} ${JSON.stringify(body).slice(0, 500)}`);
   }
 
-  private send(connection: LoadConnection, request: string): Promise<{ status: number; response: Buffer }> {
+  private send(connection: LoadConnection, request: BuyerRequest): Promise<BuyerResponse> {
     return new Promise((resolve) => {
       const sentAtMs = performance.now();
       const timeout = setTimeout(() => connection.close(), responseTimeoutMs);
-      connection.send(request, (status, response) => {
+      connection.send(bytesOf(this.sale.origin, request), (status, bytes) => {
         clearTimeout(timeout);
         this.times.add(performance.now() - sentAtMs);
         countIn(this.responses, status);
-        resolve({ status, response });
+        const response = status === 200 ? { status, body: {} } : refusalOf(status, bytes.toString());
+        if (isFailure(status)) countIn(this.errors, codeOf(response));
+        resolve(response);
       });
     });
   }
 }
 
 /** The HTTP request with which a buyer enters for one unit. */
-export function entryRequest(sale: CrowdSale, buyer: number, kind: 'queue' | 'raffle' = 'queue'): string {
-  const { origin, id, tokenOf, itemOf, addressOf } = sale;
-  const itemId = itemOf(buyer);
-  const route = kind === 'queue' ? 'queue-entry' : 'raffle/entry';
-  const body = JSON.stringify(kind === 'queue' ? { items: [{ itemId, quantity: 1 }] } : { itemId });
+export function entryRequest(sale: CrowdSale, nth: number, kind: 'queue' | 'raffle' = 'queue'): string {
+  const buyer = new VirtualBuyer((request) => bytesOf(sale.origin, request), profileOf(sale, nth));
+  return kind === 'queue' ? buyer.enter() : buyer.enterRaffle();
+}
+
+const profileOf = ({ id, tokenOf, itemOf, addressOf }: CrowdSale, buyer: number): BuyerProfile => ({
+  saleId: id,
+  token: tokenOf(buyer),
+  from: addressOf?.(buyer),
+  items: [{ itemId: itemOf(buyer), quantity: 1 }],
+});
+
+function bytesOf(origin: URL, { method, path, token, from, body }: BuyerRequest): string {
+  const json = JSON.stringify(body);
   return [
-    `PUT ${origin.pathname.replace(/\/$/, '')}/v1/sales/${id}/${route} HTTP/1.1`,
+    `${method} ${origin.pathname.replace(/\/$/, '')}${path} HTTP/1.1`,
     `host: ${origin.host}`,
-    `authorization: Bearer ${tokenOf(buyer)}`,
-    ...(addressOf ? [`x-forwarded-for: ${addressOf(buyer)}`] : []),
+    `authorization: Bearer ${token}`,
+    ...(from ? [`x-forwarded-for: ${from}`] : []),
     'content-type: application/json',
-    `content-length: ${body.length}`,
+    `content-length: ${json.length}`,
     '',
-    body,
+    json,
   ].join('\r\n');
+}
+
+function refusalOf(status: number, text: string): BuyerResponse {
+  const [head = '', content = ''] = text.split('\r\n\r\n');
+  const seconds = /\r\nretry-after: *(\d+)/i.exec(head)?.[1];
+  const retryAfterMs = seconds === undefined ? undefined : Number(seconds) * 1_000;
+  try {
+    return { status, retryAfterMs, body: { ...JSON.parse(content) } };
+  } catch {
+    return { status, retryAfterMs, body: { detail: content } }; // A proxy's error page.
+  }
 }
 
 function countIn<Key>(counts: Map<Key, number>, key: Key): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
-const codeOf = (status: number, text: string): string =>
-  status === 0 ? 'no answer' : (/"code":"(\w+)"/.exec(text)?.[1] ?? `HTTP ${status}`);
-
-/** One second if the response has no `Retry-After`. */
-const retryAfterMs = (text: string): number => Number(/\r\nretry-after: *(\d+)/i.exec(text)?.[1] ?? 1) * 1_000;
+const codeOf = ({ status, body: { code } }: BuyerResponse): string =>
+  status === 0 ? 'no answer' : typeof code === 'string' ? code : `HTTP ${status}`;

@@ -1,3 +1,13 @@
 export { Crowd, entryRequest, type CrowdSale } from './crowd.js';
 export { LatencyRecorder, type Latency } from './latency-recorder.js';
 export { LoadConnection } from './load-connection.js';
+export {
+  bodyOf,
+  isFailure,
+  retrying,
+  VirtualBuyer,
+  type BuyerProfile,
+  type BuyerRequest,
+  type BuyerResponse,
+  type Transport,
+} from './virtual-buyer.js';

@@ -1,5 +1,6 @@
 import type { Client } from 'pg';
 
+import { VirtualBuyer } from '@floodgate/platform/load';
 import type { BenchSale } from './bench-sale.js';
 import { Browsers, type Shop } from './shop.js';
 
@@ -14,30 +15,27 @@ const followedWithinMs = 1_000;
 /** The purchases of this many buyers, through the gateway. The platform has not seen their login tokens before. */
 export function floodgateShop({ stage, sale, audit, closeSale }: BenchSale, database: Client, buyers: number): Shop {
   const browsers = new Browsers(stage.run.gatewayUrl);
-  const as = Array.from({ length: buyers }, (_, buyer) => stage.as(`${sale.id}-${buyer}`));
   const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-  const entryTokens: unknown[] = [];
+  const people = Array.from(
+    { length: buyers },
+    (_, nth) => new VirtualBuyer((call) => call, { saleId: sale.id, items, ...stage.as(`${sale.id}-${nth}`) }),
+  );
+  const entryTokens: string[] = [];
   const rids: string[] = [];
   const pages: string[] = [];
-  const post = (status: number, buyer: number, path: string, body: object, key?: string) =>
-    browsers.demand(status, { method: 'POST', path, ...as[buyer], body, ...(key ? { key } : {}) });
   return {
     steps: {
       'entry token': async (buyer) => {
-        entryTokens[buyer] = (await post(200, buyer, `/v1/sales/${sale.id}/entry-token`, {}))['token'];
+        entryTokens[buyer] = String((await browsers.demand(200, people[buyer]!.takeEntryToken()))['token']);
       },
       'reservation and order': async (buyer) => {
-        const body = { entryToken: entryTokens[buyer], items };
         rids[buyer] = String(
-          (await post(202, buyer, `/v1/sales/${sale.id}/reservations`, body, 'buy'))['reservationId'],
+          (await browsers.demand(202, people[buyer]!.reserve(entryTokens[buyer]!)))['reservationId'],
         );
       },
-      'state of the order': (buyer) =>
-        browsers.untilOrdered({ method: 'GET', path: `/v1/reservations/${rids[buyer]}`, ...as[buyer] }),
+      'state of the order': (buyer) => browsers.untilOrdered(people[buyer]!.readReservation(rids[buyer]!)),
       'start of the payment': async (buyer) => {
-        pages[buyer] = String(
-          (await post(201, buyer, `/v1/orders/${rids[buyer]}/payments`, { provider: 'sandbox' }, 'pay'))['redirectUrl'],
-        );
+        pages[buyer] = String((await browsers.demand(201, people[buyer]!.startPayment(rids[buyer]!)))['redirectUrl']);
       },
       'notice of the provider': (buyer) => browsers.pay(pages[buyer]!),
     },

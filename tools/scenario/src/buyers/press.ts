@@ -1,3 +1,4 @@
+import { VirtualBuyer } from '@floodgate/platform/load';
 import { codeOf, type HttpResult } from './http-client.js';
 import { isRefusal, isUncertain, outcomeOf, type Attempt, type Exchange } from './history.js';
 import type { Admission } from './admission.js';
@@ -24,19 +25,15 @@ export async function press(
 ): Promise<void> {
   const { stage, sale, entry } = scene;
   const attempt = stage.attemptOf(what, sale);
+  const profile = { saleId: sale.id, items: attempt.items, ...stage.as(what.buyer) };
+  const buyer = new VirtualBuyer((call) => stage.rush.call(call), profile);
   let entryToken = await entry.tokenOf(what.buyer);
   let renewals = 0;
   for (let tries = 1; !stage.pauses.stopped; tries++) {
     // Another attempt of the same buyer may have fetched a token meanwhile.
     entryToken ??= await entry.tokenOf(what.buyer);
     stage.tally.attempts++;
-    const response = await stage.rush.call({
-      method: 'POST',
-      path: `/v1/sales/${sale.id}/reservations`,
-      ...stage.as(what.buyer),
-      key: what.key,
-      body: { entryToken: entryToken ?? 'none', items: attempt.items },
-    });
+    const response = await buyer.reserve(entryToken ?? 'none', what.key);
     const exchange = toExchange(response);
     if (entryToken === null) exchange.tokenless = true;
     attempt.exchanges.push(exchange);

@@ -1,4 +1,5 @@
 import type { QueueEntryView } from '@floodgate/contracts';
+import { bodyOf, VirtualBuyer } from '@floodgate/platform/load';
 
 import type { Attempt } from '../buyers/history.js';
 import { codeOf, type Responded } from '../buyers/http-client.js';
@@ -24,6 +25,7 @@ interface WaitingLineScene {
 /** A buyer who joins the queue, follows its progress, and leaves if no order comes in time. */
 export class QueueBuyer {
   private readonly caller: Caller;
+  private readonly buyer: VirtualBuyer<Promise<Responded>>;
   private readonly path: { saleId: string };
   private readonly seen: SeenEntry;
 
@@ -35,6 +37,7 @@ export class QueueBuyer {
     this.caller = new Caller(stage, stage.as(press.buyer));
     this.path = { saleId: sale.id };
     const items = press.items.map(({ item, quantity }) => ({ itemId: sale.items[item]!.id, quantity }));
+    this.buyer = new VirtualBuyer((call) => this.caller.send(call), { saleId: sale.id, items, ...this.caller.sender });
     this.seen = { items, joinedAtMs: Date.now(), ranks: new Set() };
   }
 
@@ -80,7 +83,7 @@ export class QueueBuyer {
   private async leave(): Promise<string | null> {
     const { caller, path } = this;
     this.seen.leftAtMs = Date.now();
-    const { result, reservationId } = await caller.call('leaveQueue', { path });
+    const { result, reservationId } = bodyOf('leaveQueue', await this.buyer.leave());
     if (result === 'left') return null;
     await caller.until('getQueueEntry', { path }, ({ state }) => state !== 'ALLOCATED');
     return reservationId;
@@ -89,7 +92,7 @@ export class QueueBuyer {
   private async enter(): Promise<Responded> {
     const { tally } = this.scene.stage;
     const sentAtMs = Date.now();
-    const response = await this.caller.request('putQueueEntry', { path: this.path, body: { items: this.seen.items } });
+    const response = await this.buyer.enter();
     tally.attempts++;
     tally.recordLatency(Date.now() - sentAtMs);
     if (typeof response.body.rank === 'number') this.seen.ranks.add(response.body.rank);
@@ -97,7 +100,7 @@ export class QueueBuyer {
   }
 
   private async read(): Promise<QueueEntryView> {
-    const entry = await this.caller.call('getQueueEntry', { path: this.path });
+    const entry = bodyOf('getQueueEntry', await this.buyer.readEntry());
     if (entry.rank !== null) this.seen.ranks.add(entry.rank);
     return entry;
   }
