@@ -5,7 +5,6 @@ import { afterAll, describe, expect, it } from '@jest/globals';
 import { reportOf } from '../../../tools/bench/src/bench-report.js';
 import { evidencePages, storeEvidence } from '../../../tools/bench/src/evidence/evidence-pages.js';
 import { evidenceOf } from '../../../tools/bench/src/evidence/evidence.js';
-import { openingEvidenceOf } from '../../../tools/bench/src/evidence/opening-evidence.js';
 import type { Measurement } from '../../../tools/bench/src/measurement.js';
 import { readArguments } from '../../../tools/commands/src/commands/bench-command.js';
 import { root } from '../source.js';
@@ -15,14 +14,13 @@ const measurement = (audit: Measurement['audit']): Measurement => ({
   seconds: 2,
   cpuUs: { gateway: 400, order: 100, redis: 20, postgres: 250 },
   memoryBytes: {},
-  extra: { 'reserved → row p99 ms': 123, visitors: 12_000, 'requests per visitor': 20 },
-  remarks: ['12,000 visitors: held', 'The platform limits the result.'],
+  extra: { 'reserved → row p99 ms': 123 },
   audit,
 });
 
 /** The report of a run with `--evidence` in which every subject costs the same. */
-function report(audit: Measurement['audit'], ...args: string[]) {
-  const options = readArguments(['--evidence', ...args]);
+function report(audit: Measurement['audit']) {
+  const options = readArguments(['--evidence']);
   const measured = options.comparisons.map((comparison) => ({
     comparison,
     rounds: [new Map(comparison.subjects.map((subject) => [subject, measurement(audit)]))],
@@ -46,12 +44,6 @@ describe('npm run bench -- --evidence', () => {
     expect(read('docs/operate/capacity.md')).toContain('keep 1.6 cores busy. The gateways need 0.8 of them');
     expect(read('docs/operate/capacity.md')).toContain('| 40,000 for each core |');
     expect(read('docs/understand/cpu-time.svg')).toContain('CPU time of a whole purchase');
-
-    storeEvidence(copy, openingEvidenceOf(report('clean', '--only', 'opening'), 'def5678'));
-    expect(read('README.md')).toContain('**12,000 visitors at one opening**');
-    expect(read('README.zh-CN.md')).toContain('12,000 名访客');
-    expect(read('docs/operate/capacity.md')).toContain('100,000 visitors need about 14 cores');
-    expect(read('docs/understand/evidence.md')).toMatch(/`def5678`[^]*- 12,000 visitors: held[^]*`abc1234`/);
   });
 
   it('refuses a run whose audit is not clean', () => {

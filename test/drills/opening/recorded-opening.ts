@@ -1,11 +1,12 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Browser as Chromium, Page } from 'playwright-core';
 
-import { Browser, type SentRequest } from '../../../tools/bench/src/opening/browser.js';
-import { Connection } from '../../../tools/bench/src/opening/connection.js';
+import { Browser, type SentRequest } from '../../../tools/bench/src/browser/browser.js';
 import { makeOpeningSale } from '../../../tools/bench/src/opening/opening-sale.js';
-import type { Storefront } from '../../../tools/bench/src/opening/storefront.js';
-import { embeddedDescription, recipient, Visitor, type Scene } from '../../../tools/bench/src/opening/visitor.js';
-import { InstalledEdge } from '../../../tools/local-platform/src/edge/installed-edge.js';
+import { PageData } from '../../../tools/bench/src/opening/page.js';
+import { scheduleOf, type Storefront } from '../../../tools/bench/src/opening/storefront.js';
+import { recipient, Visitor, type Scene } from '../../../tools/bench/src/opening/visitor.js';
+import { edgeHost, InstalledEdge } from '../../../tools/local-platform/src/edge/installed-edge.js';
 import type { RunFile } from '../../../tools/local-platform/src/supervisor/run-file.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
@@ -34,6 +35,8 @@ export class RecordedOpening {
   private readonly api: Api;
   private readonly visitors: Visitor[] = [];
   private scene!: Scene;
+  private saleId = '';
+  private items: { itemId: string; quantity: number }[] = [];
   private edge: InstalledEdge | undefined;
   private payments = 0;
 
@@ -51,19 +54,26 @@ export class RecordedOpening {
     this.edge = await InstalledEdge.start({ gatewayUrl: run.gatewayUrl });
     const { sale, stage } = await makeOpeningSale(run, { units: 3, opensAtMs: Date.now() + opensInMs, drawSeconds });
     await stage.close();
+    this.saleId = sale.id;
+    this.items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
+    // A third winner starts the queue, because a page makes one request less if the sale has none yet.
+    const entry = { token: api.buyer().token, body: { items: this.items } };
+    expectStatus(200, await api.call('PUT', `/v1/sales/${sale.id}/queue-entry`, entry));
+    await eventually(async () => (await api.call('GET', `/v1/sales/${sale.id}/stock`)).body.queue.waiting);
+    const data = await eventually(async () => {
+      const read = await PageData.read(run.gatewayUrl, sale.id);
+      const stock = read.currentStock();
+      if (stock && !stock.queue) throw new Error('the page does not show the queue yet');
+      return read;
+    });
     this.scene = {
       storefront,
-      origin: new URL(run.gatewayUrl),
-      saleId: sale.id,
-      itemId: sale.items[0]!.id,
-      description: await embeddedDescription(run.gatewayUrl, sale.id),
+      data,
+      schedule: scheduleOf(storefront),
+      sleep: (ms) => pause(ms, undefined, { ref: false }),
       typeAddress: () => Promise.resolve(),
       payAt: (redirectUrl) => this.payAt(redirectUrl),
     };
-    // A third winner starts the queue, because a page makes one request less if the sale has none yet.
-    const entry = { token: api.buyer().token, body: { items: [{ itemId: this.scene.itemId, quantity: 1 }] } };
-    expectStatus(200, await api.call('PUT', `/v1/sales/${sale.id}/queue-entry`, entry));
-    await eventually(async () => (await api.call('GET', `/v1/sales/${sale.id}/stock`)).body.queue.waiting);
     const virtual = this.visit(recordings.winner.visitor);
     const page = await this.open(recordings.winner.chromium);
     const readLine = async () => expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}/line`));
@@ -80,16 +90,21 @@ export class RecordedOpening {
   }
 
   async close(): Promise<void> {
-    for (const visitor of this.visitors) visitor.leave();
+    for (const visitor of this.visitors) visitor.browser.close();
     await this.edge?.stop();
   }
 
   private visit(recording: Recording): Promise<unknown> {
-    const browser = new Browser(new Connection(this.edge!, this.visitors.length), {
+    const route = { servername: edgeHost, port: this.edge!.ports.https, localAddress: '127.0.0.1' };
+    const browser = new Browser(route, {
       sent: (request) => recording.requests.push(request),
-      received: ({ path }, _status, text) => (recording.isOver ||= isSoldOut(path, text)),
+      received: ({ path }, { body }) => (recording.isOver ||= isSoldOut(path, JSON.stringify(body))),
     });
-    const visitor = new Visitor(this.scene, browser, this.api.buyer().token);
+    const visitor = new Visitor(this.scene, browser, {
+      saleId: this.saleId,
+      items: this.items,
+      token: this.api.buyer().token,
+    });
     this.visitors.push(visitor);
     return visitor.visit();
   }
@@ -99,7 +114,7 @@ export class RecordedOpening {
     const context = await logIn(this.chromium, this.api.buyer(), { device: phone });
     const page = await context.newPage();
     await record(page, this.run.gatewayUrl, recording);
-    await page.goto(`${this.run.gatewayUrl}/sale/${this.scene.saleId}`);
+    await page.goto(`${this.run.gatewayUrl}/sale/${this.saleId}`);
     await buttonOf(page, /^Reserve at the opening/)
       .first()
       .click();
@@ -113,9 +128,9 @@ export class RecordedOpening {
     for (const [field, text] of Object.entries({ name, mail, lines: lines[0]!, city, postalCode }))
       await page.locator(`.recipient [name=${field}]`).fill(text);
     await pay.click();
-    await page.waitForURL(({ origin }) => origin !== this.scene.origin.origin);
+    await page.waitForURL(({ origin }) => origin !== this.run.gatewayUrl);
     await this.payAt(page.url());
-    await page.goto(`${this.run.gatewayUrl}/sale/${this.scene.saleId}`);
+    await page.goto(`${this.run.gatewayUrl}/sale/${this.saleId}`);
     await page
       .getByText(recipient.city)
       .or(page.getByText(/\bpaid\b/i))
@@ -128,7 +143,7 @@ export class RecordedOpening {
     await this.api.buyer().settle(redirectUrl, { outcome: 'capture' });
     this.payments++;
     await eventually(async () => {
-      const { items } = expectStatus(200, await this.api.admin('auditor', 'GET', `/sales/${this.scene.saleId}/orders`));
+      const { items } = expectStatus(200, await this.api.admin('auditor', 'GET', `/sales/${this.saleId}/orders`));
       const paid = items.filter(({ state }: { state: string }) => state !== 'ORDERED');
       if (paid.length < this.payments) throw new Error('the order is not paid yet');
     });

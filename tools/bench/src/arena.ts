@@ -31,6 +31,22 @@ export interface Profile {
   readonly folder: string;
 }
 
+interface ArenaOptions {
+  readonly stateDir: string;
+  /** A service whose CPU profile is written to a folder when it ends; null: none. */
+  readonly profile: Profile | null;
+  /** The built services to measure. */
+  readonly distDir: string;
+  /** The built services of another version, which is measured instead of the peers; null: none. */
+  readonly otherDist: string | null;
+  /** The names of all measured subjects. Other peers are not started. */
+  readonly subjects: readonly string[];
+  /** The notification service's settings for email. */
+  readonly mail: Readonly<Record<string, string>>;
+  readonly node: NodeOptions;
+  readonly note: (line: string) => void;
+}
+
 /**
  * Runs all measured subjects: the platform with production settings, the floor, and either other designs (the peers), which use the
  * platform's servers, or another version of the platform, which has its own.
@@ -45,29 +61,21 @@ export class BenchArena implements Arena {
   private redis: Redis | null = null;
   private database: Client | null = null;
 
-  /**
-   * @param profile a service whose CPU profile is written to a folder when it ends; null: none
-   * @param otherDist the built services of another version, which is measured instead of the peers; null: none
-   */
-  constructor(
-    private readonly stateDir: string,
-    profile: Profile | null,
-    otherDist: string | null,
-    node: NodeOptions,
-    private readonly note: (line: string) => void,
-  ) {
-    const overrides = productionSettings(null);
+  constructor(private readonly options: ArenaOptions) {
+    const { stateDir, profile, distDir, otherDist, mail, node, note } = options;
+    const overrides = productionSettings(null, mail);
     this.other = otherDist === null ? null : new OtherVersion({ stateDir, distDir: otherDist, overrides, node, note });
     this.platform = new Platform({
       stateDir,
       logDir: path.join(stateDir, 'logs'),
       namespace: 'bench',
       mode: 'test',
+      distDir,
       ...node,
       note,
       overrides: async (urls) => {
         await this.beforeServices();
-        return productionSettings(profile)(urls);
+        return productionSettings(profile, mail)(urls);
       },
     });
   }
@@ -82,7 +90,7 @@ export class BenchArena implements Arena {
     this.redis = new Redis(redis.url);
     this.database = new Client({ connectionString: postgres.url });
     await this.database.connect();
-    this.floodgate = new FloodgateSubject(this.platform, this.database, repositoryRoot());
+    this.floodgate = new FloodgateSubject(this.platform, this.database, path.dirname(this.options.distDir));
     this.subjects.set('floodgate', this.floodgate);
     this.subjects.set('floor', await this.startFloor());
     if (this.other) {
@@ -90,8 +98,8 @@ export class BenchArena implements Arena {
       this.subjects.set(otherFloodgate, this.other.floodgate);
       return;
     }
-    for (const peer of await Promise.all(peerNames.map((name) => this.startPeer(name))))
-      this.subjects.set(peer.name, peer);
+    const peers = peerNames.filter((name) => this.options.subjects.includes(name));
+    for (const peer of await Promise.all(peers.map((name) => this.startPeer(name)))) this.subjects.set(peer.name, peer);
   }
 
   subject(name: string): Subject {
@@ -143,7 +151,7 @@ export class BenchArena implements Arena {
             AMQP_URL: rabbitmq.url,
             DATABASE_URL: postgres.url,
             SANDBOX_URL: sandboxPayment.url,
-            SANDBOX_API_KEY: loadSecrets(this.stateDir).sandboxApiKey,
+            SANDBOX_API_KEY: loadSecrets(this.options.stateDir).sandboxApiKey,
           },
           role === 'gateway' ? port : null,
         ),
@@ -178,14 +186,14 @@ export class BenchArena implements Arena {
             command: process.execPath,
             args: [path.join(repositoryRoot(), 'dist', 'load', `${name}.js`)],
             env: { NODE_ENV: 'production', ...env },
-            logFile: path.join(this.stateDir, 'logs', `${name}.log`),
+            logFile: path.join(this.options.stateDir, 'logs', `${name}.log`),
           }),
         isReady: () => (port === null ? Promise.resolve(true) : greets(port, 'GET /early HTTP/1.0\r\n\r\n', /^HTTP/)),
         readyWithinMs,
         stopSignal: 'SIGTERM',
         stopWithinMs,
       },
-      noteTrouble(this.note),
+      noteTrouble(this.options.note),
     );
     this.processes.push(started);
     await started.start();
@@ -202,10 +210,14 @@ export class BenchArena implements Arena {
 }
 
 /** The settings that differ from those of other local platforms: the ones for production, and the profiler of one service. */
-function productionSettings(profile: Profile | null): NonNullable<PlatformOptions['overrides']> {
+function productionSettings(
+  profile: Profile | null,
+  mail: ArenaOptions['mail'],
+): NonNullable<PlatformOptions['overrides']> {
   const variables = (name: ServiceName): Record<string, string> => ({
     NODE_ENV: 'production',
     ...(name === 'gateway' ? { DEV_LOGIN: 'false', CORS_ORIGINS: '' } : {}),
+    ...(name === 'notification' ? mail : {}),
     ...(name === 'promotion' ? { SALE_LANES: '8' } : {}),
     ...(name === profile?.service ? { NODE_OPTIONS: `--cpu-prof --cpu-prof-dir=${profile.folder}` } : {}),
   });

@@ -1,4 +1,10 @@
-import type { BenchReport, ComparisonReport, SubjectReport, VersionReport } from './bench-report.js';
+import {
+  invalidRounds,
+  type BenchReport,
+  type ComparisonReport,
+  type SubjectReport,
+  type VersionReport,
+} from './bench-report.js';
 import { figure, versionCells, versionHeads } from './bench-table.js';
 
 const width = 720;
@@ -20,10 +26,11 @@ ${report.comparisons.map(section).join('\n')}</html>
 }
 
 function section({ title, operation, subjects, keyFigures, versions }: ComparisonReport): string {
+  const warnings = invalidRounds(subjects).map((warning) => `<p><strong>${escapeHtml(warning)}</strong></p>`);
   const rows = keyFigures.map(
     ({ name, value }) => `<tr><td>${escapeHtml(name)}</td><td>${figure(value.median)}</td></tr>`,
   );
-  return `<h2>${escapeHtml(title)}</h2><h3>CPU-µs per ${escapeHtml(operation)}</h3>${costs(title, subjects)}
+  return `<h2>${escapeHtml(title)}</h2>${warnings.join('')}<h3>CPU-µs per ${escapeHtml(operation)}</h3>${costs(title, subjects)}
 <h3>A second</h3>${bars(
     `${title}, per second`,
     subjects.map(({ name, perSecond }) => ({ name, parts: [{ name: 'per second', value: perSecond.median }] })),

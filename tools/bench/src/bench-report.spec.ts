@@ -55,6 +55,15 @@ describe('the report', () => {
     expect(isClean(reportOf([{ comparison, rounds: [round(1, 2), round(1, 2, 'unknown')] }], options))).toBe(false);
   });
 
+  it('says that a run is not a result if one of its rounds is invalid', () => {
+    const invalid = round(1, 2).set('ours', measurement(1, { invalid: 'too busy' }));
+    const marked = reportOf([{ comparison, rounds: [round(1, 2), invalid] }], options);
+    for (const render of [benchTable, benchPage]) {
+      expect(render(marked)).toContain('Invalid run of ours, not a result: too busy.');
+      expect(render(report)).not.toContain('Invalid');
+    }
+  });
+
   it('is also available as Markdown, and as an HTML page without external files', () => {
     const table = benchTable(report);
     expect(table).toContain('| theirs | 60.0 (30.0–100) | gateway 42.0, redis 18.0 |');
@@ -97,6 +106,9 @@ describe('a comparison between versions', () => {
       machines: 0,
       late: false,
       visitors: null,
+      rate: null,
+      proxyMemory: 1,
+      panels: false,
       note: () => {},
       signal: new AbortController().signal,
     };

@@ -61,6 +61,8 @@ export interface SubjectReport {
   readonly memoryMiB: Readonly<Record<string, number>>;
   readonly extra: Readonly<Record<string, Spread>>;
   readonly remarks: readonly string[];
+  /** Why rounds are invalid. If there is any reason, the figures are not a result. */
+  readonly invalid: readonly string[];
   /** The audits of all rounds that have one. */
   readonly audits: readonly NonNullable<Measurement['audit']>[];
 }
@@ -107,6 +109,10 @@ export function reportOf(
 export const isClean = ({ comparisons }: BenchReport): boolean =>
   comparisons.every(({ subjects }) => subjects.every(({ audits }) => audits.every((word) => word === 'clean')));
 
+/** A warning for each invalid round of these subjects. */
+export const invalidRounds = (subjects: readonly SubjectReport[]): string[] =>
+  subjects.flatMap(({ name, invalid }) => invalid.map((reason) => `Invalid run of ${name}, not a result: ${reason}.`));
+
 function subjectReport(name: string, all: readonly Measurement[]): SubjectReport {
   const latency = all.flatMap(({ latencyMs }) => latencyMs ?? []);
   return {
@@ -119,6 +125,7 @@ function subjectReport(name: string, all: readonly Measurement[]): SubjectReport
     memoryMiB: byName(all.map(({ memoryBytes }) => mapped(memoryBytes, (bytes) => bytes / 2 ** 20))),
     extra: spreads(all.flatMap(({ extra }) => (extra ? [extra] : []))),
     remarks: all.flatMap(({ remarks }) => remarks ?? []),
+    invalid: all.flatMap(({ invalid }) => invalid ?? []),
     audits: all.flatMap(({ audit }) => audit ?? []),
   };
 }

@@ -1,4 +1,10 @@
-import type { BenchReport, ComparisonReport, SubjectReport, VersionReport } from './bench-report.js';
+import {
+  invalidRounds,
+  type BenchReport,
+  type ComparisonReport,
+  type SubjectReport,
+  type VersionReport,
+} from './bench-report.js';
 import type { Ratio, Spread } from './statistics.js';
 
 /** The report as Markdown, with tables of results for each comparison. */
@@ -19,6 +25,7 @@ function section({ title, operation, figures, subjects, keyFigures, versions }: 
   return [
     '',
     `## ${title}`,
+    ...invalidRounds(subjects).flatMap((warning) => ['', `**${warning}**`]),
     '',
     `| | CPU-µs per ${operation} | by process | per second | p50 ms | p99 ms | memory MiB |`,
     '|---|---|---|---|---|---|---|',

@@ -20,6 +20,8 @@ export interface Measurement {
   readonly extra?: Readonly<Record<string, number>>;
   /** Sentences for the readers of the report. */
   readonly remarks?: readonly string[];
+  /** Why the figures say nothing about the subject, such as a saturated load generator. */
+  readonly invalid?: string;
   /** The verdict of the audit, if the subject has one. */
   readonly audit?: 'clean' | 'broken' | 'unknown';
 }

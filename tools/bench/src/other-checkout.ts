@@ -14,9 +14,9 @@ const projectName = 'floodgate';
 const tailLines = 15;
 
 /** @throws a one-sentence error if the folder is not a checkout of this project */
-export function requireCheckout(folder: string): void {
+export function requireCheckout(folder: string, option: string = '--against'): void {
   const refuse = (cause: string): never => {
-    throw new Error(`--against needs another checkout of ${projectName}, and ${folder} is none: ${cause}`);
+    throw new Error(`${option} needs another checkout of ${projectName}, and ${folder} is none: ${cause}`);
   };
   if (!existsSync(folder)) refuse('there is no such folder');
   const manifest = readJson(path.join(folder, 'package.json')) as { name?: string } | null;

@@ -1,10 +1,12 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
+import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { installedSemiSpaceMb } from '@floodgate/local-platform/edge/installed-edge.js';
 import { BenchArena, type Profile } from './arena.js';
 import { isDuet } from './comparisons/between-versions.js';
 import type { Comparison, RoundOptions } from './comparisons/comparison.js';
+import { startMailSink } from './drop/mail-sink.js';
 import { measureDuets } from './duet/measure-duets.js';
 import { cpuPerOperation, perSecond, type Measurement } from './measurement.js';
 import { buildCheckout } from './other-checkout.js';
@@ -17,6 +19,8 @@ export interface BenchSettings extends Omit<RoundOptions, 'responsesMin' | 'sign
   readonly comparisons: readonly Comparison[];
   /** Another checkout, whose platform is measured too; null: none. */
   readonly against: string | null;
+  /** Another checkout, whose platform is measured instead of this one's; null: none. */
+  readonly instead: string | null;
 }
 
 export interface BenchOptions extends BenchSettings {
@@ -48,7 +52,17 @@ const responsesMin = 2_000;
 export async function runBench(options: BenchOptions): Promise<Measured[]> {
   mkdirSync(options.stateDir, { recursive: true, mode: 0o700 });
   const otherDist = options.against === null ? null : await buildCheckout(options.against, options);
-  const arena = new BenchArena(options.stateDir, options.profile, otherDist, nodeOptionsOf(options), options.note);
+  const { comparisons, instead } = options;
+  const distDir = instead === null ? path.join(repositoryRoot(), 'dist') : await buildCheckout(instead, options);
+  const mailSink = comparisons.every(({ sendsEmail }) => sendsEmail) ? await startMailSink(options.stateDir) : null;
+  const arena = new BenchArena({
+    ...options,
+    distDir,
+    otherDist,
+    subjects: comparisons.flatMap(({ subjects }) => subjects),
+    mail: mailSink?.settings ?? {},
+    node: nodeOptionsOf(options),
+  });
   options.hurry?.addEventListener('abort', () => arena.killNow(), { once: true });
   let complete = false;
   try {
@@ -60,6 +74,7 @@ export async function runBench(options: BenchOptions): Promise<Measured[]> {
     return measured;
   } finally {
     await arena.stop();
+    await mailSink?.stop();
     const parts = complete
       ? [options.stateDir]
       : ['postgres', 'redis', 'rabbitmq', 'sandbox', 'other', 'secrets.json'].map((name) =>
@@ -140,7 +155,8 @@ const ratioLineOf = (name: string, ours: Measurement, others: Measurement): stri
   `CPU of ${name} ÷ the other version ${(cpuPerOperation(ours) / cpuPerOperation(others)).toFixed(3)}`;
 
 function lineOf(name: string, measurement: Measurement): string {
-  const { audit, latencyMs } = measurement;
+  const { audit, latencyMs, invalid } = measurement;
+  if (invalid) return `${name.padEnd(10)} invalid: ${invalid}`;
   const strange = Object.entries(measurement.answers ?? {})
     .filter(([status]) => !['200', '202', '409'].includes(status))
     .map(([status, count]) => ` · ${count} × ${status === '0' ? 'no answer' : status}`);

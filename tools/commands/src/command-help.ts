@@ -208,7 +208,14 @@ const testing = {
       '--machines N': 'For `crowd`: the bots that resend their entry every second. Default: none.',
       '--late': 'For `crowd`: a tenth of the buyers join the queue after the opening.',
       '--visitors N':
-        'For `opening`: tries only this crowd. Default: it searches the largest, for about four minutes. For `crowd`: the number of entries. Default: 20,000 units times the subject.',
+        'The size of the crowd. Default: 40,000 for `drop`, 8,000 for `waiting`, and 20,000 times the subject for `crowd`.',
+      '--rate N':
+        'Visitors who arrive per second. Default: 150 for `arrivals` and 130 for `waiting`. In a `drop`, they arrive over five minutes.',
+      '--proxy-memory FACTOR':
+        'Sizes the proxy for a multiple of the memory that it has on a server with 4 GB, such as 0.5. Default: 1.',
+      '--panels':
+        "For `drop`: runs Prometheus on the platform's core, and reports what the dashboards' queries return.",
+      '--instead FOLDER': 'Measures another checkout instead of this one, with its own page and proxy settings.',
       '--against FOLDER':
         'Compares this version with another checkout, which it installs and builds. Most comparisons load both at the same time.',
       '--profile SERVICE':
@@ -216,9 +223,9 @@ const testing = {
       '--report FILE':
         'The report as JSON, with a Markdown and an HTML page beside it. Default: `.floodgate/bench.json`. It is written after each round, so Ctrl-C keeps the complete rounds.',
       '--evidence':
-        'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about 15 minutes, and no other option. `--evidence --only opening` writes the largest crowd instead, and may have `--against`.',
+        'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about 15 minutes, and no other option.',
     },
-    exitCodes: '0 if the audit of every sale is clean, otherwise 1.',
+    exitCodes: '1 if the audit of a sale is not clean, or a saturated load generator made a run invalid. Otherwise 0.',
   },
 } as const satisfies Record<string, CommandHelp>;
 

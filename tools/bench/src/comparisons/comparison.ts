@@ -14,8 +14,14 @@ export interface RoundOptions {
   readonly machines: number;
   /** For the comparison `crowd`: whether a tenth of the buyers joins the queue only after the opening. */
   readonly late: boolean;
-  /** For the comparison `opening`: the only crowd to try; null: it searches the largest. For `crowd`: the entries. */
+  /** The size of the crowd in `drop`, `waiting` and `crowd`; null: the comparison's default. */
   readonly visitors: number | null;
+  /** Arrivals per second in `drop`, `waiting` and `arrivals`; null: the comparison's default. */
+  readonly rate: number | null;
+  /** The proxy's memory, as a multiple of what the one-server installation gives it. */
+  readonly proxyMemory: number;
+  /** Whether Prometheus scrapes the `drop`, so that the dashboards' queries can be checked. */
+  readonly panels: boolean;
   readonly signal: AbortSignal;
   /** Shows the progress of a long measurement. */
   readonly note: (line: string) => void;
@@ -53,6 +59,8 @@ export interface Comparison {
   readonly once?: true;
   /** True if the services should have the small heaps of the installation for one server. They get them if it is measured alone. */
   readonly onOneServer?: true;
+  /** True if buyers should get emails. They do if it is measured alone. */
+  readonly sendsEmail?: true;
   /** True if it measures programs that are built from this checkout, not a platform. */
   readonly programs?: true;
   /** True if it compares this version with itself, even when another version is running. */

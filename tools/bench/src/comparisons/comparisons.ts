@@ -1,11 +1,12 @@
 import { accepted } from './accepted-comparison.js';
+import { arrivals } from './arrivals-comparison.js';
 import type { Comparison } from './comparison.js';
 import { crowd } from './crowd-comparison.js';
 import { database } from './database-comparison.js';
+import { drop } from './drop-comparison.js';
 import { entry } from './entry-comparison.js';
 import { idle } from './idle-comparison.js';
 import { lanes } from './lanes-comparison.js';
-import { opening } from './opening-comparison.js';
 import { overload } from './overload-comparison.js';
 import { paced } from './paced-comparison.js';
 import { poll } from './poll-comparison.js';
@@ -15,6 +16,7 @@ import { rebuild } from './rebuild-comparison.js';
 import { refused } from './refused-comparison.js';
 import { status } from './status-comparison.js';
 import { storage } from './storage-comparison.js';
+import { waiting } from './waiting-comparison.js';
 import { writer } from './writer-comparison.js';
 
 /** Every comparison of the bench, in the order in which they are measured and reported. */
@@ -36,5 +38,7 @@ export const comparisons: readonly Comparison[] = [
   overload,
   entry,
   crowd,
-  opening,
+  arrivals,
+  waiting,
+  drop,
 ];

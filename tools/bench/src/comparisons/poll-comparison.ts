@@ -1,6 +1,6 @@
 import { connectedLoad, load } from '../load/load.js';
 import { cpuPerOperation, startMeter, type Measurement } from '../measurement.js';
-import { browserHeaders } from '../opening/browser-headers.js';
+import { browserHeaders } from '../browser/browser-headers.js';
 import { addressOf, type Subject } from '../subjects/subject.js';
 import { keyFigure, times, type Comparison, type RoundOptions } from './comparison.js';
 

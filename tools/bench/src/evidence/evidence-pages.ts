@@ -1,21 +1,20 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 import type { Spread } from '../statistics.js';
 import { evidencePlot } from './evidence-plot.js';
 import { costsOf, rounded, type Evidence } from './evidence.js';
-import { openingParts, type OpeningEvidence } from './opening-evidence.js';
 
-const storedFiles = { costs: 'docs/understand/bench.json', opening: 'docs/understand/opening.json' };
+const storedFile = 'docs/understand/bench.json';
 const subjects = ['floodgate', 'tutorial', 'tuned', 'floor'];
 /** The sale for which the page on capacity calculates the cores. */
 const example = { ordersPerSecond: 1_000, refusalsPerSecond: 20_000 };
 const usPerSecond = 1_000_000;
 
 /** The generated parts of hand-written pages, by page and by the name in their markers. */
-type Parts<T> = Readonly<Record<string, Readonly<Record<string, (evidence: T) => string[]>>>>;
+type Parts = Readonly<Record<string, Readonly<Record<string, (evidence: Evidence) => string[]>>>>;
 
-const parts: Parts<Evidence> = {
+const parts: Parts = {
   'docs/understand/evidence.md': { figures, processes },
   'docs/operate/capacity.md': { cores, serial },
 };
@@ -23,21 +22,15 @@ const parts: Parts<Evidence> = {
 /** The files that show the evidence, with the text that they must have. Paths are relative to `root`. */
 export function evidencePages(root: string): Record<string, string> {
   const read = (name: string): string => readFileSync(path.join(root, name), 'utf8');
-  const pages = Object.fromEntries(Object.keys({ ...parts, ...openingParts }).map((name) => [name, read(name)]));
-  const fill = <T>(byPage: Parts<T>, evidence: T): void => {
-    for (const [name, ofPage] of Object.entries(byPage))
-      for (const [part, render] of Object.entries(ofPage)) pages[name] = withPart(pages[name]!, part, render(evidence));
-  };
-  const costs = JSON.parse(read(storedFiles.costs)) as Evidence;
-  fill(parts, costs);
-  if (existsSync(path.join(root, storedFiles.opening)))
-    fill(openingParts, JSON.parse(read(storedFiles.opening)) as OpeningEvidence);
+  const pages = Object.fromEntries(Object.keys(parts).map((name) => [name, read(name)]));
+  const costs = JSON.parse(read(storedFile)) as Evidence;
+  for (const [name, ofPage] of Object.entries(parts))
+    for (const [part, render] of Object.entries(ofPage)) pages[name] = withPart(pages[name]!, part, render(costs));
   return { ...pages, 'docs/understand/cpu-time.svg': evidencePlot(costs) };
 }
 
 /** Stores the evidence, and writes it into the manual. @returns the written files */
-export function storeEvidence(root: string, evidence: Evidence | OpeningEvidence): string[] {
-  const storedFile = 'visitors' in evidence ? storedFiles.opening : storedFiles.costs;
+export function storeEvidence(root: string, evidence: Evidence): string[] {
   writeFileSync(path.join(root, storedFile), `${JSON.stringify(evidence, null, 2)}\n`);
   const pages = evidencePages(root);
   for (const [name, text] of Object.entries(pages)) writeFileSync(path.join(root, name), text);

@@ -1,23 +1,21 @@
-import type { Client, KeyStore, SaleSession, SaleView, ServerClock } from '@floodgate/client';
-import { responseOf, type Browser } from './browser.js';
+import { bodyOf, VirtualBuyer, type BuyerProfile } from '@floodgate/platform/load';
+import type { Browser } from '../browser/browser.js';
+import type { Description, Page, PageData, Stock } from './page.js';
 import type { Moment, Storefront } from './storefront.js';
+import { waitForTurn, type TurnSchedule } from './wait-for-turn.js';
+import { waitInQueue, type QueueSchedule } from './wait-in-queue.js';
 
-/** What a visitor finds, and the item that the visitor wants. */
+/** What all visitors of a sale have in common. */
 export interface Scene {
   readonly storefront: Storefront;
-  readonly origin: URL;
-  readonly saleId: string;
-  readonly itemId: string;
-  /** The description in the page's HTML, if it has one. */
-  readonly description: string | undefined;
-  /** Waits while a buyer types the address. */
+  /** The result of `scheduleOf(storefront)`. */
+  readonly schedule: object;
+  readonly data: PageData;
+  readonly sleep: (ms: number) => Promise<void>;
   readonly typeAddress: () => Promise<void>;
   /** Pays on the provider's page. It resolves when the provider has sent the buyer back. */
   readonly payAt: (redirectUrl: string) => Promise<void>;
 }
-
-/** `unpaid`: has a unit, but could not start the payment. */
-export type Outcome = 'paid' | 'unpaid' | 'lost';
 
 /** What every buyer types. */
 export const recipient = {
@@ -29,169 +27,109 @@ export const recipient = {
   country: 'GB',
 };
 
-/** In versions without a queue, a line calls so many numbers at the opening, and then one in each millisecond. */
-const calledAtOpeningMax = 400;
-/** After these refusals, a page tries again by itself. */
-const passing = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_NOT_OPEN'];
 /** A call that starts like this is about the buyer, so it has the buyer's token. */
 const personal = /^\/v1\/(orders|reservations|me)\//;
+/** The client reads the order after this long without news from its event stream. */
+const orderPollMs = 2_000;
 
-/**
- * A buyer who is logged in, opens the page of a sale, and asks for a unit at once. The storefront's own
- * client joins, polls and reserves, so this class has no rules about the queue.
- */
-export class Visitor {
-  /** In the waiting line; null until the page knows it. */
-  number: number | null = null;
-  private readonly storage = memoryStorage();
-  private client!: Client;
-  private session: SaleSession | null = null;
-  /** Hears each change of the view. */
-  private onChange: (() => void) | null = null;
-  private orderId = '';
-  private hasLeft = false;
+/** A logged-in virtual buyer on the storefront, who loads the page, joins the queue at once, and pays after winning. */
+export class Visitor implements Page {
+  readonly buyer: VirtualBuyer;
+  stock!: Stock;
+  /** Undefined until the buyer is in the queue, and null until the draw. */
+  rank: number | null | undefined;
+  /** When the page first showed a result, and after how many API requests. */
+  result: { readonly atMs: number; readonly requests: number } | undefined;
+  hasPaid = false;
+  private orderId: string | null = null;
 
   constructor(
     private readonly scene: Scene,
-    private readonly browser: Browser,
-    private readonly token: string,
-  ) {}
-
-  /** The page stays open after the outcome. It never resolves if the visitor leaves first. */
-  async visit(): Promise<Outcome> {
-    await this.openPage();
-    const hasUnit = await (this.scene.storefront.entersQueue ? this.enterQueue() : this.reserveAtTurn());
-    return hasUnit ? this.buy() : 'lost';
+    readonly browser: Browser,
+    profile: BuyerProfile,
+  ) {
+    this.buyer = new VirtualBuyer(browser.send, profile);
   }
 
-  leave(): void {
-    this.hasLeft = true;
-    this.session?.close();
-    this.browser.close();
+  get description(): Description {
+    return this.scene.data.description;
   }
 
-  private readonly fetch: Browser['fetch'] = async (path, init) => {
-    const { description } = this.scene;
-    if (description === undefined || !path.endsWith('/description')) return this.browser.fetch(path, init);
-    return responseOf(200, {}, { text: () => description });
-  };
+  /** It may never resolve for a loser, whose page stays open. */
+  async visit(): Promise<void> {
+    const { storefront, schedule, data } = this.scene;
+    await this.loadFiles();
+    const embedded = data.currentStock();
+    if (embedded) this.stock = embedded;
+    else await this.readStock();
+    this.orderId = await (storefront.entersQueue
+      ? waitInQueue(this, schedule as QueueSchedule)
+      : waitForTurn(this, schedule as TurnSchedule));
+    if (this.orderId) await this.checkOut(this.orderId);
+  }
 
-  private async openPage(): Promise<void> {
-    const { storefront, saleId } = this.scene;
-    await this.browser.load(`/sale/${saleId}`, 'document');
-    const token = (): string => this.token;
-    this.client = storefront.createClient({ token, fetch: this.fetch, storage: this.storage });
-    withoutTicks(this.client.clock, (timeMs) => this.delayAt(timeMs));
+  async loadFiles(): Promise<void> {
+    await this.browser.load(`/sale/${this.buyer.profile.saleId}`);
     await this.request('loaded');
-    if (this.hasLeft) return;
-    this.session = storefront.openSale(this.client, saleId);
-    this.session.subscribe(() => {
-      this.number ??= this.session!.view.place?.number ?? null;
-      this.onChange?.();
-    });
+    await this.request('waiting');
   }
 
-  /**
-   * Thousands of pages that all notice the opening in the same millisecond would stop the load generator for a second. So they notice it
-   * in the order of their numbers, still before a line can call them.
-   */
-  private delayAt(timeMs: number): number {
-    const isOpening = timeMs === Date.parse(this.session?.view.sale?.opensAt ?? '');
-    return isOpening ? Math.max(0, (this.number ?? 0) - calledAtOpeningMax) : 0;
+  async readStock(): Promise<void> {
+    this.stock = bodyOf('getSaleStock', await this.buyer.look('stock'));
   }
 
-  /** A loser waits for returned units until the sale ends. @returns whether the buyer has a unit */
-  private async enterQueue(): Promise<boolean> {
-    await this.until(({ phase }) => phase !== 'loading');
-    void this.request('waiting');
-    const items = [{ itemId: this.scene.itemId, quantity: 1 }];
-    const result = await this.session!.reserve(items, { waitsForReturns: true, allowPartial: true });
-    if (result.ok) this.orderId = result.value.reservationId;
-    return result.ok;
+  sleep(ms: number): Promise<void> {
+    return this.scene.sleep(ms);
   }
 
-  /** What the pages of versions without a queue do. @returns whether the buyer has a unit */
-  private async reserveAtTurn(): Promise<boolean> {
-    const { storefront, itemId } = this.scene;
-    await this.until(({ place, phase }) => place !== null || (phase !== 'loading' && phase !== 'upcoming'));
-    void this.request('waiting');
-    for (;;) {
-      await this.until((view) => ['open', 'sold-out'].includes(view.phase) && storefront.laterIn(view) === null);
-      if (this.session!.view.place?.state === 'over' && !storefront.reservesWhenOver) return false;
-      const result = await this.session!.reserve([{ itemId, quantity: 1 }]);
-      if (result.ok) this.orderId = result.value.reservationId;
-      if (result.ok || !passing.includes(result.code)) return result.ok;
-      const { view } = this.session!;
-      await this.until((next) => next !== view);
-    }
+  showRank(rank: number | null): void {
+    this.rank = rank;
   }
 
-  private async buy(): Promise<Outcome> {
-    const { origin, saleId, typeAddress, payAt } = this.scene;
-    void this.request('reserved');
-    await this.until(({ toPay }) => toPay !== null);
-    await typeAddress();
+  showResult(): void {
+    this.result ??= { atMs: Date.now(), requests: this.browser.apiRequests };
+  }
+
+  private async checkOut(orderId: string): Promise<void> {
+    const { buyer, scene } = this;
+    const [stopFollowing] = await Promise.all([this.followUntil(orderId, ['ORDERED']), this.request('reserved')]);
+    await scene.typeAddress();
     await this.request('address typed');
-    const returnUrl = `${origin.origin}/sale/${saleId}`;
-    const payment = await this.session!.pay(this.orderId, { returnUrl });
-    if (!payment.ok) return 'unpaid';
-    this.session!.close();
-    await payAt(payment.value.redirectUrl);
-    await this.openPage();
-    await this.until(({ reservations }) => reservations.some(({ state }) => state === 'PAID' || state === 'FULFILLED'));
+    const { redirectUrl } = bodyOf('startPayment', await buyer.startPayment(orderId));
+    stopFollowing();
+    await scene.payAt(redirectUrl);
+    await this.loadFiles();
+    await Promise.all([this.readStock(), scene.storefront.entersQueue ? buyer.readEntry() : undefined]);
+    await this.followUntil(orderId, ['PAID', 'FULFILLED']);
     await this.request('returned');
-    return 'paid';
+    this.hasPaid = true;
   }
 
-  private until(isReached: (view: SaleView) => boolean): Promise<void> {
-    return new Promise((resolve) => {
-      this.onChange = () => {
-        if (this.hasLeft || !isReached(this.session!.view)) return;
-        this.onChange = null;
-        resolve();
-      };
-      this.onChange();
+  /** Waits until the order is in one of these states. @returns a function that closes the event stream */
+  private async followUntil(orderId: string, states: readonly string[]): Promise<() => void> {
+    const event = Promise.withResolvers<true>();
+    const close = this.browser.listen(`/v1/reservations/${orderId}/events`, this.buyer.profile.token!, (text) => {
+      if (states.some((state) => text.includes(`"state":"${state}"`))) event.resolve(true);
     });
+    while (!(await Promise.race([event.promise, this.sleep(orderPollMs)]))) {
+      const { state } = bodyOf('getReservation', await this.buyer.readReservation(orderId));
+      if (states.includes(state)) break;
+    }
+    return close;
   }
 
   private request(moment: Moment): Promise<unknown> {
     return Promise.all(this.scene.storefront.requests[moment].map((entry) => this.send(entry)));
   }
 
-  private send(entry: string): Promise<unknown> {
-    if (entry.startsWith('/')) return this.browser.load(entry, entry.endsWith('.js') ? 'script' : 'image');
+  private async send(entry: string): Promise<void> {
+    if (entry.startsWith('/')) return this.browser.load(entry);
+    const { saleId, token } = this.buyer.profile;
     const [method, template] = entry.split(' ') as ['GET' | 'PUT', string];
-    const path = template.replace('{sale}', this.scene.saleId).replace('{order}', this.orderId);
-    return this.client.request(
-      path,
-      method === 'PUT' ? { method, body: recipient } : { anonymous: !personal.test(path) },
-    );
+    const path = template.replace('{sale}', saleId).replace('{order}', String(this.orderId));
+    const { status } = await (method === 'PUT'
+      ? this.buyer.saveRecipient(this.orderId!, recipient)
+      : this.browser.send({ method, path, token: personal.test(path) ? token : undefined }));
+    if (status >= 300) throw new Error(`${entry} failed with ${status}`);
   }
-}
-
-/** The description that the gateway has put into the page of a sale. */
-export async function embeddedDescription(gatewayUrl: string, saleId: string): Promise<string | undefined> {
-  const html = await (await fetch(new URL(`/sale/${saleId}`, gatewayUrl))).text();
-  return /\/description">([^<]*)<\/script>/.exec(html)?.[1];
-}
-
-/** The client looks at its clock every second, because a phone may sleep. For a whole crowd that costs too much. */
-function withoutTicks(clock: ServerClock, delayAt: (timeMs: number) => number): void {
-  const at = clock.at.bind(clock);
-  clock.at = (timeMs, callback) => {
-    const idleMs = timeMs - Date.now() - 500;
-    if (!clock.isKnown || idleMs <= 0) return at(timeMs, callback);
-    let stop = (): void => clearTimeout(timer);
-    const timer = setTimeout(() => (stop = at(timeMs + delayAt(timeMs), callback)), idleMs);
-    return () => stop();
-  };
-}
-
-function memoryStorage(): KeyStore {
-  const values = new Map<string, string>();
-  return {
-    getItem: (name) => values.get(name) ?? null,
-    setItem: (name, value) => void values.set(name, value),
-    removeItem: (name) => void values.delete(name),
-  };
 }

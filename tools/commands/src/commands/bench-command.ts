@@ -2,13 +2,12 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import path from 'node:path';
 
 import { benchPage } from '@floodgate/bench/bench-page.js';
-import { isClean, reportOf, type BenchReport } from '@floodgate/bench/bench-report.js';
+import { invalidRounds, isClean, reportOf, type BenchReport } from '@floodgate/bench/bench-report.js';
 import { benchTable } from '@floodgate/bench/bench-table.js';
 import { withSubjects, type Comparison } from '@floodgate/bench/comparisons/comparison.js';
 import { comparisons } from '@floodgate/bench/comparisons/comparisons.js';
 import { storeEvidence } from '@floodgate/bench/evidence/evidence-pages.js';
 import { evidenceArguments, evidenceOf } from '@floodgate/bench/evidence/evidence.js';
-import { openingEvidenceOf } from '@floodgate/bench/evidence/opening-evidence.js';
 import { profileTable, type CpuProfile } from '@floodgate/bench/profile-table.js';
 import { betweenVersions } from '@floodgate/bench/comparisons/between-versions.js';
 import { requireCheckout } from '@floodgate/bench/other-checkout.js';
@@ -21,14 +20,24 @@ import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
-  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence [--only opening [--against FOLDER]]';
-const defaults = { rounds: 5, seconds: 5, connections: 256, machines: 0, visitors: 0 } as const;
+  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--rate N] [--proxy-memory FACTOR] [--panels] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--instead FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
+const defaults = {
+  rounds: 5,
+  seconds: 5,
+  connections: 256,
+  machines: 0,
+  visitors: 0,
+  rate: 0,
+  'proxy-memory': 1,
+} as const;
 const maxima = {
   rounds: 100,
   seconds: 600,
   connections: 4_096,
   machines: 50_000,
   visitors: 131_072,
+  rate: 10_000,
+  'proxy-memory': 16,
 } as const;
 
 /** The arguments of `npm run bench`. */
@@ -39,13 +48,15 @@ export interface BenchArguments extends BenchSettings {
 }
 
 /**
- * Measures the platform and other designs in one run. Exit code 0: every audit is clean, 1: not.
+ * Measures the platform and other designs in one run. Exit code 0: every audit is clean and every round valid, 1: not.
  */
 export async function benchCommand({ args, note, stop, hurry }: CommandContext): Promise<number> {
   const options = readArguments(args);
   const evidenceCommit = args.includes('--evidence') ? currentCommit(repositoryRoot()) : null;
   const against = options.against === null ? null : callersPath(options.against);
   if (against !== null) requireCheckout(against);
+  const instead = options.instead === null ? null : callersPath(options.instead);
+  if (instead !== null) requireCheckout(instead, '--instead');
   mkdirSync(floodgateDir(), { recursive: true, mode: 0o700 });
   const file = options.reportFile === null ? path.join(floodgateDir(), 'bench.json') : callersPath(options.reportFile);
   const folder = path.dirname(file);
@@ -63,6 +74,7 @@ export async function benchCommand({ args, note, stop, hurry }: CommandContext):
     ...options,
     profile,
     against,
+    instead,
     stateDir: path.join(floodgateDir(), `test-${process.pid}-bench`),
     signal: stop,
     hurry,
@@ -73,11 +85,10 @@ export async function benchCommand({ args, note, stop, hurry }: CommandContext):
   for (const line of benchTable(report).split('\n')) note(line);
   if (profile) for (const line of profileTable(newestProfile(folder)).split('\n')) note(line);
   note(`report: ${file}, as tables: ${beside('.md')}, and as a page: ${beside('.html')}`);
-  if (evidenceCommit !== null) {
-    const select = report.comparisons[0]!.name === 'opening' ? openingEvidenceOf : evidenceOf;
-    note(`written: ${storeEvidence(repositoryRoot(), select(report, evidenceCommit)).join(', ')}`);
-  }
-  return isClean(report) ? 0 : 1;
+  if (evidenceCommit !== null)
+    note(`written: ${storeEvidence(repositoryRoot(), evidenceOf(report, evidenceCommit)).join(', ')}`);
+  const isValid = report.comparisons.every(({ subjects }) => invalidRounds(subjects).length === 0);
+  return isClean(report) && isValid ? 0 : 1;
 }
 
 /** Node chooses the file name, so take the newest. */
@@ -99,24 +110,25 @@ export function readArguments(args: readonly string[]): BenchArguments {
     machines: text,
     late: { type: 'boolean' },
     visitors: text,
+    rate: text,
+    'proxy-memory': text,
+    panels: { type: 'boolean' },
     only: text,
     subjects: text,
     against: text,
+    instead: text,
     report: text,
     profile: text,
     evidence: { type: 'boolean' },
   });
   if (values.evidence) {
-    const isOpening = values.only === 'opening';
-    const allowed = isOpening ? ['evidence', 'only', 'against'] : ['evidence'];
-    if (Object.keys(values).some((name) => !allowed.includes(name)))
-      throw new Error(`--evidence takes no other option, except for the opening: ${usage}`);
-    if (!isOpening) return readArguments(evidenceArguments);
+    if (Object.keys(values).length > 1) throw new Error(`--evidence takes no other option: ${usage}`);
+    return readArguments(evidenceArguments);
   }
   const number = (name: keyof typeof defaults): number => {
     if (values[name] === undefined) return defaults[name];
     const value = Number(values[name]);
-    const whole = name !== 'seconds';
+    const whole = name !== 'seconds' && name !== 'proxy-memory';
     if (!(value > 0 && value <= maxima[name]) || (whole && !Number.isSafeInteger(value)))
       throw new Error(
         `--${name} must be a ${whole ? 'whole ' : ''}number up to ${maxima[name]}, not ${values[name] || 'nothing'}: ${usage}`,
@@ -125,6 +137,8 @@ export function readArguments(args: readonly string[]): BenchArguments {
   };
   if (values.against === '') throw new Error(`--against needs a folder: ${usage}`);
   const selected = selectSubjects(selectComparisons(values.only), values.subjects);
+  if (values.instead === '' || (values.instead && selected.some(({ programs }) => programs)))
+    throw new Error(`--instead needs a folder, and --only with comparisons of platforms: ${usage}`);
   const versions = selected.flatMap((comparison) => betweenVersions(comparison) ?? []);
   if (values.against !== undefined && values.only !== undefined && versions.length < selected.length)
     throw new Error(
@@ -142,6 +156,10 @@ export function readArguments(args: readonly string[]): BenchArguments {
     machines: number('machines'),
     late: values.late ?? false,
     visitors: number('visitors') || null,
+    rate: number('rate') || null,
+    proxyMemory: number('proxy-memory'),
+    panels: values.panels ?? false,
+    instead: values.instead ?? null,
     comparisons: values.against === undefined ? selected : versions,
     against: values.against ?? null,
     reportFile: values.report ?? null,
@@ -150,7 +168,7 @@ export function readArguments(args: readonly string[]): BenchArguments {
 
 function selectComparisons(only: string | undefined): readonly Comparison[] {
   if (only === undefined) return comparisons;
-  const names = only.split(',');
+  const names = only.split(',').map((name) => (name === 'opening' ? 'drop' : name)); // Its name in 1.1.
   const known = comparisons.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new Error(`there is no comparison "${unknown}", but ${known.join(', ')}: ${usage}`);

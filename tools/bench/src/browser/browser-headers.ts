@@ -1,5 +1,5 @@
-/** What a browser requests: a page, a file of a page, or data for a script. */
-export type Destination = 'document' | 'script' | 'image' | 'empty';
+/** What a browser requests: a page, or data for a script. */
+type Destination = 'document' | 'empty';
 
 /** The headers that Chrome on a phone adds to every request. The gateway has to read them all. */
 const always = [
@@ -19,12 +19,6 @@ const own: Readonly<Record<Destination, readonly string[]>> = {
     'Sec-Fetch-Mode: navigate',
     'Sec-Fetch-User: ?1',
   ],
-  script: ['Accept: */*', 'Sec-Fetch-Site: same-origin', 'Sec-Fetch-Mode: cors'],
-  image: [
-    'Accept: image/avif,image/webp,image/apng,image/svg+xml,image/*,*/*;q=0.8',
-    'Sec-Fetch-Site: same-origin',
-    'Sec-Fetch-Mode: no-cors',
-  ],
   // The script sets `accept`.
   empty: ['Sec-Fetch-Site: same-origin', 'Sec-Fetch-Mode: cors'],
 };
@@ -39,14 +33,9 @@ const linesOf = (destination: Destination): string[] => [
 export const browserHeaders = (host: string, destination: Destination): string =>
   [`Host: ${host}`, 'Connection: keep-alive', ...linesOf(destination), ''].join('\r\n');
 
-function byName(destination: Destination): Record<string, string> {
-  const pairs = linesOf(destination).map((line) => line.split(': '));
-  return Object.fromEntries(pairs.map(([name, value]) => [name!.toLowerCase(), value!]));
-}
-
-export const http2Headers: Readonly<Record<Destination, Record<string, string>>> = {
-  document: byName('document'),
-  script: byName('script'),
-  image: byName('image'),
-  empty: byName('empty'),
-};
+/** The headers that every request of a visitor has, by their names in HTTP/2. */
+export const http2Headers: Readonly<Record<string, string>> = Object.fromEntries(
+  linesOf('empty')
+    .map((line) => line.split(': '))
+    .map(([name, value]) => [name!.toLowerCase(), value!]),
+);

@@ -1,0 +1,56 @@
+import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
+import { passedBuyers } from '@floodgate/scenario/verdict/overtaking.js';
+import { quantile } from './verdict.js';
+import type { VisitorOutcome } from './visitor-group.js';
+
+/** Who has really won, whatever the pages show. */
+interface Records {
+  readonly winners: ReadonlySet<string>;
+  /** Empty for 1.1, whose ranks only the pages know. */
+  readonly ranks: ReadonlyMap<string, number>;
+}
+
+export function readRecords(databaseUrl: string, saleId: string, hasQueue: boolean): Promise<Records> {
+  return inPostgres(databaseUrl, async (database) => {
+    const select = async (text: string): Promise<[string, number][]> =>
+      (await database.query<[string, number]>({ text, values: [saleId], rowMode: 'array' })).rows;
+    const orders = await select('SELECT account_id FROM orders.orders WHERE sale_id = $1');
+    const ranks = hasQueue ? await select('SELECT account_id, rank::int FROM orders.wish WHERE sale_id = $1') : [];
+    return { winners: new Set(orders.map(([account]) => account)), ranks: new Map(ranks) };
+  });
+}
+
+/** How the drop went for its visitors. */
+export function dropFigures(
+  outcomes: readonly VisitorOutcome[],
+  { winners, ranks }: Records,
+  opensAtMs: number,
+): Record<string, number> {
+  const buyers = outcomes.map((outcome) => ({
+    ...outcome,
+    number: ranks.get(outcome.account) ?? outcome.rank ?? Infinity,
+    hasUnit: winners.has(outcome.account),
+    askedAtMs: 0,
+  }));
+  const losers = buyers.filter(({ hasUnit }) => !hasUnit);
+  const resultMs = (some: readonly VisitorOutcome[]): number[] =>
+    some.flatMap(({ result }) => (result ? result.atMs - opensAtMs : []));
+  const requests = losers.map(({ result, apiRequests }) => result?.requests ?? apiRequests);
+  return {
+    winners: winners.size,
+    'passed buyers': passedBuyers(buyers, []).overtaken.length,
+    'visitors without a rank': buyers.filter(({ number }) => number === Infinity).length,
+    'pages without a result': buyers.filter(({ result }) => !result).length,
+    'ms until the result, last winner': quantile(resultMs(buyers.filter(({ hasUnit }) => hasUnit)), 1),
+    'ms until the result, median page': quantile(resultMs(buyers), 0.5),
+    'ms until the result, 99% of pages': quantile(resultMs(buyers), 0.99),
+    'ms until the result, last page': quantile(resultMs(buyers), 1),
+    'API requests of a loser until the result, median': quantile(requests, 0.5),
+    'API requests of a loser until the result, maximum': quantile(requests, 1),
+    'losers with more than four of those': requests.filter((made) => made > 4).length,
+    'later API requests of all losers': losers.reduce(
+      (sum, { apiRequests }, nth) => sum + apiRequests - requests[nth]!,
+      0,
+    ),
+  };
+}

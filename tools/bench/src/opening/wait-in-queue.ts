@@ -1,0 +1,77 @@
+import type { OperationResponse } from '@floodgate/contracts/api';
+import { bodyOf } from '@floodgate/platform/load';
+import type { Description, Page, Stock } from './page.js';
+
+type Entry = OperationResponse<'getQueueEntry'>;
+
+type Sale = Description & Stock;
+
+interface Waiting {
+  entry: Entry;
+  sale: Sale;
+  nowMs: number;
+  entryAtMs: number;
+  tries: number;
+  random: number;
+}
+
+/** From the client's queue/next-check.ts and queue/progress.ts. */
+export interface QueueSchedule {
+  nextCheck(waiting: Waiting): { inMs: number; reads: 'entry' | 'stock' | 'both' };
+  progressOf(entry: Entry, sale: Sale): string;
+  mayHaveWon?(before: Waiting, sale: Sale): boolean;
+}
+
+/** Joins the queue, and checks whenever the client would. A loser stays for returned units. @returns the order's ID, if any */
+export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<string | null> {
+  const { buyer, browser } = page;
+  const random = Math.random();
+  // Either response tells the page the platform's time.
+  await (page.stock.queue ? buyer.readEntry() : browser.send({ method: 'GET', path: '/v1/time' }));
+  let entry = bodyOf('putQueueEntry', await buyer.enter({ allowPartial: true }));
+  let entryAtMs = Date.now();
+  let tries = 0;
+  const situation = (): string => `${entry.rank} ${entry.state} ${page.stock.state}`;
+  for (;;) {
+    page.showRank(entry.rank);
+    if (entry.state === 'ORDERED' || entry.state === 'ENDED') break;
+    if (hasLost(entry, page.stock)) page.showResult();
+    const before = situation();
+    const waiting = { entry, sale: saleOf(page), nowMs: Date.now(), entryAtMs, tries, random };
+    const { inMs, reads } = schedule.nextCheck(waiting);
+    await page.sleep(inMs);
+    if (reads !== 'entry') await page.readStock();
+    if (reads !== 'stock' || hasNews(schedule, waiting, saleOf(page))) {
+      entry = bodyOf('getQueueEntry', await buyer.readEntry());
+      entryAtMs = Date.now();
+    }
+    tries = situation() === before ? tries + 1 : 0;
+  }
+  if (entry.reservationId) bodyOf('getReservation', await buyer.readReservation(entry.reservationId));
+  page.showResult();
+  return entry.reservationId;
+}
+
+const hasNews = (schedule: QueueSchedule, before: Waiting, sale: Sale): boolean =>
+  schedule.progressOf(before.entry, sale) !== schedule.progressOf(before.entry, before.sale) ||
+  !!schedule.mayHaveWon?.(before, sale);
+
+/** Most pages have the same stock, so they share the merged sale too. */
+const sales = new WeakMap<Stock, Sale>();
+
+function saleOf({ description, stock }: Page): Sale {
+  if (!sales.has(stock)) {
+    const items = description.items.map((item) => ({ ...item, ...stock.items.find(({ id }) => id === item.id)! }));
+    sales.set(stock, { ...description, ...stock, items });
+  }
+  return sales.get(stock)!;
+}
+
+const isReached = ({ items, rank }: Entry, { queue }: Stock): boolean =>
+  (queue?.items.find(({ itemId }) => itemId === items[0]!.itemId)?.servedUpToRank ?? 0) >= (rank ?? Infinity);
+
+const hasLost = (entry: Entry, stock: Stock): boolean =>
+  entry.state === 'WAITING' &&
+  entry.rank !== null &&
+  stock.items.find(({ id }) => id === entry.items[0]!.itemId)?.remaining === 0 &&
+  !isReached(entry, stock);
