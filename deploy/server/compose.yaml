@@ -267,7 +267,7 @@ services:
       - --storage.tsdb.retention.size=2GB
     volumes: ['./config/prometheus:/etc/prometheus:ro', 'prometheus:/prometheus']
     healthcheck: { <<: *check, test: [CMD, wget, -q, -O, '-', 'http://127.0.0.1:9090/-/ready'] }
-    # Otherwise each start would send alerts about services that are still starting.
+    # Otherwise each start would send alerts about services that are still starting. The alert ServerRebooted covers a reboot.
     depends_on:
       { gateway: *healthy, seckill: *healthy, promotion: *healthy, fulfilment: *healthy, notification: *healthy }
 

@@ -1,4 +1,4 @@
-import { problems } from '@floodgate/contracts';
+import { problems, type Refusal } from '@floodgate/contracts';
 import { counter, gaugeFrom, histogram } from '@floodgate/platform';
 
 export const reserveSeconds = histogram(
@@ -23,14 +23,16 @@ const refusals = counter(
   'scope',
 );
 type Series = ReturnType<typeof refusals.labels>;
-const scopes = new Set<unknown>(['ip', 'account', 'sale', 'item']);
+const scopes = new Set<unknown>(['ip', 'account', 'sale', 'item', 'provider']);
 const series = new Map<string, Series>();
 
 // Start at 0: rate() misses a first sample of 1.
 for (const code of Object.keys(problems)) refusals.inc({ code, scope: '' }, 0);
 
 /** Counts a refusal. The number of series is bounded by codes and scopes, whatever clients send. */
-export function countRefusal(code: string, scope: unknown): void {
+export function countRefusal({ code, reason, extra }: Refusal): void {
+  // Waiting for a turn to pay has the code of an outage, so alerts need the scope to tell them apart.
+  const scope = reason === 'too-many-payments' ? 'provider' : extra?.['scope'];
   const known = scopes.has(scope) ? String(scope) : '';
   const name = `${code} ${known}`;
   let one = series.get(name);

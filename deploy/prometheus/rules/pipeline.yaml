@@ -31,22 +31,22 @@ groups:
       - record: floodgate:available_difference
         expr: |
           max by (namespace, sale) (floodgate_available_difference)
-      # Answers that say "not now" though the request was good, as a share of all requests.
+      # Answers that say "not now" though the request was good, as a share of all requests. A wait for a turn to pay is not one.
       - record: floodgate:unavailable:ratio_rate5m
         expr: |
-          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[5m]))
+          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[5m]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[5m])), 1e-3)
       - record: floodgate:unavailable:ratio_rate30m
         expr: |
-          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[30m]))
+          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[30m]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[30m])), 1e-3)
       - record: floodgate:unavailable:ratio_rate1h
         expr: |
-          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[1h]))
+          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[1h]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[1h])), 1e-3)
       - record: floodgate:unavailable:ratio_rate6h
         expr: |
-          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[6h]))
+          sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
       # From kube-state-metrics: since the last success of the job, or since its creation. Jobs of other environments do not count.
       - record: floodgate:pre_scale_age_seconds

@@ -1,5 +1,5 @@
 # promtool test rules deploy/prometheus/tests/drop.yaml
-rule_files: [../rules/drop.yaml]
+rule_files: [../rules/*.yaml]
 evaluation_interval: 30s
 tests:
   # One alert per slow sale, although every instance reports it. A sale that catches up stays quiet.
@@ -73,3 +73,13 @@ tests:
             exp_annotations:
               summary: 'buyers have to wait 5m 0s to pay with stripe'
               runbook: docs/runbooks/payment-backlog.md
+
+  # Telling winners when it is their turn to pay is not an outage.
+  - interval: 30s
+    input_series:
+      - series: 'floodgate_refusals_total{code="UNAVAILABLE",scope="provider"}'
+        values: '0 2000x8'
+      - series: 'floodgate_requests_total{class="payments"}'
+        values: '0 4000x8'
+    alert_rule_test:
+      - { alertname: UnavailableFast, eval_time: 4m, exp_alerts: [] }

@@ -722,19 +722,19 @@ spec:
             max by (namespace, sale) (floodgate_available_difference)
         - record: floodgate:unavailable:ratio_rate5m
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[5m]))
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[5m]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total[5m])), 1e-3)
         - record: floodgate:unavailable:ratio_rate30m
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[30m]))
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[30m]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total[30m])), 1e-3)
         - record: floodgate:unavailable:ratio_rate1h
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[1h]))
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[1h]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total[1h])), 1e-3)
         - record: floodgate:unavailable:ratio_rate6h
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN"}[6h]))
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
         - record: floodgate:pre_scale_age_seconds
           expr: |

@@ -76,7 +76,7 @@ export class ResponseWriter {
   }
 
   refuse(raw: IncomingMessage, response: ServerResponse, refusal: Refusal, id: string): void {
-    countRefusal(refusal.code, refusal.extra?.['scope']);
+    countRefusal(refusal);
     let problem = this.problems.get(refusal);
     if (!problem) {
       const isTimed = refusal.code !== 'OVERLOADED' || refusal.extra?.['retryAfterMs'] !== undefined;

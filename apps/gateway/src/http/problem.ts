@@ -20,7 +20,7 @@ export function sendProblem(
   refusal: Refusal,
   status: number = problems[refusal.code].status,
 ): void {
-  countRefusal(refusal.code, refusal.extra?.['scope']);
+  countRefusal(refusal);
   const body = { ...problemBody(refusal, reply.request.id), status };
   const retryAfter = retryAfterOf(body);
   if (retryAfter !== null) reply.header('retry-after', retryAfter);
