@@ -57,7 +57,13 @@ const inlineEntry = {
       const [, name, file] = /^import\{([\w$]+)(?: as [\w$]+)?\}from"\.\/([^"]+)";[\w$]+\(\);\s*$/.exec(code) ?? [];
       if (!file) this.error(`src/start-page.ts must only call one function, and is built as: ${code}`);
       // The gateway makes a path absolute if it follows `="`.
-      const script = `<script>{const file="./assets/${file}";import(file).then(module=>module.${name}(),loadAgain)}</script>`;
+      const start = `const file="./assets/${file}";import(file).then(module=>module.${name}(),failed)`;
+      // Loading again cannot help a browser that is unable to run the script.
+      const script = [
+        '<script>{const tooOld=()=>document.getElementById("too-old").hidden=false,',
+        'failed=error=>error instanceof SyntaxError||error instanceof ReferenceError?tooOld():loadAgain();',
+        `if("adoptedStyleSheets" in document){${start}}else tooOld()}</script>`,
+      ].join('');
       const page = bundle['index.html'];
       page.source = page.source.replace(/<script type="module".*\n/, '').replace('</body>', () => `${script}</body>`);
     },

@@ -69,9 +69,6 @@ const layers: Record<string, string[][]> = {
   ],
 };
 
-/** It loads the storefront's later scripts, which have parts of all layers. So its imports say nothing about the layers. */
-const scriptLoader = 'apps/storefront/src/scripts/scripts.ts';
-
 const services = ['fulfilment', 'gateway', 'notification', 'order', 'promotion', 'seckill'].map(
   (app) => `apps/${app}/src/`,
 );
@@ -114,7 +111,7 @@ const rules: Record<string, (code: SourceFile[]) => string[]> = {
     ),
 };
 
-const repository = files('{apps,libs,tools}/**/*.{ts,tsx,mjs}').filter((file) => file.path !== scriptLoader);
+const repository = files('{apps,libs,tools}/**/*.{ts,tsx,mjs}');
 
 it.each(Object.entries(rules))('%s', (_rule, check) => {
   expect(check(repository)).toEqual([]);

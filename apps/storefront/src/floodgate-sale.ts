@@ -2,9 +2,12 @@ import { finishReturnedLogin } from '@floodgate/pages';
 import { loginStoreOf } from './login/logins.js';
 import { shopLoginOf } from './login/shop-login.js';
 import { EmbeddedAccount } from './pages/embedded-account.js';
+import { laterScripts } from './pages/later-scripts.js';
 import { defineSaleElement } from './sale/sale-element.js';
+import { provideScripts } from './scripts/scripts.js';
 
 // The script's host is the gateway, unless the attribute `gateway` names another one.
 const gateway = new URL(import.meta.url).origin;
+provideScripts(laterScripts);
 await finishReturnedLogin(loginStoreOf(gateway));
 defineSaleElement(gateway, { shopLoginOf, Below: EmbeddedAccount });

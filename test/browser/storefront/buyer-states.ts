@@ -62,7 +62,7 @@ export const buyerStates: Record<StateName, () => Staged> = {
   'to-pay': () => ({ made: shop('reserved') }),
   'login-expired': () => ({
     made: shop('open', guest),
-    stored: { 'floodgate unfinished reservation S1': inMinutes(5) },
+    stored: { 'floodgate unfinished': { 'reservation S1': inMinutes(5) } },
   }),
   returned: () => ({ made: shop('sold-out', guest), query: '?floodgate-order=S1.204-881-537' }),
   confirming: () => ({ made: shop('confirming') }),

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { takePicture } from '../../support/browser/picture.js';
 import { eventually } from '../../support/eventually.js';
-import { german, looks, SceneTabs, type Look } from '../scene-tabs.js';
-import { fake } from './fake.js';
+import { gatewayUrl, german, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { fake, shopUrl } from './fake.js';
 import { realShop } from './real-shop.js';
 import { scenes } from './scenes.js';
 
@@ -54,4 +55,19 @@ it.each([
   lost = null;
   await page.getByRole('button', { name }).waitFor();
   expect(await message.count()).toBe(0);
+});
+
+it.each([
+  ['the storefront', `${gatewayUrl}/#/sale/S1`],
+  ['the element', shopUrl],
+])('%s tells Safari before 16.4 that it is too old, instead of reloading', async (name, url) => {
+  const shopPage = `<script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><floodgate-sale sale="S1"></floodgate-sale>`;
+  const page = await tabs.open(fake(scenes['open']!(), shopPage), '/blank', looks[0]);
+  const script = await page.addInitScript(`
+    CSSStyleSheet = function () { throw new TypeError('Illegal constructor'); };
+    delete Document.prototype.adoptedStyleSheets;`);
+  await page.goto(url).finally(() => script.dispose());
+  await page.getByText('This browser is too old').waitFor();
+  await takePicture(page, `too-old-${name.slice(4)}`);
+  expect(await page.getByText('will try again').isVisible()).toBe(false);
 });

@@ -1,32 +1,23 @@
-import { buyerLanguage, type Payment, type Result, type Schemas } from '@floodgate/client';
+import { buyerLanguage, type Schemas } from '@floodgate/client';
 import { homeUrl } from '@floodgate/pages';
 import { returnAddress, saleOf } from './return-address.js';
 import { outerWindow } from './returned-order.js';
 
-interface Options {
-  orderId: string;
-  /** The gateway's address. */
-  gateway: string;
-  language: string;
-  /** Called with the provider's address if the browser opens it only by a link. */
-  onBlocked: (url: string) => void;
-}
+/** Asks the provider to send the buyer back to this page. */
+export const paymentRequest = (orderId: string, gateway: string, language: string): Schemas['PaymentRequest'] => ({
+  returnUrl: returnAddress(orderId, pageAddresses(orderId, gateway)),
+  language,
+});
 
-/** Starts a payment, and sends the buyer to its provider, who sends the buyer back to this page. */
-export async function openProvider(
-  start: (request: Schemas['PaymentRequest']) => Promise<Result<Payment>>,
-  { orderId, gateway, language, onBlocked }: Options,
-): Promise<Result<Payment>> {
-  const payment = await start({ returnUrl: returnAddress(orderId, pageAddresses(orderId, gateway)), language });
-  if (!payment.ok) return payment;
-  const url = inLanguage(payment.value.redirectUrl, language);
+/** @param onBlocked called with the provider's address if the browser opens it only by a link */
+export function openProvider(redirectUrl: string, language: string, onBlocked: (url: string) => void): void {
+  const url = inLanguage(redirectUrl, language);
   try {
     // Site builders put the element into a frame, and payment pages refuse frames.
     top!.location.href = url;
   } catch {
     if (!open(url)) onBlocked(url);
   }
-  return payment;
 }
 
 /** The pages that can show the order, the best first: this one, and the sale in the storefront. */

@@ -1,14 +1,12 @@
+import { forgetPurchases } from '@floodgate/client';
 import { deviceStorage, type LoginStore } from '@floodgate/pages';
 
 /** The prefix of the keys under which this device keeps a recipient for one sale. */
 export const saleRecipientPrefix = 'floodgate sale recipient ';
 
-/** The prefix of the keys that say what a buyer has not finished in a sale. */
-export const unfinishedPrefix = 'floodgate unfinished ';
-
 /** Logs the buyer out. The next user of this device finds no address, unless the buyer has asked to remember it. */
 export function logOut(logins: LoginStore): void {
-  for (const key of deviceStorage.keys())
-    if (key.startsWith(saleRecipientPrefix) || key.startsWith(unfinishedPrefix)) deviceStorage.removeItem(key);
+  for (const key of deviceStorage.keys()) if (key.startsWith(saleRecipientPrefix)) deviceStorage.removeItem(key);
+  forgetPurchases(logins.client);
   logins.set(null);
 }

@@ -1,4 +1,4 @@
-import { createClient, renewalPauseMs, type Client } from '@floodgate/client';
+import { createClient, safeStore, renewalPauseMs, type Client } from '@floodgate/client';
 import { fetchedTokens, type ShopTokens } from './shop-tokens.js';
 
 export type TokenSource = ShopTokens['token'];
@@ -22,7 +22,17 @@ export class ShopLogin {
     private readonly tokens: ShopTokens,
     private readonly openLogin: () => boolean,
   ) {
-    this.client = createClient({ url, token: () => this.token(), onTokenRefused: (token) => this.renew(token) });
+    // A guest's request must survive the way to the shop's login even if `localStorage` is full.
+    const storage = safeStore(
+      () => localStorage,
+      () => sessionStorage,
+    );
+    this.client = createClient({
+      url,
+      storage,
+      token: () => this.token(),
+      onTokenRefused: (token) => this.renew(token),
+    });
   }
 
   readonly ask = (): void => {

@@ -6,8 +6,6 @@ import { useAccount } from '../login/use-account.js';
 import { useWords } from '../texts/words.js';
 import { useSecondScript } from '../scripts/scripts.js';
 
-const noChange = (): void => {};
-
 /**
  * The way to the orders and to the logout, below a sale in a shop's own page. A link to the storefront would not do: the buyer is logged in
  * only on the shop's host.
@@ -15,7 +13,7 @@ const noChange = (): void => {};
 export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: string }): JSX.Element {
   const { t } = useWords();
   const [isOpen, setOpen] = useState(false);
-  const account = useAccount(logins, noChange, isOpen);
+  const account = useAccount(logins, isOpen);
   const second = useSecondScript(isOpen);
   return (
     <>

@@ -1,7 +1,7 @@
 import { formatMoney, pay, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { openProvider } from '../checkout/open-provider.js';
+import { openProvider, paymentRequest } from '../checkout/open-provider.js';
 import { ProviderLink } from '../checkout/provider-link.js';
 import { payAfterRecipient, useHeldPress } from '../recipient/before-paying.js';
 import { useWords } from '../texts/words.js';
@@ -23,15 +23,11 @@ export function PayButton({ order, client, isWaiting, onRefused }: Props): JSX.E
   useHeldPress(order.id, isWaiting);
   const start = async (): Promise<void> => {
     setBusy(true);
-    const payment = await openProvider((request) => pay(client, order.id, request), {
-      orderId: order.id,
-      gateway: client.url,
-      language,
-      onBlocked: setBlockedUrl,
-    });
+    const payment = await pay(client, order.id, paymentRequest(order.id, client.url, language));
     setBusy(false);
     setRefusal(payment.ok ? null : payment);
-    if (!payment.ok) onRefused();
+    if (payment.ok) openProvider(payment.value.redirectUrl, language, setBlockedUrl);
+    else onRefused();
   };
   return (
     <>

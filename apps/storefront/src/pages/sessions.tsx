@@ -1,7 +1,6 @@
 import { listSales, lookAgainMsOf, refusalText, type Client, type Refusal, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import css from '../look/sessions.css?inline';
 import { useWords } from '../texts/words.js';
 import { pollList } from './poll-list.js';
 import { goTo, linkTo } from './route.js';
@@ -13,10 +12,6 @@ import { useSaleListTexts } from './sale-list-texts.js';
 const lookAgainMs = 30_000;
 /** The most sessions of an activity, and the most sales that the gateway returns at once. */
 const sessionsMax = 100;
-
-const styles = new CSSStyleSheet();
-styles.replaceSync(css);
-document.adoptedStyleSheets.push(styles);
 
 /** The activity of a sale, as the sale's page knows it. */
 export interface ShownActivity {

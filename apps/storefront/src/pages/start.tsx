@@ -1,8 +1,10 @@
 import { finishReturnedLogin, isOpenedByLoginLink, LanguageContext } from '@floodgate/pages';
 import { render } from 'preact';
+import { laterScripts } from './later-scripts.js';
 import { LinkHeader } from './link-header.js';
 import { loginStoreOf } from '../login/logins.js';
 import pageCss from '../look/page.css?inline';
+import sessionsCss from '../look/sessions.css?inline';
 import { styles } from '../look/styles.js';
 import { routeOf } from './route.js';
 import { Footer } from './shop-frame.js';
@@ -10,7 +12,7 @@ import { Storefront } from './storefront.js';
 import { shownLanguage, startLanguage } from '../texts/page-language.js';
 import { StillLoading } from '../sale/outdated-banner.js';
 import { defineSaleElement } from '../sale/sale-element.js';
-import { loadSecondScript } from '../scripts/scripts.js';
+import { loadSecondScript, provideScripts } from '../scripts/scripts.js';
 
 /** Reads a setting from index.html. The shop writes it there before it serves the files. */
 const setting = (name: string): string =>
@@ -18,11 +20,12 @@ const setting = (name: string): string =>
 
 /** Shows the page that the address names. */
 export async function startStorefront(): Promise<void> {
+  provideScripts(laterScripts);
   const gateway = setting('gateway');
   const logins = loginStoreOf(gateway);
   const pageStyles = new CSSStyleSheet();
-  pageStyles.replaceSync(pageCss);
-  document.adoptedStyleSheets = [pageStyles, styles];
+  pageStyles.replaceSync(pageCss + sessionsCss);
+  document.adoptedStyleSheets = [pageStyles, styles!];
   startLanguage();
   const app = document.getElementById('app')!;
   const payment = new URLSearchParams(location.search).get('pay');

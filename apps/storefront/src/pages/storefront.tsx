@@ -1,3 +1,4 @@
+import { unfinishedSales, type Client } from '@floodgate/client';
 import { LanguageContext, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -6,8 +7,6 @@ import { useShopPage } from '../look/use-shop-page.js';
 import { useAccount } from '../login/use-account.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
 import { StillLoading } from '../sale/outdated-banner.js';
-import { salesWithRequest } from '../sale/state/use-before-logout.js';
-import { salesBeingReserved } from '../sale/request/use-lost-response.js';
 import { useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
@@ -22,8 +21,6 @@ interface StorefrontProps {
   /** Lists only the sales of this merchant. */
   merchantId: string | undefined;
 }
-
-const noChange = (): void => {};
 
 /** The header, and the page that the address names. */
 export function Storefront(props: StorefrontProps): JSX.Element {
@@ -50,9 +47,9 @@ function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement 
 }
 
 /** The sale of the address, and those whose requests go on meanwhile. One stays until the buyer has seen its page again. */
-function useOpenSales(shown: string | null, account: string | null | undefined): string[] {
+function useOpenSales(client: Client, shown: string | null, account: string | null | undefined): string[] {
   const away = useMemo(() => new Set<string>(), [account]);
-  for (const saleId of account ? [...salesWithRequest(), ...salesBeingReserved()] : []) away.add(saleId);
+  for (const saleId of account ? unfinishedSales(client) : []) away.add(saleId);
   if (shown) away.delete(shown);
   return shown ? [...away, shown] : [...away];
 }
@@ -60,7 +57,7 @@ function useOpenSales(shown: string | null, account: string | null | undefined):
 function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const { t, language } = useWords();
   const route = useRoute();
-  const account = useAccount(logins, noChange, null);
+  const account = useAccount(logins, null);
   useMailLanguage(logins.client, account);
   const place = JSON.stringify(route);
   const main = useFocusOfNewPage(place, t);
@@ -71,7 +68,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const [activity, setActivity] = useState<ShownActivity | null>(null);
   const second = useSecondScript(route.page === 'orders');
   const shownSale = route.page === 'sale' ? route.saleId : null;
-  const sales = useOpenSales(shownSale, account);
+  const sales = useOpenSales(logins.client, shownSale, account);
   const isLoading = !owner && route.page === 'sale';
   useShopPage(shop, logins.client.url, isLoading);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');

@@ -1,16 +1,4 @@
-import {
-  limitsOf,
-  type BuyerChoice,
-  type ReservationItem,
-  type Sale,
-  type SaleItem,
-  type SaleView,
-} from '@floodgate/client';
-
-/** The items that a buyer has selected in a sale, as the browser stores them. `isAsked` marks a request that waits for the login. */
-export type Choice = BuyerChoice;
-
-export const noChoice: Choice = { items: [] };
+import { limitsOf, type ReservationItem, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
 
 /** What the buyer waits for. Null if there is nothing to wait for. */
 export type Later = 'opening' | 'turn' | null;

@@ -5,6 +5,7 @@ import { PaymentMeans } from '../checkout/payment-means.js';
 import { GetReady } from '../recipient/get-ready.js';
 import { Reminders } from '../remind/reminders.js';
 import { useSecondScript } from '../scripts/scripts.js';
+import { laterIn } from './choice.js';
 import { Dock } from './dock.js';
 import { OutdatedBanner } from './outdated-banner.js';
 import { isLoginCard, OwnReservations } from './reservation/own-reservations.js';
@@ -36,8 +37,9 @@ export function RacePanel(props: Props): JSX.Element {
   const isPage = isOneProduct(sale.items);
   const second = useSecondScript();
   // A product page shows a choice that is no request by its options.
-  const hasChoice = (phase !== 'ended' || !!view.wanted) && (isPage ? purchase.isAsked : purchase.chosen.length > 0);
-  const choice = hasChoice && second && <second.ChoiceBar sale={sale} view={view} purchase={purchase} />;
+  const hasChoice =
+    (phase !== 'ended' || !!view.wanted) && (!!state.request || (!isPage && state.selection.length > 0));
+  const choice = hasChoice && second && <second.ChoiceBar sale={sale} purchase={purchase} />;
   const login = !isLoginCard(state) && (
     <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />
   );
@@ -68,8 +70,8 @@ export function RacePanel(props: Props): JSX.Element {
                 sale={sale}
                 client={client}
                 account={account}
-                isWaiting={purchase.later !== null && !('reservation' in state)}
-                isCommitted={purchase.isAsked}
+                isWaiting={laterIn(view) !== null && !('reservation' in state)}
+                isCommitted={!!state.request}
               />
               {isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
             </>
@@ -97,21 +99,11 @@ function Notes({ session, view, sale, logins, account, purchase }: Props): JSX.E
   const { id: saleId, acceptsCodes } = sale;
   const { state } = purchase;
   const { details } = describeState(state, useWords().language);
-  const limit = sale.limits.unpaidReservations;
   const second = useSecondScript();
   const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));
   return (
     <>
-      {second && limit && account && (
-        <second.UnpaidBanner
-          key={account}
-          client={client}
-          saleId={saleId}
-          limit={limit}
-          view={view}
-          onBarred={purchase.setBarred}
-        />
-      )}
+      {second && account && <second.UnpaidBanner view={purchase.view} />}
       {state.place && second && <second.PlaceCard state={state} sale={sale} />}
       {!state.place && details && sentencePlaces[state.name] !== 'card' && <p class="notice">{details}</p>}
       {second && mayUseCode && account && (
@@ -122,7 +114,7 @@ function Notes({ session, view, sale, logins, account, purchase }: Props): JSX.E
           saleId={saleId}
           account={account}
           isRefused={view.needsCode}
-          onAdmitted={purchase.again}
+          onAdmitted={() => void (state.attempt?.items && purchase.session.buy(state.attempt.items, state.attempt))}
         />
       )}
     </>

@@ -8,6 +8,10 @@ import { styles } from '../look/styles.js';
 import { SalePanel } from './sale-panel.js';
 import type { SaleSteps } from './sale-steps.js';
 
+/** As in index.html. */
+const tooOld =
+  'This browser is too old for this shop. Update it (iOS 16.4 or later), or use another device. · Bitte aktualisieren Sie Ihren Browser (ab iOS 16.4). · 浏览器版本过低，请升级（iOS 16.4 及以上）。';
+
 /** What only a shop's own page needs. */
 interface Embedding {
   shopLoginOf: typeof shopLoginOf;
@@ -35,12 +39,13 @@ class FloodgateSale extends HTMLElement {
   }
 
   connectedCallback(): void {
-    if (!this.shadowRoot) this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [styles];
+    if (!styles) this.textContent = tooOld;
+    else if (!this.shadowRoot) this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [styles];
     this.draw();
   }
 
   disconnectedCallback(): void {
-    render(null, this.shadowRoot!);
+    if (this.shadowRoot) render(null, this.shadowRoot);
   }
 
   attributeChangedCallback(name: string): void {

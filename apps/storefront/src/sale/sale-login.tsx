@@ -16,11 +16,16 @@ interface Props {
   reason?: string;
   /** Whether the login is the buyer's next step. */
   isMain?: boolean;
-  purchase: Pick<Purchase, 'needsLogin' | 'waitsToPay' | 'later' | 'forgetLogin'>;
+  purchase: Purchase;
+  /** A raffle's entry can wait for the login too. */
+  entering?: { needsLogin: boolean; forgetLogin: () => void };
 }
 
 /** Offers a guest the login. It opens above the page when the guest presses this button, or another one that needs it. */
-export function SaleLogin({ logins, sale, phase, account, purchase, reason: own, isMain }: Props): JSX.Element | null {
+export function SaleLogin(props: Props): JSX.Element | null {
+  const { logins, sale, phase, account, purchase, entering, reason: own, isMain } = props;
+  const { afterLogin, request } = purchase.state;
+  const needsLogin = !!afterLogin || !!entering?.needsLogin;
   const { t } = useWords();
   // A phone may load the page again while the buyer reads the code in a mail.
   const [isOpen, setOpen] = useStoredState(`floodgate logging in ${sale.id}`, false);
@@ -28,15 +33,16 @@ export function SaleLogin({ logins, sale, phase, account, purchase, reason: own,
     if (account && isOpen) setOpen(false);
   }, [account]);
   const isOfShop = isShopLogin(logins);
-  const hasSheet = account === null && (isOpen || purchase.needsLogin);
+  const hasSheet = account === null && (isOpen || needsLogin);
   const second = useSecondScript();
   if (account !== null) return null;
   const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
-  const pressed = purchase.waitsToPay ? t.logInAgain : (own ?? (purchase.later ? t.logInForTurn : t.logInToReserve));
+  const pressed = afterLogin === 'pay' ? t.logInAgain : (own ?? (request ? t.logInForTurn : t.logInToReserve));
   const close = (): void => {
     setOpen(false);
-    purchase.forgetLogin();
+    purchase.session.dismissLogin();
+    entering?.forgetLogin();
   };
   return (
     <div class="login-offer">
@@ -46,7 +52,7 @@ export function SaleLogin({ logins, sale, phase, account, purchase, reason: own,
       </button>
       {isOfShop && logins.hasNoWay && <NoLogin />}
       {!isOfShop && hasSheet && second && (
-        <second.LoginSheet logins={logins} reason={purchase.needsLogin ? pressed : reason} onClose={close} />
+        <second.LoginSheet logins={logins} reason={needsLogin ? pressed : reason} onClose={close} />
       )}
     </div>
   );

@@ -28,6 +28,7 @@ export class LoginStore {
     this.key = `floodgate ${area}login ${url}`;
     this.client = createClient({
       url,
+      storage: deviceStorage,
       token: () => this.token(),
       onTokenRefused: (token) => this.refused(token),
       fetch: (to, init) => this.send(to, init),

@@ -1,11 +1,12 @@
-import type { Refusal, Sale, SaleItem, SaleView } from '@floodgate/client';
+import type { Refusal, ReservationItem, Sale, SaleItem, SaleView } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { showAtOnce } from '../../look/show-at-once.js';
+import { laterIn } from '../choice.js';
 import { quantitiesOf } from '../limits.js';
 import { refusalIn } from '../refusal-in.js';
 import type { Purchase } from '../request/use-purchase.js';
-import { selection } from '../request/use-reserving.js';
+import { cartOf, isCartAttempt, setInCart } from '../request/cart.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
@@ -17,7 +18,11 @@ export interface Buying {
   sale: Sale;
   purchase: Purchase;
   /** What a raffle shows instead of the stock and the button. */
-  rows?: { stock: (variants: SaleItem[]) => ComponentChildren; buy: (offer: Offer) => ComponentChildren };
+  rows?: {
+    entered: readonly ReservationItem[];
+    stock: (variants: SaleItem[]) => ComponentChildren;
+    buy: (offer: Offer) => ComponentChildren;
+  };
 }
 
 /** What the button of a product is for. */
@@ -38,17 +43,22 @@ export function BuyRow(props: Props): JSX.Element {
   const [wanted, setWanted] = useState(1);
   const { id = '', title = '' } = item ?? {};
   const { left, reached } = item ? quantitiesOf(item, view) : { left: 0, reached: null };
-  const chosen = purchase.chosen.find(({ itemId }) => itemId === id)?.quantity ?? 0;
+  const { state } = purchase;
+  // On a product page, the selection is just the variant that is shown.
+  const chosen = (hasOthers ? cartOf(state) : state.request)?.find(({ itemId }) => itemId === id)?.quantity ?? 0;
   const quantity = Math.max(1, Math.min(chosen || wanted, left));
-  const toggle = (): void => purchase.choose(id, chosen ? 0 : quantity);
-  const usual: MainButton = item ? mainButton(item, props, { left, chosen, quantity }, words) : { text: t.unavailable };
+  const toggle = (): void => setInCart(purchase, id, chosen ? 0 : quantity);
+  const usual: MainButton = item ? mainButton(item, props, quantity, words) : { text: t.unavailable };
   const binds = !!item && !!usual.press && usual.press !== props.askForAnother && isBinding(sale, item.price.amount);
   const main: MainButton = binds && item.price.amount > 0 ? { ...usual, text: t.orderToPay, name: undefined } : usual;
-  const press = view.busy ? undefined : main.press && (askForOption ?? main.press);
-  const refusal = refusalBelow(id, props);
+  const press = state.isBusy ? undefined : main.press && (askForOption ?? main.press);
+  const isPressed = hasOthers
+    ? !isCartAttempt(state) && state.attempt?.items?.[0]?.itemId === id
+    : !state.attempt?.orderId;
+  const refusal = isPressed && refusalBelow(props);
   return (
     <div class="row buy">
-      {main.reserves && hasOthers && !purchase.later && !item?.soldOut && (
+      {main.reserves && hasOthers && !laterIn(view) && !item?.soldOut && (
         <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={askForOption ?? toggle}>
           {t.select}
         </button>
@@ -59,7 +69,7 @@ export function BuyRow(props: Props): JSX.Element {
           value={quantity}
           onChange={({ currentTarget }) => {
             setWanted(Number(currentTarget.value));
-            if (chosen) purchase.choose(id, Number(currentTarget.value));
+            if (chosen) setInCart(purchase, id, Number(currentTarget.value));
           }}
         >
           {Array.from({ length: left }, (_, index) => (
@@ -84,7 +94,7 @@ export function BuyRow(props: Props): JSX.Element {
       )}
       {hasOthers && item?.soldOut && item.nextUnitsAt && <p>{t.moreAt(words.time(item.nextUnitsAt))}</p>}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
-      {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
+      {view.repeated !== null && isPressed && <p role="status">{t.repeated}</p>}
       {refusal && (
         <p class="fault" role="alert" ref={showAtOnce}>
           {refusalIn(sale, refusal, words)}
@@ -95,9 +105,9 @@ export function BuyRow(props: Props): JSX.Element {
 }
 
 /** Why the last press on this button has failed, unless the buyer's state says it in another place. */
-function refusalBelow(itemId: string, { purchase, hasOthers }: Props): Refusal | null {
-  const refusal = purchase.refusalOf(itemId) ?? (hasOthers ? null : purchase.refusalOf(selection));
-  const isSaid = !hasOthers && ['size-gone', 'sold-out', 'lost'].includes(purchase.state.name);
-  if (isSaid && refusal?.code === 'SOLD_OUT') return null;
+function refusalBelow({ purchase: { state }, hasOthers }: Props): Refusal | null {
+  const { refusal = null } = state.attempt ?? {};
+  const isSaid = !hasOthers && ['size-gone', 'sold-out', 'lost'].includes(state.name);
+  if ((isSaid && refusal?.code === 'SOLD_OUT') || (state.unpaid && state.unpaid.left <= 0)) return null;
   return refusal?.code === 'PRICE_CHANGED' ? null : refusal;
 }

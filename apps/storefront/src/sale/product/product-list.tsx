@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
+import { useEmptiedCart } from '../request/cart.js';
 import type { Buying } from './buy-row.js';
 import { findItems } from './find-items.js';
 import { ProductCard } from './product-card.js';
@@ -12,6 +13,7 @@ const pageOfCards = 48;
 /** The products of a sale, with a search if there are many. */
 export function ProductList(props: Buying & { pictureBase: string }): JSX.Element {
   const { items } = props.sale;
+  useEmptiedCart(props.purchase);
   const { t } = useWords();
   const [text, setText] = useState('');
   const [shown, setShown] = useState(pageOfCards);

@@ -1,19 +1,11 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LinkedText } from '../../look/linked-text.js';
+import { cartOf } from '../request/cart.js';
 import { BuyRow, type Buying } from './buy-row.js';
 import { Options } from './options.js';
 import { Price, Stock } from './price.js';
-import {
-  nameOf,
-  pictured,
-  picturesOf,
-  sizeOptionOf,
-  summaryOf,
-  swatchOptionOf,
-  type Values,
-  type Variants,
-} from './products.js';
+import { nameOf, pictured, picturesOf, sizeOptionOf, summaryOf, swatchOptionOf, type Variants } from './products.js';
 import { noValue, useVariant } from './use-variant.js';
 
 export interface ProductProps extends Buying {
@@ -36,7 +28,8 @@ export interface ProductParts {
 /** @param isPage whether it is the only product of the sale */
 export function useProduct({ variants, pictureBase, ...buying }: ProductProps, isPage: boolean): ProductParts {
   const { view, sale, purchase, rows } = buying;
-  const { values, missing, matches, show } = useVariant(variants, purchase.chosen);
+  const { session, state } = purchase;
+  const { values, missing, matches, show } = useVariant(variants, rows?.entered ?? cartOf(state));
   const [isAsking, setAsking] = useState(false);
   const options = useRef<HTMLDivElement>(null);
   const model = pictured(variants, values);
@@ -49,15 +42,10 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
     options.current?.querySelector<HTMLElement>('.option:not(:has(:checked)) input')?.focus();
   };
   const offer = { item, askForOption: missing ? askForOption : undefined };
-  const onPick = (next: Values): void => {
-    show(next);
-    // Looking at another variant leaves a request as it is. It only ends the message about a failed one.
-    if (isPage && !rows && !purchase.isAsked) purchase.clear();
-  };
-  const shownId = isPage && !rows ? item?.id : undefined;
-  useLayoutEffect(() => void (isPage && purchase.setShownItem(shownId || undefined)), [shownId]);
+  const shownId = item?.id;
+  useLayoutEffect(() => void (isPage && !rows && session.choose(shownId || [])), [session, shownId]);
   const askForAnother = (): void => {
-    onPick(new Map(values).set(sizeOptionOf(variants) ?? swatchOptionOf(variants) ?? '', noValue));
+    show(new Map(values).set(sizeOptionOf(variants) ?? swatchOptionOf(variants) ?? '', noValue));
     setAsking(true);
     options.current?.querySelector<HTMLElement>('.option:last-child label:not(.out, .absent) input')?.focus();
   };
@@ -80,7 +68,7 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
           <Options
             variants={variants}
             values={values}
-            onPick={onPick}
+            onPick={show}
             pictureBase={pictureBase}
             asked={isAsking ? missing : undefined}
             sizeGuideUrl={sale.sizeGuideUrl}

@@ -108,9 +108,10 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
     <Showcase
       view={view}
       sale={offered}
-      purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
+      purchase={purchase}
       pictureBase={client.url}
       rows={{
+        entered: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [],
         stock: (items) => <Chances items={items} raffle={raffle} stage={stage} entry={entry} />,
         buy: (offer) => takesEntries(stage) && <EnterRow {...offer} sale={sale} stage={stage} entering={entering} />,
       }}
@@ -140,7 +141,6 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
 function RaffleLogin(props: Props & { stage: Stage; entering: Entering }): JSX.Element {
   const { view, sale, logins, account, purchase, stage, entering } = props;
   const t = useRaffleTexts();
-  const { needsLogin, forgetLogin } = entering;
   return (
     <SaleLogin
       logins={logins}
@@ -148,7 +148,8 @@ function RaffleLogin(props: Props & { stage: Stage; entering: Entering }): JSX.E
       account={account}
       phase={view.phase}
       reason={takesEntries(stage) ? t.logIn : t.logInToSee}
-      purchase={purchase.waitsToPay ? purchase : { needsLogin, forgetLogin, later: null, waitsToPay: false }}
+      purchase={purchase}
+      entering={entering}
     />
   );
 }

@@ -1,4 +1,4 @@
-import { describeState, formatMoney, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import { describeState, formatMoney, offerFor, type Offer, type Sale, type SaleItem } from '@floodgate/client';
 import { chargesOf, priceOf } from '@floodgate/contracts/charges';
 import type { JSX } from 'preact';
 import css from '../../look/sale/choice.css?inline';
@@ -9,12 +9,13 @@ import { IncludedCharges } from '../../money/money-lines.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
+import { laterIn } from '../choice.js';
 import { InclTax } from '../incl-tax.js';
 import { isOneProduct } from '../product/products.js';
 import { refusalIn } from '../refusal-in.js';
 import { sentencePlaces } from '../state/sentence-places.js';
 import type { Purchase } from './use-purchase.js';
-import { selection } from './use-reserving.js';
+import { cartOf, clearCart, isCartAttempt, setInCart } from './cart.js';
 import { useChoiceBarTexts } from './choice-bar-texts.js';
 
 addStyles(dockCss);
@@ -22,7 +23,6 @@ addStyles(css);
 
 interface Props {
   sale: Sale;
-  view: SaleView;
   purchase: Purchase;
 }
 
@@ -30,12 +30,13 @@ interface Props {
  * The selected items and their price. In a list, it also has the sentence about them and their button. On a product page, the band and
  * the product have those.
  */
-export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
+export function ChoiceBar({ sale, purchase }: Props): JSX.Element {
   const words = useWords();
   const { t, language } = words;
   const own = useChoiceBarTexts();
-  const { chosen, later, isAsked, isLoggedIn } = purchase;
-  const lines = chosen.flatMap(({ itemId, quantity }) =>
+  const { view, state } = purchase;
+  const later = laterIn(view);
+  const lines = cartOf(state).flatMap(({ itemId, quantity }) =>
     sale.items.filter(({ id }) => id === itemId).map((item) => ({ item, quantity })),
   );
   const priced = lines.map(({ item, quantity }) => ({ kind: item.kind, price: item.price.amount, quantity }));
@@ -43,7 +44,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const charges = chargesOf(amounts);
   const currency = sale.items[0]?.price.currency ?? '';
   const short = later === 'opening' ? undefined : lines.find(({ item, quantity }) => item.remaining < quantity)?.item;
-  const isWaiting = isAsked && isLoggedIn;
+  const isWaiting = !!view.wanted;
   const binds = isBinding(sale, amount);
   const isPage = isOneProduct(sale.items);
   const isSettled = (useSettled(String(isWaiting)) && !view.busy) || !isWaiting;
@@ -57,11 +58,11 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
           <b>{formatMoney({ amount, currency }, language)}</b> <InclTax items={lines.map(({ item }) => item)} />{' '}
           <IncludedCharges charges={charges} currency={currency} />
         </p>
-        <button class="link" aria-disabled={!isSettled} onClick={() => isSettled && purchase.clear()}>
+        <button class="link" aria-disabled={!isSettled} onClick={() => isSettled && clearCart(purchase)}>
           {isWaiting && view.busy === 'cancelling' ? t.cancelling : isWaiting ? own.cancelRequest : own.clear}
         </button>
         {!isWaiting && !isPage && (
-          <MainButton view={view} purchase={purchase} isShort={!!short} mustPay={binds && amount > 0} />
+          <MainButton lines={lines} purchase={purchase} isShort={!!short} mustPay={binds && amount > 0} />
         )}
         {binds && !isPage && (
           <TermsLinks shop={sale.shop} lead={later && !isWaiting ? t.reserveLater[later] : undefined} />
@@ -72,12 +73,12 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
 }
 
 /** What happens to the selected items. A buyer whose state is about an earlier order must also learn why they cannot be reserved. */
-function Sentence({ sale, purchase, short }: Omit<Props, 'view'> & { short: SaleItem | undefined }): JSX.Element {
+function Sentence({ sale, purchase, short }: Props & { short: SaleItem | undefined }): JSX.Element {
   const words = useWords();
   const { state } = purchase;
-  const ofShort = short && ({ ...state, name: 'size-gone', item: short, isKept: purchase.isAsked } as const);
+  const ofShort = short && ({ ...state, name: 'size-gone', item: short, isKept: !!state.request } as const);
   const about = sentencePlaces[state.name] === 'choice' ? state : ofShort;
-  const refusal = purchase.refusalOf(selection);
+  const refusal = isCartAttempt(state) && state.attempt?.refusal;
   if (!refusal || (about && refusal.code === 'SOLD_OUT') || refusal.code === 'PRICE_CHANGED')
     return (
       <p class="promise" role="status">
@@ -124,26 +125,28 @@ function ChosenLines({ lines, purchase }: LinesProps): JSX.Element {
 
 /** @param mustPay the press places an order that the buyer has to pay */
 function MainButton({
-  view,
+  lines,
   purchase,
   isShort,
   mustPay,
-}: Omit<Props, 'sale'> & { isShort: boolean; mustPay: boolean }): JSX.Element {
+}: LinesProps & { isShort: boolean; mustPay: boolean }): JSX.Element {
   const { t } = useWords();
   const own = useChoiceBarTexts();
-  const { chosen, press, later, isAsked, isLoggedIn } = purchase;
-  if (isAsked && !isLoggedIn)
-    return (
-      <button class="primary" onClick={() => purchase.buy(selection, chosen)}>
-        {t.logIn}
-      </button>
-    );
-  const isReserving = view.busy === 'reserving' && press?.of === selection;
-  const isReady = !view.busy && (later !== null || (view.canReserve !== null && !isShort));
-  const now = chosen.length > 1 ? own.reserveAll : own.reserveOne;
+  const { session, view, state } = purchase;
+  const items = lines.map(({ item }) => item);
+  const offer = offerFor(view, items);
+  const later = laterIn(view);
+  const isReady = !state.isBusy && offer !== 'limit-reached' && (offer === 'log-in' || !!later || !isShort);
+  const now = lines.length > 1 ? own.reserveAll : own.reserveOne;
+  const usual = mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now;
+  const labels: Partial<Record<Offer, string>> = {
+    'log-in': t.logIn,
+    sending: t.buying,
+    'limit-reached': t.limitReached,
+  };
   return (
-    <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
-      {isReserving ? t.buying : mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now}
+    <button class="primary" aria-disabled={!isReady} onClick={() => void (isReady && session.buy(cartOf(state)))}>
+      {labels[offer] ?? usual}
     </button>
   );
 }
@@ -156,7 +159,7 @@ function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): 
   return (
     <div class="short" role="group" aria-label={title}>
       {remaining > 0 ? (
-        <button onClick={() => purchase.choose(id, remaining)}>{own.take(remaining)}</button>
+        <button onClick={() => setInCart(purchase, id, remaining)}>{own.take(remaining)}</button>
       ) : (
         <button onClick={({ currentTarget }) => remove(id, purchase, currentTarget, true)}>{t.chooseAnother}</button>
       )}
@@ -170,10 +173,10 @@ function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): 
 /** Takes an item out of the choice. Its button disappears, so the focus goes to the rest of the choice, or to what can still be bought. */
 function remove(id: string, purchase: Purchase, button: HTMLElement, isForAnother: boolean): void {
   const sale = button.closest('.sale');
-  purchase.choose(id, 0);
+  setInCart(purchase, id, 0);
   const free = 'button:not([aria-disabled="true"], :disabled)';
   const places = [`[data-items~="${id}"] :is(input:not(:disabled), ${free})`, `.item ${free}`];
-  if (!isForAnother && purchase.chosen.length > 1) places.unshift('.choice .dock-row button:last-of-type');
+  if (!isForAnother && cartOf(purchase.state).length > 1) places.unshift('.choice .dock-row button:last-of-type');
   const next = places.map((place) => sale?.querySelector<HTMLElement>(place)).find(Boolean);
   next?.focus({ preventScroll: true });
   if (isForAnother) next?.scrollIntoView({ block: 'center' });

@@ -1,4 +1,4 @@
-import { describeState, type BuyerState } from '@floodgate/client';
+import { describeState, type PurchaseState } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { Logins } from '../../login/logins.js';
 import { showAtOnce } from '../../look/show-at-once.js';
@@ -9,7 +9,7 @@ import { SaleLogin } from '../sale-login.js';
 import { sentencePlaces } from '../state/sentence-places.js';
 
 /** Whether a guest has something in this sale that only a login shows. */
-export const isLoginCard = ({ name }: BuyerState): boolean => name === 'returned' || name === 'login-expired';
+export const isLoginCard = ({ name }: PurchaseState): boolean => name === 'returned' || name === 'login-expired';
 
 /** The cards above the sale: what the buyer holds or has to confirm, or the login that shows it. */
 export function OwnReservations({

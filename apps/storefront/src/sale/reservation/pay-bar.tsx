@@ -44,7 +44,7 @@ export function PayBar({ sale, clock, view, purchase, toPay }: Props): JSX.Eleme
       </span>
       {hasBill ? <Bill sale={sale} toPay={toPay} /> : !purchase.isPaidInShop && reservationTax(sale, toPay)}
       {hasButton && (
-        <button class="primary" aria-disabled={isPaying} onClick={() => isPaying || purchase.act(toPay.id, 'pay')}>
+        <button class="primary" aria-disabled={isPaying} onClick={() => void purchase.session.act()}>
           {isPaying ? t.paying : payLabel(sale, toPay, purchase.isPaidInShop, words)}
         </button>
       )}

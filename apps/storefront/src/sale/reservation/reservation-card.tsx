@@ -8,6 +8,7 @@ import {
   type OrderFacts,
   type OrderRecipient,
   type OrderStatus,
+  type PurchaseAttempt,
   type Sale,
   type SaleView,
   type MyReservation,
@@ -50,7 +51,8 @@ interface Props {
 /** What the buyer has reserved, its state in words, and what to do next. */
 export function ReservationCard(props: Props): JSX.Element {
   const { reservation, sale, client, purchase } = props;
-  const refusal = purchase.refusalOf(reservation.id);
+  const attempt = attemptOn(props);
+  const refusal = attempt?.refusal;
   const isNew = reservation.id === purchase.newest;
   const { state } = reservation;
   const t = useReservationCardTexts();
@@ -60,7 +62,7 @@ export function ReservationCard(props: Props): JSX.Element {
   const beforePaying = useReturn(reservation.id);
   const known = useOrderFacts(reservation, sale, client, isNew, beforePaying);
   const facts = { ...known, lacksRecipient: lacksRecipient(stored) };
-  useDeparture(reservation.id, props.view.busy === 'paying' && purchase.press?.of === reservation.id, facts.seenItems);
+  useDeparture(reservation.id, props.view.busy === 'paying' && !!attempt, facts.seenItems);
   const { status, title } = orderTitle(facts, language);
   const isConfirming = status === 'confirming';
   const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
@@ -103,7 +105,7 @@ export function ReservationCard(props: Props): JSX.Element {
         {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
         {state === 'RELEASED' && <ReserveAgain {...props} />}
         <Documents {...props} facts={facts} status={status} />
-        {refusal && refusal.code !== 'PRICE_CHANGED' && (
+        {refusal && (
           <p class="fault" role="alert" ref={showAtOnce}>
             {refusalText(refusal, language)}
           </p>
@@ -112,6 +114,9 @@ export function ReservationCard(props: Props): JSX.Element {
     </li>
   );
 }
+
+const attemptOn = ({ purchase: { state }, reservation }: Props): PurchaseAttempt | null =>
+  state.attempt?.orderId === reservation.id ? state.attempt : null;
 
 /** Offers the items of a reservation that has just lapsed, at no more than its total. */
 function ReserveAgain({ reservation: { id, items, amount, reason }, sale, view, purchase }: Props): JSX.Element | null {
@@ -125,7 +130,11 @@ function ReserveAgain({ reservation: { id, items, amount, reason }, sale, view, 
   // A binding order needs the product's own button, with its terms.
   if (!amount || isBinding(sale, amount.amount)) return null;
   return (
-    <button class="primary pay" aria-disabled={!!view.busy} onClick={() => purchase.buy(id, items, amount)}>
+    <button
+      class="primary pay"
+      aria-disabled={!!view.busy}
+      onClick={() => void purchase.session.buy(items, { maxTotal: amount })}
+    >
       {view.busy ? t.buying : own.again}
     </button>
   );
@@ -148,7 +157,7 @@ function Documents(props: Props & { facts: OrderFacts; status: OrderStatus }): J
 
 /** The card appears a moment before the press has its result, which names the newest reservation. */
 const isJustMade = ({ reservation: { id, state, updatedAt }, client, view, purchase }: Props): boolean =>
-  (id === purchase.newest || (state === 'QUEUED' && purchase.press?.action === 'buy')) &&
+  (id === purchase.newest || (state === 'QUEUED' && purchase.state.attempt?.kind === 'reserve')) &&
   (state === 'QUEUED' || state === 'ORDERED') &&
   view.repeated !== id &&
   client.clock.now() - Date.parse(updatedAt) < justMadeMs;
@@ -200,12 +209,14 @@ function Held({ reservation, client, facts }: Props & { facts: ReturnType<typeof
 }
 
 /** The time left to pay, and the buttons. */
-function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Element {
+function ToPay(props: Props): JSX.Element {
+  const { reservation, sale, client, view, purchase } = props;
   const words = useWords();
   const { t, time, language } = words;
   const own = useReservationCardTexts();
-  const { press, act, isPaidInShop } = purchase;
-  const busy = view.busy && press?.of === reservation.id ? press.action : null;
+  const { session, isPaidInShop } = purchase;
+  const attempt = attemptOn(props);
+  const busy = view.busy && attempt ? attempt.kind : null;
   const isInDock =
     purchase.state.name === 'to-pay' && reservation.id === view.toPay?.id && fitsPayBar(sale, reservation);
   const [isSure, setSure] = useState(false);
@@ -231,7 +242,11 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
         <div class="row">
           <span>{own.cancelHint}</span>
           <button onClick={() => setSure(false)}>{t.keep}</button>
-          <button class="danger" aria-disabled={busy !== null} onClick={() => busy ?? act(reservation.id, 'cancel')}>
+          <button
+            class="danger"
+            aria-disabled={busy !== null}
+            onClick={() => busy ?? void session.cancel(reservation.id)}
+          >
             {busy === 'cancel' ? t.cancelling : own.cancelSure}
           </button>
         </div>
@@ -241,7 +256,7 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
             <button
               class={`primary pay ${isInDock ? 'in-dock' : ''}`}
               aria-disabled={busy !== null}
-              onClick={() => busy ?? act(reservation.id, 'pay')}
+              onClick={() => busy ?? void session.checkOut(reservation.id)}
             >
               {busy === 'pay' ? t.paying : payLabel(sale, reservation, isPaidInShop, words)}
             </button>
@@ -251,7 +266,7 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
           </button>
         </div>
       )}
-      {purchase.blockedUrl && press?.of === reservation.id && <ProviderLink url={purchase.blockedUrl} />}
+      {purchase.blockedUrl && attempt && <ProviderLink url={purchase.blockedUrl} />}
       <TermsLinks shop={sale.shop} />
     </>
   );

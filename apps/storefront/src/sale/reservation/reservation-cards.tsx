@@ -26,7 +26,7 @@ export function ReservationCards(props: ReservationsProps): JSX.Element {
           sale={sale}
           change={state.change}
           hasPlace={!!view.place}
-          onAccept={state.action && purchase.acceptPrice}
+          onAccept={() => void purchase.session.act()}
         />
       )}
       <QueueResult sale={sale} view={view} />

@@ -1,7 +1,7 @@
 import {
   describeState,
   nextUnitsAt,
-  type BuyerState,
+  type PurchaseState,
   type Sale,
   type SaleView,
   type ServerClock,
@@ -15,7 +15,7 @@ import { sentencePlaces } from './sentence-places.js';
 interface Props {
   sale: Sale;
   view: SaleView;
-  state: BuyerState;
+  state: PurchaseState;
   clock: ServerClock;
   /** Whether the selected items of a list are at the bottom of the screen. */
   hasDock: boolean;

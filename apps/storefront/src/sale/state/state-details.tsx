@@ -1,4 +1,4 @@
-import { describeState, formatCount, type BuyerState, type Sale, type SaleView } from '@floodgate/client';
+import { describeState, formatCount, type PurchaseState, type Sale, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
@@ -7,7 +7,7 @@ import { showAtOnce } from '../../look/show-at-once.js';
 import { useDetailTexts } from './state-details-texts.js';
 
 /** The buyer's position in the queue, and what happens next. */
-export function PlaceCard({ state, sale }: { state: BuyerState; sale: Sale }): JSX.Element {
+export function PlaceCard({ state, sale }: { state: PurchaseState; sale: Sale }): JSX.Element {
   const { language, duration } = useWords();
   const own = useDetailTexts();
   const { place, entry } = state;

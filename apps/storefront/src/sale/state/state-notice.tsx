@@ -1,9 +1,9 @@
-import { describeState, type BuyerState } from '@floodgate/client';
+import { describeState, type PurchaseState } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
 
 /** A buyer's request goes on while the storefront shows another page. This says how it stands, and leads back to its sale. */
-export function StateNotice({ state, saleUrl }: { state: BuyerState; saleUrl: string }): JSX.Element | null {
+export function StateNotice({ state, saleUrl }: { state: PurchaseState; saleUrl: string }): JSX.Element | null {
   const { t, language } = useWords();
   if (!state.sale || ['loading', 'upcoming', 'open'].includes(state.name)) return null;
   return (

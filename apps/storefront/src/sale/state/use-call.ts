@@ -1,10 +1,10 @@
-import type { BuyerState } from '@floodgate/client';
+import type { PurchaseState } from '@floodgate/client';
 import { useEffect } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
 import { chime } from './chime.js';
 
 /** Calls a buyer who looks at another tab, by this tab's title and by a sound. */
-export function useCall(state: BuyerState): void {
+export function useCall(state: PurchaseState): void {
   const { t, time } = useWords();
   const { name, place } = state;
   function title(): string | null {
