@@ -34,7 +34,7 @@ const entriesSeconds = 20 + Math.ceil(entries / 500);
 const delaySeconds = 45;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
 const mailedLosers = 300;
-/** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
+/** After a crash, a mail that was being sent is sent again. The drill sets `SMTP_CONNECTIONS` to this. */
 const repeatedMailsMax = 5;
 const patiently = { timeoutMs: 300_000 + entriesSeconds * 1_000 };
 
@@ -59,6 +59,7 @@ describe('promise: the units of a raffle go to the lowest numbers, although serv
         },
         seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
         notification: {
+          SMTP_CONNECTIONS: String(repeatedMailsMax),
           SMTP_URL: mail.url,
           MAIL_FROM: 'shop@shop.example',
           BUYER_MAIL: '{accountId}@buyers.example',

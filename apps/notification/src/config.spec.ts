@@ -27,7 +27,8 @@ describe('the configuration', () => {
       smtpUrl: 'smtp://mail.example',
       from: { name: '', address: 'a@shop.example' },
       requireTls: false,
-      connections: 5,
+      perSecond: null,
+      connections: 32,
     });
     expect(mailOptions(load({}))).toBeNull();
   });

@@ -15,6 +15,9 @@ import type { MailOptions } from './channels/smtp/smtp-client.js';
 import type { Sender } from './channels/smtp/smtp-message.js';
 import { isTimeZone } from './templates/mail-content.js';
 
+/** Enough for 100 emails per second if each takes 300 ms. */
+const defaultConnections = 32;
+
 const sender = z.string().transform((text, context): Sender => {
   const [, name = '', given = text] = /^([^<>]*)<([^<>]*)>$/.exec(text) ?? [];
   const address = parseMailAddress(given, anyMailAddress);
@@ -69,11 +72,17 @@ export const configSchema = z
     /** The sender of all mails: an address, or a name and an address such as `Shop <sales@shop.example>`. */
     MAIL_FROM: sender.optional(),
     /**
-     * Open connections to the mail server. Each sends one mail after another, and the server may take ten minutes for
+     * The provider's limit at `SMTP_URL` in emails per second, for all instances together. Throttling replies lower the rate further.
+     * Set it so that the preflight can tell merchants how long logins will take.
+     * @default learned from the provider's throttling replies
+     */
+    MAILS_PER_SECOND: z.coerce.number().min(0.1).max(100_000).optional(),
+    /**
+     * The most connections per instance to the mail server, opened as needed. Each sends one mail after another, and the server may take ten minutes for
      * one. After a crash, at most this many mails are sent again, with the same Message-ID. Login codes may
      * open one connection more.
      */
-    SMTP_CONNECTIONS: z.coerce.number().int().min(1).max(100).default(5),
+    SMTP_CONNECTIONS: z.coerce.number().int().min(1).max(100).default(defaultConnections),
     /**
      * A second mail server, for bulk mails: reminders, results of raffles, and news to a waiting line. It gets its own `SMTP_CONNECTIONS`.
      * @default `SMTP_URL`
@@ -156,7 +165,8 @@ export const mailOptions = ({
   SMTP_URL,
   BULK_SMTP_URL,
   MAIL_FROM,
-  SMTP_CONNECTIONS = 5,
+  MAILS_PER_SECOND,
+  SMTP_CONNECTIONS = defaultConnections,
   NODE_ENV,
 }: Partial<Config>): MailOptions | null =>
   SMTP_URL === undefined || MAIL_FROM === undefined
@@ -166,5 +176,6 @@ export const mailOptions = ({
         bulkSmtpUrl: BULK_SMTP_URL,
         from: MAIL_FROM,
         requireTls: NODE_ENV === 'production',
+        perSecond: MAILS_PER_SECOND ?? null,
         connections: SMTP_CONNECTIONS,
       };

@@ -23,6 +23,8 @@ export class Settings {
   readonly gatewayUrl = gatewayUrlOf(this.config);
   /** Null if the platform sends no reminders. */
   readonly reminders = reminderSettings(this.config);
+  /** Null if the provider's rate is not configured. */
+  readonly mailsPerSecond = this.config.MAILS_PER_SECOND ?? null;
   /** Null: no limit. */
   readonly bulkCeiling = {
     perHour: this.config.BULK_MAILS_PER_HOUR ?? null,

@@ -255,6 +255,23 @@ export interface components {
             expiresAt: components["schemas"]["Timestamp"];
             /** @description The digits of this code, so that a page can send it at the last one. */
             codeLength?: number;
+            /** @description The estimated time until the email is sent, which `expiresAt` includes. Absent for staff. */
+            waitMs?: number;
+        };
+        LoginCodeStatusRequest: {
+            email: string;
+            loginId: components["schemas"]["LoginId"];
+        };
+        LoginCodeStatus: {
+            /**
+             * @description `sent` includes emails to a mailbox that is unknown or full. `failed`: the email was given up or the login is unknown, so request a new code.
+             * @enum {string}
+             */
+            state: "waiting" | "sent" | "failed";
+            /** @description While `waiting`: the estimated time until the email is sent. */
+            waitMs?: number;
+            /** @description While `waiting`: the new estimate of when the code expires. */
+            expiresAt?: components["schemas"]["Timestamp"];
         };
         LoginCodeTry: {
             email: string;

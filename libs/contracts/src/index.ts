@@ -67,6 +67,7 @@ export {
 } from './requests/queue-requests.js';
 export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests/raffle-requests.js';
 export * from './requests/reminder-requests.js';
+export { linkPrefixLength } from './requests/login-requests.js';
 export type { MailCheck } from './requests/mail-check-requests.js';
 export * from './requests/code-requests.js';
 export { authorOf, merchantOf, webhooksMax, readsMax } from './requests/fields.js';

@@ -114,6 +114,17 @@ export const loginsMutants: readonly Mutant[] = [
     test: { path: 'apps/notification/src/login/login-code.int-spec.ts', name: 'does not log in to another address' },
   },
   {
+    name: 'login-link-from-stored-request',
+    guard: 'the table of waiting login emails reveals no link',
+    file: 'apps/notification/src/login/login-code.store.ts',
+    find: 'linkPrefix + newLinkSuffix()',
+    replace: "linkPrefix.padEnd(43, '0')",
+    test: {
+      path: 'apps/notification/src/login/sending/login-queue.int-spec.ts',
+      name: 'has a link that cannot be derived from the stored request',
+    },
+  },
+  {
     name: 'login-link-works-twice',
     guard: 'a login link works once',
     file: 'apps/notification/src/login/login-code.store.ts',

@@ -30,6 +30,7 @@ const classes: Record<string, RequestClass> = {
   receivePaymentCallback: 'payments',
   getLogin: 'logins',
   requestLoginCode: 'logins',
+  getLoginCodeStatus: 'logins',
   logInWithCode: 'logins',
   logInWithLink: 'logins',
   requestStaffLoginCode: 'logins',

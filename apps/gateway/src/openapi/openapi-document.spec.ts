@@ -54,6 +54,7 @@ describe('the OpenAPI document and the routes', () => {
     expect(open).toEqual([
       'getLiveness',
       'getLogin',
+      'getLoginCodeStatus',
       'getPrices',
       'getRaffle',
       'getRaffleList',

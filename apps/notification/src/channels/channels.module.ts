@@ -9,6 +9,7 @@ import { MailChannel } from './mail-channel.js';
 import { Mailer } from './mailer.js';
 import { BulkCeiling } from './smtp/bulk-ceiling.js';
 import { OutageStore } from './smtp/outage.store.js';
+import { SendRateStore } from './smtp/send-rate.store.js';
 
 /** The transports of messages to buyers: SMTP, or the log. */
 @Module({
@@ -16,11 +17,12 @@ import { OutageStore } from './smtp/outage.store.js';
   providers: [
     BulkCeiling,
     OutageStore,
+    SendRateStore,
     {
       provide: Mailer,
-      useFactory: (config: Partial<Config>, outages: OutageStore, ceiling: BulkCeiling) =>
-        new Mailer(mailOptions(config), outages, ceiling),
-      inject: [configToken, OutageStore, BulkCeiling],
+      useFactory: (config: Partial<Config>, outages: OutageStore, ceiling: BulkCeiling, rates: SendRateStore) =>
+        new Mailer(mailOptions(config), outages, ceiling, rates),
+      inject: [configToken, OutageStore, BulkCeiling, SendRateStore],
     },
     {
       provide: Channel,

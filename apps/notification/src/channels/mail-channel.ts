@@ -33,7 +33,7 @@ export class MailChannel extends Channel {
       ...content,
       to,
       id,
-      priority: waitingLineUpdateKinds.includes(kind) ? 'bulk' : 'usual',
+      priority: waitingLineUpdateKinds.includes(kind) ? 'bulk' : 'order',
       until,
     });
   }

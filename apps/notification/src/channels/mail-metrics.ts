@@ -1,5 +1,6 @@
 import { counter, gaugeFrom } from '@floodgate/platform';
 import type { MailProblem } from './delivery-error.js';
+import { mailStreams } from './smtp/outage.store.js';
 
 /** `skipped`: the mail was no longer true at its turn. `given-up`: it has failed for too long. */
 export type MailOutcome = 'sent' | 'skipped' | 'given-up' | MailProblem;
@@ -18,6 +19,18 @@ export function countMail(kind: string, outcome: MailOutcome): void {
   mails.inc({ kind: kindName(kind), outcome });
 }
 
+export const mailsThrottled = counter(
+  'floodgate_mail_throttled_total',
+  'Replies in which the mail server asked for a lower rate, by stream. The email is retried.',
+  'stream',
+);
+for (const stream of mailStreams) mailsThrottled.inc({ stream }, 0);
+
+export const mailRateLimit = gaugeFrom(
+  'floodgate_mail_rate_limit',
+  'Emails per second that all instances together may send to the server of this stream. 0 while no limit is known.',
+  'stream',
+);
 export const mailsWaiting = gaugeFrom(
   'floodgate_mails_waiting',
   'Mails that have not left yet, by queue (orders, waiting-line, reminders, raffles). All instances report the same number.',

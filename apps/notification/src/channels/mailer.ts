@@ -3,19 +3,21 @@ import { createLogger, errorText } from '@floodgate/platform';
 import type { OnApplicationShutdown } from '@nestjs/common';
 import { headerText } from '../compose/compose-mail.js';
 import { DeliveryError, type MailProblem } from './delivery-error.js';
-import type { MailPriority } from './mail-turns.js';
 import { countMail } from './mail-metrics.js';
 import type { BulkCeiling } from './smtp/bulk-ceiling.js';
 import { OutageDetector } from './smtp/outage-detector.js';
 import type { MailStream, OutageStore } from './smtp/outage.store.js';
-import { SmtpClient, type MailOptions } from './smtp/smtp-client.js';
+import { PacedSender } from './smtp/paced-sender.js';
+import type { MailClass } from './smtp/send-budget.js';
+import type { SendRateStore } from './smtp/send-rate.store.js';
+import type { MailOptions } from './smtp/smtp-client.js';
 import { readFailure, type FailureCause } from './smtp/smtp-failure.js';
 import { smtpMessageOf, type MailMessage } from './smtp/smtp-message.js';
 import type { Sent, TeamMessage } from './team-channel.js';
 
 export interface Mail extends MailMessage {
-  /** Default: `usual`. */
-  priority?: MailPriority;
+  /** Default: `order`. */
+  priority?: MailClass;
   /** A test starts no outage: one merchant chooses its recipient and its text, and an outage closes the login of all shops. */
   isTest?: boolean;
   /** When it is aborted, sending stops waiting for a response. */
@@ -34,6 +36,7 @@ const silenceMs = 60_000;
 const problems: Record<FailureCause, MailProblem> = {
   recipient: 'recipient-refused',
   mailbox: 'mailbox-unavailable',
+  throttled: 'rejected',
   unclear: 'rejected',
   account: 'rejected',
   server: 'outage',
@@ -42,7 +45,7 @@ const problems: Record<FailureCause, MailProblem> = {
 /** Every mail leaves here. The mailer chooses the server, keeps the ceiling of bulk mails, and records outages. */
 export class Mailer implements OnApplicationShutdown {
   private readonly log = createLogger('mail');
-  private readonly clients: Record<MailStream, SmtpClient> | null;
+  private readonly clients: Record<MailStream, PacedSender> | null;
   private readonly detectors = { transactional: new OutageDetector(), bulk: new OutageDetector() };
   private readonly acceptedAtMs = { transactional: 0, bulk: 0 };
 
@@ -50,8 +53,9 @@ export class Mailer implements OnApplicationShutdown {
     private readonly options: MailOptions | null,
     private readonly outages: OutageStore,
     private readonly ceiling: BulkCeiling,
+    rates: SendRateStore,
   ) {
-    this.clients = options && clientsOf(options);
+    this.clients = options && clientsOf(options, rates);
   }
 
   get configured(): boolean {
@@ -65,7 +69,18 @@ export class Mailer implements OnApplicationShutdown {
 
   /** How many mails of a stream are sent at the same time. More wait in memory, so a job should pass on only this many. */
   connectionsOf(stream: MailStream): number {
-    return (stream === 'bulk' ? this.clients?.bulk.turns.bulkMax : this.options?.connections) ?? 1;
+    const connections = this.options?.connections ?? 1;
+    return stream === 'bulk' && this.sharesServer ? Math.max(1, Math.floor(connections / 2)) : connections;
+  }
+
+  /** Whether login emails of this instance are waiting for the provider's rate. */
+  get hasWaitingLogins(): boolean {
+    return this.clients?.transactional.budget.hasWaiting('login') ?? false;
+  }
+
+  /** The current rate of all instances together. Null while the server has no known limit. */
+  async perSecond(stream: MailStream): Promise<number | null> {
+    return (await this.clients?.[stream].budget.perSecond()) ?? null;
   }
 
   /** Closes the connections, which would keep the process alive. */
@@ -73,21 +88,23 @@ export class Mailer implements OnApplicationShutdown {
     for (const client of new Set(Object.values(this.clients ?? {}))) client.close();
   }
 
-  /** Makes one attempt, also during an outage. @throws DeliveryError if the server has not accepted the mail */
+  /** Waits for the provider's rate and sends, also during an outage. @throws DeliveryError if the server has not accepted the mail */
   async send(mail: Mail): Promise<void> {
     const { clients, options } = this;
     if (!clients || !options) throw new DeliveryError('outage', 'no mail server is configured (SMTP_URL)');
     const to = parseMailAddress(mail.to, anyMailAddress);
     if (to === null) throw new DeliveryError('recipient-refused', 'the recipient is no mail address');
-    const { priority = 'usual', until } = mail;
+    const { priority = 'order', until } = mail;
     const stream = priority === 'bulk' ? 'bulk' : 'transactional';
     const message = { ...smtpMessageOf({ ...mail, to }, options.from), signal: until };
+    const mailClass = mail.isTest ? 'team' : priority;
+    const watch = (exchange: Promise<void>): Promise<void> => this.watchSilence(stream, exchange);
     const attempt = async (): Promise<void> => {
-      const client = clients[stream];
       try {
-        await client.turns.take(priority, until, () => this.watchSilence(stream, client.send(message)));
+        await clients[stream].send({ message, to, stream, mailClass, until, watch });
       } catch (error) {
         if (until.aborted) throw new DeliveryError('outage', 'the mail server has not answered in time');
+        if (error instanceof DeliveryError) throw error;
         throw await this.noteFailed(stream, { ...mail, to }, error);
       }
       await this.noteAccepted(stream, to);
@@ -103,6 +120,7 @@ export class Mailer implements OnApplicationShutdown {
         to: mailboxOf(url) ?? '',
         subject: headerText(title),
         text,
+        priority: 'team',
         until: AbortSignal.timeout(teamMs),
       });
       countMail('team', 'sent');
@@ -130,9 +148,10 @@ export class Mailer implements OnApplicationShutdown {
   }
 
   private async noteFailed(stream: MailStream, { to, priority, isTest }: Mail, error: unknown): Promise<DeliveryError> {
-    const { cause, text } = readFailure(error, to);
+    const { cause: stated, text } = readFailure(error, to);
+    const cause = stated === 'throttled' && this.clients?.[stream].isStalled ? 'account' : stated;
     // Strangers choose the recipients of login mails. A few addresses that the server dislikes must not close the login.
-    const provesNothing = cause === 'unclear' && (priority === 'login' || priority === 'frequent-login');
+    const provesNothing = cause === 'unclear' && priority === 'login';
     if (isTest || provesNothing || !this.detectors[stream].noteFailed(to, cause))
       return new DeliveryError(problems[cause], text, { cause: error });
     await this.record(this.outages.noteFailed(stream, text));
@@ -147,11 +166,11 @@ export class Mailer implements OnApplicationShutdown {
   }
 }
 
-function clientsOf(options: MailOptions): Record<MailStream, SmtpClient> {
-  const { bulkSmtpUrl, connections } = options;
-  const transactional = new SmtpClient(options);
+function clientsOf(options: MailOptions, rates: SendRateStore): Record<MailStream, PacedSender> {
+  const { bulkSmtpUrl, perSecond } = options;
+  const transactional = new PacedSender(options, perSecond, rates);
   if (bulkSmtpUrl === undefined) return { transactional, bulk: transactional };
-  return { transactional, bulk: new SmtpClient({ ...options, smtpUrl: bulkSmtpUrl }, connections) };
+  return { transactional, bulk: new PacedSender({ ...options, smtpUrl: bulkSmtpUrl }, null, rates) };
 }
 
 /** The address in a `mailto:` URL. Null if the URL contains anything else, such as more receivers or a subject. */

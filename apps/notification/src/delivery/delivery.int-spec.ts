@@ -5,6 +5,7 @@ import { AppModule } from '../app.module.js';
 import { Mailer } from '../channels/mailer.js';
 import { BulkCeiling } from '../channels/smtp/bulk-ceiling.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
+import { SendRateStore } from '../channels/smtp/send-rate.store.js';
 import { mailOptions } from '../config.js';
 import { MailServer } from '../support/mail-server.js';
 import { outageReplies, recipientReplies } from '../support/smtp-refusals.js';
@@ -20,6 +21,7 @@ const settings = {
   MAIL_FROM: { name: '', address: 'shop@shop.example' },
   BUYER_MAIL: '{mail}',
   PUBLIC_URL: 'https://shop.example',
+  SMTP_CONNECTIONS: 5,
   BULK_MAILS_PER_HOUR: 5,
   BULK_MAILS_PER_DAY: 8,
 };
@@ -259,6 +261,8 @@ describe('bulk mails', () => {
     const sale = { saleId: 'Sale000001', opensAtMs: Date.now() + 5 * 3_600_000, resultsMs: 30 * 60_000 };
     expect(await service.client.request('check-mail', sale)).toEqual({
       sendsMail: true,
+      sendsLogins: true,
+      perSecond: null,
       isDown: true,
       lists: { reminders: 2, roomForReminders: 8 - 1 - 2, roomForResults: 2 },
     });
@@ -269,7 +273,7 @@ describe('bulk mails', () => {
     const outages = service.get(OutageStore);
     const ceiling = service.get(BulkCeiling);
     const options = mailOptions({ ...settings, SMTP_URL: server.url, BULK_SMTP_URL: bulkServer.url });
-    const mailer = new Mailer(options, outages, ceiling);
+    const mailer = new Mailer(options, outages, ceiling, service.get(SendRateStore));
     const messages = service.get(BuyerMessageStore);
     const mail = { to: 'ann@buyers.example', subject: '', text: '', until: neverStopping };
     const send = () => mailer.send({ ...mail, priority: 'bulk' }).then(() => 'sent' as const);
@@ -305,7 +309,7 @@ it('the metrics count a buyer without an address, but not as the oldest waiting 
   await service.get(MailBacklogJob).run();
   // A process that has run other tests may have added the label of its service.
   const lines = (await metrics.metrics()).replaceAll(/,service="\w+"|\{service="\w+"\}/g, '').split('\n');
-  expect(lines.filter((line) => /^floodgate_(?:mails_w|mail_|reminders_)/.test(line))).toEqual([
+  expect(lines.filter((line) => /^floodgate_(?:mails_w|mail_oldest|mail_server|reminders_)/.test(line))).toEqual([
     'floodgate_mails_waiting{queue="orders"} 3',
     'floodgate_mails_waiting{queue="waiting-line"} 0',
     'floodgate_mails_waiting{queue="reminders"} 1',

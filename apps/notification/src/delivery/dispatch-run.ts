@@ -75,7 +75,7 @@ export class DispatchRun {
     const { connections, countMax } = this.options;
     const batch = this.isProbe || this.queue.stream === 'bulk' ? 1 : connections * claimsPerConnection;
     const limit = Math.min(batch, countMax - this.claimed);
-    this.next = limit > 0 ? await this.queue.claim(limit) : [];
+    this.next = limit > 0 ? await this.queue.claim(limit, this.isProbe) : [];
     this.claimed += this.next.length;
     return this.next.length > 0;
   }
@@ -111,7 +111,7 @@ export class DispatchRun {
   private async handleFailure({ key, kind, attempts, about }: ClaimedMail, error: DeliveryError): Promise<void> {
     const { stream, rows } = this.queue;
     const { problem } = error;
-    const step = nextStep(problem, attempts, stream);
+    const step = (this.queue.nextStep ?? nextStep)(problem, attempts, stream);
     const isExpired = step === 'give-up' && problem !== 'recipient-refused' && problem !== 'no-address';
     countMail(kind, isExpired ? 'given-up' : problem);
     // The mails of a list all need the same services, so the next one would fail too.

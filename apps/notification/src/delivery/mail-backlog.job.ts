@@ -3,6 +3,7 @@ import { Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import {
   mailOldestSeconds,
+  mailRateLimit,
   mailServerDown,
   mailsWaiting,
   mailsWithoutAddress,
@@ -22,7 +23,7 @@ export interface MailBacklog {
   raffles: number;
 }
 
-/** Measures what waits, for the metrics. Without a mail server, the gauges have no values. */
+/** Measures what waits, for the metrics. Without a mail server, the backlog's gauges have no values. */
 @Injectable()
 export class MailBacklogJob {
   constructor(
@@ -33,6 +34,8 @@ export class MailBacklogJob {
 
   @Job({ name: 'mail-backlog', everyMs: 15_000, atStart: true })
   async run(): Promise<void> {
+    const rates = await Promise.all(mailStreams.map((stream) => this.mailer.perSecond(stream)));
+    mailRateLimit.read = () => mailStreams.map((stream, at) => [{ stream }, rates[at] ?? 0]);
     if (!this.mailer.configured) return;
     const down = new Set((await this.outages.current()).map(({ stream }) => stream));
     mailServerDown.read = () => mailStreams.map((stream) => [{ stream }, Number(down.has(stream))]);

@@ -7,7 +7,7 @@ import { DispatchRun } from './dispatch-run.js';
 import type { MailQueue } from './mail-queue.js';
 
 /**
- * Sends the mails of every queue: about orders and withdrawals, reminders, raffles and waiting lines. During an outage they all wait. On a
+ * Sends the mails of every queue: logins, orders and withdrawals, reminders, raffles and waiting lines. During an outage they all wait. On a
  * shared server, bulk mails stop first and resume last.
  */
 @Injectable()
@@ -27,7 +27,7 @@ export class MailDispatcher {
     const yields = stream === 'bulk' && this.mailer.sharesServer;
     const isProbe = admission === 'probe';
     const options = { connections: this.mailer.connectionsOf(stream), countMax, isProbe, stopping };
-    const claimed = await new DispatchRun(yields ? this.afterOrders(queue) : queue, options).run();
+    const claimed = await new DispatchRun(yields ? this.afterUrgent(queue) : queue, options).run();
     if (isProbe && claimed === 0) await this.outages.returnProbe(stream);
     return claimed;
   }
@@ -41,8 +41,9 @@ export class MailDispatcher {
     return this.outages.admit(stream);
   }
 
-  /** The same queue, but it has no due mail while mails about orders queue up. */
-  private afterOrders(queue: MailQueue): MailQueue {
-    return { ...queue, claim: async (limit) => ((await this.messages.ordersQueueUp()) ? [] : queue.claim(limit)) };
+  /** The same queue, but it has no due mail while logins or mails about orders queue up. */
+  private afterUrgent(queue: MailQueue): MailQueue {
+    const mustYield = async (): Promise<boolean> => this.mailer.hasWaitingLogins || this.messages.ordersQueueUp();
+    return { ...queue, claim: async (limit) => ((await mustYield()) ? [] : queue.claim(limit)) };
   }
 }

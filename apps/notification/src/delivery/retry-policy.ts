@@ -22,3 +22,13 @@ export function nextStep(problem: MailProblem, attempts: number, stream: MailStr
   if (attempts * waitMaxSeconds > triesForSeconds) return 'give-up';
   return backOffDelay(attempts, firstWaitSeconds, waitMaxSeconds);
 }
+
+/** About five minutes in all. */
+const login = { attemptsMax: 10, firstWaitSeconds: 2, waitMaxSeconds: 60 };
+
+/** Somebody is waiting for a login email, so it is retried sooner, and given up sooner. */
+export function nextLoginStep(problem: MailProblem, attempts: number): NextStep {
+  if (problem === 'outage') return 'pause';
+  if (problem === 'recipient-refused' || attempts >= login.attemptsMax) return 'give-up';
+  return backOffDelay(attempts, login.firstWaitSeconds, login.waitMaxSeconds);
+}

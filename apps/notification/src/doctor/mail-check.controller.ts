@@ -2,6 +2,7 @@ import { reminderLeavesByMs, type ResponseOf, type RequestOf, type MailCheck } f
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
+import { Mailer } from '../channels/mailer.js';
 import { BulkCeiling } from '../channels/smtp/bulk-ceiling.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import { ReminderStore } from '../remind/reminder.store.js';
@@ -13,6 +14,7 @@ import { bulkRoom } from '../delivery/bulk-room.js';
 export class MailCheckController {
   constructor(
     private readonly channel: Channel,
+    private readonly mailer: Mailer,
     private readonly outages: OutageStore,
     private readonly ceiling: BulkCeiling,
     private readonly reminders: ReminderStore,
@@ -23,7 +25,15 @@ export class MailCheckController {
   async check(request: RequestOf<'check-mail'>): Promise<ResponseOf<'check-mail'>> {
     if (this.channel.isInstant) return { sendsMail: false, isDown: false, lists: null };
     const outages = await this.outages.current();
-    return { sendsMail: true, isDown: outages.length > 0, lists: await this.listsOf(request) };
+    const { mailsPerSecond, mailsLogins } = this.settings;
+    const perSecond = mailsPerSecond ?? (await this.mailer.perSecond('transactional'));
+    return {
+      sendsMail: true,
+      sendsLogins: mailsLogins,
+      perSecond,
+      isDown: outages.length > 0,
+      lists: await this.listsOf(request),
+    };
   }
 
   private async listsOf({ saleId, opensAtMs, resultsMs }: RequestOf<'check-mail'>): Promise<MailCheck['lists']> {

@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto';
 import { personKey, type RequestOf } from '@floodgate/contracts';
 
 export const codeLifeMs = 600_000;
@@ -55,9 +54,8 @@ export class MailboxLimits {
     return !this.isCalm && !this.request.hasSolvedPuzzle;
   }
 
-  newCode(): string {
-    const length = this.isCalm && this.request.area !== 'staff' ? digits.calm : digits.frequent;
-    return String(randomInt(10 ** length)).padStart(length, '0');
+  get codeLength(): number {
+    return this.isCalm && this.request.area !== 'staff' ? digits.calm : digits.frequent;
   }
 
   /**

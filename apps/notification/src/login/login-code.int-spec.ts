@@ -37,8 +37,14 @@ const send = (login: Login) =>
   service.client.request('send-login-code', { linkSecret: randomBytes(32).toString('base64url'), ...login });
 const mailsTo = (mail: string) => server.mails.filter(({ to }) => to.includes(mail));
 const sql = (text: string, ...values: unknown[]) => service.get(Database).query(text, values);
-const age = ({ mail }: Login, time: string) =>
-  sql('UPDATE login_code SET created_at = created_at - $2::interval WHERE mail = $1', mail, time);
+
+/** Waits until the emails are recorded as sent, which starts their lifetimes, and then makes them older. */
+async function age({ mail }: Login, time: string): Promise<void> {
+  await eventually(async () =>
+    expect(await sql("SELECT FROM login_code WHERE mail = $1 AND state = 'waiting'", mail)).toEqual([]),
+  );
+  await sql('UPDATE login_code SET created_at = created_at - $2::interval WHERE mail = $1', mail, time);
+}
 
 /** Requests a code, and reads it in the mail. */
 async function codeOf(login: Login): Promise<string> {
@@ -267,14 +273,19 @@ it('addresses that get unclear refusals do not close the login for others', asyn
   await eventually(() => expect(attempts.mock.results.length).toBeGreaterThanOrEqual(6));
   await Promise.allSettled(attempts.mock.results.map(({ value }) => value));
   attempts.mockRestore();
-  expect(await send(newLogin())).toMatchObject({ ok: true });
+  await codeOf(newLogin());
+  // Their retries would run into the next test.
+  await sql("DELETE FROM login_code WHERE client = 'stranger'");
 });
 
 it('the response does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
   const unknown = newLogin();
   const promised = newLogin();
   server.answers.set(unknown.mail, { code: 550, text: 'no such user' });
-  expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number), codeLength: 6 } });
+  expect(await send(unknown)).toEqual({
+    ok: true,
+    value: { expiresMs: expect.any(Number), waitMs: expect.any(Number), codeLength: 6 },
+  });
   // An outage of bulk mails refuses no login.
   await service.get(OutageStore).noteFailed('bulk', '454');
   await codeOf(newLogin());

@@ -1,12 +1,14 @@
 import { loginLinkHash } from '@floodgate/client';
 import type { RequestOf } from '@floodgate/contracts';
 
+type LinkRequest = Pick<RequestOf<'send-login-code'>, 'mail' | 'area' | 'linkSecret' | 'saleId' | 'pageUrl'>;
+
 /**
  * The link of a login mail. Anybody can request a mail for any address, so the requester chooses only the sale, never the page: a page
  * that redirects would pass the secret on, and a page without our script would leave the owner without a way in.
  * @returns null if the settings name no page, or an earlier gateway has sent no secret
  */
-export function loginLinkOf(request: RequestOf<'send-login-code'>, gatewayUrl: string | null): string | null {
+export function loginLinkOf(request: LinkRequest, gatewayUrl: string | null): string | null {
   const { mail, area, linkSecret, saleId, pageUrl } = request;
   const storefront = gatewayUrl && `${gatewayUrl}/${saleId === undefined ? '' : `sale/${saleId}`}`;
   const page = area === 'staff' ? pageUrl : storefront;

@@ -9,6 +9,7 @@ import { entryMail } from './1779000079203-entry-mail.migration.js';
 import { letter } from './1769000000000-letter.migration.js';
 import { loginCode } from './1775000066100-login-code.migration.js';
 import { loginLink } from './1777000077500-login-link.migration.js';
+import { loginQueue } from './1798815000100-login-queue.migration.js';
 import { mailDelivery } from './1778000078100-mail-delivery.migration.js';
 import { movedSale } from './1769000045000-moved-sale.migration.js';
 import { pickup } from './1770000047000-pickup.migration.js';
@@ -46,4 +47,5 @@ export const migrations: readonly Migration[] = [
   staffMails,
   entryMail,
   queueMail,
+  loginQueue,
 ];

@@ -18,7 +18,8 @@ export const personalColumns: Declaration = {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id language mail time_zone translation' }],
   },
   login_code: {
-    rules: [{ rows: isPerson('t.mail'), deletes: 'mail person client login_hash code_hash link_hash' }],
+    plain: 'state problem last_error',
+    rules: [{ rows: isPerson('t.mail'), deletes: 'mail person client login_hash code_hash link_hash draft' }],
     exports: 'mail tries is_used created_at',
   },
   reminder: {
@@ -34,6 +35,7 @@ export const personalColumns: Declaration = {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id' }],
   },
   mail_outage: { plain: 'stream last_error' },
+  mail_rate: { plain: 'server' },
   test_mail: { plain: 'address_hash', staff: 'sender' },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },

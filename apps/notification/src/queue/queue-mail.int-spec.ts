@@ -58,7 +58,7 @@ let server: MailServer;
 let service: RunningService;
 beforeAll(async () => {
   server = await MailServer.start();
-  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: '', address: 'shop@shop.example' } };
+  const mail = { SMTP_URL: server.url, SMTP_CONNECTIONS: 5, MAIL_FROM: { name: '', address: 'shop@shop.example' } };
   const bulk = { BUYER_MAIL: '{accountId}', PUBLIC_URL: 'https://shop.example/', BULK_MAILS_PER_HOUR: 61 };
   service = await startService((urls) => ({
     module: WithOtherServices,

@@ -52,7 +52,7 @@ let server: MailServer;
 let service: RunningService;
 beforeAll(async () => {
   server = await MailServer.start();
-  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: '', address: 'shop@shop.example' } };
+  const mail = { SMTP_URL: server.url, SMTP_CONNECTIONS: 5, MAIL_FROM: { name: '', address: 'shop@shop.example' } };
   const reminders = { BUYER_MAIL: '{accountId}', PUBLIC_URL: 'https://shop.example/', REMINDERS_PER_SECOND: 10_000 };
   service = await startService((urls) => ({
     module: WithOrder,

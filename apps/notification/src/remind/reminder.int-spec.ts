@@ -45,7 +45,12 @@ let server: MailServer;
 let service: RunningService;
 beforeAll(async () => {
   server = await MailServer.start();
-  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: '', address: 'shop@shop.example' }, BUYER_MAIL: '{mail}' };
+  const mail = {
+    SMTP_URL: server.url,
+    SMTP_CONNECTIONS: 5,
+    MAIL_FROM: { name: '', address: 'shop@shop.example' },
+    BUYER_MAIL: '{mail}',
+  };
   service = await startService((urls) => ({
     module: WithPromotion,
     imports: [AppModule.with({ ...urls, ...mail, PUBLIC_URL: 'https://shop.example/' })],

@@ -61,7 +61,7 @@ export class SampleMailController {
     if (!this.mailer.configured)
       return accept({ isSent: false, problem: 'no-server', error: 'no mail server is configured (SMTP_URL)' });
     try {
-      const priority = bulkKinds.has(kind) ? 'bulk' : 'usual';
+      const priority = bulkKinds.has(kind) ? 'bulk' : 'order';
       await this.mailer.send({ ...mail.value, to, priority, isTest: true, until: AbortSignal.timeout(sendMs) });
       countMail('test', 'sent');
       return accept({ isSent: true });

@@ -21,6 +21,13 @@ export class MailServer {
   refusal: SmtpRefusal | null = null;
   /** How often the server has sent such a refusal. */
   refusals = 0;
+  /** The maximum send rate, enforced as by Amazon SES: a short burst passes, and further emails get a 454 after DATA. */
+  perSecond = Infinity;
+  /** How many emails have exceeded that rate. */
+  throttled = 0;
+  /** Called for each received mail. */
+  onMail: (mail: MailServer['mails'][number]) => void = () => undefined;
+  private rateUsedUntilMs = 0;
   private readonly server: SMTPServer;
 
   private constructor() {
@@ -48,7 +55,7 @@ export class MailServer {
         stream
           .on('data', (chunk: Buffer) => chunks.push(chunk))
           .on('end', () => {
-            const refusal = this.isBusy ? smtpError(451, 'busy') : this.refusalAt('DATA');
+            const refusal = this.isBusy ? smtpError(451, 'busy') : (this.refusalAt('DATA') ?? this.throttle());
             if (refusal) return done(refusal);
             const { mailFrom, rcptTo } = session.envelope;
             this.mails.push({
@@ -56,6 +63,7 @@ export class MailServer {
               to: rcptTo.map(({ address }) => address),
               text: Buffer.concat(chunks).toString('utf8'),
             });
+            this.onMail(this.mails.at(-1)!);
             void this.confirm(done);
           });
       },
@@ -86,6 +94,17 @@ export class MailServer {
     if (refusal?.at !== step) return undefined;
     this.refusals++;
     return smtpError(Number(refusal.reply.slice(0, 3)), refusal.reply.slice(4).replace('{to}', to));
+  }
+
+  /** SES does not say how long a burst may be, so this allows only one second's worth. */
+  private throttle(): Error | undefined {
+    const nowMs = performance.now();
+    if (this.rateUsedUntilMs - nowMs > Math.max(0, 1_000 - 1_000 / this.perSecond)) {
+      this.throttled++;
+      return smtpError(454, 'Throttling failure: Maximum sending rate exceeded');
+    }
+    this.rateUsedUntilMs = Math.max(this.rateUsedUntilMs, nowMs) + 1_000 / this.perSecond;
+    return undefined;
   }
 
   private async confirm(done: () => void): Promise<void> {

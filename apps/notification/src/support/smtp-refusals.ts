@@ -19,13 +19,11 @@ export const outageReplies: readonly Row[] = [
   ['Gmail', 'AUTH', '534 5.7.9 Application-specific password required'],
   ['Microsoft 365', 'DATA', '554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException'],
   ['Microsoft 365', 'DATA', '554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException'],
-  ['Microsoft 365', 'DATA', '432 4.3.2 Concurrent connections limit exceeded.'],
   ['Microsoft 365', 'RCPT TO', '550 5.2.255 Sender throttled due to continuous invalid recipients errors.'],
   ['Amazon SES', 'DATA', '454 Throttling failure: Daily message quota exceeded'],
   ['Amazon SES', 'DATA', '554 Message rejected: Email address is not verified.'],
   ['Amazon SES', 'DATA', '451 Temporary service failure'],
   ['Amazon SES', 'AUTH', '535 Authentication Credentials Invalid'],
-  ['Amazon SES', 'CONNECT', '421 Too many concurrent SMTP connections'],
   ['QQ', 'DATA', '550 Connection frequency limited'],
   ['QQ', 'RCPT TO', '550 Sender frequency limited.'],
   ['QQ', 'DATA', '550 Mail content denied.'],
@@ -39,6 +37,15 @@ export const outageReplies: readonly Row[] = [
   ['Exchange', 'RCPT TO', '550 5.7.1 Unable to relay for {to}'],
   ['a web host', 'RCPT TO', '550 Requested action not taken: mailbox unavailable'],
   ['a web host', 'MAIL FROM', '550 5.7.1 Service unavailable; client [192.0.2.1] blocked using zen.spamhaus.org'],
+];
+
+/** Replies with which a working server asks for a lower rate. */
+export const throttlingReplies: readonly Row[] = [
+  ['Amazon SES', 'DATA', '454 Throttling failure: Maximum sending rate exceeded'],
+  ['Amazon SES', 'CONNECT', '421 Too many concurrent SMTP connections'],
+  ['Microsoft 365', 'DATA', '432 4.3.2 Concurrent connections limit exceeded.'],
+  ['a web host', 'MAIL FROM', '451 4.7.1 Rate limit exceeded, try again later'],
+  ['a web host', 'RCPT TO', '450 4.7.1 <{to}>: Recipient address rejected: Too many messages, slow down'],
 ];
 
 /** Replies about one recipient, each with the problem that its mail gets. */
@@ -67,5 +74,9 @@ export const recipientReplies: readonly (readonly [...Row, problem: string])[] =
   ['a web host', 'RCPT TO', '550 Mailbox quota exceeded', 'mailbox-unavailable'],
   ['a web host', 'RCPT TO', '552 Requested mail action aborted: exceeded storage allocation', 'mailbox-unavailable'],
   ['Dovecot', 'DATA', '552 5.2.2 <{to}> Quota exceeded (mailbox for user is full)', 'mailbox-unavailable'],
+  ['a web host', 'RCPT TO', '550 5.7.1 <{to}>: Recipient address rejected: Account suspended', 'rejected'],
+  ['a web host', 'RCPT TO', '550 This mailbox is suspended', 'mailbox-unavailable'],
+  ['a web host', 'DATA', '554 Recipient is blocked', 'mailbox-unavailable'],
+  ['a web host', 'RCPT TO', '450 4.7.1 Rate limit exceeded for this recipient', 'rejected'],
   ['Sendmail', 'RCPT TO', '550 {to}... User unknown', 'recipient-refused'],
 ];

@@ -9,6 +9,7 @@ export const operationRoutes = {
   getSaleStock: "GET /v1/sales/{saleId}/stock",
   getPrices: "GET /v1/prices",
   requestLoginCode: "POST /v1/login/code",
+  getLoginCodeStatus: "POST /v1/login/code/status",
   logInWithCode: "POST /v1/login/token",
   logInWithLink: "POST /v1/login/link",
   getSaleLine: "GET /v1/sales/{saleId}/line",

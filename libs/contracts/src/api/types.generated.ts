@@ -252,6 +252,23 @@ export interface Schemas {
         expiresAt: Schemas["Timestamp"];
         /** @description The digits of this code, so that a page can send it at the last one. */
         codeLength?: number;
+        /** @description The estimated time until the email is sent, which `expiresAt` includes. Absent for staff. */
+        waitMs?: number;
+    };
+    LoginCodeStatusRequest: {
+        email: string;
+        loginId: Schemas["LoginId"];
+    };
+    LoginCodeStatus: {
+        /**
+         * @description `sent` includes emails to a mailbox that is unknown or full. `failed`: the email was given up or the login is unknown, so request a new code.
+         * @enum {string}
+         */
+        state: "waiting" | "sent" | "failed";
+        /** @description While `waiting`: the estimated time until the email is sent. */
+        waitMs?: number;
+        /** @description While `waiting`: the new estimate of when the code expires. */
+        expiresAt?: Schemas["Timestamp"];
     };
     LoginCodeTry: {
         email: string;
@@ -3982,6 +3999,14 @@ export interface Operations {
         /** @constant */
         answerName: "PendingLogin";
     };
+    getLoginCodeStatus: {
+        input: {
+            body: Schemas["LoginCodeStatusRequest"];
+        };
+        answer: Schemas["LoginCodeStatus"];
+        /** @constant */
+        answerName: "LoginCodeStatus";
+    };
     logInWithCode: {
         input: {
             body: Schemas["LoginCodeTry"];
@@ -4872,6 +4897,9 @@ export interface Operations {
         input: {
             path: {
                 id: Schemas["Id"];
+            };
+            query?: {
+                visitors?: number;
             };
         };
         answer: Schemas["Preflight"];

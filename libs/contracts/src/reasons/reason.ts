@@ -4,6 +4,7 @@ import { missingReasons } from './general/missing.js';
 import { requestReasons } from './general/requests.js';
 import { unavailableReasons } from './general/unavailable.js';
 import { checkReasons } from './specific/checks.js';
+import { crowdReasons } from './specific/crowd.js';
 import { fieldReasons } from './specific/fields.js';
 import { orderReasons } from './specific/orders.js';
 import { rowReasons } from './specific/rows.js';
@@ -21,12 +22,13 @@ export const specificReasons = {
   ...fieldReasons,
   ...rowReasons,
   ...checkReasons,
+  ...crowdReasons,
 };
 
 /** Every `reason` of the API, with its parameters and its English sentence. A released key keeps its meaning and its parameters. */
 export const reasons = { ...generalReasons, ...specificReasons };
 
-export { checkReasons, fieldReasons, orderReasons, rowReasons, saleReasons, settingReasons };
+export { checkReasons, crowdReasons, fieldReasons, orderReasons, rowReasons, saleReasons, settingReasons };
 export { countryList, providerText, type ProviderResult, type RaffleDoubts } from './check-sentences.js';
 export type { AmountRange, Cost, NamedItem, NamedItems } from './named-items.js';
 
@@ -53,6 +55,9 @@ export type CheckName =
   | 'installation'
   | 'mail'
   | 'bulk-mail'
+  | 'login-time'
+  | 'winner-email-time'
+  | 'payment-time'
   | 'arming';
 
 export type Reason = keyof typeof reasons;

@@ -95,6 +95,8 @@ export interface StockCheck {
   amounts?: ProviderAmounts[];
   /** The last checks of those of these providers that need one. Absent in the responses of older services. */
   providerChecks?: LastProviderCheck[];
+  /** How many payments per second can start, for those of these providers that have a known limit. */
+  paymentRates?: { provider: string; perSecond: number }[];
 }
 
 /** `missing`: the provider's present credentials were never checked. Then `checkedAtMs` is null. */

@@ -8,6 +8,8 @@ import { toNotification } from './row.js';
 const loginId = z.string().regex(/^[\w-]{22}$/);
 /** Random, and known only to the mailbox. It needs no `loginId`, so a stranger's request also gives the owner a way in. */
 const linkSecret = z.string().regex(/^[\w-]{43}$/);
+/** The gateway signs this many characters at the start of a link's secret. Notification replaces the rest when it sends the email. */
+export const linkPrefixLength = 22;
 
 const login = {
   /** In small letters. */
@@ -36,7 +38,11 @@ export const loginRequests = {
     pageUrl: z.url({ protocol: /^https?$/ }).optional(),
     /** Whether the gateway knows that somebody logs in with exactly this spelling. The response does not depend on it. */
     isKnown: z.boolean().optional(),
-  }).outcome<{ expiresMs: number; codeLength?: number }>(),
+  }).outcome<{ expiresMs: number; codeLength?: number; waitMs?: number }>(),
+  /** Whether the latest email of a buyer's login has been sent. UNAVAILABLE: it waits for the end of an outage. */
+  'get-login-code-status': toNotification({ mail: mailAddressSchema, loginId }).outcome<
+    { state: 'waiting'; waitMs: number; expiresMs: number } | { state: 'sent' | 'failed' }
+  >(),
   /** UNAUTHENTICATED has `triesLeft`. */
   'use-login-code': toNotification({ ...login, loginId, code: z.string().max(64) }).outcome<null>(),
   /** With the `loginId` of the mail's request, its code ends too. */

@@ -6,6 +6,10 @@ import { toNotification } from './row.js';
 export interface MailCheck {
   /** False: messages to buyers are only logged. */
   sendsMail: boolean;
+  /** Whether buyers can get login codes. */
+  sendsLogins?: boolean;
+  /** The provider's rate, as configured or else as learned. Null or absent if it is unknown. */
+  perSecond?: number | null;
   /** Whether a mail server takes no mails at the moment. */
   isDown: boolean;
   /** Null if the platform sends no reminders and no results of raffles. */

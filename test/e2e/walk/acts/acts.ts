@@ -77,6 +77,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     'logInStaffWithLink',
     'logOutStaff',
     'requestLoginCode',
+    'getLoginCodeStatus',
     'logInWithCode',
     'logOutEverywhere',
     'endLogins',

@@ -1,4 +1,12 @@
-import { accept, accountOfMail, refuseField, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import {
+  accept,
+  accountOfMail,
+  linkPrefixLength,
+  refuseField,
+  type Outcome,
+  type Refusal,
+  type View,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Incoming } from '../../http/incoming.js';
@@ -55,8 +63,26 @@ export class LoginFlow {
     });
     if (!sent.ok) return sent.code === 'CHALLENGE_FAILED' ? demandPuzzle() : sent;
     this.limits.codeWasSent(client);
-    const { expiresMs, codeLength } = sent.value;
-    return accept({ loginId, email: mail, expiresAt: isoTime(expiresMs), ...(codeLength ? { codeLength } : {}) });
+    const { expiresMs, ...details } = sent.value;
+    return accept({ loginId, email: mail, expiresAt: isoTime(expiresMs), ...details });
+  }
+
+  async statusOf(
+    request: Incoming,
+    { email, loginId }: View.Schema<'LoginCodeStatusRequest'>,
+  ): Promise<Outcome<View.Schema<'LoginCodeStatus'>>> {
+    const mail = accountOfMail(email);
+    if (mail === null) return noAddress();
+    const isSigned = this.secrets.isSigned(loginId, mail);
+    // Polls have their own bucket, so that they cannot use up the tries of the code.
+    const waitMs = isSigned
+      ? this.limits.takeTryOfSecret(`status ${loginId}`)
+      : this.limits.takeTryOfClient(this.addresses.countedOf(request));
+    if (waitMs > 0) return rateLimited({ scope: isSigned ? 'account' : 'ip', waitMs });
+    const status = await this.services.request('get-login-code-status', { mail, loginId });
+    if (!status.ok || status.value.state !== 'waiting') return status;
+    const { expiresMs, ...waiting } = status.value;
+    return accept({ ...waiting, expiresAt: isoTime(expiresMs) });
   }
 
   async useCode(request: Incoming, body: View.Schema<'LoginCodeTry'>, area?: LoginPlace['area']): Promise<Proof> {
@@ -76,7 +102,7 @@ export class LoginFlow {
     if (mail === null) return noAddress();
     const { secret: linkSecret, loginId } = body;
     const check = () => this.services.request('use-login-link', { mail, area, linkSecret, loginId });
-    return this.use(request, mail, linkSecret, check);
+    return this.use(request, mail, linkSecret.slice(0, linkPrefixLength), check);
   }
 
   /** The limits here only spare the database: it counts the tries of each code itself. */

@@ -1,4 +1,5 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { linkPrefixLength } from '@floodgate/contracts';
 import { Keyring } from '../../identity/keyring.js';
 
 /** The characters of a signature at the end of a secret. It only decides which limit a try counts against, so 42 bits are enough. */
@@ -20,15 +21,15 @@ export class LoginSecrets {
     return this.create(mail, 22);
   }
 
-  /** 216 random bits. It ends with a letter or a digit, because mail programs take a last `-` or `_` for punctuation. */
+  /**
+   * A signed prefix and a random rest, which only notification 1.1 and earlier keep. It ends with a digit, because mail programs take
+   * a last `-` or `_` for punctuation.
+   */
   newLinkSecret(mail: string): string {
-    for (;;) {
-      const secret = this.create(mail, 43);
-      if (!/[-_]$/.test(secret)) return secret;
-    }
+    return `${this.create(mail, linkPrefixLength)}${randomBytes(15).toString('base64url')}0`;
   }
 
-  /** @param secret a login id or the secret of a link, in ASCII */
+  /** @param secret a login id or the prefix of a link's secret, in ASCII */
   isSigned(secret: string, mail: string): boolean {
     const expected = this.signed(secret.slice(0, -signatureLength), mail);
     return timingSafeEqual(Buffer.from(secret), Buffer.from(expected));

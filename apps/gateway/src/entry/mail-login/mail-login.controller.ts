@@ -19,6 +19,11 @@ export class MailLoginController {
     return this.tokens ? await this.flow.sendCode(request, body) : switchedOff();
   }
 
+  @Operation('getLoginCodeStatus')
+  async getLoginCodeStatus({ body, request }: Call<'getLoginCodeStatus'>): Promise<OperationResult> {
+    return this.tokens ? await this.flow.statusOf(request, body) : switchedOff();
+  }
+
   @Operation('logInWithCode')
   async logInWithCode({ body, request }: Call<'logInWithCode'>): Promise<OperationResult> {
     return this.tokens ? tokenFor(await this.flow.useCode(request, body), this.tokens) : switchedOff();

@@ -20,8 +20,9 @@ describe('the login by mail', () => {
     .on('send-login-code', ({ mail, hasSolvedPuzzle }) =>
       mail.startsWith('often') && !hasSolvedPuzzle
         ? refuse('CHALLENGE_FAILED', 'puzzle-needed')
-        : accept({ expiresMs: 0, codeLength: 6 }),
+        : accept({ expiresMs: 0, codeLength: 6, waitMs: 90_000 }),
     )
+    .on('get-login-code-status', () => accept({ state: 'waiting' as const, waitMs: 60_000, expiresMs: 0 }))
     .on('use-login-code', ({ code }) =>
       code === '123456' ? accept(null) : refuse('UNAUTHENTICATED', 'login-code-wrong', { triesLeft: 4 }),
     )
@@ -125,6 +126,18 @@ describe('the login by mail', () => {
     const before = client.count('use-login-code');
     await Promise.all(Array.from({ length: 45 }, (_, at) => enter(100 + at, '000000', email, loginId)));
     expect(client.count('use-login-code') - before).toBe(40);
+  });
+
+  it('reports the wait for an email, and limits polls without using up the tries of the code', async () => {
+    const email = 'patient@shop.example';
+    const { loginId, waitMs } = (await request(10, { email })).json;
+    const poll = () => callOperation(gateway.app, 'getLoginCodeStatus', { body: { email, loginId } });
+    expect([waitMs, (await poll()).json]).toEqual([
+      90_000,
+      { state: 'waiting', waitMs: 60_000, expiresAt: expect.stringMatching(/^1970/) },
+    ]);
+    for (let polls = 1; polls < 40; polls++) await poll();
+    expect([(await poll()).status, (await enter(10, '123456', email, loginId)).status]).toEqual([429, 200]);
   });
 
   it('accepts a solution once, and only for its address', async () => {

@@ -88,7 +88,9 @@ paths:
       description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the checks `alerts` and `installation`.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales]
-      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: '#/components/parameters/ExpectedVisitors' }
       responses:
         '200':
           description: The checks.
@@ -111,6 +113,12 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
 components:
+  parameters:
+    ExpectedVisitors:
+      name: visitors
+      in: query
+      description: The expected crowd. Adds the rows `login-time`, `winner-email-time` and `payment-time`, which estimate its waits.
+      schema: { type: integer, minimum: 1, maximum: 100000000 }
   schemas:
     SaleChanges:
       type: object

@@ -12,6 +12,9 @@ paths:
         is sent. A code has six digits, is valid for ten minutes and five tries, and works once. If notification has `PUBLIC_URL`,
         the mail also has a link to the storefront, which logs in once, for an hour.
 
+        During a rush, the email waits for the provider's sending rate, and `waitMs` says for how long. The code's ten minutes start
+        when it is sent. Asking again with the same `loginId` keeps the email's position.
+
         A client (an IP address) is never refused. It needs a puzzle after 5 requests, and then for all but one a minute. Its puzzles
         get harder with the codes that it leaves unused (the switches `login.*`).
 
@@ -33,6 +36,26 @@ paths:
           content: { application/problem+json: { schema: { $ref: '#/components/schemas/LoginPuzzleProblem' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '429': { $ref: '#/components/responses/LoginLimit' }
+
+  /v1/login/code/status:
+    post:
+      operationId: getLoginCodeStatus
+      summary: Check whether a login code has been sent
+      description: |-
+        Reports on the latest email of a buyer's login. Polling is optional and does not affect the email: check again after half
+        of `waitMs`, and at most every six seconds. `UNAVAILABLE` with the reason `mail-server-down` means that the email will be
+        sent once the mail server is back. This is a POST to keep the address and the `loginId` out of logs.
+      security: []
+      x-roles: []
+      requestBody:
+        required: true
+        x-max-bytes: 16384
+        content: { application/json: { schema: { $ref: '#/components/schemas/LoginCodeStatusRequest' } } }
+      responses:
+        '200':
+          description: The status.
+          content: { application/json: { schema: { $ref: '#/components/schemas/LoginCodeStatus' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
   /v1/login/token:
     post:
@@ -124,6 +147,30 @@ components:
         expiresAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         codeLength:
           { type: integer, description: 'The digits of this code, so that a page can send it at the last one.' }
+        waitMs:
+          type: integer
+          minimum: 0
+          description: The estimated time until the email is sent, which `expiresAt` includes. Absent for staff.
+    LoginCodeStatusRequest:
+      type: object
+      required: [email, loginId]
+      properties:
+        email: { type: string, minLength: 1, maxLength: 320 }
+        loginId: { $ref: '#/components/schemas/LoginId' }
+      additionalProperties: false
+    LoginCodeStatus:
+      type: object
+      required: [state]
+      properties:
+        state:
+          type: string
+          enum: [waiting, sent, failed]
+          description: '`sent` includes emails to a mailbox that is unknown or full. `failed`: the email was given up or the login is unknown, so request a new code.'
+        waitMs:
+          { type: integer, minimum: 0, description: 'While `waiting`: the estimated time until the email is sent.' }
+        expiresAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'While `waiting`: the new estimate of when the code expires.'
     LoginCodeTry:
       type: object
       required: [email, loginId, code]

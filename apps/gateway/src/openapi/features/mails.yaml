@@ -46,7 +46,7 @@ paths:
       summary: What became of a buyer's mails about sales
       description: |-
         Reminders, the newest mail of raffles that the account has not won, and news for a waiting line: the newest 50, newest first.
-        `listOrderMails` has the mails about orders. Mails with login codes are not stored.
+        `listOrderMails` has the mails about orders. Mails with login codes are not listed.
       x-roles: [operator, support]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
       responses:

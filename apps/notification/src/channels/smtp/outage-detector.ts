@@ -23,7 +23,7 @@ export class OutageDetector {
   /** @returns whether this failure shows an outage */
   noteFailed(recipient: string, cause: FailureCause): boolean {
     if (cause === 'server') return true;
-    if (cause === 'recipient' || cause === 'mailbox') return false;
+    if (cause === 'recipient' || cause === 'mailbox' || cause === 'throttled') return false;
     const failedAfter = this.failedAfter.get(recipient);
     if (failedAfter === undefined) {
       this.failedAfter.set(recipient, this.accepted);

@@ -1,8 +1,7 @@
 import nodemailer, { type SendMailOptions, type Transporter } from 'nodemailer';
-import { MailTurns } from '../mail-turns.js';
 import type { Sender } from './smtp-message.js';
 
-interface SmtpOptions {
+export interface SmtpOptions {
   /** `smtp://` or `smtps://`, with user and password. */
   smtpUrl: string;
   /** Whether to refuse a server without TLS. */
@@ -13,6 +12,8 @@ interface SmtpOptions {
 
 export interface MailOptions extends SmtpOptions {
   from: Sender;
+  /** The provider's limit at `smtpUrl`, or null if it is not configured. */
+  perSecond: number | null;
   /** A second server, for bulk mails. */
   bulkSmtpUrl?: string | undefined;
 }
@@ -38,36 +39,45 @@ export async function verifyServer({ smtpUrl, requireTls }: Omit<SmtpOptions, 'c
   await transporter.verify().finally(() => transporter.close());
 }
 
-/** The connections to one mail server. */
+/** The connections to one mail server. They open as needed, and emails wait in Nodemailer's pool for a free one. */
 export class SmtpClient {
-  readonly turns: MailTurns;
-  private readonly transporter: Transporter;
+  private readonly shared: Transporter;
+  /** A server may take minutes for an email, so logins have one connection that no other email can occupy. */
+  private readonly reserved: Transporter;
+  private readonly sending = { shared: 0, reserved: 0 };
 
-  /** @param bulkMax how many of the connections bulk mails may use; default: half */
-  constructor({ smtpUrl, requireTls, connections }: SmtpOptions, bulkMax?: number) {
-    this.turns = new MailTurns(connections, bulkMax);
-    this.transporter = nodemailer.createTransport({
-      url: smtpUrl,
-      pool: true,
-      maxConnections: connections + 1,
-      requireTLS: requireTls,
-      // The time for connection and greeting together.
-      connectionTimeout: greetingMs,
-      dnsTimeout: dnsMs,
-      greetingTimeout: greetingMs,
-      socketTimeout: responseMs,
-      // The content of a message must never read a file or request a URL.
-      disableFileAccess: true,
-      disableUrlAccess: true,
-    });
+  constructor(private readonly options: SmtpOptions) {
+    this.shared = createPool(options);
+    this.reserved = createPool({ ...options, connections: 1 });
   }
 
-  /** Call it only during a turn. @throws an error of Nodemailer */
-  async send(mail: SendMailOptions): Promise<void> {
-    await this.transporter.sendMail(mail);
+  /** @throws an error of Nodemailer */
+  async send(mail: SendMailOptions, isLogin: boolean): Promise<void> {
+    const { shared, reserved } = this.sending;
+    const pool = isLogin && shared >= this.options.connections && reserved === 0 ? 'reserved' : 'shared';
+    this.sending[pool]++;
+    await this[pool].sendMail(mail).finally(() => this.sending[pool]--);
   }
 
   close(): void {
-    this.transporter.close();
+    this.shared.close();
+    this.reserved.close();
   }
+}
+
+function createPool({ smtpUrl, requireTls, connections }: SmtpOptions): Transporter {
+  return nodemailer.createTransport({
+    url: smtpUrl,
+    pool: true,
+    maxConnections: connections,
+    requireTLS: requireTls,
+    // The time for connection and greeting together.
+    connectionTimeout: greetingMs,
+    dnsTimeout: dnsMs,
+    greetingTimeout: greetingMs,
+    socketTimeout: responseMs,
+    // The content of a message must never read a file or request a URL.
+    disableFileAccess: true,
+    disableUrlAccess: true,
+  });
 }

@@ -1,12 +1,13 @@
 /**
  * Whose fault a failure is.
+ * - `throttled`: the server works, but wants fewer emails per second or fewer connections.
  * - `server`: it came before the server knew the recipient, so every mail would fail.
  * - `account`: the reply names our quota, our sender or our rights.
  * - `recipient`: the address does not exist or is invalid.
  * - `mailbox`: the mailbox takes no mail at the moment.
  * - `unclear`: any other reply.
  */
-export type FailureCause = 'server' | 'account' | 'recipient' | 'mailbox' | 'unclear';
+export type FailureCause = 'throttled' | 'server' | 'account' | 'recipient' | 'mailbox' | 'unclear';
 
 export interface SmtpFailure {
   cause: FailureCause;
@@ -35,6 +36,13 @@ const fullMailboxWords =
   /(?:mailbox|inbox|mail ?folder)\b.{0,20}\b(?:full|quota|size limit|storage)|(?:user|recipient) (?:is )?over ?quota|exceeded storage alloc/i;
 /** Microsoft 365 says "mailbox full" about the sender's mailbox, and adds STOREDRV. */
 const senderWords = /relay|send(?:er|ing)|storedrv/i;
+const rateWords =
+  /\brate\b|ratelimit|throttl|slow down|too (?:fast|quickly)|per (?:second|minute)|too many (?:\w+ ){0,2}(?:connections|messages|e?mails|requests)|concurrent connections/i;
+/** Slowing down does not help against a limit that lasts for hours, or against a penalty. */
+const lastingWords = /daily|\bday\b|hour|month|quota|invalid|unsolicited/i;
+const suspendedWords = /suspended|paused|blocked|suppress/i;
+/** Postfix starts most refusals with "Recipient address rejected", whoever is at fault. */
+const recipientWords = /\brecipient\b(?! address rejected)|mailbox|receiv|\bto this (?:user|address|domain)/i;
 
 /**
  * Reads an error of Nodemailer. The reply code alone says little: providers report a used-up quota with a 5xx, also after RCPT TO. So a
@@ -45,9 +53,14 @@ export function readFailure(error: unknown, recipient: string): SmtpFailure {
   const status = /^\d{3}[ -]#?([45]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1];
   const text = `the mail server: ${[responseCode, status, code, command && `after ${command}`].filter(Boolean).join(' ')}`;
   const isAboutMail = (code === 'EENVELOPE' || code === 'EMESSAGE') && (command === 'RCPT TO' || command === 'DATA');
-  if (!isAboutMail || responseCode === undefined) return { cause: 'server', text };
   const words = withoutAddresses(response, recipient);
-  return { cause: causeOf({ responseCode, status: status ?? '', words, command }), text };
+  const cause =
+    isAboutMail && responseCode !== undefined
+      ? causeOf({ responseCode, status: status ?? '', words, command })
+      : 'server';
+  const isAboutRecipient = cause === 'recipient' || cause === 'mailbox' || recipientWords.test(words);
+  const isThrottled = !isAboutRecipient && rateWords.test(words) && !lastingWords.test(words);
+  return { cause: isThrottled ? 'throttled' : cause, text };
 }
 
 interface Reply {
@@ -65,10 +78,19 @@ function causeOf({ responseCode, status, words, command }: Reply): FailureCause 
   }
   const hasMailboxStatus = command === 'RCPT TO' ? busyMailboxStatus.test(status) : status.endsWith('.2.2');
   if ((hasMailboxStatus || fullMailboxWords.test(words)) && !senderWords.test(words)) return 'mailbox';
-  if (responseCode === 421 || accountWords.test(words)) return 'account';
+  if (responseCode === 421) return 'account';
+  if (accountWords.test(words)) return ownerOfLimit(words, command);
   // After DATA, an invalid address may be our own, so the reply must name the recipient.
   const namesRecipient = command === 'RCPT TO' || /recipient/i.test(words);
   return responseCode >= 500 && namesRecipient && unknownRecipientWords.test(words) ? 'recipient' : 'unclear';
+}
+
+/** Words such as "suspended" and "limit" can describe the recipient's account as well as ours. */
+function ownerOfLimit(words: string, command: Reply['command']): FailureCause {
+  const isSuspended = suspendedWords.test(words);
+  if (senderWords.test(words)) return 'account';
+  if (recipientWords.test(words)) return isSuspended ? 'mailbox' : 'unclear';
+  return isSuspended && (command === 'RCPT TO' || !/\byour\b/i.test(words)) ? 'unclear' : 'account';
 }
 
 /** Servers repeat the address, which a stranger can choose at the login. `quota@limit.example` must not look like an outage. */

@@ -1,9 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
+import { throttlingReplies } from '../../support/smtp-refusals.js';
 import { OutageDetector } from './outage-detector.js';
 import { readFailure } from './smtp-failure.js';
 import { smtpMessageOf } from './smtp-message.js';
 
 describe('a failure', () => {
+  it.each(throttlingReplies)('is throttling also as a greeting: %s, %s, %s', (_server, _at, response) => {
+    expect(readFailure({ code: 'EPROTOCOL', command: 'CONN', response }, 'ann@shop.example').cause).toBe('throttled');
+  });
+
   it.each([
     ['no connection', { code: 'ESOCKET', command: 'CONN' }],
     ['no answer', { code: 'ETIMEDOUT', command: 'CONN' }],
