@@ -45,6 +45,7 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const { out } = await ended(0, `sale show ${id}`);
     expect(out).toMatch(/^state +SUBMITTED$/m);
     expect(out).toMatch(new RegExp(`^${id}-1 +sku-.* Kettle +goods +2\\.50 GBP +5 +-$`, 'm'));
+    expect((await ended(0, `sale show ${id} --visitors 100`)).out).toMatch(/^payment-time: /m);
     expect((await ended(0, `sale show ${id} --json`)).json()).toMatchObject({
       id,
       items: [{ title: 'Kettle' }],

@@ -1,6 +1,6 @@
-import { isRaffle, moneyText, type SaleView } from '@floodgate/contracts';
+import { crowdReasons, isRaffle, moneyText, type SaleView } from '@floodgate/contracts';
 import { command, type Call, type Command, type Result } from '../command/command.js';
-import { limitOption, saleId } from '../command/options.js';
+import { integer, limitOption, saleId } from '../command/options.js';
 import { rolesOf } from '../command/roles.js';
 import { usageFailure } from '../failure.js';
 import { pagedTable } from '../output/list.js';
@@ -33,6 +33,13 @@ export const saleCommands: readonly Command[] = [
     about: 'one sale, its items, and the results of the preflight checks',
     operation: 'getAdminSale',
     parameters: [saleId],
+    options: [
+      {
+        flags: '--visitors <n>',
+        about: 'the expected crowd: also estimate how long its logins and payments will take',
+        parse: integer('--visitors', 1, 100_000_000),
+      },
+    ],
     run: show,
   }),
   command({
@@ -130,10 +137,14 @@ export const saleCommands: readonly Command[] = [
   }),
 ];
 
-async function show({ gateway, args: [id] }: Call<readonly [string]>): Promise<Result> {
+async function show({
+  gateway,
+  args: [id],
+  options: { visitors },
+}: Call<readonly [string], { visitors?: number | undefined }>): Promise<Result> {
   const [sale, preflight] = await Promise.all([
     gateway.call('getAdminSale', { path: { id } }),
-    gateway.call('getPreflight', { path: { id } }),
+    gateway.call('getPreflight', { path: { id }, query: visitors === undefined ? {} : { visitors } }),
   ]);
   const failing = preflight.rows.filter(({ ok }) => !ok);
   return {
@@ -168,6 +179,9 @@ async function show({ gateway, args: [id] }: Call<readonly [string]>): Promise<R
             ],
             failing,
           )),
+      ...preflight.rows
+        .filter(({ check, warning }) => check in crowdReasons && !warning)
+        .map(({ check, detail }) => `${check}: ${detail}`),
       ...checkWarnings(preflight),
     ],
   };

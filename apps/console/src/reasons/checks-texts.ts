@@ -13,7 +13,7 @@ function named<Figures>({ count, items }: NamedItems<Figures>, figures?: (item: 
 }
 
 /** Joins sentences in both languages, and leaves out those that do not apply. */
-function joined(...all: (Pair | false | null)[]): Pair {
+export function joined(...all: (Pair | false | null)[]): Pair {
   const pairs = all.filter((pair) => pair !== false && pair !== null);
   return [pairs.map(([one]) => one).join(' '), pairs.map(([, one]) => one).join('')];
 }

@@ -2,6 +2,7 @@ import { formatCount, formatMoney, type Language } from '@floodgate/client';
 import { generalReasons, type SpecificReason } from '@floodgate/contracts/reasons';
 import { timeText } from '../parts/time-text.js';
 import { checkTexts } from './checks-texts.js';
+import { crowdTexts } from './crowd-texts.js';
 import { fieldName } from './field-names-texts.js';
 import { fieldTexts } from './fields-texts.js';
 import { orderTexts } from './orders-texts.js';
@@ -25,6 +26,7 @@ const texts: Record<SpecificReason, Pair | ((params: never, f: Formats) => Pair)
   ...fieldTexts,
   ...rowTexts,
   ...checkTexts,
+  ...crowdTexts,
 };
 
 /** The console's text for a reason. Null if the reason is absent, unknown, or one that needs no text of its own. */

@@ -29,7 +29,7 @@ function Check({ row }: { row: CheckRow }): JSX.Element {
     <li class={`is-${state}`}>
       <span aria-hidden="true">{state === 'good' ? '✓' : '!'}</span>
       <div>
-        {state === 'good' ? (
+        {state === 'good' && !row.params ? (
           (passed[row.check] ?? <span lang="en">{row.detail}</span>)
         ) : (
           <ReasonText of={row} english={row.warning ?? row.detail} />

@@ -22,6 +22,9 @@ const english: Record<CheckName, string> = {
   installation: 'The installation passed its last check',
   mail: 'Buyers get emails',
   'bulk-mail': 'Reminders and raffle results can be sent in time',
+  'login-time': 'Logins don’t depend on email',
+  'winner-email-time': 'Winners get their emails in time',
+  'payment-time': 'No known rate limit applies to payments',
   clocks: 'The platform’s clocks are in sync',
   'loaded-stock': 'Stock is prepared for the opening',
   arming: 'The sale opens automatically once approved',
@@ -47,12 +50,20 @@ const chinese: typeof english = {
   installation: '最近一次部署检查已通过',
   mail: '买家可收到邮件',
   'bulk-mail': '开售提醒和抽签结果可按时发出',
+  'login-time': '登录不依赖邮件',
+  'winner-email-time': '抢购成功的买家可及时收到邮件',
+  'payment-time': '支付没有已知的速率限制',
   clocks: '平台时钟一致',
   'loaded-stock': '开售库存已备好',
   arming: '审批通过后将自动开售',
 };
 
 export const useCheckTexts = textsOf({
-  en: { passed: english, notReady: 'This sale cannot open yet.' },
-  'zh-CN': { passed: chinese, notReady: '此活动暂时无法开售。' },
+  en: {
+    passed: english,
+    notReady: 'This sale cannot open yet.',
+    visitors: 'Expected visitors',
+    estimate: 'Estimate waiting times',
+  },
+  'zh-CN': { passed: chinese, notReady: '此活动暂时无法开售。', visitors: '预计访客数', estimate: '估算等待时间' },
 });

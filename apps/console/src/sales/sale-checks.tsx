@@ -5,6 +5,7 @@ import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { CheckList, stateOf, type CheckRow } from './check-list.js';
+import { CrowdEstimate } from './crowd-estimate.js';
 import { useWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
 import { shownChecks } from './shown-checks.js';
@@ -49,6 +50,7 @@ export function SaleChecks({
         </summary>
         <CheckList rows={fine} />
       </details>
+      {value && <CrowdEstimate saleId={sale.id} />}
     </section>
   );
 }

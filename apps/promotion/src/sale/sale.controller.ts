@@ -93,11 +93,12 @@ export class SaleController {
     actor,
     nowMs,
     path: { id: saleId },
+    query,
   }: RequestOf<'getPreflight'>): Promise<ResponseOf<'getPreflight'>> {
     const found = await this.findFor(actor, saleId);
     if (!found.ok) return found;
     const facts = await this.facts.gather(found.value, 'person');
-    return accept(visibleChecks(actor, preflight(found.value, facts, nowMs)));
+    return accept(visibleChecks(actor, preflight(found.value, facts, nowMs, query.visitors)));
   }
 
   @Answers('getChangeRules')

@@ -73,6 +73,17 @@ const sales = {
   },
   'GET /v1/sales/now/stock': { items: [{ itemId: 'now-1', remaining: 312 }] },
 };
+const estimates = [
+  { check: 'login-time', warning: 'Slow.', params: { count: 40_000, perSecond: 14, seconds: 2_858, isSlow: true } },
+  { check: 'winner-email-time', params: { count: 500, perSecond: 14, seconds: 36 } },
+  { check: 'payment-time', params: { count: 500, perSecond: 22.5, seconds: 23, provider: 'stripe' } },
+].map((row) => ({
+  ...row,
+  ok: true,
+  detail: '',
+  reason: row.check,
+  params: { isSlow: false, isAssumed: false, ...row.params },
+}));
 const preflight = {
   ok: false,
   rows: [
@@ -167,6 +178,22 @@ export const scenes: Scenes = {
     answers: ofSale({ state: 'SUBMITTED', submittedBy: 'bob' }),
     act: (page) => page.locator('.decision .primary').click(),
     shows: 'dialog .check-list >> text=FS-0004',
+  },
+  'crowd-estimate': {
+    roles: ['merchant'],
+    at: '#/sales/autumn',
+    answers: {
+      ...ofSale(),
+      'GET /v1/admin/sales/autumn/preflight': ({ query }: { query: URLSearchParams }) => ({
+        ok: true,
+        rows: query.get('visitors') === '40000' ? estimates : preflight.rows.slice(0, 2),
+      }),
+    },
+    act: async (page) => {
+      await page.locator('.crowd-estimate input').fill('40000');
+      await page.keyboard.press('Enter');
+    },
+    shows: '.crowd-estimate .is-good >> text=23',
   },
   'unknown-reason': {
     roles: ['operator'],

@@ -12,11 +12,14 @@ export class ProviderFacts {
   ) {}
 
   /** Leaves out the providers that do not take the currency. */
-  async forCurrency(currency: string): Promise<Pick<StockCheck, 'amounts' | 'providerChecks'>> {
+  async forCurrency(currency: string): Promise<Pick<StockCheck, 'amounts' | 'providerChecks' | 'paymentRates'>> {
     const takers = this.providers.all.filter((provider) => provider.amounts(currency) !== null);
     return {
       amounts: takers.map((provider) => ({ provider: provider.name, ...provider.amounts(currency)! })),
       providerChecks: await this.checks.lastOf(takers),
+      paymentRates: takers.flatMap(({ name, paymentsPerSecond }) =>
+        paymentsPerSecond === null ? [] : [{ provider: name, perSecond: paymentsPerSecond }],
+      ),
     };
   }
 }

@@ -3,6 +3,7 @@ import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { alertsRow } from './alerts-row.js';
 import { failedRow, passedRow, warningOf } from './check-rows.js';
+import { crowdRows } from './crowd-rows.js';
 import { doctorRow } from './doctor-row.js';
 import { mailRows } from './mail-rows.js';
 import { checks, type Check } from './preflight-checks.js';
@@ -21,13 +22,15 @@ function rowsOf(some: readonly Check[], sale: Sale, facts: Facts, nowMs: number)
 /**
  * The results of the whole checklist for a sale. The last row, `arming`, is not a check: it shows the result of the last attempt to arm the
  * sale.
+ * @param visitors the expected crowd, which adds the rows with its waiting times
  */
-export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightView {
+export function preflight(sale: Sale, facts: Facts, nowMs: number, visitors?: number): PreflightView {
   const rows = [
     ...rowsOf(checks, sale, facts, nowMs),
     alertsRow(facts.alerts),
     ...(facts.doctor === undefined ? [] : [doctorRow(facts.doctor)]),
     ...mailRows(sale, facts.mail),
+    ...(visitors === undefined ? [] : crowdRows(sale, facts, visitors)),
     sale.armError === null
       ? passedRow('arming', armingNote(sale, nowMs))
       : failedRow('arming', because('arming-failed', { problem: sale.armError })),
