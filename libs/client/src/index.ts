@@ -12,6 +12,7 @@ export { numberOf, placeOf, type Odds, type Place, type PlaceState } from './wai
 export { eventsIn } from './follow/event-stream.js';
 export { follow } from './follow/follow.js';
 export { logOutEverywhere } from './logout.js';
+export { followLoginCode, type LoginCodeStatus } from './login-code-wait.js';
 export { loginLinkHash, logInWithCode, logInWithLink, parseLoginLink, requestLoginCode } from './mail-login.js';
 export type { LoginArea, LoginLink, PendingLogin } from './mail-login.js';
 export { safeStore, type KeyStore } from './browser/key-store.js';

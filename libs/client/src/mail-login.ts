@@ -1,5 +1,6 @@
 import type { Client } from './client.js';
 import type { Result } from './http/refusal.js';
+import { retry } from './http/retry.js';
 import type { Schemas } from './types.js';
 
 /** A login whose code was sent. */
@@ -10,8 +11,9 @@ export type LoginLink = Pick<Schemas['LoginLinkTry'], 'email' | 'secret'>;
 export type LoginArea = 'staff';
 
 /**
- * Sends a login code to a mail address, and solves a puzzle if the gateway demands one. It does not retry, because each request may send a
- * mail. To send a code again, pass the `loginId` of the first response: then both codes work. If `RATE_LIMITED` has `hasLink`, tell the
+ * Sends a login code to a mail address, and solves a puzzle if the gateway demands one. It retries only after `OVERLOADED`, because any
+ * other request may have sent an email. During a rush, show `waitMs` and call `followLoginCode`.
+ * To send a code again, pass the `loginId` of the first response: then both codes work. If `RATE_LIMITED` has `hasLink`, tell the
  * buyer to open the link in the newest mail.
  */
 export async function requestLoginCode(
@@ -61,4 +63,11 @@ export function parseLoginLink(url: string): LoginLink | null {
 }
 
 const post = <T>(client: Client, step: string, body: object, area?: LoginArea): Promise<Result<T>> =>
-  client.request(`/v1/login/${area ? `${area}/` : ''}${step}`, { method: 'POST', body, anonymous: true });
+  retry(
+    client,
+    () => client.request<T>(`/v1/login/${area ? `${area}/` : ''}${step}`, { method: 'POST', body, anonymous: true }),
+    {
+      // A full queue has already used up the solution of the puzzle.
+      waitFor: ({ code, reason }) => (code === 'OVERLOADED' && reason !== 'too-many-login-mails' ? undefined : null),
+    },
+  );

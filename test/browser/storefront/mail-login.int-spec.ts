@@ -94,6 +94,32 @@ describe('the login by mail', () => {
     expect(await layoutErrors(page, 'mail-login-done')).toEqual([]);
   });
 
+  it('shows the wait for the email, also after a reload, and continues when it is sent', async () => {
+    const page = await tabs.open(withMailLogin(scenes['before']!()), '/#/sale/S1', looks[0]);
+    let waitMs = 1_799_000;
+    let state = 'waiting';
+    const wait = () => ({ waitMs, expiresAt: inAnHour() });
+    await page.route('**/v1/login/code', (route) => route.fulfill({ json: { loginId, email, ...wait() } }));
+    await page.route('**/v1/login/code/status', (route) => route.fulfill({ json: { state, ...wait() } }));
+    const longWait = page.getByText(/send your code to ann@shop\.example in about (?:30|2\d) minutes/);
+    await buttonOf(page, 'Log in').click();
+    await type(page, email);
+    await longWait.waitFor();
+    await page.reload();
+    await buttonOf(page, 'Log in').click();
+    await longWait.waitFor();
+    expect(await buttonOf(page, 'Send a new code').count()).toBe(0);
+    expect(await layoutErrors(page, 'mail-login-queued')).toEqual([]);
+
+    waitMs = 5_000;
+    await buttonOf(page, 'Use another address').click();
+    await type(page, email);
+    await shows(page, 'within a minute');
+    state = 'sent';
+    // The form checks after six to seven seconds.
+    await page.getByText(`We sent a code to ${email}`).waitFor({ timeout: 30_000 });
+  });
+
   it('is offered before the opening, and still waits for the code in a new tab', async () => {
     const page = await tabs.open(withMailLogin(scenes['before']!(), 'openid-connect'), '/#/sale/S1', looks[2]);
     await shows(page, '请在开始前登录');

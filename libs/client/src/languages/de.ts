@@ -513,6 +513,11 @@ export const mailLogin = {
   emailFault: 'Geben Sie eine E-Mail-Adresse ein, etwa name@example.com.',
   sentTo: (email: string) => `Wir haben einen Code an ${email} gesendet. Sehen Sie auch im Spam-Ordner nach.`,
   sentAgain: (email: string) => `Wir haben einen weiteren Code an ${email} gesendet.`,
+  queued: (email: string, minutes: number) =>
+    `Gerade melden sich sehr viele an. Wir senden Ihren Code ${minutes > 1 ? `in etwa ${minutes} Minuten` : 'innerhalb einer Minute'} an ${email}. Sie müssen ihn nicht erneut anfordern.`,
+  delayed: 'Unsere E-Mails verzögern sich. Wir senden Ihren Code so bald wie möglich.',
+  notSent: (email: string) =>
+    `Wir konnten keinen Code an ${email} senden. Versuchen Sie es erneut oder verwenden Sie eine andere Adresse.`,
   code: 'Anmeldecode',
   codeFault: 'Geben Sie alle Ziffern des Codes aus der E-Mail ein.',
   wrongCode: (triesLeft: number) =>

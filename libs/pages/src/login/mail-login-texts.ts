@@ -9,6 +9,10 @@ export const useMailLoginTexts = buyerTextsOf('mailLogin', {
     emailFault: 'Enter an email address, such as name@example.com.',
     sentTo: (email: string) => `We sent a code to ${email}. If it does not arrive, check your spam folder.`,
     sentAgain: (email: string) => `We sent another code to ${email}.`,
+    queued: (email: string, minutes: number) =>
+      `Lots of people are logging in. We’ll send your code to ${email} ${minutes > 1 ? `in about ${minutes} minutes` : 'within a minute'}, so there’s no need to ask again.`,
+    delayed: 'Our emails are delayed. We’ll send your code as soon as we can.',
+    notSent: (email: string) => `We couldn’t send a code to ${email}. Try again, or use another address.`,
     code: 'Login code',
     codeFault: 'Enter all digits of the code in the email.',
     wrongCode: (triesLeft: number) => `This code is incorrect. ${triesLeft} ${triesLeft === 1 ? 'try' : 'tries'} left.`,
@@ -37,6 +41,10 @@ export const useMailLoginTexts = buyerTextsOf('mailLogin', {
     emailFault: '请输入邮箱地址，例如 name@example.com。',
     sentTo: (email: string) => `验证码已发送至 ${email}。如未收到，请查看垃圾邮件。`,
     sentAgain: (email: string) => `新的验证码已发送至 ${email}。`,
+    queued: (email: string, minutes: number) =>
+      `当前登录人数较多，验证码将在${minutes > 1 ? `约 ${minutes} 分钟后` : ' 1 分钟内'}发送至 ${email}，无需重复获取。`,
+    delayed: '邮件发送有延迟，我们会尽快发出验证码。',
+    notSent: (email: string) => `验证码未能发送至 ${email}，请重试或更换邮箱。`,
     code: '验证码',
     codeFault: '请输入邮件中的完整验证码。',
     wrongCode: (triesLeft: number) => `验证码不正确，还可尝试 ${triesLeft} 次。`,

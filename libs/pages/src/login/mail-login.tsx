@@ -112,14 +112,14 @@ function CodeStep({ steps, hasFocus, pending }: StepProps & { pending: PendingLo
             {logIn}
           </button>
         </div>
-        <Hint error={steps.error}>
-          {steps.busy === 'send' ? t.sending : (steps.isSentAgain ? t.sentAgain : t.sentTo)(email)}
-        </Hint>
+        <Hint error={steps.error}>{steps.busy === 'send' ? t.sending : deliveryText(steps, email, t)}</Hint>
       </form>
       <div class="row">
-        <button class="link" aria-disabled={steps.busy !== null} onClick={() => void resend()}>
-          {t.resend}
-        </button>
+        {(steps.delivery.state === 'sent' || steps.delivery.state === 'failed' || steps.error) && (
+          <button class="link" aria-disabled={steps.busy !== null} onClick={() => void resend()}>
+            {t.resend}
+          </button>
+        )}
         <button class="link" onClick={steps.restart}>
           {t.otherEmail}
         </button>
@@ -149,6 +149,16 @@ function Hint({ error, children }: { error: LoginError | null; children: string 
       {error ? errorText(error, t) : children}
     </small>
   );
+}
+
+function deliveryText(
+  { delivery, isSentAgain }: MailLoginSteps,
+  email: string,
+  t: ReturnType<typeof useMailLoginTexts>,
+): string {
+  if (delivery.state === 'waiting') return t.queued(email, delivery.minutes);
+  if (delivery.state === 'sent') return (isSentAgain ? t.sentAgain : t.sentTo)(email);
+  return delivery.state === 'delayed' ? t.delayed : t.notSent(email);
 }
 
 function errorText({ step, refusal }: LoginError, t: ReturnType<typeof useMailLoginTexts>): string {

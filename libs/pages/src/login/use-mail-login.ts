@@ -1,9 +1,10 @@
-import { logInWithCode, requestLoginCode, type PendingLogin, type Refusal } from '@floodgate/client';
+import { logInWithCode, requestLoginCode, type Refusal } from '@floodgate/client';
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { LanguageContext } from '../texts/texts-of.js';
 import type { LoginStore } from './login-store.js';
 import { SaleContext } from './login.js';
-import { PendingLoginStore } from './mail-login-pending.js';
+import { PendingLoginStore, type StoredLogin } from './mail-login-pending.js';
+import { useCodeDelivery, type CodeDelivery } from './use-code-delivery.js';
 
 /** Why the last step has failed. */
 export interface LoginError {
@@ -13,7 +14,8 @@ export interface LoginError {
 
 export interface MailLoginSteps {
   /** Null until a code is sent. */
-  pending: PendingLogin | null;
+  pending: StoredLogin | null;
+  delivery: CodeDelivery;
   isSentAgain: boolean;
   busy: LoginError['step'] | null;
   error: LoginError | null;
@@ -31,16 +33,17 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
   const saleId = useContext(SaleContext);
   const store = useMemo(() => new PendingLoginStore(logins), [logins]);
   const [pending, setPending] = usePending(store);
+  const delivery = useCodeDelivery(client, store, pending);
   const [isSentAgain, setSentAgain] = useState(false);
   const [busy, setBusy] = useState<MailLoginSteps['busy']>(null);
   const [error, setError] = useState<LoginError | null>(null);
   // A code is sent at its last digit, and many people press Enter after it. That must not cost a second try.
   const tried = useRef('');
 
-  const keep = (next: PendingLogin | null): void => {
+  const keep = (next: StoredLogin | null): void => {
     store.set(next);
     tried.current = '';
-    setSentAgain(next !== null && pending !== null);
+    setSentAgain(next !== null && pending !== null && delivery.state === 'sent');
     setPending(next);
     setError(null);
   };
@@ -54,8 +57,9 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
     const request = { email, language, ...(saleId && { saleId }), ...(pending && { loginId: pending.loginId }) };
     const response = await requestLoginCode(client, request, store.area);
     setBusy(null);
-    if (response.ok) keep(response.value);
-    else setError({ step: 'send', refusal: response });
+    if (!response.ok) return setError({ step: 'send', refusal: response });
+    const { waitMs } = response.value;
+    keep({ ...response.value, ...(waitMs !== undefined && { sendsAtMs: Date.now() + waitMs }) });
   };
   const enter = async (code: string): Promise<void> => {
     if (busy || !pending || (code !== '' && code === tried.current)) return;
@@ -71,10 +75,10 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
     tried.current = '';
     setError(null);
   };
-  return { pending, isSentAgain, busy, error, send, enter, restart: () => keep(null), clearError };
+  return { pending, delivery, isSentAgain, busy, error, send, enter, restart: () => keep(null), clearError };
 }
 
-function usePending(store: PendingLoginStore): [PendingLogin | null, (pending: PendingLogin | null) => void] {
+function usePending(store: PendingLoginStore): [StoredLogin | null, (pending: StoredLogin | null) => void] {
   const [pending, setPending] = useState(() => store.current);
   useEffect(() => {
     const follow = ({ key }: StorageEvent): void => {

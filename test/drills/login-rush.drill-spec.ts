@@ -1,0 +1,150 @@
+/**
+ * @seconds 280
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { createClient, followLoginCode, logInWithCode, requestLoginCode, type Client } from '@floodgate/client';
+import { gate } from '@floodgate/platform/testing';
+import { MailServer } from '../../apps/notification/src/support/mail-server.js';
+import { Api, expectStatus } from '../support/api.js';
+import { eventually } from '../support/eventually.js';
+import { startPlatform, type Platform } from '../support/platform.js';
+
+/** They arrive at 50 per second. The environment variable DRILL_BUYERS changes their number. */
+const guests = Number(process.env['DRILL_BUYERS'] ?? 3_000);
+const arrivalGapMs = 20;
+const sesPerSecond = 14;
+const timeoutMs = 120_000 + (2 * guests * 1_000) / sesPerSecond;
+
+let platform: Platform;
+let server: MailServer;
+let api: Api;
+const inboxes = new Map<string, (text: string) => void>();
+
+beforeAll(async () => {
+  server = await MailServer.start();
+  server.delayMs = 200;
+  server.onMail = ({ to, text }) => inboxes.get(to[0]!)?.(text);
+  // Neither the rate nor the connections are configured.
+  platform = await startPlatform({
+    mailbox: true,
+    serviceEnv: async () => ({ notification: { SMTP_URL: server.url } }),
+  });
+  api = new Api(platform.run);
+  // One process solves the puzzles of all phones.
+  for (const name of ['challenge.tries-easiest', 'challenge.tries-hardest'])
+    expectStatus(200, await api.admin('operator', 'PUT', `/switches/${name}`, { value: 2 }));
+});
+afterAll(async () => {
+  await platform?.stop();
+  await server?.stop();
+});
+
+const nextEmailTo = (email: string): Promise<string> => new Promise((resolve) => void inboxes.set(email, resolve));
+
+const clientOf = (guest: number): Client =>
+  createClient({
+    url: platform.run.gatewayUrl,
+    fetch: (url, init) => {
+      const headers = new Headers(init.headers);
+      headers.set('x-forwarded-for', `198.18.${guest >> 8}.${guest & 255}`);
+      return fetch(url, { ...init, headers });
+    },
+  });
+
+/** Logs in as the login form does. @returns what the form would show as errors, and the first estimate beside the real wait */
+async function logIn(guest: number): Promise<{ errors: object[]; toldMs: number; waitedMs: number }> {
+  await sleep(guest * arrivalGapMs);
+  const client = clientOf(guest);
+  const email = `guest${guest}@buyers.example`;
+  const arriving = nextEmailTo(email);
+  const pending = await requestLoginCode(client, { email });
+  if (!pending.ok) return { errors: [pending], toldMs: 0, waitedMs: 0 };
+  const askedAtMs = performance.now();
+  const errors: object[] = [];
+  const done = new AbortController();
+  void followLoginCode(
+    client,
+    pending.value,
+    (status) => {
+      if (!status.ok || status.value.state === 'failed') errors.push(status);
+    },
+    done.signal,
+  );
+  const [code] = /^\d{6}\b/m.exec(await arriving)!;
+  const waitedMs = performance.now() - askedAtMs;
+  const login = await logInWithCode(client, pending.value, code);
+  done.abort();
+  return { errors: login.ok ? errors : [...errors, login], toldMs: pending.value.waitMs!, waitedMs };
+}
+
+/** Places an order when the backlog is at its longest. @returns how many emails were sent up to the one about the order */
+async function winDuringRush(sale: Awaited<ReturnType<Api['armedSale']>>): Promise<number> {
+  await sleep(guests * arrivalGapMs);
+  const arriving = nextEmailTo('winner@buyers.example');
+  expectStatus(
+    202,
+    await api.buyer('winner@buyers.example').reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]),
+  );
+  await arriving;
+  return server.mails.length;
+}
+
+describe("promise: login codes are sent at the email provider's rate", () => {
+  it(
+    'an unlimited provider gets enough emails at once for 100 per second',
+    async () => {
+      const codes = 1_000;
+      const response = gate();
+      server.confirming = response.opened;
+      try {
+        await Promise.all(
+          Array.from({ length: 10 }, async (_, first) => {
+            for (let guest = first; guest < codes; guest += 10)
+              expect(await requestLoginCode(clientOf(guest), { email: `early${guest}@buyers.example` })).toMatchObject({
+                ok: true,
+              });
+          }),
+        );
+        await eventually(() => expect(server.mails.length).toBeGreaterThan(20));
+      } finally {
+        response.open();
+      }
+      const startMs = performance.now();
+      await eventually(() => expect(server.mails).toHaveLength(codes), { timeoutMs });
+      const perSecond = (codes * 1_000) / (performance.now() + server.delayMs - startMs);
+      process.stdout.write(`One instance sent ${Math.round(perSecond)} codes per second at 200 ms per email\n`);
+    },
+    timeoutMs,
+  );
+
+  it(
+    `${guests} guests log in at ${sesPerSecond} emails per second without an error, and a winner does not wait for them`,
+    async () => {
+      const sale = await api.armedSale([{ quota: 1 }]);
+      server.mails.length = 0;
+      server.perSecond = sesPerSecond;
+      const startMs = performance.now();
+      const [position, logins] = await Promise.all([
+        winDuringRush(sale),
+        Promise.all(Array.from({ length: guests }, (_, guest) => logIn(guest))),
+      ]);
+      const seconds = (performance.now() - startMs) / 1_000;
+      const misses = logins
+        .map(({ toldMs, waitedMs }) => Math.abs(toldMs - waitedMs) / 1_000)
+        .toSorted((a, b) => a - b);
+      process.stdout.write(
+        `${guests} logins took ${seconds.toFixed(0)} s (${(guests / seconds).toFixed(1)} per second) with ${server.throttled} throttling replies. ` +
+          `The first estimate was off by ${misses[guests >> 1]!.toFixed(0)} s at the median and ${misses.at(-1)!.toFixed(0)} s at most. ` +
+          `The winner's email was number ${position}.\n`,
+      );
+      expect(logins.flatMap(({ errors }) => errors)).toEqual([]);
+      expect(server.mails.filter(({ to }) => to[0]!.startsWith('guest'))).toHaveLength(guests);
+      expect(server.throttled).toBeGreaterThan(0);
+      expect(server.throttled).toBeLessThan(guests / 4);
+      expect(position).toBeLessThan(guests * 0.75);
+      expect(logins.at(-1)!.toldMs).toBeGreaterThan(logins[0]!.toldMs);
+    },
+    timeoutMs,
+  );
+});
