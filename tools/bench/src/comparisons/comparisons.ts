@@ -1,5 +1,6 @@
 import { accepted } from './accepted-comparison.js';
 import { arrivals } from './arrivals-comparison.js';
+import { checkout } from './checkout-comparison.js';
 import type { Comparison } from './comparison.js';
 import { crowd } from './crowd-comparison.js';
 import { database } from './database-comparison.js';
@@ -10,7 +11,7 @@ import { lanes } from './lanes-comparison.js';
 import { overload } from './overload-comparison.js';
 import { paced } from './paced-comparison.js';
 import { poll } from './poll-comparison.js';
-import { purchase, winner } from './purchase-comparison.js';
+import { purchase } from './purchase-comparison.js';
 import { queue } from './queue-comparison.js';
 import { rebuild } from './rebuild-comparison.js';
 import { refused } from './refused-comparison.js';
@@ -23,7 +24,7 @@ import { writer } from './writer-comparison.js';
 export const comparisons: readonly Comparison[] = [
   idle,
   purchase,
-  winner,
+  checkout,
   accepted,
   refused,
   poll,

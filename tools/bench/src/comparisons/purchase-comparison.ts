@@ -12,9 +12,6 @@ const buyersPerSecond = 1_200;
 /** Buyers who make all steps at the same time. */
 const mixedAtOnce = 512;
 const mixed = `all steps at once, ${mixedAtOnce} buyers`;
-const winnersPerSecond = 30;
-/** Buyers who were answered together do not make their next step together. */
-const stepPauseMaxMs = 500;
 const pollMs = 250;
 const settledWithinMs = 180_000;
 
@@ -50,37 +47,6 @@ export const purchase: Comparison = {
     return { ...calm, extra, audit };
   },
 };
-
-/**
- * Buyers come at random times, so most steps of a purchase find no others to share a batch with. It is no duet: two versions would fill
- * their core, and then work in larger batches.
- */
-export const winner: Comparison = {
-  name: 'winner',
-  title: `A purchase, while ${winnersPerSecond} buyers a second come one by one`,
-  operation: 'purchase',
-  subjects: ['floodgate'],
-  keyFigures: [keyFigure('CPU-µs per purchase', (round) => cpuPerOperation(round.get('floodgate')!))],
-  warmUp: async (subject, options) => void (await measureOneByOne(subject, options)),
-  measure: ({ floodgate }, _name, options) => measureOneByOne(floodgate, options),
-};
-
-function measureOneByOne(subject: Subject, options: RoundOptions): Promise<Measurement> {
-  const { seconds, signal } = options;
-  const buyers = Math.round(seconds * winnersPerSecond);
-  return measureShop(subject, buyers, options, async (shop) => {
-    const buy = async (buyer: number): Promise<void> => {
-      await sleep(Math.random() * seconds * 1_000);
-      for (const step of purchaseSteps) {
-        await sleep(Math.random() * stepPauseMaxMs);
-        await shop.steps[step](buyer);
-      }
-    };
-    await forEachBuyer(buyers, buyers, buy, signal);
-    await until(() => shop.isPaid(), signal);
-    return {};
-  });
-}
 
 function measureCalm(subject: Subject, buyers: number, options: RoundOptions): Promise<Measurement> {
   const { connections, signal, duet } = options;
