@@ -52,7 +52,7 @@ const bundled = new Set<RequestName>([
  */
 const ofWinners = new Set<RequestName>(['start-payment', 'check-payment', 'list-reservations']);
 /** The time between two departures. It is longer on a busy machine, and while many buyers are checking out. */
-const departureMs = { least: 25, most: 150, steady: 250 };
+const departureMs = { least: 25, most: 150, steady: 400 };
 /** These wait for no lock and no provider, so their duration shows how busy the machine is. */
 const plainReads = new Set<RequestName>(['get-reservation', 'get-reservations', 'list-reservations']);
 

@@ -19,7 +19,7 @@ const together: BatcherOptions = {
   batchesInFlightMax: Infinity,
   paceMs: (tookMs) => pauseBetweenBatchesMs(25, tookMs),
   // Buyers are back from the provider after about half a second, and their order should be paid by then.
-  steadyPaceMs: 300,
+  steadyPaceMs: 400,
 };
 
 /**

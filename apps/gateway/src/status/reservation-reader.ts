@@ -30,18 +30,15 @@ export type Held = NonNullable<ResponseOf<'find-reservation'>['found']>;
  * After the opening, thousands of pages read their reservations every second. One message then reads many of them. A
  * read that comes alone does not wait. As many batches may be under way as are needed for `in-flight.reads-max` reads.
  */
-const together = {
-  sizeMax: readsMax,
-  batchesInFlightMax: 80,
-  paceMs: () => 25,
-  rushPaceMs: () => 100,
-  steadyPaceMs: 250,
-} as const;
+const together = { sizeMax: readsMax, batchesInFlightMax: 80, paceMs: () => 25, rushPaceMs: () => 100 } as const;
 
 /** Reads the state of a reservation from Postgres, or from Redis if its order does not exist yet. */
 @Injectable()
 export class ReservationReader {
-  private readonly orders = new Batcher((wanted: RequestOf<'get-reservation'>[]) => this.readOrders(wanted), together);
+  private readonly orders = new Batcher((wanted: RequestOf<'get-reservation'>[]) => this.readOrders(wanted), {
+    ...together,
+    steadyPaceMs: 400,
+  });
   private readonly records = new Batcher((rids: string[]) => this.findRecords(rids), together);
 
   constructor(

@@ -32,7 +32,7 @@ it('collects steady traffic into larger batches, and stops when the traffic does
 
 it('waits less in heavy traffic, whose batches fill sooner', async () => {
   await send(2, 10, 3_000);
-  expect(sizes.at(-1)).toBe(16);
+  expect(sizes.at(-1)).toBe(20);
 });
 
 it.each([

@@ -2,7 +2,7 @@ const windowMs = 1_000;
 /** Below this rate, waiting saves too little to be worth the delay. */
 const perSecondMin = 12;
 /** Larger batches are hardly cheaper per request, so heavier traffic waits less. */
-const batchSizeEnough = 16;
+const batchSizeEnough = 20;
 
 /**
  * Detects a steady stream of independent callers. At 25 requests per second, most arrive too far apart to share a
