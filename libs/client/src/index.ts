@@ -33,6 +33,8 @@ export { chargeRows, moneyTexts, paymentRows, type Billed, type MoneyRow } from 
 export { orderNumber } from './order/order-number.js';
 export { isWithdrawnFrom, type OrderFacts, type OrderStatus } from './order/order-status.js';
 export { orderTitle } from './order/order-title.js';
+export { withPaymentWait, type PaymentWaitOptions } from './order/payment-wait.js';
+export { describePaymentWait } from './order/payment-wait-texts.js';
 export { refundText } from './order/reservation-texts.js';
 export { describePurchase, type PurchaseDescription } from './purchase/describe-purchase.js';
 export { offerFor, type Offer } from './purchase/offer.js';

@@ -1,5 +1,6 @@
 import type { Client } from './client.js';
 import { newKey } from './browser/key-store.js';
+import { isPaymentWait, withPaymentWait, type PaymentWaitOptions } from './order/payment-wait.js';
 import { perClient } from './per-client.js';
 import type { Result } from './http/refusal.js';
 import { retry } from './http/retry.js';
@@ -28,12 +29,14 @@ export const listPaymentProviders = (
 /**
  * Starts the payment of an order. Send the buyer to `redirectUrl`. Each click has its own idempotency key, so that a new payment can
  * replace a failed one; retries after a lost response use the same key.
+ * If the provider's rate limit is reached, it waits for the buyer's turn.
  */
 export const pay = (
   client: Client,
   orderId: string,
   payment: Schemas['PaymentRequest'] = {},
-): Promise<Result<Payment>> => press(client, `/v1/orders/${orderId}/payments`, payment);
+  options: PaymentWaitOptions = {},
+): Promise<Result<Payment>> => withPaymentWait(() => press(client, `/v1/orders/${orderId}/payments`, payment), options);
 
 /**
  * Asks the payment provider how far the payment of an order is. The provider's notice may come later than the buyer, who returns from the
@@ -62,7 +65,9 @@ function press<T>(client: Client, path: string, body?: unknown): Promise<Result<
   const key = newKey();
   const running =
     presses.get(name) ??
-    retry(client, () => client.request<T>(path, { method: 'POST', key, body })).finally(() => presses.delete(name));
+    retry(client, () => client.request<T>(path, { method: 'POST', key, body }), {
+      waitFor: (refusal) => (isPaymentWait(refusal) ? null : undefined),
+    }).finally(() => presses.delete(name));
   presses.set(name, running);
   return running as Promise<Result<T>>;
 }

@@ -18,10 +18,16 @@ export class StripeAccount {
   private readonly stopped = new AbortController();
   private webhookUrl = '';
 
-  /** Returns the settings of the order service. The account allows so many calls that no test waits for its turn. */
-  async start(): Promise<Record<string, string>> {
-    const limits = { STRIPE_CALLS_PER_SECOND: '1000', STRIPE_CALLS_PER_ENDPOINT: '1000' };
+  /** Returns the settings of the order service. By default, the account allows so many calls that no test waits for its turn. */
+  async start({ perSecond, perEndpoint } = { perSecond: 1_000, perEndpoint: 1_000 }): Promise<Record<string, string>> {
+    Object.assign(this.fake, { callsPerSecond: perSecond, callsPerEndpoint: perEndpoint });
+    const limits = { STRIPE_CALLS_PER_SECOND: String(perSecond), STRIPE_CALLS_PER_ENDPOINT: String(perEndpoint) };
     return { ...stripeSettings(await this.fake.start()), ...limits };
+  }
+
+  /** How many calls exceeded the limits. */
+  get refusedCalls(): number {
+    return this.fake.refusedCalls;
   }
 
   sendEventsTo(gatewayUrl: string): void {

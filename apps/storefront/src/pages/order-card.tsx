@@ -83,7 +83,7 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
       <Items order={order} sale={sale} client={client} />
       <Total order={order} />
       <PaymentLines of={order} />
-      {isToPay && <PayButton order={order} client={client} isWaiting={!sale} onRefused={onChanged} />}
+      {isToPay && <PayButton order={order} client={client} isWaiting={!sale} onChanged={onChanged} />}
       {isToCollect && <PickupCard orderId={id} />}
       {hasCodes && <Codes orderId={id} client={client} />}
       {hasReceipt && <ReceiptButton orderId={id} order={order} client={client} />}

@@ -1,5 +1,6 @@
 import {
   describeOrder,
+  describePaymentWait,
   formatDuration,
   formatMoney,
   refusalText,
@@ -11,6 +12,7 @@ import {
 import { LanguageContext } from '@floodgate/pages';
 import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { PaymentWait } from '../checkout/payment-wait.js';
 import { useProviderTexts } from '../checkout/provider-texts.js';
 import { useCountdown } from '../look/countdown.js';
 import { useShopPage } from '../look/use-shop-page.js';
@@ -90,11 +92,11 @@ function factsOf({ state, order, isConfirming }: Page): OrderFacts {
 function Main({ client, payment, shop }: { client: Client; payment: Payment; shop: Shop | undefined }): JSX.Element {
   const { language, t: words } = useWords();
   const t = payTexts(language);
-  const { page, refusal, hint, home } = payment;
+  const { page, refusal, hint, home, waitMs } = payment;
   const shopName = shop?.name ?? page?.shop;
   const description = page && describeOrder(factsOf(page), language);
   const isToPay = page?.state === 'open' && description?.status === 'to-pay';
-  const leftMs = useCountdown(client.clock, page ? Date.parse(page.expiresAt) : null);
+  const leftMs = useCountdown(client.clock, page && waitMs === undefined ? Date.parse(page.expiresAt) : null);
   const title = !page || isToPay ? t.title : t.yourOrder;
   useEffect(() => {
     document.title = [title, shopName].filter(Boolean).join(' · ');
@@ -122,6 +124,7 @@ function Main({ client, payment, shop }: { client: Client; payment: Payment; sho
       {isToPay && <Ways page={page} payment={payment} t={t} hasTerms={!!shop?.termsUrl} />}
       {isToPay && <TermsLinks shop={shop} />}
       {page && description && !isToPay && <Result page={page} description={description} t={t} />}
+      <PaymentWait waitMs={waitMs} />
       {hint && <p role="status">{t[hint]}</p>}
       {refusal && (
         <p class="fault" role="alert">
@@ -191,7 +194,8 @@ function Ways({
 }): JSX.Element | null {
   const { language, t: words } = useWords();
   const { names } = useProviderTexts();
-  const { busy, choose } = payment;
+  const { busy, choose, waitMs } = payment;
+  const progress = waitMs ? describePaymentWait(waitMs, language).countdown : t.opening;
   const isScanning = page.way?.kind === 'code';
   const shown = page.providers.filter((provider) => !isScanning || provider !== page.provider);
   if (shown.length === 0) return null;
@@ -205,7 +209,7 @@ function Ways({
             <Mark provider={provider} />
             <span>
               {name}
-              <small>{busy === provider ? t.opening : about}</small>
+              <small>{busy === provider ? progress : about}</small>
               {hasTerms && <small class="costs">{words.orderAndPay(formatMoney(page.amount, language))}</small>}
             </span>
           </button>

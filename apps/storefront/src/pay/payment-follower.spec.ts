@@ -139,3 +139,24 @@ describe('the payment page', () => {
     expect(follower.shown.busy).toBeNull();
   });
 });
+
+it("waits for the buyer's turn at a busy provider, and then repeats the choice for the new payment", async () => {
+  const way = { kind: 'address', url: 'https://stripe.example' } as const;
+  const send = jest
+    .fn<(paymentId: string, request: PageRequest) => Promise<Result<Page>>>()
+    .mockResolvedValueOnce({
+      ok: false,
+      code: 'UNAVAILABLE',
+      status: 503,
+      detail: '',
+      reason: 'too-many-payments',
+      retryAfterMs: 5,
+    })
+    .mockResolvedValueOnce({ ok: true, value: { ...over, replacedBy: 'stripe' } })
+    .mockResolvedValueOnce({ ok: true, value: pageOf('stripe', { way }) });
+  const shown: unknown[] = [];
+  const follower = new PaymentFollower('alipay', send, ({ refusal, waitMs }) => shown.push(refusal ?? waitMs));
+  expect(await follower.choose('stripe')).toEqual(way);
+  expect(send).toHaveBeenLastCalledWith('stripe', { provider: 'stripe' });
+  expect(shown).toEqual([undefined, 5, 0, undefined]);
+});

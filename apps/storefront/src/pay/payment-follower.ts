@@ -1,4 +1,4 @@
-import type { Refusal, Result, Schemas } from '@floodgate/client';
+import { withPaymentWait, type Refusal, type Result, type Schemas } from '@floodgate/client';
 
 export type Page = Schemas['PaymentPage'];
 export type PageRequest = Omit<Schemas['PaymentPageRequest'], 'device'>;
@@ -12,6 +12,8 @@ export interface Shown {
   refusal: Refusal | null;
   /** The provider that is being opened. */
   busy: string | null;
+  /** The time until the buyer's turn, while that provider's rate limit is reached. */
+  waitMs?: number;
 }
 
 /**
@@ -61,7 +63,7 @@ export class PaymentFollower {
   private async request(kind: 'look' | 'choice', request: PageRequest): Promise<Page | null> {
     const number = ++this.newest;
     this.awaited = kind;
-    let response = await this.send(this.paymentId, request);
+    let response = await this.sendInTurn(request, number);
     // Another device, or a choice whose response was lost, has started another payment.
     while (response.ok && response.value.replacedBy && number === this.newest)
       response = await this.send(response.value.replacedBy, {});
@@ -72,6 +74,23 @@ export class PaymentFollower {
     if (response.ok) this.accept(response.value);
     else this.set({ page: this.shown.page, refusal: response, busy: null });
     return response.ok ? response.value : null;
+  }
+
+  private sendInTurn(request: PageRequest, number: number): Promise<Result<Page>> {
+    const outdated = new AbortController();
+    let hasWaited = false;
+    const onWait = (waitMs: number): void => {
+      hasWaited = true;
+      if (number === this.newest && !this.isPaid) this.set({ ...this.shown, waitMs });
+      else outdated.abort();
+    };
+    const send = async (): Promise<Result<Page>> => {
+      const response = await this.send(this.paymentId, request);
+      // The first attempt has already replaced the payment with the one that holds the turn.
+      const next = hasWaited && response.ok && response.value.replacedBy;
+      return next ? this.send(next, request) : response;
+    };
+    return withPaymentWait(send, { onWait, signal: outdated.signal });
   }
 
   private accept(page: Page): void {

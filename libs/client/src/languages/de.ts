@@ -191,6 +191,11 @@ export const order = {
   kept: 'Der Shop hat diese Aktion nach der Lieferung abgesagt. Sie behalten Ihre Bestellung; sie wird nicht automatisch erstattet. Gilt sie für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
 };
 
+export const paymentWait = {
+  notice: 'Gerade bezahlen sehr viele gleichzeitig. Ihre Bestellung bleibt reserviert, und es geht automatisch weiter.',
+  countdown: (time: string) => `Weiter in ${time}`,
+};
+
 export const purchaseSteps = {
   actions: {
     choose: 'Artikel wählen',

@@ -1,4 +1,5 @@
 import { describeState, type StateDescription } from '../buyer/describe-state.js';
+import { describePaymentWait } from '../order/payment-wait-texts.js';
 import { isSame } from '../reserve/attempt.js';
 import { refusalText } from '../texts/built-in.js';
 import type { BuyerLanguage } from '../texts/buyer-language.js';
@@ -20,10 +21,11 @@ export function describePurchase(state: PurchaseState, language: BuyerLanguage):
   const t = purchaseTexts(language);
   const { sentence, details } = describeState(state, language);
   const error = errorOf(state, language);
-  const label = state.action && t.actions[state.action];
+  const wait = state.paymentWaitMs === null ? null : describePaymentWait(state.paymentWaitMs, language);
+  const label = state.action && (wait?.countdown ?? t.actions[state.action]);
   return {
     ...(state.name === 'loading' && error ? { sentence: error, error: null } : { sentence, error }),
-    details: detailsOf(state, language) ?? details,
+    details: wait?.notice ?? detailsOf(state, language) ?? details,
     button: typeof label === 'function' ? label(state.total ? formatMoney(state.total, language) : '') : label,
     cancelButton: state.canCancel ? t.cancel[cancelledIn(state)] : null,
   };

@@ -100,7 +100,7 @@ class Purchase implements PurchaseSession {
 
   readonly cancelPurchase = async (): Promise<void> => {
     const { state, wanted } = this.view;
-    if (state.isBusy || !state.canCancel) return;
+    if ((state.isBusy && !state.paymentWaitMs) || !state.canCancel) return;
     if ('reservation' in state) return void (await this.cancel(state.reservation.id));
     // Turning down the price of a change keeps the original request in the queue.
     const keepsRequest = state.name === 'price-changed' && !isSame(state.change.items, wanted ?? []);

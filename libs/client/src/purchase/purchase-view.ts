@@ -54,6 +54,7 @@ export function purchaseView(view: SaleView, facts: Partial<PurchaseFacts>): Pur
       name === 'price-changed' ||
       name === 'login-needed' ||
       (!!request && (name === 'will-reserve' || name === 'size-gone')),
+    paymentWaitMs: view.paymentWaitMs ?? null,
     error: null,
     items,
     total: ownTotal || (sale && items.length > 0 ? totalOf(sale, items) : null),

@@ -81,6 +81,8 @@ export type PurchaseState = BuyerState<PurchaseAction> & {
   /** Disable the button while this is true. */
   isBusy: boolean;
   canCancel: boolean;
+  /** While the buyer waits for the payment provider: the time until their turn. They can still cancel. */
+  paymentWaitMs: number | null;
   /** A failure that the state's name does not explain, such as a payment that did not start or a lost connection. */
   error: Refusal | null;
   /** What `act` would order: the selection, or else the request, the last attempt, an expired order's items, or the sale's only item. */

@@ -1,7 +1,7 @@
 import type { TabChannel } from '../browser/tabs.js';
 import type { Client } from '../client.js';
 import { follow } from '../follow/follow.js';
-import { listMyReservations } from '../orders.js';
+import { getReservation, listMyReservations } from '../orders.js';
 import type { Refusal } from '../http/refusal.js';
 import { pause } from '../http/retry.js';
 import type { Accepted, MyReservation, Reservation, ReservationItem, Schemas } from '../types.js';
@@ -64,6 +64,12 @@ export class MyReservations {
     if (typeof reservation !== 'string' && !this.#shown.has(id)) this.#show(reservation);
     this.#follow(id);
     this.#tabs.send(id);
+  }
+
+  /** Reads a reservation whose deadline has moved, which its event stream only shows with the next heartbeat. */
+  async reread(id: string): Promise<void> {
+    const response = await getReservation(this.client, id, this.#stopped.signal);
+    if (response.ok && this.#shown.has(id)) this.#show(response.value);
   }
 
   stop(): void {

@@ -64,6 +64,8 @@ class Session implements SaleSession {
   #stopTimes = (): void => {};
   /** The last call of `reserve`. Aborting it ends the waiting, but not the entry. */
   #press = { items: [] as readonly ReservationItem[], waiting: new AbortController() };
+  /** Ends the wait for a turn to pay. */
+  #paying: AbortController | undefined;
   /** The times and the account for which the opening is prepared. */
   #prepared = '';
   #account: string | null = null;
@@ -150,10 +152,27 @@ class Session implements SaleSession {
     return result;
   };
 
-  readonly pay = (orderId: string, payment?: Schemas['PaymentRequest']): Promise<Result<Payment>> =>
-    this.#act('paying', () => pay(this.client, orderId, payment));
+  readonly pay = async (orderId: string, payment?: Schemas['PaymentRequest']): Promise<Result<Payment>> => {
+    this.#paying?.abort();
+    const paying = (this.#paying = new AbortController());
+    const onWait = (paymentWaitMs: number): void => {
+      if (this.view.reservations.some(({ id, state }) => id === orderId && state !== 'ORDERED' && state !== 'QUEUED'))
+        paying.abort();
+      if (paying.signal.aborted) return;
+      if (!this.view.paymentWaitMs) void this.#reservations?.reread(orderId);
+      this.#set({ paymentWaitMs });
+    };
+    this.#set({ busy: 'paying', refusal: null });
+    const result = await pay(this.client, orderId, payment, { onWait, signal: paying.signal });
+    if (paying !== this.#paying) return result;
+    const { busy } = this.view;
+    const refusal = result.ok || result === notWanted ? null : result;
+    this.#set({ busy: busy === 'paying' ? null : busy, paymentWaitMs: undefined, refusal });
+    return result;
+  };
 
   readonly cancel = async (orderId: string): Promise<Result<Schemas['OrderCancelled']>> => {
+    this.#paying?.abort();
     const result = await this.#act('cancelling', () => cancel(this.client, orderId));
     // The order was paid meanwhile, or its payment is being confirmed.
     if (!result.ok && result.code === 'INVALID_TRANSITION') void this.#reservations?.load();
@@ -232,6 +251,7 @@ class Session implements SaleSession {
   }
 
   #stop(): void {
+    this.#paying?.abort();
     clearTimeout(this.#timer);
     this.#stopWake();
     this.#stopTimes();

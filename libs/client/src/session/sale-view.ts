@@ -38,6 +38,8 @@ export interface SaleView {
   readonly wanted: readonly ReservationItem[] | null;
   /** The action under way. */
   readonly busy: 'reserving' | 'paying' | 'cancelling' | null;
+  /** While `pay` waits for the provider's rate limit: the time until the buyer's turn. It counts down every second. */
+  readonly paymentWaitMs?: number | undefined;
   /** Why the last action failed. The next action clears it. */
   readonly refusal: Refusal | null;
   /** The items of the last `reserve` that was refused. */

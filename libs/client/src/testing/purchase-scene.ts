@@ -18,6 +18,8 @@ export class PurchaseScene {
   refusal: string | null = null;
   /** Requests whose path ends like this get a 503. */
   outage: string | null = null;
+  /** Until then, the payment provider's rate limit is reached. */
+  turnToPayAtMs = 0;
   logins = 0;
   purchase!: PurchaseSession;
   private readonly storage = safeStore();
@@ -73,6 +75,11 @@ export class PurchaseScene {
     if (body?.items) return this.refusalOf(sent) ?? this.drop.answer(sent);
     switch (last) {
       case 'payments':
+        if (Date.now() < this.turnToPayAtMs)
+          return problem(503, 'UNAVAILABLE', {
+            reason: 'too-many-payments',
+            retryAfterMs: this.turnToPayAtMs - Date.now(),
+          });
         return { redirectUrl: `https://provider.example/${id}` };
       case 'cancel':
         this.endOrders('RELEASED', { reason: 'cancelled-by-buyer' });

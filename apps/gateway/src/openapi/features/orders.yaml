@@ -90,7 +90,8 @@ paths:
         An order has one open payment at a time. The same provider again returns that payment with 200. Another provider closes it
         and opens a new one (201), also while the first provider is down. 400 with the reason at `/provider` if the provider never
         accepts such an amount, 409 if the order is not `ORDERED`, 503 `UNAVAILABLE` if the provider's rate limit is reached.
-        `Retry-After` is then the time until the limit allows the payment, at most until `payBy`.
+        Its `reason` is then `too-many-payments`, and `Retry-After` is the time until the buyer's turn. Show that wait, and then repeat
+        the request. The order's `payBy` is extended by the wait.
 
         The provider `sandbox` is a fake for development. A browser gets a page with two buttons at `redirectUrl`. A test sends
         `POST {redirectUrl}` with `{ "outcome": "capture" | "decline", "delayMs"?, "repeat"? }` and gets 202; `repeat` is the number

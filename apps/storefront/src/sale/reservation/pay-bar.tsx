@@ -8,6 +8,7 @@ import {
 } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { fitsPayBar, payLabel } from '../../checkout/pay-button.js';
+import { payingLabel } from '../../checkout/payment-wait.js';
 import { useTotalTexts } from '../../checkout/total-texts.js';
 import { useCountdown } from '../../look/countdown.js';
 import dockCss from '../../look/sale/dock.css?inline';
@@ -45,7 +46,7 @@ export function PayBar({ sale, clock, view, purchase, toPay }: Props): JSX.Eleme
       {hasBill ? <Bill sale={sale} toPay={toPay} /> : !purchase.isPaidInShop && reservationTax(sale, toPay)}
       {hasButton && (
         <button class="primary" aria-disabled={isPaying} onClick={() => void purchase.session.act()}>
-          {isPaying ? t.paying : payLabel(sale, toPay, purchase.isPaidInShop, words)}
+          {isPaying ? payingLabel(view.paymentWaitMs, words) : payLabel(sale, toPay, purchase.isPaidInShop, words)}
         </button>
       )}
       {hasButton && <TermsLinks shop={sale.shop} />}

@@ -20,6 +20,7 @@ import { Picture } from '../../look/picture.js';
 import { showAtOnce } from '../../look/show-at-once.js';
 import { ChargeLines } from '../../money/money-lines.js';
 import { fitsPayBar, payLabel } from '../../checkout/pay-button.js';
+import { payingLabel, PaymentWait } from '../../checkout/payment-wait.js';
 import { ProviderLink } from '../../checkout/provider-link.js';
 import { OrderedUnits } from './ordered-units.js';
 import { PickupCard } from '../../pickup/pickup-card.js';
@@ -217,6 +218,7 @@ function ToPay(props: Props): JSX.Element {
   const { session, isPaidInShop } = purchase;
   const attempt = attemptOn(props);
   const busy = view.busy && attempt ? attempt.kind : null;
+  const canCancel = !busy || !!view.paymentWaitMs;
   const isInDock =
     purchase.state.name === 'to-pay' && reservation.id === view.toPay?.id && fitsPayBar(sale, reservation);
   const [isSure, setSure] = useState(false);
@@ -238,14 +240,15 @@ function ToPay(props: Props): JSX.Element {
           </span>
         </div>
       )}
+      {busy === 'pay' && <PaymentWait waitMs={view.paymentWaitMs} />}
       {isSure ? (
         <div class="row">
           <span>{own.cancelHint}</span>
           <button onClick={() => setSure(false)}>{t.keep}</button>
           <button
             class="danger"
-            aria-disabled={busy !== null}
-            onClick={() => busy ?? void session.cancel(reservation.id)}
+            aria-disabled={!canCancel}
+            onClick={() => canCancel && void session.cancel(reservation.id)}
           >
             {busy === 'cancel' ? t.cancelling : own.cancelSure}
           </button>
@@ -258,7 +261,9 @@ function ToPay(props: Props): JSX.Element {
               aria-disabled={busy !== null}
               onClick={() => busy ?? void session.checkOut(reservation.id)}
             >
-              {busy === 'pay' ? t.paying : payLabel(sale, reservation, isPaidInShop, words)}
+              {busy === 'pay'
+                ? payingLabel(view.paymentWaitMs, words)
+                : payLabel(sale, reservation, isPaidInShop, words)}
             </button>
           )}
           <button class="link" onClick={() => setSure(true)}>
