@@ -84,7 +84,7 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
   it('sells in a React component', async () => {
     const sale = await api.armedSale([{ quota: 10 }]);
     const buyer = api.buyer();
-    const { opened } = await visit(buyer, `${sale.id}&item=${sale.items[0]!.id}`, 1, '/react/');
+    const { opened } = await visit(buyer, sale.id, 1, '/react/');
     await opened[0]!.getByRole('button', { name: 'Buy', disabled: false }).click();
     await eventually(async () => expect(await reservationsOf(buyer, sale.id)).toHaveLength(1));
   });

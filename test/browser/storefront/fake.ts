@@ -4,7 +4,7 @@ import { totalOf, type Schemas } from '@floodgate/client';
 import type { Route } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
-import { FakeQueue } from '../../../libs/client/src/testing/fake-queue.js';
+import { FakeQueue } from '../../../libs/client/src/test-kit/fake-queue.js';
 import type { Scene } from './scenes.js';
 
 export const shopUrl = 'http://shop.localhost:5173';

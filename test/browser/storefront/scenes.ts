@@ -1,5 +1,5 @@
 import type { Reservation, ReservationItem, SaleItem, SaleSummary, Schemas } from '@floodgate/client';
-import { FakeQueue } from '../../../libs/client/src/testing/fake-queue.js';
+import { FakeQueue } from '../../../libs/client/src/test-kit/fake-queue.js';
 
 /** Made-up answers of the gateway: everything that a page shows at one moment. */
 export interface Scene {

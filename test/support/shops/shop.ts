@@ -25,7 +25,7 @@ import { createClient } from '@floodgate/client';
 import { createRoot } from 'react-dom/client';
 const query = new URLSearchParams(location.search);
 const client = createClient({ url: 'http://localhost:8080', token: () => sessionStorage.getItem('token') });
-createRoot(document.body).render(<Buy client={client} saleId={query.get('sale')} itemId={query.get('item')} />);
+createRoot(document.body).render(<Drop client={client} saleId={query.get('sale')} />);
 `;
 
 /**
@@ -46,7 +46,8 @@ export async function buildShop(): Promise<Shop> {
       'react/main.jsx': example('jsx') + mount,
     }))
       writeFileSync(path.join(folder, name), text);
-    await installClient(root, folder);
+    await installClient(folder);
+    linkReact(folder);
     const vite = async (...args: string[]): Promise<unknown> =>
       run(process.execPath, [path.join(root, 'node_modules/vite/bin/vite.js'), 'build', ...args], { cwd: folder });
     await vite();
@@ -58,17 +59,21 @@ export async function buildShop(): Promise<Shop> {
 }
 
 /** Packs what `npm run build` has made of the client. */
-async function installClient(root: string, folder: string): Promise<void> {
-  const modules = path.join(root, 'node_modules');
+export async function installClient(folder: string): Promise<void> {
+  const root = repositoryRoot();
   await run('npm', ['pack', '--workspace', '@floodgate/client', '--pack-destination', folder], { cwd: root });
   const file = readdirSync(folder).find((name) => name.endsWith('.tgz'))!;
   await run('npm', ['install', `./${file}`, '--offline', '--no-audit', '--no-fund'], { cwd: folder });
+}
+
+export function linkReact(folder: string): void {
+  const modules = path.join(repositoryRoot(), 'node_modules');
   for (const name of ['react', 'react-dom', 'scheduler'])
     symlinkSync(path.join(modules, name), path.join(folder, 'node_modules', name));
 }
 
 /** Reads every file below a folder. Returns the contents by the path in the URL. */
-function readAll(folder: string): Map<string, Buffer> {
+export function readAll(folder: string): Map<string, Buffer> {
   const names = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   return new Map(
     names.map((entry) => {
@@ -78,7 +83,7 @@ function readAll(folder: string): Map<string, Buffer> {
   );
 }
 
-async function serve(files: ReadonlyMap<string, Buffer>): Promise<Shop> {
+export async function serve(files: ReadonlyMap<string, Buffer>): Promise<Shop> {
   const server = createServer((request, response) => {
     const name = new URL(request.url ?? '/', 'http://shop').pathname.replace(/\/$/, '/index.html');
     response.writeHead(files.has(name) ? 200 : 404, {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import fc from 'fast-check';
 import { describePurchase, type PurchaseAction, type PurchaseState } from '../index.js';
-import { FakeQueue } from '../testing/fake-queue.js';
+import { FakeQueue } from '../test-kit/fake-queue.js';
 import { PurchaseScene, seconds } from '../testing/purchase-scene.js';
 
 beforeEach(() => {
@@ -70,7 +70,7 @@ function serveQueue(scene: PurchaseScene): void {
   const { sale, stock, queue } = scene.drop;
   sale.opensAt = new Date(Date.now() - 1_000).toISOString();
   stock.state = stock.state === 'WITHDRAWN' || stock.state === 'ENDED' ? 'ENDED' : 'OPEN';
-  queue!.ahead = 0;
+  Object.assign(queue!, { rank: 1, ahead: 0 });
   setStock(scene, [5, 5]);
 }
 

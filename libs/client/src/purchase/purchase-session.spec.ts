@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { buyerState, describePurchase, openPurchase, openSale, type BuyerAction } from '../index.js';
 import { addTexts, englishTexts } from '../lean.js';
-import { FakeQueue } from '../testing/fake-queue.js';
+import { FakeQueue } from '../test-kit/fake-queue.js';
 import { PurchaseScene, seconds } from '../testing/purchase-scene.js';
 
 const pair = [{ itemId: '42', quantity: 1 }];

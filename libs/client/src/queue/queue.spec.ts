@@ -3,7 +3,7 @@ import { buyerState, describeState, getSale, openSale, reserve, type Client, typ
 import { connectedTabs } from '../testing/connected-tabs.js';
 import { FakeDrop } from '../testing/fake-drop.js';
 import { fakePage, removeFakePage } from '../testing/fake-page.js';
-import { FakeQueue } from '../testing/fake-queue.js';
+import { FakeQueue } from '../test-kit/fake-queue.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
 
 const size = (itemId: string) => [{ itemId, quantity: 1 }];

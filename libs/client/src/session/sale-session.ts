@@ -246,7 +246,7 @@ class Session implements SaleSession {
       this.#mine.expectQueue();
       this.recallPlace();
     });
-    this.#stopWake = onWake(() => void this.#wake());
+    this.#stopWake = onWake(() => this.#wake());
     void this.refresh();
   }
 

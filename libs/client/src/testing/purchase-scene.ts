@@ -1,5 +1,5 @@
 import { jest } from '@jest/globals';
-import { type Client, openPurchase, safeStore, totalOf, type PurchaseOptions, type PurchaseSession } from '../index.js';
+import { type Client, openPurchase, safeStore, type PurchaseOptions, type PurchaseSession } from '../index.js';
 import { FakeDrop } from './fake-drop.js';
 import { problem, scriptedClient, tokenOf, type Sent } from './scripted-client.js';
 
@@ -72,7 +72,7 @@ export class PurchaseScene {
     if (this.isOffline) throw new TypeError('fetch failed');
     if (last === this.outage) return problem(503, 'UNAVAILABLE');
     if (account ? this.isTokenExpired : method !== 'GET') return problem(401, 'UNAUTHENTICATED');
-    if (body?.items) return this.refusalOf(sent) ?? this.drop.answer(sent);
+    if (body?.items && this.refusal) return problem(403, this.refusal);
     switch (last) {
       case 'payments':
         if (Date.now() < this.turnToPayAtMs)
@@ -94,18 +94,5 @@ export class PurchaseScene {
       default:
         return this.drop.answer(sent);
     }
-  }
-
-  private refusalOf({ method, body: { items, maxTotal } }: Sent): Response | null {
-    const { sale, stock } = this.drop;
-    if (this.refusal) return problem(403, this.refusal);
-    if (items.length === 0) return problem(400, 'INVALID_REQUEST', { errors: [] });
-    if (stock.state === 'ENDED') return problem(409, 'SALE_ENDED');
-    if (method === 'PUT') return null;
-    if (stock.state === 'PAUSED') return problem(409, 'SALE_PAUSED');
-    const total = totalOf(sale, items)!;
-    if (total.amount > maxTotal?.amount) return problem(409, 'PRICE_CHANGED', { total, maxTotal });
-    const gone = stock.items.find(({ id, remaining }) => id === items[0].itemId && remaining === 0);
-    return gone ? problem(409, 'SOLD_OUT', { itemId: gone.id, remaining: 0 }) : null;
   }
 }

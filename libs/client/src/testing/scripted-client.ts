@@ -1,15 +1,12 @@
 import { createClient, type Client, type ClientOptions } from '../client.js';
+import type { ScriptedRequest } from '../test-kit/routes.js';
+import { tokenOf } from '../test-kit/scripted-gateway.js';
 
-export interface Sent {
-  method: string;
-  path: string;
-  key: string | null;
-  account: string | null;
+export interface Sent extends ScriptedRequest {
   body: any;
 }
 
-/** A bearer token with this account, without a signature. */
-export const tokenOf = (account: string): string => `head.${btoa(JSON.stringify({ sub: account }))}.signature`;
+export { tokenOf };
 
 export const problem = (status: number, code: string, members: object = {}): Response =>
   Response.json({ type: `urn:floodgate:problem:${code}`, title: code, detail: code, code, ...members }, { status });

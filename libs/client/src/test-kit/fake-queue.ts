@@ -1,8 +1,9 @@
+import { isSame } from '../reserve/attempt.js';
 import { totalOf } from '../reserve/total.js';
 import type { QueueEntry, ReservationItem, Schemas } from '../types.js';
 
 export interface FakeSale {
-  sale: Pick<Schemas['SaleDescription'], 'items' | 'shipping' | 'opensAt'>;
+  sale: Pick<Schemas['SaleDescription'], 'id' | 'items' | 'shipping' | 'opensAt'>;
   stock: Pick<Schemas['SaleStock'], 'state' | 'items'>;
   reserve: (items: ReservationItem[]) => Record<string, unknown>;
 }
@@ -37,7 +38,10 @@ export class FakeQueue {
       return { result: reservationId ? 'ordered' : 'left', reservationId };
     }
     if (method === 'PUT') {
-      if (reservationId && body.after !== reservationId) return { code: 'INVALID_TRANSITION', reservationId };
+      if (reservationId && body.after !== reservationId)
+        return isSame(body.items, this.request?.items)
+          ? this.entry(made)!
+          : { code: 'INVALID_TRANSITION', state: 'ORDERED', reservationId };
       const total = totalOf(made.sale, body.items)!;
       const { maxTotal = total } = body;
       if (total.amount > maxTotal.amount) return { code: 'PRICE_CHANGED', total, maxTotal };
@@ -46,14 +50,14 @@ export class FakeQueue {
     return (account === this.account && this.entry(made)) || { code: 'NOT_FOUND', reason: 'queue-entry-not-found' };
   }
 
-  private entry({ sale, stock }: FakeSale): QueueEntry | null {
+  entry({ sale, stock }: Omit<FakeSale, 'reserve'>): QueueEntry | null {
     const { request, order, rank, undeclaredAhead } = this;
     if (!request) return null;
     const total = totalOf(sale, request.items)!;
     const { allowPartial = false, maxTotal = total } = request;
     return {
-      saleId: 'S1',
-      state: order ? 'ORDERED' : stock.state === 'ENDED' ? 'ENDED' : 'WAITING',
+      saleId: sale.id,
+      state: order ? 'ORDERED' : ['ENDED', 'WITHDRAWN'].includes(stock.state) ? 'ENDED' : 'WAITING',
       items: request.items.map((item) => ({ ...item, ahead: order || rank === null ? null : this.ahead })),
       allowPartial,
       maxTotal,
@@ -61,7 +65,7 @@ export class FakeQueue {
       rank,
       drawAt: sale.opensAt,
       undeclaredAhead,
-      skipReason: total.amount > maxTotal.amount ? 'price-changed' : this.skipReason,
+      skipReason: !order && total.amount > maxTotal.amount ? 'price-changed' : this.skipReason,
       enteredAt: sale.opensAt,
       ...(order ? { ...order, receipt: 'signed' } : { reservationId: null, orderedItems: null }),
     };
