@@ -1,4 +1,5 @@
 import { jest } from '@jest/globals';
+import { browserTabs } from '../browser/tabs.js';
 import { type Client, openPurchase, safeStore, type PurchaseOptions, type PurchaseSession } from '../index.js';
 import { FakeDrop } from './fake-drop.js';
 import { problem, scriptedClient, tokenOf, type Sent } from './scripted-client.js';
@@ -26,7 +27,9 @@ export class PurchaseScene {
 
   newClient(): Client {
     const token = (): string | null => this.account && tokenOf(this.account);
-    return scriptedClient((sent) => this.answer(sent), { token, storage: this.storage, patienceMs: 0 }).client;
+    // Without event streams, whose retries come at random times, an order shows after exactly two seconds.
+    const tabs = { ...browserTabs(), connected: false };
+    return scriptedClient((sent) => this.answer(sent), { token, tabs, storage: this.storage, patienceMs: 0 }).client;
   }
 
   /** Loads the page, or loads it again. */
