@@ -7,8 +7,10 @@ import { client, logIn, saleId } from './floodgate';
 const contact = { name: 'Name', mail: 'Email', phone: 'Phone' };
 const address = { street: 'Street', city: 'City', region: 'State', postalCode: 'Postal code', country: 'Country code' };
 
+const onChoose = (): void => document.querySelector<HTMLElement>('[name=item]')?.focus();
+
 export function Drop({ initialSale }: { initialSale: Sale | null }) {
-  return <DropForm {...useSale(client, saleId, { initialSale, onLogin: logIn })} />;
+  return <DropForm {...useSale(client, saleId, { initialSale, onLogin: logIn, onChoose })} />;
 }
 
 type Props = Pick<PurchaseSession, 'state' | 'choose' | 'act' | 'cancelPurchase'>;

@@ -122,7 +122,8 @@ describe('promise: a statically rendered Next.js page sells', () => {
     await checkOut();
     await page.waitForURL((url) => url.host !== host);
     await click('Pay');
-    await shows('paid');
     await eventually(async () => expect((await api.audit(id)).items).toMatchObject([{ sold: 0 }, { sold: 1 }]));
+    await page.getByRole('link', { name: 'Back to the shop' }).click();
+    await shows('paid');
   });
 });
