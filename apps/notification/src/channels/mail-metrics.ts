@@ -1,6 +1,5 @@
 import { counter, gaugeFrom } from '@floodgate/platform';
 import type { MailProblem } from './delivery-error.js';
-import { mailStreams } from './smtp/outage.store.js';
 
 /** `skipped`: the mail was no longer true at its turn. `given-up`: it has failed for too long. */
 export type MailOutcome = 'sent' | 'skipped' | 'given-up' | MailProblem;
@@ -18,13 +17,6 @@ export const kindName = (kind: string): string => kind.split(' ')[0]!;
 export function countMail(kind: string, outcome: MailOutcome): void {
   mails.inc({ kind: kindName(kind), outcome });
 }
-
-export const mailsThrottled = counter(
-  'floodgate_mail_throttled_total',
-  'Replies in which the mail server asked for a lower rate, by stream. The email is retried.',
-  'stream',
-);
-for (const stream of mailStreams) mailsThrottled.inc({ stream }, 0);
 
 export const mailRateLimit = gaugeFrom(
   'floodgate_mail_rate_limit',

@@ -1,10 +1,9 @@
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { backOffDelay, errorText } from '@floodgate/platform';
+import { backOffDelay, counter, errorText } from '@floodgate/platform';
 import type { SendMailOptions } from 'nodemailer';
 import { DeliveryError } from '../delivery-error.js';
-import { mailsThrottled } from '../mail-metrics.js';
-import type { MailStream } from './outage.store.js';
+import { mailStreams, type MailStream } from './outage.store.js';
 import { SendBudget, type MailClass } from './send-budget.js';
 import type { SendRateStore } from './send-rate.store.js';
 import { SmtpClient, type SmtpOptions } from './smtp-client.js';
@@ -18,6 +17,13 @@ const firstPauseMs = 250;
 const pauseMaxMs = 8_000;
 /** Long enough for a limit per minute to reset. */
 const stalledAfterMs = 120_000;
+
+const mailsThrottled = counter(
+  'floodgate_mail_throttled_total',
+  'Replies in which the mail server asked for a lower rate, by stream. The email is retried.',
+  'stream',
+);
+for (const stream of mailStreams) mailsThrottled.inc({ stream }, 0);
 
 export interface Sending {
   message: SendMailOptions;
