@@ -1,5 +1,6 @@
 /**
  * @seconds 280
+ * @alone
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -31,9 +32,8 @@ beforeAll(async () => {
     serviceEnv: async () => ({ notification: { SMTP_URL: server.url } }),
   });
   api = new Api(platform.run);
-  // One process solves the puzzles of all phones.
-  for (const name of ['challenge.tries-easiest', 'challenge.tries-hardest'])
-    expectStatus(200, await api.admin('operator', 'PUT', `/switches/${name}`, { value: 2 }));
+  // One process cannot solve the puzzles of 50 phones per second. buyer-mails.drill-spec.ts covers a crowd with puzzles.
+  expectStatus(200, await api.admin('operator', 'PUT', '/switches/login.codes-per-minute-calm', { value: 1_000_000 }));
 });
 afterAll(async () => {
   await platform?.stop();
