@@ -8,11 +8,12 @@ const pair = [{ itemId: '42', quantity: 1 }];
 let scene: PurchaseScene;
 beforeEach(() => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
+  jest.spyOn(Math, 'random').mockReturnValue(0.5);
   scene = new PurchaseScene();
 });
 afterEach(() => {
   scene.purchase?.close();
-  jest.useRealTimers();
+  jest.useRealTimers().restoreAllMocks();
 });
 
 const shown = () => `${scene.purchase.state.name}/${scene.purchase.state.action}`;
