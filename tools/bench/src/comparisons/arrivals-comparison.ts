@@ -5,8 +5,8 @@ import { cpuPerOperation, startMeter, totalUs } from '../measurement.js';
 import { keyFigure, times, type Comparison } from './comparison.js';
 
 const usualPerSecond = 150;
-/** The first visitors fill the proxy's cache and warm up the code, and are not measured. */
-const leadSeconds = 5;
+/** The first visitors are not measured. They warm up the code, and a cached page takes ten seconds to show the sale's queue. */
+const warmUpSeconds = { nginx: 3, floodgate: 11 };
 
 /**
  * A TLS handshake costs the client more than the server, so one core of visitors cannot saturate one core of nginx. Both subjects
@@ -22,8 +22,9 @@ export const arrivals: Comparison = {
   keyFigures: [keyFigure('arrivals per second, floodgate ÷ nginx alone', times(cpuPerOperation, 'nginx', 'floodgate'))],
   measure({ floodgate }, name, options) {
     const perSecond = options.rate ?? usualPerSecond;
-    const visitors = Math.ceil(perSecond * (leadSeconds + options.seconds + 1));
     const isAlone = name === 'nginx';
+    const leadSeconds = warmUpSeconds[isAlone ? 'nginx' : 'floodgate'];
+    const visitors = Math.ceil(perSecond * (leadSeconds + options.seconds + 1));
     const shape = { kind: isAlone ? 'files' : 'queue', visitors, perSecond } as const;
     return withCrowd(floodgate, shape, options, async ({ roots, generator, watch }) => {
       await generator.play(Date.now());

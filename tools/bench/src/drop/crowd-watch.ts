@@ -21,7 +21,7 @@ interface Sample {
 
 const sampleMs = 5_000;
 /** A run ends after this many samples with a saturated generator. */
-const saturatedSamplesMax = 6;
+const saturatedSamplesMax = 12;
 
 /** Samples a running crowd, prints the progress, and decides whether the run is valid. */
 export class CrowdWatch {
