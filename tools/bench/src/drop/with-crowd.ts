@@ -43,7 +43,7 @@ const sizes = 8;
 /** The platform's default. */
 const usualDrawSeconds = 60;
 /** The time to arm a drop's sale and prepare the generator. */
-const preparationMs = 8_000;
+const preparationMs = 12_000;
 /** Soon enough that the sale is armed, and late enough that the draw does not fall into the measurement. */
 const distantOpeningMs = 590_000;
 const arrivalMaxMs = 450_000;
