@@ -1,10 +1,12 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page, Request } from 'playwright-core';
 import { shop } from '../../tools/scenario/src/plan/presentation.js';
 import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { startBrowser } from '../support/browser/browser.js';
+import { eventually } from '../support/eventually.js';
 import { inTime } from '../support/in-time.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
@@ -12,6 +14,18 @@ import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
 const texts = {
   toPay: 'Reserved for you. Please pay in time.',
 };
+
+const phone = { viewport: { width: 390, height: 664 } };
+/** Holds back a page's longer timers until `releaseTimers()`, so that no check finds the platform halfway through the opening. */
+const heldTimers = `if (!sessionStorage.isReleased) {
+  const [set, clear, due] = [setTimeout, clearTimeout, new Map()];
+  window.setTimeout = (run, ms, ...args) => {
+    const id = set(() => (ms >= 300 && !sessionStorage.isReleased ? due.set(id, () => run(...args)) : run(...args)), ms);
+    return id;
+  };
+  window.clearTimeout = (id) => due.delete(id) || clear(id);
+  window.releaseTimers = () => { sessionStorage.isReleased = 'yes'; due.forEach((run) => run()); };
+}`;
 
 // libs/client/src/queue/queue.spec.ts has the other states of an entry.
 describe('promise: a buyer joins the queue, closes the page, and nobody behind gets the item first', () => {
@@ -64,63 +78,83 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     await Promise.all([second, third, otherDevice].map((page) => page.context().close()));
   });
 
-  /** Opens the sale's link for a new buyer. `own` gets the requests to the gateway whose responses no shared cache may keep. */
-  async function visit(saleId: string, late: AbortSignal): Promise<{ page: Page; own: string[] }> {
-    const page = await (await logIn(browser, api.buyer())).newPage();
-    const own: string[] = [];
+  /** Joins for a new buyer. `sent` gets all API requests, and `own` those whose responses no shared cache may keep. */
+  async function visit(saleId: string, late: AbortSignal) {
+    const buyer = api.buyer();
+    const page = await (await logIn(browser, buyer, { device: phone })).newPage();
+    const [sent, own]: [string[], string[]] = [[], []];
+    const nameOf = (request: Request): string => `${request.method()} ${request.url().split('/').at(-1)}`;
     const close = (): void => void page.context().close();
     if (late.aborted) close();
     else late.addEventListener('abort', close);
+    await page.addInitScript(heldTimers);
+    page.on('request', (request) => request.url().includes('/v1/') && sent.push(nameOf(request)));
     page.on('response', (response) => {
       const isShared = response.headers()['cache-control']?.startsWith('public');
-      const request = `${response.request().method()} ${response.url().split('/').at(-1)}`;
-      // After a slow round trip the clock takes a second sample, which the client's clock.spec.ts covers.
-      const isSecondSample = request === 'GET time' && own.includes(request);
-      if (!isShared && !isSecondSample && response.url().startsWith(platform.run.gatewayUrl)) own.push(request);
+      if (!isShared && response.url().startsWith(platform.run.gatewayUrl)) own.push(nameOf(response.request()));
     });
     await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
     await page.getByRole('radio', { name: '38' }).check({ force: true });
     await page.locator('.main').click();
-    await page.locator('.line, .reservation').first().waitFor();
-    return { page, own };
+    await page.locator('.line').waitFor();
+    return { buyer, page, sent, own };
   }
 
-  it('in a real shop, a winner makes at most 8 uncacheable requests and a loser 2, besides reading the entry', async () => {
+  /** Two pages join an existing queue before its draw, both for the last pair of a size. */
+  async function joinedDrop(merchantId: string, byMs: number) {
+    const opensAtMs = byMs + 1_000;
+    const { items, ...terms } = shoeSale({ merchantId, currency: 'GBP' }, opensAtMs, byMs + 600_000);
+    const sale = await api.armedSale([], { ...terms, items: items.slice(0, 2).map((item) => ({ ...item, quota: 1 })) });
+    const first = { token: api.buyer().token, body: { items: [{ itemId: sale.items[1]!.id, quantity: 1 }] } };
+    expectStatus(200, await api.call('PUT', `/v1/sales/${sale.id}/queue-entry`, first));
+    await eventually(async () => expect(await stockOf(sale.id)).toHaveProperty('queue'));
+    // Pages that miss the opening would wait in vain for the queue, and slow down the next try.
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), Math.max(0, byMs - Date.now()) + 100);
+    const visits = await Promise.all([visit(sale.id, late.signal), visit(sale.id, late.signal)]);
+    if (Date.now() < byMs) clearTimeout(timer);
+    return { saleId: sale.id, opensAtMs, visits };
+  }
+
+  const stockOf = async (saleId: string) => expectStatus(200, await api.call('GET', `/v1/sales/${saleId}/stock`));
+
+  // The client's queue.spec.ts shows on a fake clock that a page is silent between these requests.
+  it('in a real shop, a loser sees the result after 4 API requests, and a winner pays with 11 uncacheable ones', async () => {
     const merchantId = randomUUID();
     expectStatus(200, await api.call('PUT', '/v1/admin/shop', { token: api.as(merchantId, 'merchant'), body: shop }));
     await set('draw-seconds', 1);
-    await set('calling', false);
-    const [saleId, visits] = await inTime(async (byMs) => {
-      const { items, ...terms } = shoeSale({ merchantId, currency: 'GBP' }, byMs + 1_000, byMs + 600_000);
-      const lastPair = items.slice(0, 2).map((item, at) => ({ ...item, quota: at === 0 ? 1 : 0 }));
-      const { id } = await api.armedSale([], { ...terms, items: lastPair });
-      // Pages that miss the opening would wait in vain for the queue, and slow down the next try.
-      const late = new AbortController();
-      const timer = setTimeout(() => late.abort(), Math.max(0, byMs - Date.now()) + 100);
-      const both = await Promise.all([visit(id, late.signal), visit(id, late.signal)]);
-      if (Date.now() < byMs) clearTimeout(timer);
-      return [id, both] as const;
+    const { saleId, opensAtMs, visits } = await inTime((byMs) => joinedDrop(merchantId, byMs), 6_000);
+    // In the first seconds of a sale, a page that is next in line would confirm its loss with one more request.
+    await sleep(Math.max(0, opensAtMs + 6_000 - Date.now()));
+    const winner = await eventually(async () => {
+      const read = ({ token }: Buyer) => api.call('GET', `/v1/sales/${saleId}/queue-entry`, { token });
+      const states = await Promise.all(visits.map(async ({ buyer }) => expectStatus(200, await read(buyer)).state));
+      expect(states).toContain('ORDERED');
+      expect((await stockOf(saleId)).items[0].remaining).toBe(0);
+      return visits[states.indexOf('ORDERED')]!;
     });
-    const address = { 'Full name': 'Ann Lund', 'Street and number': 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
-    for (const { page } of visits) {
-      await page.getByLabel('Country or region').selectOption('Germany');
-      for (const [label, text] of Object.entries(address)) await page.getByLabel(label).fill(text);
-      await page.keyboard.press('Enter');
-      await shows(page, '10115 Berlin');
-    }
-    await set('calling', true);
-    const winner = await Promise.any(visits.map((one) => shows(one.page, texts.toPay).then(() => one)));
     const loser = visits.find((one) => one !== winner)!;
+    // A fifth request gets no response, so the result cannot depend on it.
+    let left = 4 - loser.sent.length;
+    await loser.page.route('**/v1/**', (route) => (left-- > 0 ? route.fallback() : undefined));
+    await loser.page.evaluate('releaseTimers()');
+    const expected = ['GET queue-entry', 'PUT queue-entry', 'GET queue-entry', 'GET stock'];
+    await eventually(() => expect(loser.sent.slice(0, 4)).toEqual(expected));
+    await loser.page.locator('[data-state=size-gone]').waitFor();
+
+    const address = { 'Full name': 'Ann Lund', 'Street and number': 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
+    await winner.page.getByLabel('Country or region').selectOption('Germany');
+    for (const [label, text] of Object.entries(address)) await winner.page.getByLabel(label).fill(text);
+    await winner.page.keyboard.press('Enter');
+    await shows(winner.page, '10115 Berlin');
+    await winner.page.evaluate('releaseTimers()');
+    await shows(winner.page, texts.toPay);
     await buttonOf(winner.page, /^Order and pay/).click();
     await buttonOf(winner.page, /^Pay$/).click();
     await winner.page.getByRole('link', { name: 'Back to the shop' }).click();
     for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
-    await loser.page.locator('[data-state=size-gone], [data-state=lost]').waitFor();
     expect(winner.own).toContain('PUT recipient');
-    // How often the entry is read depends on timing, so the client's queue.spec.ts counts that on a fake clock.
-    const beyond = (own: string[], limit: number): string[] =>
-      own.filter((request) => request !== 'GET queue-entry').slice(limit);
-    expect([beyond(winner.own, 8), beyond(loser.own, 2)]).toEqual([[], []]);
+    expect(winner.own.slice(11)).toEqual([]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
     await Promise.all(visits.map(({ page }) => page.context().close()));
   });

@@ -82,7 +82,7 @@ export function createClient(options: ClientOptions = {}): Client {
     try {
       const result = await withTimeout(send, call.timeoutMs ?? timeoutMs, call.signal);
       // Some responses to one buyer carry the platform's time, which saves the request for it.
-      const now = result.ok && !call.anonymous && (result.value as Partial<Schemas['Time']> | null)?.now;
+      const now = !call.anonymous && ((result.ok ? result.value : result) as Partial<Schemas['Time']> | null)?.now;
       if (now) clock.offer(Date.parse(now), performance.now() - sentAtMs);
       return result;
     } catch (error) {

@@ -1,17 +1,15 @@
 import type { Client } from '../client.js';
 import { notWanted, type Refusal, type Result } from '../http/refusal.js';
 import { getReservation } from '../orders.js';
+import { isSame } from '../reserve/attempt.js';
 import type { QueueEntry, QueueExit, Reservation, ReservationItem, Sale } from '../types.js';
 import { spread } from '../waiting-line/pace.js';
-import { hasEnded, progressOf } from './progress.js';
+import { mayHaveWon, nextCheck, type Check, type Waiting } from './next-check.js';
+import { progressOf } from './progress.js';
 import { getQueueEntry, isPending, joinQueue, lacksQueue, leaveQueue, type QueueOptions } from './queue-entry.js';
 
-/** The stock does not show everything: people ahead leave, and the buyer may use another device. */
-const refreshMs = 60_000;
-/** A little longer than a round of the dispatcher. It doubles with each read that brings no result. */
-const soonMs = 400;
-/** With fewer people ahead, a new entry is usually decided before the cached stock can show it. */
-const nearFront = 100;
+/** The pause after a failed read, which doubles with each further one. */
+const retryMs = { first: 400, max: 30_000 };
 
 /** Keeps the buyer's queue entry up to date. It only observes: the server allocates units whether or not anyone is watching. */
 export class MyEntry {
@@ -31,12 +29,21 @@ export class MyEntry {
   /** Counts requests, so that a slow read cannot overwrite a newer result. */
   #requests = 0;
   #writes: Promise<unknown> = Promise.resolve();
-  #soonMs = soonMs;
+  /** The last request that has ended. */
+  #answered = 0;
+  /** By `performance.now()`, because the platform's clock may not be known yet. */
+  #readAtMs = 0;
+  /** Unlike `failure`, this includes the response of a gateway that is too old for queues. */
+  #hasFailed = false;
+  #tries = 0;
+  readonly #random = Math.random();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     private readonly client: Client,
     private readonly saleId: string,
+    /** Reads the stock, and passes it to `see`. */
+    readonly readStock: () => Promise<void>,
     private readonly knownOrder?: (id: string) => Reservation | undefined,
   ) {}
 
@@ -58,17 +65,36 @@ export class MyEntry {
   /** Takes the latest stock, and reads the entry if it may have changed. */
   see(sale: Sale): void {
     const { entry } = this;
+    const before = this.#waiting();
+    if (sale.state !== this.sale?.state) this.#tries = 0;
     this.sale = sale;
-    const hasNews = isPending(entry) ? progressOf(entry, sale) !== this.#progress : this.#hadQueue !== this.hasQueue;
-    if (hasNews && entry !== undefined) void this.read();
-    else this.#notify();
+    const hasNews = isPending(entry)
+      ? progressOf(entry, sale) !== this.#progress || (before && mayHaveWon(before, sale))
+      : this.#hadQueue !== this.hasQueue;
+    if (hasNews && entry !== undefined) return void this.read();
+    this.schedule();
+    this.#notify();
+  }
+
+  /** Plans the next check. A read that is under way does so when it ends. */
+  schedule(): void {
+    clearTimeout(this.#timer);
+    const { failure } = this;
+    if (this.listeners.size === 0 || this.#answered !== this.#requests || !(this.#hasFailed || isPending(this.entry)))
+      return;
+    const waiting = !this.#hasFailed && this.#waiting();
+    const againMs = Math.max(Math.min(retryMs.first * 2 ** this.#tries, retryMs.max), failure?.retryAfterMs ?? 0);
+    const { inMs, reads }: Check = waiting
+      ? nextCheck(waiting)
+      : { inMs: spread(againMs), reads: this.#hasFailed ? 'entry' : 'both' };
+    this.#timer = setTimeout(() => void this.#check(reads), inMs);
   }
 
   /** Forgets the entry if another account has logged in. It stays in the queue. */
   setAccount(account: string | null): void {
     if (account === this.#account) return;
     this.#account = account;
-    this.#requests++;
+    this.#answered = ++this.#requests;
     this.entry = this.order = undefined;
     this.#notify();
   }
@@ -84,7 +110,7 @@ export class MyEntry {
     return this.#write(async () => {
       if (signal?.aborted || account !== (await this.client.account())) return notWanted;
       const response = await joinQueue(this.client, this.saleId, items, options);
-      if (response.ok && account === this.#account) await this.#take(response, ++this.#requests, true);
+      if (response.ok && account === this.#account) await this.#take(response, ++this.#requests);
       if (response.ok || lacksQueue(response)) return response;
       const reading = this.#read();
       if (response.code !== 'INVALID_TRANSITION') return response;
@@ -110,7 +136,7 @@ export class MyEntry {
 
   /** Sends changes one at a time, so that the buyer's last one wins. */
   #write<T>(send: () => Promise<T>): Promise<T> {
-    this.#soonMs = soonMs;
+    this.#tries = 0;
     const result = this.#writes.then(send);
     this.#writes = result;
     return result;
@@ -121,35 +147,48 @@ export class MyEntry {
     if (entry && sale) this.#progress = progressOf(entry, sale);
     this.setAccount(await client.account());
     const request = ++this.#requests;
+    clearTimeout(this.#timer);
     this.#hadQueue = this.hasQueue;
     const mayExist = this.#account !== null && this.#hadQueue;
-    await this.#take(mayExist ? await getQueueEntry(client, saleId) : { ok: true, value: null }, request, false, sale);
+    await this.#take(mayExist ? await getQueueEntry(client, saleId) : { ok: true, value: null }, request, sale);
   }
 
   /** @param sale the stock from before the request, because a later one may have news that the response lacks */
-  async #take(response: Result<QueueEntry | null>, request: number, isNew = false, sale = this.sale): Promise<void> {
+  async #take(response: Result<QueueEntry | null>, request: number, sale = this.sale): Promise<void> {
     const order = response.ok ? await this.#orderOf(response.value) : response;
     if (request !== this.#requests) return;
+    const { entry: before } = this;
     this.failure = order.ok || lacksQueue(order) ? null : order;
     if (response.ok && order.ok) [this.entry, this.order] = [response.value, order.value];
     const { entry } = this;
     if (entry && sale) this.#progress = progressOf(entry, sale);
-    const isDue = !order.ok || (isPending(entry) && this.#isDue(entry, isNew));
-    const pauseMs = isDue ? Math.max(this.#soonMs, this.failure?.retryAfterMs ?? 0) : refreshMs;
-    this.#soonMs = isDue ? Math.min(2 * this.#soonMs, refreshMs) : soonMs;
-    clearTimeout(this.#timer);
-    if (this.listeners.size > 0 && (isDue || isPending(entry)))
-      this.#timer = setTimeout(() => void this.read(), spread(pauseMs));
+    const hasChanged = entry?.rank !== before?.rank || entry?.state !== before?.state;
+    if (hasChanged || this.#hasFailed === order.ok) this.#tries = 0;
+    this.#hasFailed = !order.ok;
+    this.#answered = request;
+    this.#readAtMs = performance.now();
+    this.schedule();
     this.#notify();
+    // The merchant has moved the opening or changed a price, and the page still shows the old one.
+    const isSameRequest = before && entry && isSame(before.items, entry.items);
+    if (isSameRequest && (before.drawAt !== entry.drawAt || before.total.amount !== entry.total.amount))
+      void this.readStock();
   }
 
-  /** Whether the dispatcher is about to decide the entry. */
-  #isDue({ state, items, skipReason, total, maxTotal }: QueueEntry, isNew: boolean): boolean {
-    if (state === 'ALLOCATED' || (!skipReason && total.amount > (maxTotal ?? total).amount)) return true;
-    if (this.sale && hasEnded(this.sale)) return true;
-    return (
-      isNew && (this.sale?.state ?? 'OPEN') === 'OPEN' && items.some(({ ahead }) => (ahead ?? nearFront) < nearFront)
-    );
+  async #check(reads: Check['reads']): Promise<void> {
+    this.#tries++;
+    await Promise.all([reads !== 'entry' && this.readStock(), reads !== 'stock' && this.read()]);
+    this.schedule();
+  }
+
+  /** Null if the entry is not waiting, or the sale or the platform's time is still unknown. */
+  #waiting(): Waiting | null {
+    const { entry, sale } = this;
+    const { clock } = this.client;
+    if (!isPending(entry) || !sale || !clock.isKnown) return null;
+    const nowMs = clock.now();
+    const entryAtMs = nowMs - (performance.now() - this.#readAtMs);
+    return { entry, sale, nowMs, entryAtMs, tries: this.#tries, random: this.#random };
   }
 
   async #orderOf(entry: QueueEntry | null): Promise<Result<Reservation | undefined>> {

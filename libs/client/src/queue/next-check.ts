@@ -2,7 +2,7 @@ import type { QueueEntry, Sale, SaleItem } from '../types.js';
 
 /** What a page with a waiting entry knows. All times are by the platform's clock. */
 export interface Waiting {
-  entry: Pick<QueueEntry, 'state' | 'items' | 'rank' | 'drawAt' | 'skipReason'> & { ranksAt?: string };
+  entry: Pick<QueueEntry, 'state' | 'items' | 'rank' | 'drawAt' | 'ranksAt' | 'skipReason'>;
   /** The sale with the last stock that the page has read. */
   sale: Pick<Sale, 'state' | 'opensAt' | 'closesAt' | 'queue'> & {
     items: readonly Pick<SaleItem, 'id' | 'remaining' | 'unpaid' | 'nextUnitsAt'>[];
@@ -44,9 +44,20 @@ export function nextCheck(waiting: Waiting): Check {
   if (entry.state === 'ALLOCATED') return { reads: 'entry', inMs: backOff(waiting, 400, 1.5) };
   if (sale.state === 'ENDED' || sale.state === 'WITHDRAWN')
     return { reads: 'entry', inMs: backOff(waiting, 400, 2, silenceOf(waiting)) };
-  if (entry.rank === null) return rankCheck(waiting);
-  const isStockFromBefore = sale.state === 'APPROVED' || sale.state === 'ARMED';
-  return isStockFromBefore || waiting.nowMs < Date.parse(sale.opensAt) ? resultCheck(waiting) : laterCheck(waiting);
+  // An entry that joins during the draw gets its rank at once, but its position only afterwards.
+  if (entry.items.some(({ ahead }) => ahead === null)) return rankCheck(waiting);
+  return isFromBeforeOpening(sale) || waiting.nowMs < Date.parse(sale.opensAt)
+    ? resultCheck(waiting)
+    : laterCheck(waiting);
+}
+
+/**
+ * Whether a newer stock has too few units for an entry that was about to win. The units can disappear a moment before the stock says
+ * which ranks got them, so only the entry can tell.
+ */
+export function mayHaveWon(before: Waiting, sale: Waiting['sale']): boolean {
+  const wasPassed = isFromBeforeOpening(before.sale) && before.entryAtMs > Date.parse(sale.opensAt) + stockSettlesMs;
+  return !wasPassed && standingOf(before).demand < 1 && standingOf({ ...before, sale }).demand >= 1;
 }
 
 /** Spread between the draw and the opening. A large crowd, which may still be arriving, gets up to 45 s more. */
@@ -58,8 +69,10 @@ function rankCheck(waiting: Waiting): Check {
   const crowd = crowdOf(waiting);
   // Ranking a large crowd takes seconds, and a page that came early has seen only a part of it.
   const fromMs = ranksAtMs + clamp((opensAtMs - ranksAtMs) / 6, 1_000, 10_000);
-  const untilMs = opensAtMs - 1_000 + clamp(3 * (crowd - smallCrowd), 0, 45_000);
-  const atMs = fromMs + random * clamp(untilMs - fromMs, 0, 200 * crowd);
+  const extraMs = clamp(3 * (crowd - smallCrowd), 0, 40_000);
+  const slotMs = fromMs + random * clamp(opensAtMs - 1_000 + extraMs - fromMs, 0, 200 * crowd);
+  // The first seconds of the sale are left to the winners' orders.
+  const atMs = slotMs + (slotMs > opensAtMs - 1_000 ? Math.min(extraMs, 6_000) : 0);
   if (entryAtMs < atMs) return { reads: 'entry', inMs: Math.max(0, atMs - nowMs) };
   return { reads: 'both', inMs: backOff(waiting, Math.max(1_000, 2 * crowd), 1.1, 60_000) };
 }
@@ -132,6 +145,8 @@ function standingOf({ entry, sale }: Waiting): {
     mayInherit: items.some(({ ahead, unpaid }) => ahead < unpaid),
   };
 }
+
+const isFromBeforeOpening = ({ state }: Waiting['sale']): boolean => state === 'APPROVED' || state === 'ARMED';
 
 const crowdOf = ({ sale, entry }: Waiting): number => Math.max(sale.queue?.waiting ?? 0, entry.rank ?? 1);
 

@@ -14,7 +14,11 @@ export async function untilDecided(mine: MyEntry, stays: boolean, signal?: Abort
   // Pages load this part only once a buyer is waiting. If it does not arrive, the entry simply stays.
   if (!stays)
     import('./entry-refusal.js').then(
-      (loaded) => (findRefusal = loaded.refusalFor),
+      (loaded) => {
+        findRefusal = loaded.refusalFor;
+        // Giving up takes a stock that is newer than the entry, and the next check may be minutes away.
+        if (first?.state === 'WAITING' && mine.sale && findRefusal(first, mine.sale)) void mine.readStock();
+      },
       () => {},
     );
   for (;;) {

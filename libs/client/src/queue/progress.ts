@@ -5,21 +5,26 @@ import { oddsOf, type Place } from '../waiting-line/place.js';
 
 const itemOf = (sale: Sale, itemId: string): SaleItem | undefined => sale.items.find(({ id }) => id === itemId);
 
-export const hasEnded = ({ state }: Sale): boolean => state === 'ENDED' || state === 'WITHDRAWN';
+const hasEnded = ({ state }: Sale): boolean => state === 'ENDED' || state === 'WITHDRAWN';
 
 /** The parts of the cached stock that can mean news for this entry. While they stay the same, there is no need to read it. */
 export function progressOf({ items, rank }: QueueEntry, sale: Sale): string {
   const ofItems = items.map(({ itemId }) => {
     const progress = sale.queue?.items.find((one) => one.itemId === itemId);
     // After a change of size or price, an entry can win below `servedUpToRank`. Only `waiting` shows that.
-    return progress && progress.servedUpToRank >= (rank ?? Infinity) ? progress : itemOf(sale, itemId)?.soldOut;
+    return progress && progress.servedUpToRank >= (rank ?? Infinity) ? progress : null;
   });
-  return JSON.stringify([ofItems, rank ?? !!sale.queue?.isDrawn, totalOf(sale, items), hasEnded(sale)]);
+  return JSON.stringify([ofItems, rank ?? [!!sale.queue?.isDrawn, sale.opensAt], totalOf(sale, items), hasEnded(sale)]);
 }
 
 /** The position for the most contested item. Buyers who have not said what they want count too, because they may want it. */
 export function placeOfEntry({ items, rank, undeclaredAhead }: QueueEntry, sale: Sale, phase: SalePhase): Place {
-  const ahead = Math.max(...items.map((item) => item.ahead ?? 0)) + undeclaredAhead;
+  const aheadFor = ({ itemId, ahead }: QueueEntry['items'][number]): number => {
+    // The stock can be newer than the entry, and those who have been served are no longer ahead.
+    const unserved = (rank ?? 0) - 1 - (sale.queue?.items.find((one) => one.itemId === itemId)?.servedUpToRank ?? 0);
+    return unserved < 0 ? (ahead ?? 0) : Math.min(ahead ?? unserved, unserved);
+  };
+  const ahead = Math.max(...items.map(aheadFor)) + undeclaredAhead;
   const units = (kind: 'remaining' | 'unpaid'): number =>
     items.reduce((sum, { itemId }) => sum + (itemOf(sale, itemId)?.[kind] ?? 0), 0);
   const unitsLeft = units('remaining');

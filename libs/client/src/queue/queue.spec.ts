@@ -137,24 +137,78 @@ describe('joining', () => {
   });
 });
 
-describe('an entry', () => {
-  it('is read only when the stock shows news, and about once a minute', async () => {
+describe('a waiting page', () => {
+  const names = () => sent.map(({ name }) => name);
+  async function joinEarly(minutes = 4): Promise<SaleSession> {
+    drop.postpone(minutes);
     queue.rank = null;
-    const { session, result } = await join();
-    sent = [];
-    await seconds(50);
-    expect([bodies('GET queue-entry').length, session.view.place?.state]).toEqual([0, 'draw']);
+    const { session } = await join();
     queue.rank = 300;
-    await seconds(2);
-    expect(session.view.place).toMatchObject({ number: 300, ahead: 200 });
-    queue.ahead = 150;
-    await seconds(90);
-    expect([bodies('GET queue-entry').length, session.view.place?.ahead]).toEqual([2, 150]);
-    queue.ahead = 0;
-    await seconds(2);
-    expect([(await result).ok, session.view]).toMatchObject([true, { wanted: null, toPay: { id: 'R1' } }]);
+    return session;
+  }
+  const sellOut = () => Object.assign(drop.stock.items[0]!, { remaining: 0, unpaid: 5 });
+
+  it('that loses makes four requests besides those that the HTML answers', async () => {
+    const none = () => problem(404, 'NOT_FOUND', { reason: 'queue-entry-not-found', now: new Date().toISOString() });
+    faults = { 'GET queue-entry': [none] };
+    for (const part of [drop.sale, drop.stock]) Object.assign(part, { revision: 'r1' });
+    const session = await joinEarly();
+    await seconds(237);
+    drop.stock.state = 'OPEN';
+    sellOut();
+    await seconds(5);
+    expect(text(session)).toContain("sold out, but you're still in line");
+    await seconds(120);
+    expect(names().slice(2)).toEqual(['GET queue-entry', 'PUT queue-entry', 'GET queue-entry', 'GET stock']);
   });
 
+  it('follows a postponed opening, and is silent again', async () => {
+    const session = await joinEarly();
+    queue.rank = null;
+    drop.postpone(60);
+    await seconds(240);
+    sent = [];
+    await seconds(120);
+    expect([session.view.sale?.opensAt, session.view.phase, names()]).toEqual([drop.sale.opensAt, 'upcoming', []]);
+  });
+
+  it.each([
+    ['an earlier opening', 'OPEN', 'to-pay'],
+    ['a cancelled sale', 'WITHDRAWN', 'withdrawn'],
+  ] as const)('notices %s within five minutes', async (_, state, name) => {
+    const session = await joinEarly(30);
+    drop.postpone(0);
+    [drop.stock.state, queue.ahead] = [state, 0];
+    await seconds(300);
+    expect(buyerState(session.view, { nowMs: 0 }).name).toBe(name);
+  });
+
+  it.each([
+    [1, 45],
+    [200, 300],
+  ])('with %d ahead shows a returned unit within %d s', async (ahead, within) => {
+    queue.ahead = ahead;
+    sellOut();
+    const { session } = await join();
+    await seconds(600);
+    [drop.stock.items[0]!.remaining, queue.ahead] = [1, 0];
+    await seconds(within);
+    expect(session.view.toPay?.id).toBe('R1');
+  });
+
+  it('shows a win although the stock only says that the units are gone', async () => {
+    [drop.stock.state, queue.ahead] = ['PAUSED', 4];
+    const { session } = await join();
+    const items = drop.stock.items.map((item) => ({ ...item, remaining: 0 }));
+    const lagging = { state: 'OPEN', items, queue: queue.progress(drop) };
+    faults = { 'GET stock': Array(9).fill(() => lagging) };
+    [drop.stock.state, queue.ahead] = ['OPEN', 0];
+    await seconds(2);
+    expect(session.view.toPay?.id).toBe('R1');
+  });
+});
+
+describe('an entry', () => {
   it('survives its page, appears on another device, and is hidden from the next account', async () => {
     (await join()).session.close();
     const other = await open();
@@ -268,7 +322,7 @@ describe('`reserve` without a session', () => {
   ])('has left the queue when it returns %s', async (code, arrange) => {
     const { result, leaving } = await waiting();
     arrange(leaving);
-    await seconds(90);
+    await seconds(100);
     expect([await result, queue.request]).toMatchObject([{ code }, null]);
   });
 
@@ -277,7 +331,7 @@ describe('`reserve` without a session', () => {
     for (const item of drop.stock.items) Object.assign(item, { remaining: 0, unpaid: 1 });
     await seconds(10);
     drop.stock.state = 'ENDED';
-    await seconds(2);
+    await seconds(300);
     expect(await result).toMatchObject({ code: 'SALE_ENDED' });
   });
 });

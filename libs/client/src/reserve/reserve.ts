@@ -1,17 +1,12 @@
 import type { Client } from '../client.js';
 import { notWanted, type Result } from '../http/refusal.js';
-import { pause } from '../http/retry.js';
 import { MyEntry } from '../queue/my-entry.js';
 import { untilDecided } from '../queue/outcome.js';
 import { isPending } from '../queue/queue-entry.js';
-import { getSale, lastSale, lookAgainMsOf } from '../sales.js';
+import { getSale, lastSale } from '../sales.js';
 import type { Accepted, ReservationItem } from '../types.js';
-import { spread } from '../waiting-line/pace.js';
 import { attemptName, attemptFor, isSame, writeAttempt } from './attempt.js';
 import { submit, type ReserveOptions } from './submit.js';
-
-/** The shortest pause between two polls of the stock, which is cached for this long. */
-const pollMs = 1_000;
 
 /**
  * Reserves the items: all or none. However often and in however many tabs the buyer clicks, even after a reload or a
@@ -26,9 +21,11 @@ export async function reserve(
   options: ReserveOptions = {},
 ): Promise<Result<Accepted>> {
   const { signal, onWait, waitsForReturns = false } = options;
-  const mine = new MyEntry(client, saleId);
+  const mine: MyEntry = new MyEntry(client, saleId, async () => {
+    const sale = await getSale(client, saleId);
+    if (sale.ok && mine.listeners.size > 0) mine.see(sale.value);
+  });
   mine.sale = lastSale(client, saleId) ?? null;
-  const done = new AbortController();
   // Its listener keeps the entry's reads going until `stop`.
   mine.listeners.add(() => {});
   try {
@@ -38,7 +35,7 @@ export async function reserve(
     if (mine.entry === undefined) await mine.read();
     if (mine.entry === undefined) return mine.failure ?? notWanted;
     if (isPending(mine.entry)) onWait?.();
-    void pollStock(client, saleId, mine, done.signal);
+    void mine.readStock();
     let result = await untilDecided(mine, waitsForReturns, signal);
     if (signal?.aborted && isPending(mine.entry) && isSame(mine.entry.items, items)) {
       const exit = await mine.leave();
@@ -50,15 +47,6 @@ export async function reserve(
       writeAttempt(client, name, { ...attemptFor(null, items), accepted: result.value });
     return result;
   } finally {
-    done.abort();
     mine.stop();
-  }
-}
-
-async function pollStock(client: Client, saleId: string, mine: MyEntry, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted) {
-    const sale = await getSale(client, saleId);
-    if (sale.ok && !signal.aborted) mine.see(sale.value);
-    await pause(spread(Math.max(pollMs, lookAgainMsOf(client, saleId))), signal);
   }
 }

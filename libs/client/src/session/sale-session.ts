@@ -75,7 +75,12 @@ class Session implements SaleSession {
     private readonly client: Client,
     private readonly saleId: string,
   ) {
-    this.#mine = new MyEntry(client, saleId, (id) => this.view.reservations.find((one) => one.id === id));
+    this.#mine = new MyEntry(
+      client,
+      saleId,
+      () => this.#look(),
+      (id) => this.view.reservations.find((one) => one.id === id),
+    );
   }
 
   readonly subscribe = (callback: () => void): (() => void) => {
@@ -189,6 +194,7 @@ class Session implements SaleSession {
     if (await loading) return;
     // Only the platform's clock can tell that the sale has not opened, because the stock may be from a cache.
     await synced;
+    this.#mine.schedule();
     if (this.view.phase !== 'upcoming') await this.#reservations?.load();
   };
 
@@ -301,6 +307,7 @@ class Session implements SaleSession {
       phase,
       place: null,
       isRaffle: isRaffle(sale),
+      hasQueue: response.ok && !!sale?.queue,
       isAtLimit: hasPaidForAll(this.view),
       lookAgainMs,
     });
@@ -317,19 +324,23 @@ class Session implements SaleSession {
 
   #lookIn(ms: number): void {
     clearTimeout(this.#timer);
-    // A hidden page waits until it is shown again, which refreshes it. With an entry it continues, so that it can alert a winner.
-    this.#timer = setTimeout(() => void ((isShown() || this.view.place) && this.#look()), ms);
+    // A hidden page waits until it is shown again, which refreshes it. A waiting entry has its own schedule, even while hidden.
+    this.#timer = setTimeout(
+      () => void ((this.view.place ? this.#failures.has('sale') : isShown()) && this.#look()),
+      ms,
+    );
   }
 
   readonly #setPhase = (): void => {
-    const { sale, phase: before, place } = this.view;
+    const { sale, phase: before } = this.view;
     if (!sale) return;
     const { clock } = this.client;
     const phase = phaseOf(sale, clock.isKnown ? clock.now() : null);
     this.#set({ phase, ...this.#entryView(phase) });
     if (before !== 'upcoming' || phase === before || isRaffle(sale)) return;
-    // The next poll is up to 45 s away.
-    this.#lookIn((1_000 + (place ? 1 : secondaryFactor) * lookAgainMsOf(this.client, this.saleId)) * Math.random());
+    // The next poll can be minutes away, and timers may have stood still while the device slept.
+    this.#mine.schedule();
+    this.#lookIn((1_000 + secondaryFactor * lookAgainMsOf(this.client, this.saleId)) * Math.random());
   };
 
   readonly #showEntry = (): void => {
@@ -350,6 +361,7 @@ class Session implements SaleSession {
     });
     if (order && !this.view.reservations.some(({ id }) => id === order.id)) this.#reservations?.add(order);
     if (order && place) this.#tabs?.send(null);
+    if (place && !this.view.place) this.#lookIn(order ? spread(1_000) : 0);
   };
 
   #entryView(phase = this.view.phase): Partial<SaleView> {

@@ -10,6 +10,7 @@ export interface StockPace {
   isRaffle?: boolean;
   /** Whether the buyer has all that the limits allow. */
   isAtLimit?: boolean;
+  hasQueue?: boolean;
   /** As the stock has named it last. Older gateways name none. */
   lookAgainMs: number | undefined;
 }
@@ -21,13 +22,23 @@ const raffleLookMs = 60_000;
  * hear of that in time, also with its random half and behind a cache.
  */
 const changesLookMs = 18_000;
+/** With a queue, nobody has to click at the opening. Most visitors have joined by then, and never poll. */
+const beforeJoiningMs = 90_000;
 
 /**
  * How long a page waits before it polls the stock again: at least the gateway's `lookAgainMs`, in every phase.
  * @returns null if nothing will change
  */
-export function nextStockLookMs({ phase, place, isRaffle, isAtLimit, lookAgainMs = 0 }: StockPace): number | null {
+export function nextStockLookMs({
+  phase,
+  place,
+  isRaffle,
+  isAtLimit,
+  hasQueue,
+  lookAgainMs = 0,
+}: StockPace): number | null {
   if (phase === 'ended') return null;
+  if (phase === 'upcoming' && hasQueue) return spread(beforeJoiningMs);
   const isInLine = followsLine(place);
   const sellingMs = phase === 'open' && !isInLine ? 1_000 : 3_000;
   const leastMs = phase === 'upcoming' || isAtLimit ? changesLookMs : sellingMs;

@@ -73,6 +73,7 @@ describe('with a public beacon', () => {
   it('publishes the digest first, and then draws with the announced round', async () => {
     const sale = await awaitingRound();
     await queue.put(sale, 'latecomer');
+    expect(await queue.entry(sale, 'ann')).toMatchObject({ ranksAt: new Date(0).toISOString() });
     await queue.draw(sale);
     expect(await drawOf(sale)).toMatchObject({ joined: 1, beacon });
   });
