@@ -29,8 +29,10 @@ const repeatableImports = {
 };
 
 const raffleCalls = path.resolve(import.meta.dirname, '../../libs/client/src/raffle/raffle.ts');
+const puzzle = path.resolve(import.meta.dirname, '../../libs/client/src/entry/puzzle.ts');
+const scripts = path.resolve(import.meta.dirname, 'src/scripts/scripts.ts');
 
-/** Puts two small parts of the client into the first script, which would otherwise be scripts of their own. */
+/** Puts two small parts of the client into the first and second script. They would otherwise be scripts of their own. */
 const smallParts = {
   name: 'small-parts',
   transform(code, id) {
@@ -39,10 +41,11 @@ const smallParts = {
     if (id.endsWith('/scripts/scripts.ts'))
       return { code: `${code}\nimport ${JSON.stringify(raffleCalls)};`, map: null };
     // The client loads the solver of puzzles when it needs it, which can be at the buyer's turn.
-    const [call, file] = /\bimport\((["'][\w./]+\/puzzle\.js["'])\)/.exec(code) ?? [];
-    return call
-      ? { code: `${code.replace(call, 'puzzleModule')}\nimport * as puzzleModule from ${file};`, map: null }
-      : null;
+    if (id.endsWith('/pages/second-script.ts'))
+      return { code: `${code}\nexport { solvePuzzle } from ${JSON.stringify(puzzle)};`, map: null };
+    const [call] = /\bimport\(["'][\w./]+\/puzzle\.js["']\)/.exec(code) ?? [];
+    const loader = `import { loadSecondScript } from ${JSON.stringify(scripts)};`;
+    return call ? { code: `${code.replace(call, 'loadSecondScript()')}\n${loader}`, map: null } : null;
   },
 };
 
