@@ -106,7 +106,6 @@ describe('the login by mail', () => {
     await type(page, email);
     await longWait.waitFor();
     await page.reload();
-    await buttonOf(page, 'Log in').click();
     await longWait.waitFor();
     expect(await buttonOf(page, 'Send a new code').count()).toBe(0);
     expect(await layoutErrors(page, 'mail-login-queued')).toEqual([]);
