@@ -97,7 +97,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
       return /^\d{6,}$/m.exec(mails[0]!.text)![0];
     });
     await page.getByLabel('Login code').fill(code);
-    await page.getByLabel('Shop id').fill('ember');
+    await page.getByLabel('Shop ID').fill('ember');
     await look('0-open');
     await press(page, 'Open my shop');
   });
@@ -108,7 +108,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await press(page, 'Set up shop');
     await page.getByLabel('Shop name').fill('Ember Shoes');
     await page.getByRole('group', { name: 'Logo' }).locator('input[type=file]').setInputFiles(files.logo);
-    await page.getByAltText('Picture 1').waitFor();
+    await page.getByAltText('Image 1').waitFor();
     await page.getByLabel('Brand colour', { exact: true }).fill('#0a7d4f');
     await page.getByLabel('Privacy policy').fill('ember.example/privacy');
     await look('2-shop');
@@ -125,11 +125,11 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await page.getByLabel('Currency').selectOption('EUR');
     await page.getByLabel('Product name').fill('Trail Runner');
     await page.locator('.product-card input[type=file]').setInputFiles([files.photo, files.text, files.turned]);
-    await page.getByAltText('Picture 2').waitFor(patience);
+    await page.getByAltText('Image 2').waitFor(patience);
     await page.getByText('notes.jpg was not added').waitFor();
     await page.getByLabel('Product description').fill('Light, with a grippy sole.');
     await page.getByLabel('Price (EUR)').fill('89,90');
-    await page.getByLabel('Old price').fill('129');
+    await page.getByLabel('Original price').fill('129');
     await page.getByLabel('Product limit').fill('1');
     await press(page, 'Add sizes or colours');
     await page.getByLabel('Values').fill(Object.keys(units).join(', '));
@@ -142,7 +142,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await page.getByLabel('Opens').fill(localTime(Date.now() + 1_800_000));
     await press(page, 'Continue');
     await page.getByLabel('nothing').check();
-    await press(page, 'Create the draft');
+    await press(page, 'Create draft');
     saleId = await untilDraft();
     await look('4-draft');
     const [{ imageUrl, moreImageUrls }] = (await asMerchant(`/sales/${saleId}`)).items;
@@ -165,7 +165,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
 
   step('the draft gets other units, and keeps its pictures', async () => {
     const before = await asMerchant(`/sales/${saleId}`);
-    await press(page, 'Back to the sale');
+    await press(page, 'Back to sale');
     await page.locator('a[href$="/edit"]').click();
     for (const [size, count] of Object.entries(units))
       await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill(String(count));
@@ -192,10 +192,12 @@ describe('promise: one person gets from an empty platform to the results of a sa
       return text;
     };
     expect(await copied('Copy QR code', 'image/png')).toContain('PNG');
-    expect(await copied('Copy lines', 'text/plain')).toMatch(new RegExp(`floodgate-sale.js.*\\n.*sale="${saleId}"`));
+    expect(await copied('Copy embed code', 'text/plain')).toMatch(
+      new RegExp(`floodgate-sale.js.*\\n.*sale="${saleId}"`),
+    );
     link = await copied('Copy link', 'text/plain');
     await look('7-share');
-    await page.getByText('Buyers can buy now.').waitFor(patience);
+    await page.getByText('This sale is live.').waitFor(patience);
   });
 
   step('a new price applies without a second person', async () => {
@@ -204,7 +206,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await press(page, 'Save');
     await page.getByRole('dialog').getByText('€79.90').waitFor();
     await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
-    await page.getByText('Buyers can buy now.').waitFor();
+    await page.getByText('This sale is live.').waitFor();
     const { items } = await asMerchant(`/sales/${saleId}`);
     expect(items).toMatchObject(Object.keys(units).map(() => ({ price: { amount: 7_990 }, productLimit: 1 })));
   });
@@ -260,13 +262,13 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await page.getByLabel('Entries open').fill(localTime(Date.now() + 20_000)); // 4
     await page.getByLabel('Entries close').fill(localTime(Date.now() + 70_000)); // 5
     await press(page, 'Continue');
-    await press(page, 'Create the draft');
+    await press(page, 'Create draft');
     const id = await untilDraft();
     await press(page, 'Publish');
     await page.getByText('Entries are open').waitFor(patience);
     const entry = { token: api.buyer().token, body: { itemId: (await asMerchant(`/sales/${id}`)).items[0].id } };
     await eventually(async () => expectStatus(200, await api.call('PUT', `/v1/sales/${id}/raffle/entry`, entry)));
-    await page.getByText('Numbers are drawn').waitFor(patience);
+    await page.getByText('Draw complete').waitFor(patience);
     await look('10-draw');
     await eventually(async () => expect((await asMerchant(`/sales/${id}/raffle`)).items[0].unpaid).toBe(1));
   });

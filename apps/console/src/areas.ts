@@ -54,7 +54,7 @@ export const areas: readonly Area[] = [
   {
     path: 'connections',
     needs: 'listWebhooks',
-    title: { en: 'Connections', 'zh-CN': '对接' },
+    title: { en: 'Integrations', 'zh-CN': '对接' },
     load: () => import('./connections/connections-page.js'),
   },
   {

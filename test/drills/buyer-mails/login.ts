@@ -67,7 +67,7 @@ export function loginTests(platformOf: () => Platform): void {
       await page.goto(`${platform.run.gatewayUrl}/console/`);
       await page.getByLabel('Access token').fill(token.slice(0, -2));
       await page.keyboard.press('Enter');
-      await shows(page, 'This token is incomplete');
+      await shows(page, 'This token is invalid');
       await page.getByLabel('Access token').fill(api.as(email, 'merchant'));
       await page.keyboard.press('Enter');
       await page.getByLabel('Access token').waitFor({ state: 'detached' });

@@ -45,7 +45,7 @@ export function weekTests(stageOf: () => Stage): void {
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download CSV')]);
     const [code] = (await readFile(await file.path(), 'utf8')).trim().split('\r\n').at(-1)!.split(',');
     await stage.untilResponse(page);
-    for (const name of ['Plan waves', 'Repeat this sale', 'Submit 3 sessions']) {
+    for (const name of ['Schedule waves', 'Repeat this sale', 'Submit 3 sessions']) {
       await press(page, name);
       await confirm(page);
     }
@@ -71,7 +71,7 @@ export function weekTests(stageOf: () => Stage): void {
     const secret = page.locator('.shown-once code');
     const changeAndRemove = async (): Promise<void> => {
       const first = await secret.innerText();
-      await press(page, 'Change secret');
+      await press(page, 'Rotate secret');
       await confirm(page);
       await page.getByText('The old secret works until').waitFor();
       expect(await secret.innerText()).not.toBe(first);

@@ -12,35 +12,35 @@ const isFresh = ({ atMs, opensAt }: LiveSale): boolean => atMs - Date.parse(open
 type Sentence = (sale: LiveSale) => [what: string, why: string];
 
 const english = {
-  selling: () => ['Selling normally', 'Orders are being processed without delays.'],
+  selling: () => ['Selling normally', 'Orders are going through without delay.'],
   'selling late-orders': ({ undecidedMs }) => [
     'Selling, but orders are delayed',
-    `The oldest reservation has waited ${about(undecidedMs / 1_000)} for its order.`,
+    `Buyers are waiting up to ${about(undecidedMs / 1_000)} for their orders.`,
   ],
   'selling crowded': () => [
     'Selling at full capacity',
-    'Demand is very high. Some buyers are asked to try again in a moment.',
+    'Demand is very high, so some buyers are being asked to retry.',
   ],
   'selling quiet': (sale) =>
     isFresh(sale)
-      ? ['Just opened', 'The first figures arrive in a moment.']
+      ? ['Just opened', 'Figures will appear in a moment.']
       : ['Open, but no buyers right now', 'No one has tried to buy in the last ten seconds.'],
   'waiting opening': ({ units, atMs, opensAt }) => [
     `Opens in ${formatDuration(Date.parse(opensAt) - atMs, 'en')}`,
-    `${n(units.left)} units of ${n(units.items)} ${units.items === 1 ? 'item' : 'items'} are ready.`,
+    `${n(units.left)} units ready across ${n(units.items)} ${units.items === 1 ? 'item' : 'items'}.`,
   ],
   'waiting paused': (sale) => [
     'Paused',
-    `No one can reserve until the sale is resumed. ${n(openIn(sale))} orders can still be paid.`,
+    `No new orders until the sale resumes. ${n(openIn(sale))} orders are awaiting payment.`,
   ],
   'waiting line-stopped': (sale) => [
     'The queue is stopped',
-    `${peopleWait(waitingIn(sale))}, and no one is served until the queue is restarted.`,
+    `${peopleWait(waitingIn(sale))}. Restart the queue to continue selling.`,
   ],
   'waiting sold-out': ({ units }) => [
     'Sold out for now',
     units.unpaid > 0
-      ? `${n(units.unpaid)} units are in unpaid orders, and may come back.`
+      ? `${n(units.unpaid)} units are awaiting payment and may become available again.`
       : 'More units will be released later.',
   ],
   'still switched-off': () => [
@@ -49,19 +49,19 @@ const english = {
   ],
   'still not-armed': () => [
     'Stalled: the sale has not opened',
-    'It should be open, but its stock is not ready. See the sale’s checks.',
+    'Stock wasn’t ready in time. Review the sale’s checks.',
   ],
   'still no-news': () => [
     'Stalled: no stock updates',
-    'There has been no update for three seconds. The figures below may be old.',
+    'No updates for three seconds. These figures may be out of date.',
   ],
   'still redis': () => [
     'Stalled: stock is being restored',
-    'Reservations are interrupted. The sale continues automatically once its stock is restored.',
+    'The sale will resume automatically once stock is restored.',
   ],
   'still postgres': ({ undecidedMs }) => [
     'Stalled: orders are not being processed',
-    `Reservations have waited ${about(undecidedMs / 1_000)} for their orders. New ones are refused until the backlog clears.`,
+    `Orders are delayed by ${about(undecidedMs / 1_000)}. New reservations are rejected until the backlog clears.`,
   ],
   'still line': (sale) => [
     'Stalled: the queue is not moving',
@@ -69,14 +69,14 @@ const english = {
   ],
   'still refused': () => [
     'Stalled: no one can buy',
-    'All attempts of the last ten seconds were refused. The reasons are below.',
+    'Every attempt in the last ten seconds was rejected. See why below.',
   ],
   'over ended': (sale) => [
     'The sale has ended',
-    openIn(sale) > 0 ? `${n(openIn(sale))} orders can still be paid.` : 'No unpaid orders remain.',
+    openIn(sale) > 0 ? `${n(openIn(sale))} orders are awaiting payment.` : 'No unpaid orders remain.',
   ],
-  'over withdrawn': () => ['The sale was withdrawn', 'Its orders are cancelled, and paid ones are refunded.'],
-  'over sold-out': () => ['Everything is sold', 'All units are paid for.'],
+  'over withdrawn': () => ['Sale cancelled', 'Unpaid orders are cancelled and paid orders refunded.'],
+  'over sold-out': () => ['Sold out', 'All units have been paid for.'],
 } satisfies Record<string, Sentence>;
 
 export type ConditionName = keyof typeof english;
@@ -89,7 +89,7 @@ const chinese: Record<ConditionName, Sentence> = {
   ],
   'selling crowded': () => ['销售已达上限', '买家数量超出平台处理能力，部分买家被提示稍后重试。'],
   'selling quiet': (sale) =>
-    isFresh(sale) ? ['刚刚开售', '数据即将显示。'] : ['已开售，但无人购买', '最近十秒没有任何购买尝试到达平台。'],
+    isFresh(sale) ? ['刚刚开售', '数据即将显示。'] : ['已开售，但无人购买', '最近十秒无人抢购。'],
   'waiting opening': ({ units, atMs, opensAt }) => [
     `${formatDuration(Date.parse(opensAt) - atMs, 'zh-CN')} 后开售`,
     `${n(units.items)} 种商品共 ${n(units.left)} 件已就绪。`,
@@ -102,7 +102,7 @@ const chinese: Record<ConditionName, Sentence> = {
   ],
   'still switched-off': () => ['销售停滞：预订已关闭', '平台团队已关闭所有活动的预订。'],
   'still not-armed': () => ['销售停滞：活动未能开售', '活动本应开售，但库存尚未备好。原因见活动检查。'],
-  'still no-news': () => ['销售停滞：没有库存消息', '已有三秒未收到更新，以下数字可能已过时。'],
+  'still no-news': () => ['销售停滞：库存数据未更新', '已有三秒未收到更新，以下数字可能已过时。'],
   'still redis': () => ['销售停滞：正在加载库存', '预订暂时中断。库存恢复后会自动继续销售。'],
   'still postgres': ({ undecidedMs }) => [
     '销售停滞：订单未处理',
@@ -117,7 +117,7 @@ const chinese: Record<ConditionName, Sentence> = {
     '活动已结束',
     openIn(sale) > 0 ? `仍有 ${n(openIn(sale))} 个订单可以付款。` : '没有未完成的订单。',
   ],
-  'over withdrawn': () => ['活动已撤回', '订单将关闭，已付款的将退款。'],
+  'over withdrawn': () => ['活动已取消', '订单将关闭，已付款的将退款。'],
   'over sold-out': () => ['全部售出', '每一件都已付款。'],
 };
 

@@ -6,22 +6,21 @@ const orders = (count: number): string => counted(count, 'parcel');
 
 export const useCourierTexts = textsOf({
   en: {
-    title: 'Ship with a courier’s file',
+    title: 'Import tracking numbers',
     back: 'Back to orders',
     fileHint:
-      'A CSV or Excel file that names each order by its number, its id or your shop’s reference. You see what will happen before anything is shipped.',
+      'Upload a CSV or Excel file with an order number, order ID or your own reference in each row. You’ll see a preview first.',
     carrier: 'Carrier',
     carrierHint: 'Used for rows without a carrier',
-    further: 'Add a parcel to orders that already have one, instead of replacing the tracking number.',
-    despiteWithdrawal: 'Also ship orders whose buyers withdrew, because the parcels have already left.',
-    reading: 'Checking the orders…',
-    voided: (rows: string, count: number) =>
-      `Skipped, because the label was voided: ${count === 1 ? 'row' : 'rows'} ${rows}`,
+    further: 'Add as extra parcels instead of replacing existing tracking numbers.',
+    despiteWithdrawal: 'Include orders with a withdrawal request (already shipped).',
+    reading: 'Checking orders…',
+    voided: (rows: string, count: number) => `Skipped voided labels: ${count === 1 ? 'row' : 'rows'} ${rows}`,
     untracked: (count: number) => `Ship ${counted(count, 'order')} without a tracking number?`,
-    untrackedHint: (rows: string, count: number) => `The number is missing in ${count === 1 ? 'row' : 'rows'} ${rows}.`,
+    untrackedHint: (rows: string, count: number) => `No tracking number in ${count === 1 ? 'row' : 'rows'} ${rows}.`,
     leaveOut: 'No, not shipped yet',
-    shipAnyway: 'Yes, ship without a number',
-    preview: (count: number) => `${orders(count)} can be shipped`,
+    shipAnyway: 'Yes, ship without tracking',
+    preview: (count: number) => `${orders(count)} ready to ship`,
     shipped: (count: number) => `${orders(count)} shipped`,
     ship: (count: number) => `Ship ${orders(count)}`,
     before: (count: number) => `${orders(count)} ${count === 1 ? 'was' : 'were'} already shipped.`,
@@ -29,7 +28,7 @@ export const useCourierTexts = textsOf({
       `${formatCount(count)} ${count === 1 ? 'row is' : 'rows are'} skipped. See the reasons below.`,
   },
   'zh-CN': {
-    title: '按快递文件发货',
+    title: '导入运单号',
     back: '返回订单',
     fileHint: '支持 CSV 和 Excel 文件，每行填写订单号、订单 ID 或店铺自己的参考号。发货前会先显示预览。',
     carrier: '快递公司',

@@ -2,8 +2,8 @@ import type { Language } from '@floodgate/client';
 import { refundReasonKey, type RefundReasonKey } from '@floodgate/contracts/refund-reasons';
 import type { Pair } from '../reasons/reason-table.js';
 
-const tooLate: Pair = ['the payment came too late', '付款超时'];
-const cancelled: Pair = ['the order was cancelled', '订单已取消'];
+const tooLate: Pair = ['late payment', '付款超时'];
+const cancelled: Pair = ['order cancelled', '订单已取消'];
 const outOfStock: Pair = ['out of stock', '库存不足'];
 const bySeller: Pair = ['requested by the seller', '卖家发起'];
 
@@ -11,23 +11,23 @@ const texts: Record<RefundReasonKey, Pair> & Record<string, Pair> = {
   'payment-timeout': tooLate,
   'paid-late': tooLate,
   'paid-after-end': tooLate,
-  'payment-declined': ['the payment was declined', '付款被拒绝'],
+  'payment-declined': ['payment declined', '付款被拒绝'],
   'cancelled-by-buyer': cancelled,
   'cancelled-by-staff': cancelled,
   'cancelled-by-partner': cancelled,
   'out-of-inventory': outOfStock,
   'units-missing': outOfStock,
-  'codes-missing': ['no voucher code was left', '兑换码不足'],
+  'codes-missing': ['out of voucher codes', '兑换码不足'],
   'order-rejected': ['the order could not be placed', '未能下单'],
   'not-collected': ['not picked up in time', '未及时取货'],
-  'sale-withdrawn': ['the sale was withdrawn', '活动已撤回'],
-  'refunded-at-provider': ['issued at the payment provider', '在支付机构发起'],
+  'sale-withdrawn': ['sale cancelled', '活动已取消'],
+  'refunded-at-provider': ['issued through the payment provider', '在支付机构发起'],
   refunded: bySeller,
   'refunded-by-staff': bySeller,
   'refunded-by-shop': bySeller,
   'refunded-by-partner': bySeller,
   'buyer-withdrew': ['the buyer withdrew', '买家已撤销购买'],
-  'price-lowered': ['the price was lowered', '价格已下调'],
+  'price-lowered': ['price reduced', '价格已下调'],
 };
 
 /** The reason of one of the platform's own refunds, in words. What staff have typed is shown as it is. */

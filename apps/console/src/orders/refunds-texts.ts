@@ -3,12 +3,12 @@ import { textsOf } from '@floodgate/pages';
 export const useRefundTexts = textsOf({
   en: {
     refunded: 'Refunded',
-    kept: 'Kept',
+    kept: 'Net payment',
     ofAmount: (amount: string) => `${amount} refunded`,
     failed: 'Refund failed',
     failedHint: (amount: string) =>
-      `A refund of ${amount} did not reach the buyer. An operator of the platform can send it again, or record that it was paid in another way.`,
-    settle: 'Settle it',
+      `A refund of ${amount} didn’t reach the buyer. Your platform team can retry it or mark it as paid another way.`,
+    settle: 'Resolve',
   },
   'zh-CN': {
     refunded: '已退款',

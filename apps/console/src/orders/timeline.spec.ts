@@ -29,22 +29,22 @@ const order = {
 it('the history of an order is told in words, oldest first', () => {
   expect(timelineOf(order, 'en').map(({ text }) => text)).toEqual([
     'Reserved 2 × Kettle, Cup',
-    'Order of €49.90',
+    'Order placed for €49.90',
     'Started payment with stripe',
-    'The payment was declined',
+    'Payment declined',
     'Started payment with stripe',
     'Paid €49.90',
     'Shipped with DHL T1',
     'Refund of €49.90 started: broken',
     '€49.90 refunded to the buyer',
-    'Ended, because staff refunded it',
+    'Refunded by staff',
   ]);
   expect(timelineOf(order, 'zh-CN')).toHaveLength(10);
 });
 
 it.each([
   ['out-of-inventory', 'out of stock'],
-  ['captured while the order was CLOSED', 'the payment came too late'],
+  ['captured while the order was CLOSED', 'late payment'],
 ])('a refund by the platform has its reason in words: %s', (reason, words) => {
   const refunds = [{ ...order.refunds[0]!, reason }];
   expect(timelineOf({ ...order, refunds }, 'en').map(({ text }) => text)).toContain(

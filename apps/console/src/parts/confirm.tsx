@@ -89,7 +89,7 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
             isDangerous={isDangerous}
             isBusy={isBusy}
             error={error}
-            other={[t.cancel, close]}
+            other={[isDangerous ? t.goBack : t.cancel, close]}
             onClick={confirm}
           />
         </Dialog>

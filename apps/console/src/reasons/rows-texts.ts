@@ -6,7 +6,7 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
   // Any file.
   'row-unreadable': () => ['This row could not be read.', '无法读取此行。'],
   'values-unlike-others': ({ lines }) => [
-    `Check these rows, which look unlike the others: ${lines}`,
+    `These rows look different from the rest: ${lines}`,
     `以下各行与其他行格式不同，请核对：${lines}`,
   ],
   'values-have-lookalikes': ({ lines }) => [
@@ -19,16 +19,16 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
   ],
 
   // Codes and audiences.
-  'code-invalid': ['A code must have 1 to 200 characters.', '兑换码须为 1 至 200 个字符。'],
+  'code-invalid': ['Codes must be 1 to 200 characters long.', '兑换码须为 1 至 200 个字符。'],
   'pin-invalid': ['The PIN is missing, invalid or too long.', '密码缺失、无效或过长。'],
   'pin-column-ignored': ({ column }) => [
     `The column “${column}” was not imported, so buyers will not see it.`,
     `“${column}”列未导入，买家不会看到。`,
   ],
   'account-invalid': ['This is not a valid account.', '不是有效账号。'],
-  'invitation-code-invalid': ['An invitation code must have 8 to 100 characters.', '邀请码须为 8 至 100 个字符。'],
+  'invitation-code-invalid': ['Invitation codes must be 8 to 100 characters long.', '邀请码须为 8 至 100 个字符。'],
   'uses-out-of-range': ({ max }, f) => [
-    `A code can be used 1 to ${f.count(max)} times.`,
+    `Uses must be between 1 and ${f.count(max)}.`,
     `可用次数须为 1 至 ${f.count(max)}。`,
   ],
 
@@ -39,12 +39,12 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
   'parcel-order-unpaid': ['Unpaid', '未付款'],
   'parcel-order-refunding': ['Refund in progress', '正在退款'],
   'parcel-order-released': ['Refunded or cancelled', '已退款或取消'],
-  'parcel-sale-withdrawn': ['The sale was withdrawn', '所属活动已撤回，正在退款'],
+  'parcel-sale-withdrawn': ['Sale cancelled', '所属活动已取消，正在退款'],
   'parcel-handed-over': ['Already picked up', '买家已取货'],
   'parcel-has-no-goods': ['All items were refunded', '商品已退款，无需发货'],
   'parcel-has-no-address': ['No shipping address', '尚无收货地址'],
-  'parcel-buyer-withdrew': ['The buyer withdrew. Review the order.', '买家已撤销购买，请打开订单处理'],
-  'parcel-held-back': ['The buyer withdrew. Review the order.', '买家已撤销购买，请打开订单处理'],
+  'parcel-buyer-withdrew': ['Withdrawal requested. Review the order.', '买家已撤销购买，请打开订单处理'],
+  'parcel-held-back': ['Withdrawal requested. Review the order.', '买家已撤销购买，请打开订单处理'],
   'tracking-number-missing': ['No tracking number', '缺少运单号'],
   'parcel-moved-already': ({ state }) => {
     if (state === 'packed') return ['Already packed', '已打包'];
@@ -54,9 +54,9 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
   'undo-too-late': () => ['Too late to undo: the buyer was notified', '已超过五分钟，买家已收到通知'],
   'parcel-ambiguous': () => ['Has several parcels. Open the order to edit one.', '已有多个包裹，请指明是哪一个'],
   'parcel-number-skipped': ({ next }) => [`Add parcel ${next} first`, `请先添加第 ${next} 个包裹`],
-  'too-many-parcels': () => ['Cannot have more parcels', '包裹数量已达上限'],
+  'too-many-parcels': () => ['Parcel limit reached', '包裹数量已达上限'],
   'parcel-text-invalid': ({ max }) => [
-    `Carrier and tracking number can have up to ${max} characters`,
+    `Carrier and tracking number are limited to ${max} characters`,
     `快递公司和运单号最多 ${max} 个字符`,
   ],
 

@@ -3,7 +3,7 @@ import { counted } from '../parts/words.js';
 import type { Pair, ReasonTable } from './reason-table.js';
 
 const otherStatus: Pair = [
-  'This is not possible in the sale’s current status. The page now shows the latest information.',
+  'This action isn’t available in the sale’s current status. We’ve refreshed the page.',
   '活动当前状态下无法进行此操作。页面已更新为最新信息。',
 ];
 const secondPerson: Pair = [
@@ -11,7 +11,7 @@ const secondPerson: Pair = [
   '您参与过修改或提交，须由其他人审批。',
 ];
 const unitsTaken: Pair = [
-  'Not that many units are still unsold. Enter a smaller number.',
+  'That’s more than the unsold stock. Enter a smaller number.',
   '未售出的件数不足，请输入更小的数字。',
 ];
 const notVoucher: Pair = ['Only vouchers can have codes.', '只有兑换券类商品可以有兑换码。'];
@@ -22,7 +22,7 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   'own-sale': () => secondPerson,
   'own-change': secondPerson,
   'needs-second-person': [
-    'This needs a second person, unless your platform team lets you publish alone.',
+    'This needs approval. To skip approvals, ask your platform team to enable self-publishing.',
     '此操作须由他人审批，除非平台团队允许您自行发布。',
   ],
   'change-needs-approver': ['Only an approver can approve this change.', '只有审批人可以批准此修改。'],
@@ -30,18 +30,18 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   'state-forbids-edit': () => otherStatus,
   'state-forbids-action': () => otherStatus,
   'sale-changed': () => [
-    'Someone changed this sale after you opened it. Check it again.',
+    'This sale has changed since you opened it. Review it again.',
     '您打开此活动后有人做了修改，请重新核对。',
   ],
   'sale-has-errors': () => [
-    'Some settings of this sale do not fit together. Edit the sale first.',
+    'This sale has conflicting settings. Edit it first.',
     '此活动的部分设置相互冲突，请先编辑活动。',
   ],
   'other-change-proposed': ({ at }, f) => [
     `Another change was proposed on ${f.time(at)}. Review it first.`,
     `${f.time(at)} 有人提出了另一项修改，请先查看。`,
   ],
-  'no-change-proposed': ['No change is waiting for approval.', '没有待审批的修改。'],
+  'no-change-proposed': ['No changes are pending approval.', '没有待审批的修改。'],
   'paused-by-operator': [
     'Your platform team paused this sale, so only they can resume it.',
     '此活动由平台团队暂停，只能由他们恢复。',
@@ -50,49 +50,49 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   'field-fixed': ({ field, isQuota }, f) => {
     if (isQuota)
       return [
-        'The units can no longer be edited here. Add units on the sale’s page.',
+        'You can’t edit quantities here any more. Use Add stock on the sale page.',
         '件数已不能在此修改，请在活动页面追加。',
       ];
     const name = f.field(field);
     return name
-      ? [`“${name}” can no longer be changed in this sale.`, `此活动的“${name}”已不能修改。`]
-      : ['One of these settings can no longer be changed in this sale.', '其中一项设置在此活动中已不能修改。'];
+      ? [`“${name}” is locked for this sale.`, `此活动的“${name}”已不能修改。`]
+      : ['One of these settings is locked for this sale.', '其中一项设置在此活动中已不能修改。'];
   },
   'variants-fixed': ({ skuId }) => [
-    `The product of ${skuId} has a limit, so it cannot gain or lose variants after approval. To rename it, rename all its variants.`,
+    `${skuId} belongs to a product with a purchase limit, so variants can’t be added or removed after approval. To rename the product, rename all its variants.`,
     `${skuId} 所属商品设有限购，审批后不能增减规格。如需改名，请同时修改所有规格。`,
   ],
   'variant-limits-would-differ': ({ skuId }) => [
-    `All variants of the product of ${skuId} must have the same limit.`,
+    `${skuId} must have the same limit as the product’s other variants.`,
     `${skuId} 所属商品的所有规格须使用相同的限购数量。`,
   ],
-  'sku-invalid': ['This SKU is empty, too long, or has a line break.', 'SKU 为空、过长或含有换行。'],
+  'sku-invalid': ['This SKU is empty, too long or contains a line break.', 'SKU 为空、过长或含有换行。'],
 
   // Times.
   'window-passed': ['The closing time has passed. Choose new dates.', '结束时间已过，请重新设置时间。'],
   'opening-too-soon': ({ earliest }, f) => [
-    `The sale can open on ${f.time(earliest)} at the earliest.`,
+    `The earliest start time is ${f.time(earliest)}.`,
     `活动最早可于 ${f.time(earliest)} 开始。`,
   ],
   'opening-fixed': ({ until }, f) => [
-    `The opening could only be moved until ${f.time(until)}.`,
+    `The start time has been locked since ${f.time(until)}.`,
     `开始时间只能在 ${f.time(until)} 之前修改。`,
   ],
   'closing-fixed': ({ until }, f) => [
-    `The closing time could only be changed until ${f.time(until)}.`,
+    `The end time has been locked since ${f.time(until)}.`,
     `结束时间只能在 ${f.time(until)} 之前修改。`,
   ],
   'closing-too-soon': ({ earliest }, f) => [
-    `The sale can close on ${f.time(earliest)} at the earliest. To stop it now, end it on its page.`,
+    `The earliest end time is ${f.time(earliest)}. To stop selling right away, use End now on the sale page.`,
     `活动最早可于 ${f.time(earliest)} 结束。如需立即停止，请在活动页面结束活动。`,
   ],
 
   // Units.
   'stock-not-changeable': [
-    'Units can be added or removed from shortly before the opening until the end.',
+    'You can adjust stock from shortly before the sale opens until it ends.',
     '只能在临近开售至活动结束期间增减件数。',
   ],
-  'only-operator-removes-units': ['Only your platform team can remove units.', '只有平台团队可以减少件数。'],
+  'only-operator-removes-units': ['Only your platform team can remove stock.', '只有平台团队可以减少件数。'],
   'units-were-not-free': unitsTaken,
   'units-not-free': unitsTaken,
   'inventory-too-large': ({ max }, f) => atMost(f.count(max)),
@@ -100,7 +100,7 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   'inventory-short': ({ items, more }, f) => {
     const shown = items.map(({ skuId, missing }) => `${skuId} × ${f.count(missing)}`);
     const named = f.list(more > 0 ? [...shown, '…'] : shown);
-    return [`You do not have enough in stock. Missing: ${named}`, `实际库存不足，缺少：${named}`];
+    return [`Not enough inventory. Short by: ${named}`, `实际库存不足，缺少：${named}`];
   },
 
   // Voucher codes.
@@ -110,41 +110,41 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   ],
   'free-codes-short': ['There are not enough unused codes.', '未使用的兑换码不足。'],
   'free-codes-needed': [
-    'The sale needs its unused codes for its units. Add more codes first.',
+    'These codes are needed for the remaining stock. Add more codes first.',
     '未使用的兑换码须留给在售商品，请先添加更多兑换码。',
   ],
   'codes-move-too-early': ['You can move codes after the sale ends.', '活动结束后才能转移兑换码。'],
   'item-is-no-voucher': notVoucher,
   'target-is-no-voucher': notVoucher,
-  'item-sale-withdrawn': ['This sale was withdrawn, so it cannot get codes.', '此活动已撤回，不能添加兑换码。'],
+  'item-sale-withdrawn': ['You can’t add codes to a cancelled sale.', '此活动已取消，不能添加兑换码。'],
   'target-sale-over': () => ['That sale is over. Choose another one.', '目标活动已结束，请选择其他活动。'],
   'target-is-source': ['This voucher already has these codes.', '此商品已有这些兑换码。'],
   'file-unreadable': () => [
-    'This file could not be read. Save it as CSV, and try again.',
+    'Couldn’t read this file. Save it as CSV and try again.',
     '无法读取此文件，请另存为 CSV 后重试。',
   ],
 
   // Sessions and rehearsals.
-  'sale-to-copy-not-found': () => ['The sale to copy no longer exists.', '要复制的活动已不存在。'],
+  'sale-to-copy-not-found': () => ['The original sale no longer exists.', '要复制的活动已不存在。'],
   'session-changed': [
-    'Someone changed a session after you opened this page. Check it again.',
+    'A session has changed since you opened this page. Review it again.',
     '您打开此页面后有场次被修改，请重新核对。',
   ],
   'session-not-submitted': () => [
-    'One session is not submitted. Its merchant must submit or delete it first.',
+    'One session hasn’t been submitted. The merchant needs to submit or delete it first.',
     '有一个场次尚未提交，须由商家先提交或删除。',
   ],
   'no-session-allows-action': () => [
-    'No session allows this in its current status.',
+    'This action isn’t available for any of these sessions.',
     '所有场次在当前状态下都无法进行此操作。',
   ],
   'rehearsal-ended': ['The rehearsal has ended.', '演练已结束。'],
   'rehearsal-running': () => [
-    'Another rehearsal is still running. It ends within minutes.',
+    'Another rehearsal is running. Try again in a few minutes.',
     '另一场演练仍在进行，几分钟内会自动结束。',
   ],
   'sale-open-during-rehearsal': () => [
-    'A real sale is open at that time, and the rehearsal would slow it down.',
+    'A rehearsal at that time would slow down a live sale.',
     '该时段有正式活动在进行，演练会影响其速度。',
   ],
 
@@ -172,7 +172,7 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   'entries-closed': ['Entries have closed.', '报名已截止。'],
   'has-order': ['This entry has won. Cancel its order instead.', '此报名已中签，请改为取消其订单。'],
   'not-closed': ['Entries have not closed yet.', '报名尚未截止。'],
-  'round-not-due': ['It is not time for the draw yet.', '尚未到开奖时间。'],
+  'round-not-due': ['The draw isn’t due yet.', '尚未到开奖时间。'],
   drawn: ['This raffle has already been drawn.', '此抽签已开奖。'],
   over: ['This raffle has ended.', '此抽签已结束。'],
 };

@@ -8,10 +8,10 @@ import { ErrorMessage } from '../parts/error-message.js';
 const useTexts = textsOf({
   en: {
     title: 'Reminders',
-    hint: 'Buyers who asked for an email before the opening.',
+    hint: 'Buyers who signed up for an email reminder.',
     waiting: 'Waiting',
     sent: 'Sent',
-    dropped: 'Not sent (too late, or sale withdrawn)',
+    dropped: 'Not sent (too late or sale cancelled)',
     failed: 'Undeliverable',
     stopped: 'Unsubscribed',
   },
@@ -20,7 +20,7 @@ const useTexts = textsOf({
     hint: '订阅了开售提醒邮件的买家。',
     waiting: '待发送',
     sent: '已发送',
-    dropped: '未发送（已过时或活动已撤回）',
+    dropped: '未发送（已过时或活动已取消）',
     failed: '无法送达',
     stopped: '已退订',
   },

@@ -2,16 +2,16 @@ import { textsOf } from '@floodgate/pages';
 
 export const useTaxTexts = textsOf({
   en: {
-    forAll: 'VAT rate of all products (%)',
-    forAllHint: 'Included in the prices. Each product can have its own. Rates are fixed shortly before the sale opens.',
-    none: 'not stated',
+    forAll: 'VAT rate for all products (%)',
+    forAllHint: 'Included in prices. You can override it per product until shortly before the sale opens.',
+    none: 'not set',
     title: 'VAT included',
     rate: 'VAT rate',
     net: 'Net',
     tax: 'VAT',
     gross: 'Gross',
     refunded: 'Refunded',
-    kept: 'Kept',
+    kept: 'After refunds',
   },
   'zh-CN': {
     forAll: '所有商品的增值税率（%）',

@@ -14,9 +14,9 @@ export const useFirstStepTexts = textsOf({
       sale: step('Create your first sale', 'Add products, prices and the opening time.', 'Create sale', 'View sale'),
       preview: step('Preview it', 'See the page as your buyers will.', 'Preview'),
       submit: step('Share it', 'Submit the sale for approval to get its link.', 'Review and submit'),
-      wait: step('Share it', 'Your sale is waiting for approval. Then you get its link.', 'See status'),
+      wait: step('Share it', 'You’ll get a link once your sale is approved.', 'View status'),
       publish: step('Share it', 'Publish the sale to get its link.', 'Review and publish'),
-      share: step('Share it', 'The published sale has a link, a QR code and lines for your website.', 'Get the link'),
+      share: step('Share it', 'Share a link or QR code, or embed the sale on your website.', 'Get link'),
     },
   },
   'zh-CN': {

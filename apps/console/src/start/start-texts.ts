@@ -10,8 +10,8 @@ export const useStartTexts = textsOf({
     title: 'To do',
     nothing: 'You are all caught up',
     noOpening: 'No upcoming sales.',
-    nextOpening: (sale: string, time: string) => `The next sale is ${sale}. It opens on ${time}.`,
-    since: (time: string) => `Oldest from ${time}`,
+    nextOpening: (sale: string, time: string) => `Your next sale, ${sale}, opens on ${time}.`,
+    since: (time: string) => `Waiting since ${time}`,
     opens: (time: string) => `Opens ${time}`,
     ended: (time: string) => `Closed ${time}`,
     sentences: {
@@ -23,22 +23,21 @@ export const useStartTexts = textsOf({
     counts: {
       'to-ship': (count: number, isMore: boolean) => many(count, isMore, 'order to ship', 'orders to ship'),
       'buyer-withdrawals': (count: number, isMore: boolean) =>
-        many(count, isMore, 'buyer withdrew from a purchase', 'buyers withdrew from purchases'),
+        many(count, isMore, 'withdrawal request', 'withdrawal requests'),
       'refunds-late': (count: number, isMore: boolean) =>
-        many(count, isMore, 'refund has not gone out yet', 'refunds have not gone out yet'),
-      'dead-letters': (count: number, isMore: boolean) =>
-        many(count, isMore, 'message could not be processed', 'messages could not be processed'),
+        many(count, isMore, 'refund is delayed', 'refunds are delayed'),
+      'dead-letters': (count: number, isMore: boolean) => many(count, isMore, 'failed message', 'failed messages'),
       'stuck-orders': (count: number, isMore: boolean) => many(count, isMore, 'order is stuck', 'orders are stuck'),
     },
     actions: {
       rejected: 'Edit sale',
       'to-approve': 'Review',
-      'not-ready': 'See what is missing',
-      ended: 'See its records',
+      'not-ready': 'Review checks',
+      ended: 'View records',
       'to-ship': 'Ship orders',
-      'buyer-withdrawals': 'Settle or answer',
+      'buyer-withdrawals': 'Review requests',
       'refunds-late': 'View orders',
-      'dead-letters': 'See the causes',
+      'dead-letters': 'View errors',
       'stuck-orders': 'View orders',
     },
   },

@@ -10,15 +10,15 @@ const number = (count: number, isMore: boolean): string => `${isMore ? '超过 '
 export const useTaskTexts = textsOf({
   en: {
     sentences: {
-      'change-to-approve': (sale: string) => `A change of ${sale} waits for your approval`,
-      'draw-waits': (sale: string) => `The draw of ${sale} is delayed`,
+      'change-to-approve': (sale: string) => `A change to ${sale} needs your approval`,
+      'draw-waits': (sale: string) => `The draw for ${sale} is delayed`,
     },
-    noRandomness: 'Its public random number has not arrived, so there are no winners yet.',
+    noRandomness: 'Winners can’t be drawn until the public random number arrives.',
     short: (sale: string, missing: number) => `${sale} needs ${counted(missing, 'more code')}`,
-    newOpening: (time: string) => `New opening: ${time}`,
+    newOpening: (time: string) => `New start time: ${time}`,
     counts: {
       'no-address': (count: number, isMore: boolean) =>
-        many(count, isMore, 'order has no delivery details', 'orders have no delivery details'),
+        many(count, isMore, 'order is missing delivery details', 'orders are missing delivery details'),
       'refunds-failed': (count: number, isMore: boolean) => many(count, isMore, 'refund failed', 'refunds failed'),
       'webhooks-failing': (count: number, isMore: boolean) =>
         many(count, isMore, 'webhook is failing', 'webhooks are failing'),

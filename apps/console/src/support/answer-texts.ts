@@ -28,55 +28,55 @@ const english = {
   hello: (name: string | null) => (name ? `Hello ${name},` : 'Hello,'),
   bye: 'Kind regards',
   unpaid: (f: Facts) =>
-    `you have reserved ${f.items} in “${f.sale}”. The order is not paid yet: please pay ${f.amount} by ${f.payBy}, on the page “My orders”. Then it is yours.`,
+    `we’re holding ${f.items} for you from “${f.sale}”. To complete your order, please pay ${f.amount} by ${f.payBy} under “My orders”.`,
   late: (f: Facts) =>
-    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order had to be paid by ${f.payBy}. No payment arrived by then, so the units went to other buyers. You were not charged.`,
+    `you reserved ${f.items} in “${f.sale}” on ${f.reserved}. We didn’t receive payment by ${f.payBy}, so your reservation expired. You were not charged.`,
   declined: (f: Facts) =>
-    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but your payment was declined, so the units went to other buyers. You were not charged. Your bank can say why it declined the payment.`,
+    `you reserved ${f.items} in “${f.sale}” on ${f.reserved}, but your payment was declined and the order was cancelled. You were not charged. Your bank can tell you more.`,
   cancelled: (f: Facts) =>
-    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was cancelled before it was paid. You were not charged.`,
+    `you reserved ${f.items} in “${f.sale}” on ${f.reserved}, but the order was cancelled before payment. You were not charged.`,
   short: (f: Facts) =>
-    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but fewer units were there than the shop had offered. We are sorry. You were not charged.`,
+    `you reserved ${f.items} in “${f.sale}” on ${f.reserved}, but we’re sorry to say we ran out of stock. You were not charged.`,
   repriced: (f: Facts) =>
-    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but the price had changed, so nothing was ordered. You were not charged.`,
-  withdrawn: (f: Facts) => `the shop has called “${f.sale}” off, so your order of ${f.items} has ended.`,
+    `you reserved ${f.items} in “${f.sale}” on ${f.reserved}, but the price changed, so your order wasn’t placed. You were not charged.`,
+  withdrawn: (f: Facts) => `unfortunately, “${f.sale}” was cancelled, along with your order for ${f.items}.`,
   refunding: (f: Facts) =>
-    `${f.refunded} for your order of ${f.items} are on their way back to you. Banks need up to ten working days.`,
+    `your refund of ${f.refunded} for ${f.items} is on its way. It can take up to ten working days to arrive.`,
   refunded: (f: Facts) =>
-    `we have returned ${f.refunded} for your order of ${f.items}${f.madeAt ? ` on ${f.madeAt}` : ''}. Banks need up to ten working days to show it.`,
-  part: (f: Facts) => `We have also returned ${f.refunded} of the price.`,
+    `we refunded ${f.refunded} for ${f.items}${f.madeAt ? ` on ${f.madeAt}` : ''}. It can take up to ten working days to appear on your statement.`,
+  part: (f: Facts) => `We’ve also issued a partial refund of ${f.refunded}.`,
   address: (f: Facts) =>
-    `your order of ${f.items} is paid. Only the address is missing: please enter it on the page “My orders”, and the shop will ship it.`,
-  open: (f: Facts) => `your order of ${f.items} is paid, and the shop will ship it soon. You get a message then.`,
-  packed: (f: Facts) => `your order of ${f.items} is packed, and leaves the shop soon. You get a message then.`,
-  shipped: (f: Facts) => `your order of ${f.items} is on its way to you${f.tracking && `: ${f.tracking}`}.`,
+    `we’ve received your payment for ${f.items}. Please add your address under “My orders” so we can ship your order.`,
+  open: (f: Facts) => `your order for ${f.items} is confirmed. We’ll let you know when it ships.`,
+  packed: (f: Facts) => `your order for ${f.items} is packed. We’ll let you know when it ships.`,
+  shipped: (f: Facts) => `your order for ${f.items} is on its way${f.tracking && `: ${f.tracking}`}.`,
   delivered: (f: Facts) =>
-    `your order of ${f.items} was delivered${f.tracking && ` (${f.tracking})`}. If you have not got it, please ask your neighbours first, and then tell us.`,
-  codes: (f: Facts) => `the codes of your order of ${f.items} are on the page “My orders”.`,
+    `your order for ${f.items} was delivered${f.tracking && ` (${f.tracking})`}. If you can’t find it, please check with your neighbours, then let us know.`,
+  codes: (f: Facts) => `you’ll find your codes for ${f.items} under “My orders”.`,
   waiting: (f: Facts) =>
-    `you have reserved ${f.items} in “${f.sale}”. Please collect it by ${f.payBy}, and pay ${f.amount} then.`,
-  collected: (f: Facts) => `your order of ${f.items} was collected on ${f.collected}.`,
+    `we’re holding ${f.items} for you from “${f.sale}”. Please pick up your order by ${f.payBy} and pay ${f.amount} at the counter.`,
+  collected: (f: Facts) => `your order for ${f.items} was picked up on ${f.collected}.`,
   uncollected: (f: Facts) =>
-    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was not collected by ${f.payBy}, so the units went to other buyers. You were not charged.`,
-  kept: (f: Facts) => `your order of ${f.items} is paid.`,
-  noOrder: (sale: string) => `you have no order in “${sale}”.`,
+    `you reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order wasn’t picked up by ${f.payBy}, so your reservation expired. You were not charged.`,
+  kept: (f: Facts) => `we’ve received your payment for ${f.items}.`,
+  noOrder: (sale: string) => `we couldn’t find an order from you in “${sale}”.`,
   line: (number: number) => `Your position in the queue was ${number}.`,
-  lastPlace: (item: string, number: number) => `The last position in the queue that got ${item} was ${number}.`,
+  lastPlace: (item: string, number: number) => `The last buyer to get ${item} was at position ${number}.`,
   higherNumber:
-    'Someone behind you can get a unit if you had no active request for that item, had not accepted its current price, or asked for more units than were left or allowed.',
+    'Someone behind you may have got one if you weren’t waiting for that item at the time, hadn’t accepted a price change, or wanted more than was available or allowed.',
   entered: ({ title, number, isOut }: RaffleEntry) =>
     isOut
-      ? `Your entry in the raffle for ${title} is no longer valid.`
-      : `You entered the raffle for ${title}. ${number === null ? 'No numbers have been drawn.' : `Your number is ${number}, and lower numbers come first.`}`,
-  soldOut: (item: string, at: string) => `${item} was sold out on ${at}.`,
-  neverSoldOut: (item: string) => `${item} was not sold out.`,
+      ? `Your raffle entry for ${title} is no longer valid.`
+      : `You entered the raffle for ${title}. ${number === null ? 'The draw hasn’t taken place.' : `Your number is ${number}, and the lowest numbers win.`}`,
+  soldOut: (item: string, at: string) => `${item} sold out on ${at}.`,
+  neverSoldOut: (item: string) => `${item} did not sell out.`,
 };
 
 const chinese: typeof english = {
   hello: (name) => (name ? `${name}，您好！` : '您好！'),
   bye: '祝好',
   unpaid: (f) =>
-    `您在“${f.sale}”中抢到了 ${f.items}，但订单尚未付款。请在 ${f.payBy} 之前，在“我的订单”页面支付 ${f.amount}，商品就归您了。`,
+    `您在“${f.sale}”中抢到了 ${f.items}，订单尚未付款。请在 ${f.payBy} 之前前往“我的订单”支付 ${f.amount}，完成购买。`,
   late: (f) =>
     `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，需在 ${f.payBy} 之前付款。由于届时未收到付款，商品已转给其他买家。您没有被扣款。`,
   declined: (f) =>

@@ -23,27 +23,24 @@ const reader = { language: 'en', timeZone: 'Europe/Berlin' } as const;
 
 describe('the answer to a buyer', () => {
   it.each([
-    [/No payment arrived by then.*not charged/, { state: 'RELEASED', paidAt: null, reason: 'payment-timeout' }],
+    [/didn’t receive payment by.*not charged/, { state: 'RELEASED', paidAt: null, reason: 'payment-timeout' }],
     [/payment was declined/, { state: 'RELEASED', paidAt: null, reason: 'payment-declined' }],
-    [/fewer units were there/, { state: 'RELEASED', paidAt: null, reason: 'out-of-inventory' }],
+    [/ran out of stock/, { state: 'RELEASED', paidAt: null, reason: 'out-of-inventory' }],
     [/Please pay €49.90|please pay €49.90/, { state: 'ORDERED', paidAt: null }],
-    [/was not collected by/, { state: 'RELEASED', paidAt: null, reason: 'payment-timeout', cause: 'not-collected' }],
-    [/will ship it soon/, {}],
-    [
-      /on its way to you: DHL T1\./,
-      { parcel: { state: 'shipped' }, parcels: [{ carrier: 'DHL', trackingNumber: 'T1' }] },
-    ],
-    [/have returned €49.90/, { state: 'RELEASED' }],
-    [/codes of your order/, { state: 'FULFILLED' }],
-    [/also returned €2.00/, { money: { taken: eur(4990), refunded: eur(200) } }],
-    [/have returned €7.00/, { state: 'RELEASED', money: { taken: eur(700), refunded: eur(700) } }],
+    [/wasn’t picked up by/, { state: 'RELEASED', paidAt: null, reason: 'payment-timeout', cause: 'not-collected' }],
+    [/is confirmed/, {}],
+    [/on its way: DHL T1\./, { parcel: { state: 'shipped' }, parcels: [{ carrier: 'DHL', trackingNumber: 'T1' }] }],
+    [/We refunded €49.90/, { state: 'RELEASED' }],
+    [/find your codes/, { state: 'FULFILLED' }],
+    [/partial refund of €2.00/, { money: { taken: eur(4990), refunded: eur(200) } }],
+    [/We refunded €7.00/, { state: 'RELEASED', money: { taken: eur(700), refunded: eur(700) } }],
   ])('says %s', (expected, more) => expect(answerFor(order(more), reader)).toMatch(expected));
 
   it("is in the buyer's language and time zone, and asks for a missing address", () => {
     const late = order({ state: 'RELEASED', paidAt: null, reason: 'payment-timeout', recipient: { name: 'Li Wei' } });
-    expect(answerFor(late, reader)).toMatch(/^Hello Li Wei,\n\nYou had reserved Kettle.*11:10/s);
+    expect(answerFor(late, reader)).toMatch(/^Hello Li Wei,\n\nYou reserved Kettle.*11:10/s);
     expect(answerFor(late, { language: 'zh-CN', timeZone: 'Asia/Shanghai' })).toMatch(/^Li Wei，您好！[^]*18:10/);
-    expect(answerFor(order({}), reader, true)).toMatch(/Only the address is missing/);
+    expect(answerFor(order({}), reader, true)).toMatch(/Please add your address/);
   });
 
   it('tells the loser of a raffle the number, and not when the product sold out', () => {
@@ -53,12 +50,12 @@ describe('the answer to a buyer', () => {
     ].map((event) => ({ saleId: 'S', orderId: null, text: '', ...event }));
     const answer = answerWithoutOrder(events, 'Autumn', reader);
     expect(answer).toMatch(/raffle for Kettle. Your number is 812/);
-    expect(answer).not.toMatch(/sold out/);
+    expect(answer).not.toMatch(/(?:sold|sell) out/);
   });
 
   it.each([
-    [812, /got Kettle was 812\.\n/],
-    [5211, /got Kettle was 5211\. Someone behind you can get a unit if/],
+    [812, /get Kettle was at position 812\.\n/],
+    [5211, /get Kettle was at position 5211\. Someone behind you may have got one if/],
   ])('tells number 5210 that the last place was %i, and explains a higher one', (number, expected) => {
     const events = [
       { about: { kind: 'line' as const, number: 5210 } },
@@ -74,7 +71,7 @@ describe('the answer to a buyer', () => {
       { at: null, about: { kind: 'no-order' as const } },
     ].map((event) => ({ saleId: 'S', orderId: null, text: '', ...event }));
     expect(answerWithoutOrder(events, 'Autumn', reader)).toMatch(
-      /no order in “Autumn”.*5210.*Kettle was sold out on 27 November/s,
+      /couldn’t find an order from you in “Autumn”.*5210.*Kettle sold out on 27 November/s,
     );
   });
 });

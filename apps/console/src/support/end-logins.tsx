@@ -7,8 +7,8 @@ const useTexts = textsOf({
     action: 'Log out everywhere',
     ask: 'Log this buyer out on all devices?',
     consequence:
-      'A lost phone then no longer shows codes or addresses. Orders stay, and the buyer can log in again at once.',
-    advice: 'If the phone can read their email, ask the buyer to change the email password first.',
+      'This hides codes and addresses on a lost phone. Orders aren’t affected, and the buyer can log back in right away.',
+    advice: 'If the phone has access to their email, ask them to change that password first.',
     reason: 'Logged out by support in the console',
     done: 'Buyer logged out everywhere.',
   },

@@ -73,7 +73,7 @@ export const scenes: Scenes = {
   copy: {
     ...ofOwner({ [`POST ${path}/copy`]: open }),
     act: async (page) => {
-      const copy = page.locator('.actions > button', { hasText: /^(Copy|复制)$/ });
+      const copy = page.locator('.actions > button', { hasText: /^(Duplicate|复制)$/ });
       await copy.click();
       await page.locator('[name=opensAt]').fill('2041-03-03T10:00');
       const [request] = await Promise.all([page.waitForRequest('**/copy'), page.locator('dialog .primary').click()]);

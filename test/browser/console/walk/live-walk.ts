@@ -11,14 +11,14 @@ export async function steerSale(stage: Stage): Promise<void> {
   await isSelling.waitFor();
 
   const before = await unitsOf(stage);
-  await page.getByRole('button', { name: '+ units' }).first().click();
-  await page.getByLabel('How many').fill('5');
-  await page.getByLabel('Why').fill('found on the shelf');
-  await page.getByRole('dialog').getByRole('button', { name: '+ units' }).click();
-  await page.getByText(/ has \d+ units now/).waitFor();
+  await page.getByRole('button', { name: '+ Stock' }).first().click();
+  await page.getByLabel('Quantity').fill('5');
+  await page.getByLabel('Reason').fill('found on the shelf');
+  await page.getByRole('dialog').getByRole('button', { name: '+ Stock' }).click();
+  await page.getByText(/ now has \d+ units/).waitFor();
 
   await page.getByRole('button', { name: 'Pause' }).click();
-  await page.getByRole('dialog').getByText('Nobody can reserve until you resume').waitFor();
+  await page.getByRole('dialog').getByText('No new orders can be placed until you resume').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();
   await sentence.getByText('Paused').waitFor();
   await page.getByRole('button', { name: 'Resume' }).click();

@@ -24,7 +24,7 @@ export async function ordersWalk(stage: Stage): Promise<void> {
   await page.locator('.order .chip:is(.refunding, .refunded)').waitFor(patience);
 
   await page.keyboard.press('Escape');
-  await page.getByRole('link', { name: 'Courier’s file' }).click();
+  await page.getByRole('link', { name: 'Import tracking' }).click();
   const rows = [refunded, ...shipped].map((id, at) => `${id};0034043416109400000${at}`);
   await page.locator('input[type=file]').setInputFiles({
     name: 'courier.csv',

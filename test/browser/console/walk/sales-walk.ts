@@ -36,7 +36,7 @@ export async function salesWalk(stage: Stage, products: number): Promise<void> {
   await merchant.getByRole('button', { name: 'Continue' }).click();
   await merchant.getByLabel('nothing').check();
   await stage.picture(merchant, 'sale-form');
-  await merchant.getByRole('button', { name: 'Create the draft' }).click();
+  await merchant.getByRole('button', { name: 'Create draft' }).click();
   await merchant.getByRole('button', { name: 'Submit for approval' }).waitFor();
   const id = /#\/sales\/([^/?]+)/.exec(merchant.url())![1]!;
   // The form refuses an opening that is over, but the API does not. So the walk need not race against the opening, nor wait for it.

@@ -19,6 +19,6 @@ export async function supportWalk(stage: Stage): Promise<void> {
   await page.locator('.find-person button').click();
   await page.locator('.answer .copy').click(patience);
   const copied = await page.evaluate(() => (globalThis as any).navigator.clipboard.readText());
-  expect(copied).toMatch(/You have reserved Kettle in “Test sale”\. The order is not paid yet: please pay £2\.50/);
+  expect(copied).toMatch(/We’re holding Kettle for you from “Test sale”\. To complete your order, please pay £2\.50/);
   await stage.picture(page, 'support-answer');
 }

@@ -5,12 +5,11 @@ import { counted } from '../../parts/words.js';
 export const usePartnerTexts = textsOf({
   en: {
     title: 'Sales partners',
-    about: 'A partner sells your vouchers on its own platform, from the same stock as your sales.',
+    about: 'Partners sell your vouchers on their own platforms, sharing stock with your sales.',
     none: 'No partners yet',
-    noneNext: 'Add a partner, and choose the vouchers that it can sell.',
+    noneNext: 'Add a partner and choose which vouchers they can sell.',
     add: 'Add partner',
-    nameHint:
-      'For example “city-deals”. It is part of the address that the partner calls, and cannot be changed later.',
+    nameHint: 'For example, “city-deals”. This becomes part of the partner URL and can’t be changed.',
     platform: 'Platform',
     dialects: { floodgate: 'Floodgate partner API', douyin: 'Douyin' },
     skus: 'Voucher SKUs',
@@ -18,16 +17,16 @@ export const usePartnerTexts = textsOf({
     skuCount: (count: number) => counted(count, 'voucher'),
     address: 'Partner URL',
     callback: 'Callback URL (optional)',
-    callbackHint: 'Where the partner receives updates about its orders.',
+    callbackHint: 'We send order updates to this URL.',
     douyinUrl: 'Douyin API URL',
     clientKey: 'Client key',
     secret: 'Client secret from Douyin',
     store: 'Store ID',
-    storeHint: 'The POI ID of your store. Douyin needs it to pay you for redeemed vouchers.',
-    unsettled:
-      'Redeemed vouchers are not reported, so Douyin does not pay for them. Add your store ID and the API URL.',
-    waiting: (count: number) => `${counted(count, 'order')} could not be completed with this partner. We keep trying.`,
-    removeHint: 'The partner can no longer sell or refund vouchers. Vouchers that it has sold stay valid.',
+    storeHint: 'Your store’s POI ID. Douyin needs it to pay you for redeemed vouchers.',
+    unsettled: 'Douyin can’t pay you for redeemed vouchers until you add your store ID and the API URL.',
+    waiting: (count: number) =>
+      `${counted(count, 'order')} couldn’t be completed with this partner. We’ll keep retrying.`,
+    removeHint: 'This partner will no longer be able to sell or refund vouchers. Vouchers already sold stay valid.',
   },
   'zh-CN': {
     title: '销售渠道',

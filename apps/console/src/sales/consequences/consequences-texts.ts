@@ -6,39 +6,38 @@ export const useConsequenceTexts = textsOf({
   en: {
     counting: 'Counting…',
     reviewTitle: 'Save these changes?',
-    atOnce: 'Buyers see them within seconds. Existing orders keep their prices.',
+    atOnce: 'Changes go live within seconds. Existing orders keep their prices.',
     large: (count: number) =>
-      `${counted(count, 'price changes', 'prices change')} by more than half. I have checked that this is no typing error.`,
-    noOrders: 'No order is affected.',
+      `${counted(count, 'price changes', 'prices change')} by more than 50%. This isn’t a typo.`,
+    noOrders: 'No orders are affected.',
     fates: {
-      refunded: (count: number, amount: string) =>
-        `${counted(count, 'paid order is', 'paid orders are')} refunded: ${amount}`,
+      refunded: (count: number, amount: string) => `${counted(count, 'paid order')} will be refunded: ${amount}`,
       partlyRefunded: (count: number, amount: string) =>
-        `${counted(count, 'order is', 'orders are')} refunded in part: ${amount}`,
-      kept: (count: number) => `${counted(count, 'order is', 'orders are')} not refunded`,
-      cancelled: (count: number) => `${counted(count, 'unpaid order is', 'unpaid orders are')} cancelled`,
+        `${counted(count, 'order')} will be partially refunded: ${amount}`,
+      kept: (count: number) => `${counted(count, 'order')} won’t be refunded`,
+      cancelled: (count: number) => `${counted(count, 'unpaid order')} will be cancelled`,
     },
     reasons: {
-      refunded: 'The buyers have received nothing yet.',
-      partlyRefunded: 'The buyers keep the goods and codes that they have.',
-      kept: 'The goods were shipped or collected, or the codes were sent.',
-      cancelled: 'A payment that still arrives is refunded.',
+      refunded: 'These buyers haven’t received anything yet.',
+      partlyRefunded: 'Buyers keep any items and codes they’ve received.',
+      kept: 'Already shipped, picked up or delivered as codes.',
+      cancelled: 'Any late payments will be refunded.',
     },
-    byShop: (amount: string) =>
-      `The shop or a sales partner has taken ${amount} of these refunds, and must return this itself.`,
-    asOfNow: 'An order that is paid or shipped before you confirm is treated by its new status.',
+    byShop: (amount: string) => `${amount} was collected by the shop or a sales partner, who must refund it directly.`,
+    asOfNow: 'These figures may change if orders are paid or shipped before you confirm.',
     left: (count: number) => `${counted(count, 'unit remains', 'units remain')} unsold.`,
-    taken: (sold: number, held: number) =>
-      `Sold: ${formatCount(sold)}. Reserved and not paid yet: ${formatCount(held)}.`,
-    leftAfter: (before: number, after: number) => `Units left: ${formatCount(before)} now, then ${formatCount(after)}.`,
-    copyUnits: 'Units of the copy',
+    taken: (sold: number, held: number) => `${formatCount(sold)} sold, ${formatCount(held)} awaiting payment.`,
+    leftAfter: (before: number, after: number) =>
+      `Available stock will go from ${formatCount(before)} to ${formatCount(after)}.`,
+    copyUnits: 'Stock for the new sale',
     choices: {
-      left: (count: number) => `What is left: ${counted(count, 'unit')}`,
-      planned: (count: number) => `As planned before: ${counted(count, 'unit')}`,
+      left: (count: number) => `Remaining stock: ${counted(count, 'unit')}`,
+      planned: (count: number) => `Original stock: ${counted(count, 'unit')}`,
     },
-    noWaves: 'Waves are copied only where all their units are left.',
-    stillRuns: 'This sale is not over, so it can still sell the same units.',
-    unknownLeft: 'The records of this sale were deleted, so the copy gets all planned units. Check them.',
+    noWaves: 'Waves are only copied for products with all their stock left.',
+    stillRuns: 'This sale hasn’t ended and could still sell the same stock.',
+    unknownLeft:
+      'This sale’s records were deleted, so the copy uses the original quantities. Check them before publishing.',
   },
   'zh-CN': {
     counting: '正在统计…',

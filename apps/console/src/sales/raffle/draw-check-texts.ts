@@ -4,34 +4,34 @@ import { counted } from '../../parts/words.js';
 
 export const useDrawCheckTexts = textsOf({
   en: {
-    title: 'Fairness of the draw',
-    hint: 'Your browser loads the public list of entries, and repeats the draw.',
-    check: 'Check the draw',
+    title: 'Draw verification',
+    hint: 'Reruns the draw in your browser using the public entry list.',
+    check: 'Verify draw',
     checking: 'Checking…',
-    notLoaded: 'The check could not load its data. Please try again.',
-    verdicts: { proven: 'Proven.', consistent: 'Consistent, but not proven.', wrong: 'Wrong.' },
+    notLoaded: 'Couldn’t load the draw data. Try again.',
+    verdicts: { proven: 'Proven.', consistent: 'Consistent, but not proven.', wrong: 'Wrong result.' },
     proven: (authority: string, time: string) =>
-      `The witness “${authority}” stamped the list on ${time}, before drand published the random number. The winners follow from both.`,
+      `“${authority}” timestamped the entry list on ${time}, before drand published the random number. Together they determine the winners.`,
     passedOver: (count: number) =>
-      `${counted(count, 'lower number')} got no unit. At least as many entries are counted below as blocked, erased or withdrawn.`,
+      `${counted(count, 'lower number')} didn’t win, which the blocked, erased or withdrawn entries below can account for.`,
     missing: {
-      beacon: 'There is no public random number from a source that this page knows.',
-      witness: 'There is no time stamp from before the draw that this page can trust.',
-      result: 'The check could not confirm that all units went to the lowest numbers.',
+      beacon: 'No public random number from a recognised source.',
+      witness: 'No trusted timestamp from before the draw.',
+      result: 'Couldn’t confirm that all items went to the lowest numbers.',
     },
     errors: {
-      unchanged: 'A value of the draw has changed since this browser first saw it.',
+      unchanged: 'The draw data has changed since this browser first loaded it.',
       seed: 'The seed does not match its published fingerprint.',
-      beacon: 'The random number is not from the round that had to decide the draw.',
-      stamp: 'The time stamp is damaged, or it is about another list or other terms.',
-      list: 'The list of entries does not match its published fingerprint or counts.',
-      entry: 'An entry is not in the list.',
-      winners: 'A winner is not in the list for that product, or is named twice.',
-      'passed-over': 'Units went to higher numbers while lower ones waited.',
-      number: 'A number does not follow from the draw.',
+      beacon: 'The random number is from the wrong round.',
+      stamp: 'The timestamp is invalid or doesn’t match this entry list and its terms.',
+      list: 'The entry list doesn’t match its published fingerprint or totals.',
+      entry: 'An entry is missing from the list.',
+      winners: 'A winner didn’t enter for that product, or appears twice.',
+      'passed-over': 'Higher numbers won ahead of lower ones.',
+      number: 'A number doesn’t match the draw.',
     },
     limits:
-      'No check shows that each entry is a different person, or that only one list was stamped. This page comes from the platform: for an independent check, run “floodgate raffle check”.',
+      'Verification can’t prove that every entry is a different person, or that only one list was timestamped. To verify independently of this platform, run “floodgate raffle check”.',
     steering: 'After entries closed',
     steeringHint: 'Buyers see these counts too.',
     counts: {
@@ -51,7 +51,7 @@ export const useDrawCheckTexts = textsOf({
     verdicts: { proven: '已获证明。', consistent: '数据一致，但未获证明。', wrong: '结果有误。' },
     proven: (authority, time) =>
       `见证方“${authority}”于 ${time} 为名单加盖了时间戳，早于 drand 公布随机数。中签者由两者共同决定。`,
-    passedOver: (count) => `有 ${n(count)} 个更小的号码未获得商品，不超过下方被屏蔽、删除或取消的报名数。`,
+    passedOver: (count) => `有 ${n(count)} 个更小的号码未获得商品，不超过下方被封禁、删除或取消的报名数。`,
     missing: {
       beacon: '缺少来自本页面已知来源的公开随机数。',
       witness: '缺少开奖前加盖、且本页面可以信任的时间戳。',
@@ -73,7 +73,7 @@ export const useDrawCheckTexts = textsOf({
     steering: '报名截止后',
     steeringHint: '买家也能看到这些数字。',
     counts: {
-      blocked: '被屏蔽的报名',
+      blocked: '被封禁的报名',
       erased: '被删除的报名',
       withdrawn: '本人取消的报名',
       cancelled: '被工作人员取消的中签者',

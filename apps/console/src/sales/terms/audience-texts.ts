@@ -5,12 +5,11 @@ import { counted } from '../../parts/words.js';
 export const useAudienceTexts = textsOf({
   en: {
     accounts: (count: number) => `Accounts (${formatCount(count)})`,
-    hint: 'One per line, as buyers log in with them. Invitation codes and accounts added on the sale’s page count too, and are not shown here.',
+    hint: 'One login email or ID per line. Accounts and invitation codes added on the sale page also apply but aren’t listed here.',
     import: 'Import a file',
     title: 'Import accounts',
-    fileHint: 'A file with one account in each row. CSV, Excel and plain text work.',
-    refused: (rows: string, count: number) =>
-      `Skipped, because the account is invalid: ${count === 1 ? 'row' : 'rows'} ${rows}`,
+    fileHint: 'A CSV, Excel or text file with one account per row.',
+    refused: (rows: string, count: number) => `Skipped invalid accounts: ${count === 1 ? 'row' : 'rows'} ${rows}`,
     add: (count: number) => `Add ${counted(count, 'account')}`,
   },
   'zh-CN': {
