@@ -2,6 +2,7 @@
 export { amountText, currencyDecimals } from './money.js';
 export * from './tables/cell.js';
 export * from './tables/column-check.js';
+export { ColumnProfile } from './tables/column-profile.js';
 export { damageTexts, type DamageKind } from './tables/damage.js';
 export * from './tables/header.js';
 export * from './tables/list-headings.js';

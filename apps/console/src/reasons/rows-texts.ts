@@ -17,6 +17,14 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
     `All long numbers end in zeros after ${digits} digits. If your spreadsheet rounded them, format the column as text and enter them again.`,
     `所有长数字在第 ${digits} 位之后都是 0。如被表格软件取整，请将该列设为文本后重新输入。`,
   ],
+  'flag-column-ignored': ({ column }) => [
+    `“${column}” was ignored, but it differs between rows. Check that you meant to include every row.`,
+    `“${column}”列未导入，但各行的值不一致。请确认是否需要导入所有行。`,
+  ],
+  'code-column-ignored': ({ column }) => [
+    `“${column}” was ignored, but it contains unique codes. Check whether buyers need them.`,
+    `“${column}”列未导入，但其中含有唯一编码。请确认买家是否需要。`,
+  ],
 
   // Codes and audiences.
   'code-invalid': ['Codes must be 1 to 200 characters long.', '兑换码须为 1 至 200 个字符。'],

@@ -70,7 +70,24 @@ export const scenes: Scenes = {
       await page.locator('[data-about=sheets] [value=all]').check();
       await page.locator('.next .primary:disabled').waitFor();
     },
-    shows: '[data-about=unused].is-open + .unused >> text=Info',
+    shows: '.unused:has(~ [data-about=unused].is-open) >> text=Info',
+  },
+  ignored: {
+    ...newSale,
+    act: async (page) => {
+      await type(
+        page,
+        'Name;Price;Qty;Brand;Orderable;Satz;Nummer\nCap;€29;4;Mia;1;19,00;SW-101\nZine;€12;8;Mia;0;7,00;SW-102',
+      );
+      await page.locator('.next .primary:disabled').waitFor();
+      await page.locator('.unused').waitFor();
+      expect(await page.locator('.unused li:has(.chip) .heading').allInnerTexts()).toEqual([
+        'Orderable',
+        'Satz',
+        'Nummer',
+      ]);
+    },
+    shows: '.columns-step > [data-about=unused]:last-child >> text=/Orderable.*Satz.*Nummer/',
   },
   terms: {
     ...newSale,

@@ -133,3 +133,23 @@ Coat,Clothes,Y,unavailable,80,30,3,2\nMug,Kitchen,N,unavailable,9,2,4,2`);
   const file = { ...withMeaning(productLayout, assortment.file!, 1, 'rows'), picks: { 1: ['kitchen'] } };
   expect(rowsOf(withFile(assortment, file)).map(({ values }) => values.title)).toEqual(['Mug']);
 });
+
+it.each([
+  ['tax', '19.00', '7.00', [19, 7]],
+  ['MwSt.', '19,0000', '7,0000', [19, 7]],
+  ['USt. in %', '8,10', '2,60', [8.1, 2.6]],
+  ['tax_1', '0.2000', '0.0550', [20, 5.5]],
+  ['Tax class', 'Standard (20%)', 'Reduced (5%)', [20, 5]],
+  ['Steuersatz', '19 % MwSt.', 'steuerfrei', [19, 0]],
+  ['增值税', '１３％', '免税', [13, 0]],
+  ['Charge tax', '1', '0', [undefined, undefined]],
+  ['Tax', '4.63', '0.79', [undefined, undefined]],
+])('reads tax rates, but not flags or amounts: %s with %s and %s', (head, first, second, rates) => {
+  const { items } = imported(`name;${head};price;stock\nCap;${first};29;4\nZine;${second};12;8`);
+  expect(items.map(({ taxRate }) => taxRate)).toEqual(rates);
+});
+
+it('does not mistake the legend of a flag for a negation', () => {
+  const text = 'Name;Price;Qty;Available for order (0 = No, 1 = Yes)\nCap;29;4;1\nZine;12;8;0';
+  expect(imported(text).sold).toEqual(['Cap 2900 × 4']);
+});

@@ -26,7 +26,7 @@ export interface RowProps<Field extends ColumnName> {
 /** A column: its heading, some of its values, and what it is taken for. */
 export function ColumnRow<Field extends ColumnName>(props: RowProps<Field>): JSX.Element {
   const { layout, file, column, alias, onChange, children } = props;
-  const { at, meaning, state, mayBe, groups, picked = [] } = column;
+  const { at, meaning, state, mayBe, warning, groups, picked = [] } = column;
   const t = useColumnTexts();
   const name = column.head || t.column(at + 1);
   const offered = (Object.keys(t.meanings) as Meaning<Field>[])
@@ -43,18 +43,20 @@ export function ColumnRow<Field extends ColumnName>(props: RowProps<Field>): JSX
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-column="${at}"] select`)?.focus());
   };
   const names = new Map(Object.entries(t.groups));
+  const doubt = warning ? t.warnings[warning].label : mayBe && t.mayBe(t.meanings[mayBe]);
   return (
-    <li class="column-row" data-column={at}>
+    <li class={`column-row ${warning ? 'is-flagged' : ''}`} data-column={at}>
       <div>
         <samp class="heading">{name}</samp>
         {meaning === 'unused'
-          ? mayBe && state !== 'chosen' && <span class="chip warn">{t.mayBe(t.meanings[mayBe])}</span>
+          ? doubt && state !== 'chosen' && <span class="chip warn">{doubt}</span>
           : state === 'guessed' && <span class="chip warn">{t.guessed}</span>}
         <samp class="values">{[...new Set(column.samples)].slice(0, valuesShown).join(' · ').slice(0, 200)}</samp>
       </div>
       <select aria-label={t.meaning(name)} value={shown} onChange={(event) => choose(event.currentTarget.value)}>
         <Options of={offered} />
       </select>
+      {warning && <p>{t.warnings[warning].advice}</p>}
       {state === 'open' && !groups && (
         <Question
           about={meaning}

@@ -18,6 +18,8 @@ export interface Column<Field extends string> extends FilledColumn {
   state: 'known' | 'guessed' | 'open' | 'chosen';
   /** A field that it fits too. */
   mayBe?: Field;
+  /** Why its values look too significant to ignore unseen. */
+  warning?: 'flags' | 'tax' | 'codes';
   /** If it decides about rows: its values, and the keys of those that are imported. */
   groups?: readonly RowGroup[];
   picked?: readonly string[];

@@ -51,13 +51,13 @@ export function ColumnsStep<Field extends ColumnName>(props: Props<Field>): JSX.
             </section>
           )}
           {children}
-          <Confirmation {...props} />
           <Unused {...props} />
         </>
       )}
       {above.length > 0 && <small>{t.above(rowList(above), above.length)}</small>}
       {hints.length > 0 && <small>{t.hints(rowList(hints), hints.length)}</small>}
       <FileSettings {...props} />
+      {hasTable(layout, file) && <Confirmation {...props} />}
     </div>
   );
 }
@@ -110,18 +110,20 @@ function TableQuestions<Field extends ColumnName>({ layout, file, onChange }: Pr
   );
 }
 
-/** One press confirms all guesses, and all that is left out. */
+/** One checkbox confirms the guesses and everything that is ignored. It comes last, below all that it confirms. */
 function Confirmation<Field extends ColumnName>({ layout, file, onChange }: Props<Field>): JSX.Element | null {
   const t = useColumnTexts();
   const { columns, doubts } = readingOf(layout, file);
   if (doubts.length === 0) return null;
   const guesses = columns.filter(({ meaning, state }) => state === 'guessed' && meaning !== 'unused').length;
   const text = t.confirm(guesses, doubts.length > guesses);
+  const flagged = columns.filter(({ warning }) => warning).map(({ head, at }) => head || t.column(at + 1));
+  const hint = flagged.length > 0 ? t.confirmFlagged(flagged) : t.confirmHint;
   return (
     <PickQuestion
       about="unused"
       title={t.confirmTitle}
-      hint={doubts.length > guesses ? t.confirmHint : undefined}
+      hint={doubts.length > guesses ? hint : undefined}
       all={text}
       choices={[{ value: 'yes', text }]}
       picked={isConfirmed(layout, file) ? ['yes'] : []}
@@ -134,7 +136,9 @@ function Confirmation<Field extends ColumnName>({ layout, file, onChange }: Prop
 function Unused<Field extends ColumnName>(props: Props<Field>): JSX.Element | null {
   const t = useColumnTexts();
   const { columns, notes, otherSheets } = readingOf(props.layout, props.file);
-  const unused = columns.filter(({ meaning }) => meaning === 'unused').toSorted((a, b) => +!a.mayBe - +!b.mayBe);
+  const unused = columns
+    .filter(({ meaning }) => meaning === 'unused')
+    .toSorted((a, b) => +!a.warning - +!b.warning || +!a.mayBe - +!b.mayBe);
   const texts = [
     ...notes.map((note, at) => [t.note(at + 1), note]),
     ...otherSheets.map(({ name, rows }) => [

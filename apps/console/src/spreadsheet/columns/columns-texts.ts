@@ -48,6 +48,21 @@ export const useColumnTexts = textsOf({
     isIt: (meaning: string) => `Use this column as “${meaning}”?`,
     yes: 'Yes',
     no: 'No',
+    warnings: {
+      flags: {
+        label: 'Differs by row',
+        advice: 'Rows are imported whatever this column says. To skip some, choose “Filter rows”.',
+      },
+      tax: {
+        label: 'Looks like tax',
+        advice: 'If these are percentages, choose “VAT rate”. Otherwise, set the rates in the next step.',
+      },
+      codes: {
+        label: 'Unique codes',
+        advice: 'These codes won’t be saved. If you need them, choose what to import them as.',
+      },
+    },
+    confirmFlagged: (columns: readonly string[]) => `“${columns.join('”, “')}” may be important but won’t be imported.`,
     confirmTitle: 'Confirm your columns',
     confirmHint: 'Make sure nothing under “Not imported” affects prices, quantities or which rows you need.',
     confirm: (guesses: number, leavesOut: boolean) =>
@@ -156,6 +171,12 @@ export const useColumnTexts = textsOf({
     isIt: (meaning) => `将此列用作“${meaning}”吗？`,
     yes: '是',
     no: '否',
+    warnings: {
+      flags: { label: '各行不一致', advice: '导入时不会参考此列。如需跳过部分行，请选择“筛选行”。' },
+      tax: { label: '疑似税率', advice: '如果是百分比，请选择“税率”；否则请在下一步设置税率。' },
+      codes: { label: '唯一编码', advice: '这些编码不会保存。如需保留，请选择对应的字段。' },
+    },
+    confirmFlagged: (columns) => `“${columns.join('”、“')}”可能包含重要信息，但不会导入。`,
     confirmTitle: '确认导入的列',
     confirmHint: '请确认上方不导入的内容不影响价格、数量或导入范围。',
     confirm: (guesses, leavesOut) =>

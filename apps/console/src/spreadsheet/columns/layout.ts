@@ -1,4 +1,4 @@
-import { columnName } from '@floodgate/contracts/tables';
+import { columnName, type ColumnProfile } from '@floodgate/contracts/tables';
 import type { Cell, SheetRow } from '../sheet.js';
 import type { Column } from './column.js';
 
@@ -43,6 +43,10 @@ export interface Layout<Field extends string> {
   others: OtherColumns;
   /** Changes the meanings that headings suggest, by what the rows show. */
   refine?(columns: readonly Column<Field>[], rows: readonly SheetRow[]): void;
+  /** Whether an ignored column has tax information that the `used` columns lack. */
+  hasTax?(column: Column<Field>, cells: readonly string[], used: readonly Column<Field>[]): boolean;
+  /** Whether an ignored column of unique codes could matter to this kind of list. */
+  wantsCodes?(profile: ColumnProfile, used: readonly Column<Field>[]): boolean;
 }
 
 /** How to treat the columns that have no field. The patterns say whether a row counts. */

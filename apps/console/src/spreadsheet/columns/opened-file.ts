@@ -1,5 +1,6 @@
 import type { Cell, Sheet, SheetRow, Workbook } from '../sheet.js';
 import type { Column, Meaning } from './column.js';
+import { warnAboutIgnored } from './column-warnings.js';
 import { findHeader, rowsAboveMax, scoreOf, type Header } from './header.js';
 import { joinHeadings } from './heading-rows.js';
 import type { Layout } from './layout.js';
@@ -123,7 +124,9 @@ export function readingOf<Field extends string>(layout: Layout<Field>, file: Ope
   const { at } = file.header;
   // Cells beyond the header belong to rows that have moved, and are reported with them.
   const columns = matchColumns(layout, sheet, at, file.meanings, widthOf(file));
-  reviewOthers(layout, columns, sheet.rows.slice(at + 1), file.picks ?? {});
+  const rows = sheet.rows.slice(at + 1);
+  reviewOthers(layout, columns, rows, file.picks ?? {});
+  warnAboutIgnored(layout, columns, rows);
   const lists = listSheets(layout, sheets, file.sheet);
   const otherSheets = sheets.filter((_, position) => !lists.includes(position));
   const { isTerm } = layout.others;
@@ -138,7 +141,9 @@ export function readingOf<Field extends string>(layout: Layout<Field>, file: Ope
     ),
     lists: lists.length > 1 ? lists : [],
     doubts: [
-      ...columns.filter(({ state }) => state === 'guessed').map((column) => `${column.meaning} ${column.at}`),
+      ...columns
+        .filter(({ state }) => state === 'guessed')
+        .map((column) => `${column.warning ?? column.meaning} ${column.at}`),
       ...notes.map((note) => `note ${note}`),
       ...otherSheets.map(({ name }) => `sheet ${name}`),
     ],

@@ -20,6 +20,8 @@ const chosenGroupsMax = 40;
 const stateLengthMax = 40;
 const yes = /^(?:y|yes|true|1|x|✓|✔|ja|j|wahr|是|有)$/i;
 const no = /^(?:n|no|false|'?-1|0(?:[.,]0+)?|nein|falsch|否|无)$/i;
+/** A heading can explain its values: `Active (0 = No, 1 = Yes)`. */
+const legend = /0\s*[=:]\s*no\b|yes\s*\/\s*no\b/i;
 export const endWords = /\b(?:until|ends?|expir\w*|to|bis|ende[t]?)\b|ablauf|截止|结束|到期|有效期|失效/i;
 export const startWords = /\b(?:from|starts?|launch|release|ab|von|beginnt?)\b|开始|生效|发售/i;
 
@@ -71,7 +73,7 @@ function evaluateDate({ dropsIf }: OtherColumns, head: string, text: string): Ev
 /** @param hasMany whether the column has too many values to list each */
 function evaluatorOf(words: OtherColumns, head: string, hasMany: boolean): (text: string) => Evaluated {
   // The reader does not guess what "no" means below `Not active`.
-  const isNegated = /\b(?:not?|non|nicht|kein)\b|[不未]/i.test(head);
+  const isNegated = /\b(?:not?|non|nicht|kein)\b|[不未]/i.test(head.replace(legend, ''));
   const drops = !isNegated && words.dropsIf?.test(head);
   const keeps = !isNegated && !drops && words.keepsIf?.test(head);
   const isPeriod = endWords.test(head) || startWords.test(head);

@@ -30,6 +30,7 @@ const labels: OtherColumns = {
 
 export const codeLayout: Layout<'code' | 'pin'> = {
   fields: ['code', 'pin'],
+  wantsCodes: ({ isReference }) => !isReference,
   others: validity,
   rules: {
     code: {
@@ -52,6 +53,7 @@ export const codeLayout: Layout<'code' | 'pin'> = {
 
 export const invitationLayout: Layout<'code' | 'uses'> = {
   fields: ['code', 'uses'],
+  wantsCodes: ({ isReference }) => !isReference,
   others: validity,
   rules: {
     code: {
@@ -87,6 +89,7 @@ export type CourierField = 'order' | 'tracking' | 'carrier';
 export const courierLayout: Layout<CourierField> = {
   fields: ['order', 'tracking', 'carrier'],
   others: labels,
+  wantsCodes: (_, used) => !used.some(({ meaning }) => meaning === 'tracking'),
   rules: {
     order: {
       headings: `order shortnumber ${parcelHeadings.order.join(' ')}`,

@@ -11,6 +11,7 @@ import { fields, optionFields, type Field, type FileField } from './product-colu
 import { productLayout, type ProductFile } from './product-layout.js';
 import { groupBy, textOf, type ProductRow } from './product-rows.js';
 import type { Rules } from './read-numbers.js';
+import { plainRate } from './tax-columns.js';
 import type { VariantOption } from './variants.js';
 
 /** A heading can have the word that belongs to each number below it: `库存(万件)`, `Qty (boxes)`. */
@@ -88,6 +89,7 @@ export function productRows(file: ProductFile, rules: Rules): readonly ProductRo
     const values = { ...source.values };
     for (const [field, word] of words)
       if (/\d$/.test(textOf(values[field]))) values[field] = textOf(values[field]) + word;
+    if (typeof values.taxRate === 'string') values.taxRate = plainRate(textOf(values.taxRate));
     if (hasFractions && isFraction(values.taxRate)) values.taxRate = `${percentOf(values.taxRate)}%`;
     if (source.isShifted) Object.assign(values, { price: '', salePrice: '', quota: '' });
     return rowOf({ ...source, values }, namesOf(source), pricing);

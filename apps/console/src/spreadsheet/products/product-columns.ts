@@ -146,12 +146,9 @@ export const rules: Readonly<Record<FileField, FieldRule>> = {
     words: /^(?:price|preis|价格)\W*(?:regular|list|old|original|normal|regulär|alt|原价|日常)|msrp/i,
     cells: number,
   },
+  // `findTaxRates` looks under vaguer headings.
   taxRate: {
     headings: 'taxrate vatrate mwstsatz ustsatz steuersatz mehrwertsteuersatz 税率 增值税率 tauxtva',
-    words: /\b(?:vat|tax|gst|mwst|ust|tva|iva|btw)\b|steuer|税/i,
-    otherWords: /in[ck]l|ex[ck]l|price|preis|amount|betrag|code|class|klasse|schlüssel|status|\bid\b|[额价号类]/i,
-    // Below `VAT`, other numbers are amounts.
-    cells: /[%％]$|^(?:1?\d|2[0-7]|0[.,]\d+|2[.,][156]|5[.,]5|7[.,]7|8[.,]1|25[.,]5)$/,
   },
   quota: {
     headings: `quantity qty quota units pieces pcs stock instock available availability inventory menge anzahl stück

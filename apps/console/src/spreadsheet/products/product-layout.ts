@@ -7,6 +7,7 @@ import { otherColumns } from './other-product-columns.js';
 import { colourHeadings, net, rules, sizeHeadings, type FileField } from './product-columns.js';
 import { groupBy, isPositive, textOf } from './product-rows.js';
 import { isSize, pairsIn, sizesIn } from './sizes.js';
+import { findTaxRates, looksLikeTax } from './tax-columns.js';
 
 export type ProductFile = OpenedFile<FileField>;
 type Columns = readonly Column<FileField>[];
@@ -18,11 +19,14 @@ export const productLayout: Layout<FileField> = {
   refine: (columns, rows) => {
     findOptionNames(columns);
     findPercentages(columns);
+    findTaxRates(columns);
     settlePrices(columns);
     guessByCells(columns);
     checkHandles(columns, rows);
     findOptions(columns, rows);
   },
+  hasTax: (column, cells, used) => !having(used, 'taxRate')[0] && looksLikeTax(column, cells),
+  wantsCodes: ({ isReference }, used) => !isReference || !having(used, 'skuId')[0],
 };
 
 export const cents = /(?<![a-z])(?:(?:euro)?cents?|ct|pence|rappen|fen|minor)(?![a-z])|[(（:：_\s/]分(?!\p{L})/iu;

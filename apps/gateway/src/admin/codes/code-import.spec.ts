@@ -106,6 +106,19 @@ describe('an import of codes', () => {
     expect((await send('code\na', { query: '?pin=pin' })).json.detail).toContain('the columns `code` and `pin`');
   });
 
+  it.each([
+    [
+      'text/csv',
+      'code;id;sent;secret;value\nW-1;7001;ja;K7PM;1000\nsent;code;id;secret;value\nnein;W-2;7002;9HTA;2500',
+    ],
+    ['application/x-ndjson', '{"code":"W-3","sent":true,"secret":"K7PM"}\n{"code":"W-4","sent":false,"secret":"9HTA"}'],
+  ])('warns about ignored columns with mixed flags or unique codes: %s', async (type, file) => {
+    expect((await send(file, {}, type)).json.warningReasons).toEqual([
+      { reason: 'flag-column-ignored', params: { column: 'sent' } },
+      { reason: 'code-column-ignored', params: { column: 'secret' } },
+    ]);
+  });
+
   it('asks for the column if several may have the codes', async () => {
     const file = 'Code,Voucher Code,Value\nGIFT10,AAAA-0001,10\nGIFT10,AAAA-0002,10\n';
     expect((await send(file)).json).toMatchObject({

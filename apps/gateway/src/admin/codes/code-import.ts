@@ -35,6 +35,7 @@ export class CodeImport implements UploadedList<ImportedCode> {
   readonly columns: readonly [Column, ...Column[]];
   readonly chunkMax = importChunkMax;
   readonly inFlightMax = 2;
+  readonly wantsCodes = true;
   /** The items that already have codes of this file. */
   readonly places: RepeatedCodes[] = [];
   private readonly importId = randomUUID();

@@ -71,6 +71,10 @@ export class ParcelList implements UploadedList<ParcelInput> {
   /** Numbers of orders are random. Wrong ones are refused, so a warning about those that look unlike the others would only confuse. */
   readonly uncheckedColumn = 'order';
 
+  get wantsCodes(): boolean {
+    return !this.hasNumbers;
+  }
+
   /** Also names the orders that have made the step, but need a look. */
   warningsAbout(ignored: readonly string[]): Why[] {
     const column = this.hasNumbers ? undefined : ignored.find((one) => trackingWords.test(one));

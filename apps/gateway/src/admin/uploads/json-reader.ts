@@ -1,11 +1,12 @@
-import { type Column, columnName, isNameOf } from '@floodgate/contracts/tables';
+import { type Column, columnName, ColumnProfile, isNameOf } from '@floodgate/contracts/tables';
 import { JsonSplitter, type Piece } from './json-splitter.js';
-import type { ListRow, ListReader } from './list-reader.js';
+import { ignoredMax, type ListRow, type ListReader } from './list-reader.js';
 
 /** Reads a list of JSON objects, whose members are the columns: one on each line, or an array. Other members are ignored. */
 export class JsonReader implements ListReader {
   readonly error = null;
   readonly ignored = new Set<string>();
+  readonly profiles = new Map<string, ColumnProfile>();
   private readonly pieces = new JsonSplitter();
   /** The column of each known member, -1 for members that are ignored. */
   private readonly members = new Map<string, number>();
@@ -34,6 +35,7 @@ export class JsonReader implements ListReader {
     const found = new Set<number>();
     for (const [member, content] of Object.entries(value)) {
       const at = this.columnOf(member);
+      if (at < 0) this.profiles.get(member)?.add(typeof content === 'object' ? '' : String(content));
       if (at < 0 || content === null) continue;
       const { name, integer } = this.columns[at]!;
       if (found.has(at))
@@ -57,6 +59,7 @@ export class JsonReader implements ListReader {
     // Objects may use data as names of members. These are not collected without end.
     if (this.members.size < membersMax) this.members.set(member, at);
     if (at < 0 && this.ignored.size < membersMax) this.ignored.add(member);
+    if (at < 0 && this.profiles.size < ignoredMax) this.profiles.set(member, new ColumnProfile(member));
     return at;
   }
 }

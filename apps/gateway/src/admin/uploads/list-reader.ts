@@ -1,3 +1,8 @@
+import type { ColumnProfile } from '@floodgate/contracts/tables';
+
+/** The most ignored columns that are named and profiled. */
+export const ignoredMax = 100;
+
 /** One entry of an uploaded list: the cells of the wanted columns, '' for absent ones, or why it cannot be read. */
 export type ListRow = { line: number; cells: readonly string[] } | { line: number; error: string };
 
@@ -7,6 +12,8 @@ export interface ListReader {
   readonly error: string | null;
   /** The names of columns that are not wanted, once they are known. */
   readonly ignored: Iterable<string>;
+  /** What the values of those columns look like, by name. */
+  readonly profiles: ReadonlyMap<string, ColumnProfile>;
   /** @returns the entries that end in this text. Blank lines are skipped. */
   push(text: string, isLast: boolean): ListRow[];
 }

@@ -1,6 +1,7 @@
 import {
   type Column,
   columnName,
+  ColumnProfile,
   findHeader,
   headerWithin,
   isBlank,
@@ -9,7 +10,7 @@ import {
   type Row,
   RowSplitter,
 } from '@floodgate/contracts/tables';
-import type { ListRow, ListReader } from './list-reader.js';
+import { ignoredMax, type ListRow, type ListReader } from './list-reader.js';
 
 /** Names of columns have no digits, but most codes have some. */
 const maybeName = /^\D{1,40}$/;
@@ -22,6 +23,9 @@ export type RowError = (names: readonly string[], cells: readonly string[]) => s
 export class TableReader implements ListReader {
   error: string | null = null;
   ignored: readonly string[] = [];
+  readonly profiles = new Map<string, ColumnProfile>();
+  /** Where each profiled column is under the current header. */
+  private profiled: (readonly [at: number, profile: ColumnProfile])[] = [];
   /** The first text, until the header is found. */
   private start = '';
   private table: { rows: RowSplitter; names: readonly string[]; positions: readonly number[] } | null = null;
@@ -46,7 +50,15 @@ export class TableReader implements ListReader {
     const below = rows.push(this.start, isLast).filter(({ line }) => line > header.line);
     this.start = '';
     this.ignored = header.titles.filter((title, at) => title !== '' && !this.table!.positions.includes(at));
+    for (const title of this.ignored.slice(0, ignoredMax)) this.profiles.set(title, new ColumnProfile(title));
+    this.locateProfiles();
     return this.entries(below);
+  }
+
+  private locateProfiles(): void {
+    this.profiled = [...this.profiles]
+      .map(([title, profile]) => [this.table!.names.indexOf(columnName(title)), profile] as const)
+      .filter(([at]) => at >= 0);
   }
 
   private entries(rows: readonly Row[]): ListRow[] {
@@ -65,6 +77,7 @@ export class TableReader implements ListReader {
     if ((key.trim() === '' && isBlank(cells)) || (maybeName.test(key) && this.isHeader(key, cells))) return null;
     const shape = shapeError(cells, key, names.length) ?? this.rowError?.(names, cells);
     if (shape) return { line, error: shape };
+    for (const [at, profile] of this.profiled) profile.add(cells[at] ?? '');
     return { line, cells: positions.map((at) => cells[at] ?? '') };
   }
 
@@ -75,8 +88,10 @@ export class TableReader implements ListReader {
     if (!names.includes(name) && !isNameOf(this.columns[0], name)) return false;
     const repeated = cells.map(columnName);
     const positions = positionsOf(repeated, this.columns);
-    if (positions) this.table = { rows, names: repeated, positions };
-    return positions !== null;
+    if (!positions) return false;
+    this.table = { rows, names: repeated, positions };
+    this.locateProfiles();
+    return true;
   }
 }
 

@@ -14,7 +14,7 @@ import { isRefusal } from '../../services.js';
 import type { StreamedBody } from '../../http/streamed-body.js';
 import type { Column } from '@floodgate/contracts/tables';
 import { JsonReader } from './json-reader.js';
-import type { ListReader } from './list-reader.js';
+import { ignoredMax, type ListReader } from './list-reader.js';
 import { TableReader, type RowError } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadRow } from './value-reader.js';
@@ -43,6 +43,8 @@ export interface UploadedList<Item> {
   readonly rowError?: RowError;
   /** A column whose values get no warning for their look. */
   readonly uncheckedColumn?: string;
+  /** Whether an ignored column of unique codes could be one that this list needs. */
+  readonly wantsCodes?: boolean;
   /** What the merchant should know at the end, for example about the columns that were not used. */
   warningsAbout?(ignored: readonly string[]): Why[];
   /** Makes an item of the columns' values. */
@@ -55,8 +57,8 @@ export interface UploadedList<Item> {
 
 /** The most errors that a response lists. */
 const errorsMax = 100;
-/** The most ignored columns that are named, and the most characters of each name. */
-const ignoredMax = 100;
+/** The most characters of an ignored column's name. */
+const nameMax = 100;
 
 /** Reads an uploaded list, and stores it in chunks. Memory holds only a few chunks, however long the list is. */
 export class Upload<Item> {
@@ -91,12 +93,24 @@ export class Upload<Item> {
     if (!this.failure) await this.take(this.text.end(), true);
     await this.store(1);
     await Promise.all(this.inFlight);
-    const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, ignoredMax));
+    const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, nameMax));
     const ofValues = this.values.warnings.filter(({ params }) => params?.['column'] !== this.list.uncheckedColumn);
-    const warnings = [...ofValues, ...(this.list.warningsAbout?.(ignored) ?? [])];
+    const ofList = this.list.warningsAbout?.(ignored) ?? [];
+    const warnings = [...ofValues, ...ofList, ...this.ignoredValueWarnings(ofList)];
     this.view.errors.sort((a, b) => a.line - b.line);
     if (this.failure) return this.failure;
     return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...warningMembers(warnings) });
+  }
+
+  /** Points out ignored columns whose values look significant, unless an earlier warning names them. */
+  private ignoredValueWarnings(earlier: readonly Why[]): Why[] {
+    return [...this.reader.profiles].flatMap(([name, profile]): Why[] => {
+      const column = name.slice(0, nameMax);
+      if (earlier.some(({ params }) => params?.['column'] === column)) return [];
+      if (profile.hasMixedFlags) return [because('flag-column-ignored', { column })];
+      const hasCodes = this.list.wantsCodes && profile.hasUniqueCodes && !profile.isReference;
+      return hasCodes ? [because('code-column-ignored', { column })] : [];
+    });
   }
 
   private async take(text: string, isLast: boolean): Promise<void> {

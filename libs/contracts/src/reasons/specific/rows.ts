@@ -28,6 +28,16 @@ export const rowReasons = {
       `Buyers will not get the column \`${column}\`. If they need it, remove these codes, and import them with the option \`pin\`.`,
   ),
   'pin-invalid': 'has no PIN of printable characters, or more than 200 characters together with it',
+  'flag-column-ignored': withParams(
+    { column: 'Redeemed' },
+    ({ column }) =>
+      `The column \`${column}\` was ignored, but it has a flag or status that differs between rows. Check that you meant to include every row.`,
+  ),
+  'code-column-ignored': withParams(
+    { column: 'Serial' },
+    ({ column }) =>
+      `The column \`${column}\` was ignored, but it contains unique codes. Check whether buyers need them.`,
+  ),
   'too-many-parcels': withParams({ max: 20 }, ({ max }) => `has ${max} parcels, which is the most`),
   'parcel-number-skipped': withParams(
     { next: 2, parcel: 3 },
