@@ -27,7 +27,7 @@ const shortage =
   ];
 
 const limitsLost: Pair = [
-  'The purchase limits could not be applied. Copy the sale, and use the copy.',
+  'Purchase limits couldn’t be applied. Duplicate the sale and use the copy.',
   '限购设置未能生效，请复制活动后重新提交。',
 ];
 const askTeam: Pair = ['Contact your platform team.', '请联系平台团队。'];
@@ -40,7 +40,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `活动将在 ${days} 天后（${f.time(opensAt)}）开始，请核对年份。`,
   ],
   'opening-long-ago': ({ days, opensAt }, f) => [
-    `The opening was ${counted(days, 'day')} ago, on ${f.time(opensAt)}. Is the date right?`,
+    `The start date was ${counted(days, 'day')} ago, on ${f.time(opensAt)}. Is that right?`,
     `开始时间在 ${days} 天前（${f.time(opensAt)}），请核对日期。`,
   ],
   'sale-very-long': ({ days, closesAt }, f) => [
@@ -50,21 +50,21 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
 
   // Products and prices.
   'no-units': [
-    'There is nothing to sell. Add units to at least one product.',
+    'There’s nothing to sell. Add stock to at least one product.',
     '没有可售商品，请至少为一种商品设置数量。',
   ],
-  'skus-repeated': (items) => joined(['Remove the SKUs that are used twice:', '请删除重复的 SKU：'], named(items)),
+  'skus-repeated': (items) => joined(['Remove these duplicate SKUs:', '请删除重复的 SKU：'], named(items)),
   'names-similar': (items) =>
     joined(
       [
-        'These names differ only in capitals or spaces, so buyers see them twice:',
+        'These names differ only in case or spacing and will look like duplicates:',
         '以下名称仅大小写或空格不同，买家会看到重复的选项：',
       ],
       named(items, ({ name, other }) => [`“${name}” and “${other}”`, `“${name}”与“${other}”`]),
     ),
   'prices-above-list': (items, f) =>
     joined(
-      ['These prices are higher than their old price:', '以下售价高于原价：'],
+      ['These prices are higher than the original price:', '以下售价高于原价：'],
       named(items, ({ price, listPrice }) => [
         `${f.money(price)}, was ${f.money(listPrice)}`,
         `售价 ${f.money(price)}，原价 ${f.money(listPrice)}`,
@@ -104,11 +104,11 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
       askTeam,
     ),
   'inventory-too-small': (items, f) =>
-    joined(['You offer more units than you have in stock:', '可售数量超过了实际库存：'], named(items, shortage(f))),
+    joined(['The sale offers more than you have in stock:', '可售数量超过了实际库存：'], named(items, shortage(f))),
   'pictures-hidden': (items) =>
     joined(
       [
-        'Pictures need a link that starts with https://. Buyers cannot see those of',
+        'Image URLs must start with https://. Buyers can’t see the images for',
         '以下图片的链接不以 https:// 开头，买家无法看到：',
       ],
       named(items),
@@ -116,14 +116,14 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
 
   // Limits, audience and codes.
   'no-purchase-limit': [
-    'There is no purchase limit, so one buyer can buy everything.',
+    'There is no purchase limit, so one buyer could buy everything.',
     '未设置限购，一位买家即可买走全部商品。',
   ],
   'sale-limits-not-enforced': limitsLost,
   'product-limits-not-enforced': limitsLost,
   'item-limits-not-enforced': () => limitsLost,
   'audience-empty': [
-    'No one can buy yet. Invite accounts, or add invitation codes.',
+    'No one can buy yet. Add accounts or invitation codes.',
     '目前无人可以购买，请添加受邀账号或邀请码。',
   ],
   'vouchers-without-codes': (items) =>
@@ -131,15 +131,15 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
   'codes-missing': (items, f) => {
     const [english, chinese] = named(items, shortage(f));
     return [
-      `${counted(items.missing, 'voucher code is', 'voucher codes are')} missing: ${english}. Add them, so that every buyer gets one.`,
+      `${counted(items.missing, 'voucher code is', 'voucher codes are')} missing: ${english}. Add more so every buyer gets one.`,
       `缺少 ${f.count(items.missing)} 个兑换码：${chinese}。请补充，确保每位买家都能获得。`,
     ];
   },
 
   // Delivery and tax.
   'address-not-asked': [
-    'This sale ships goods, but does not ask buyers for an address. Ask for one, unless your shop collects it.',
-    '此活动需要发货，但不向买家收集地址。请改为收集地址，除非您的商店会自行收集。',
+    'Checkout doesn’t ask for a shipping address. Turn it on unless your shop collects addresses itself.',
+    '此活动需要发货，但不向买家收集地址。请改为收集地址，除非您的店铺会自行收集。',
   ],
   'tax-rates-doubtful': ({ shared, unused }, f) =>
     joined(
@@ -158,7 +158,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
         return [`The VAT rate of ${rate}% applies to ${names}.`, `${rate}% 的增值税率适用于${names}。`];
       }),
       ...unused.map((rate): Pair => [
-        `A country has a rate instead of ${rate}%, but no product has ${rate}%.`,
+        `A country override replaces ${rate}%, but no product is taxed at ${rate}%.`,
         `有国家或地区设置了替代 ${rate}% 的税率，但没有商品使用 ${rate}%。`,
       ]),
       ['You can set rates by country under Shipping.', '可在“配送”中按国家或地区设置税率。'],
@@ -170,27 +170,27 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     '报名截止时间已过，请重新设置时间。',
   ],
   'draw-after-closing': ({ drawAt }, f) => [
-    `No one could win: the raffle ends before its draw on ${f.time(drawAt)}. Choose a later end.`,
+    `The raffle ends before the draw on ${f.time(drawAt)}, so no one can win. Choose a later end time.`,
     `活动在开奖（${f.time(drawAt)}）前就会结束，无人能中签。请推迟结束时间。`,
   ],
   'raffle-doubtful': ({ unprovable, endsEarly, collectsLate = false }) =>
     joined(
       unprovable === 'no-witness'
         ? [
-            'The platform has no independent time stamps, so the draw cannot be proven.',
+            'No independent timestamp service is set up, so the draw cannot be proven.',
             '平台未配置独立的时间戳服务，因此开奖无法获得证明。',
           ]
         : unprovable && [
-            'The platform has no source of public random numbers. It could know the result in advance, so the draw cannot be proven.',
+            'No public randomness source is set up. The platform could know the result in advance, so the draw cannot be proven.',
             '平台未配置公开随机数来源。平台有可能预先知道结果，因此开奖无法获得证明。',
           ],
-      unprovable === 'no-beacon' && ['The draw must be started by hand.', '须手动开奖。'],
+      unprovable === 'no-beacon' && ['You’ll need to start the draw manually.', '须手动开奖。'],
       endsEarly && [
-        'The raffle ends too early for unpaid units to go to the next numbers.',
+        'The raffle ends too soon to offer unpaid items to runners-up.',
         '结束时间过早，未付款的商品无法顺延。',
       ],
       collectsLate && [
-        'Pickup does not end before the raffle does, so uncollected units cannot go to the next numbers. End the pickup earlier, or the raffle later.',
+        'Uncollected items can’t be offered to runners-up unless pickup ends before the raffle does. Adjust either deadline.',
         '取货截止时间不早于抽签结束时间，未取货的商品无法顺延。请提前取货截止时间，或推迟结束时间。',
       ],
     ),
@@ -202,29 +202,29 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
   ],
   'server-not-ready': () => joined(['The platform is not ready for this sale.', '平台尚未就绪。'], askTeam),
   'stock-not-loaded': () => [
-    'Stock is not prepared yet. If this lasts, contact your platform team.',
+    'Stock isn’t ready yet. If this continues, contact your platform team.',
     '开售库存尚未备好。如持续出现，请联系平台团队。',
   ],
   'arming-failed': () => ['The sale cannot open until the other checks pass.', '其他检查通过后才能开售。'],
   'alerts-have-no-channel': [
-    'No one gets the platform’s alerts. Add a channel under Settings.',
+    'No one is receiving platform alerts. Add a channel under Settings.',
     '没有人会收到平台告警，请在“设置”中添加渠道。',
   ],
   'alert-channels-fail': [
-    'Every channel refused its last alert. Test the channels under Settings.',
+    'The last alert failed on every channel. Test your channels under Settings.',
     '所有渠道都拒收了上一条告警，请在“设置”中测试渠道。',
   ],
   'alertmanager-silent': [
-    'No one gets the platform’s alerts: nothing arrives from its monitoring.',
+    'No one is receiving platform alerts because monitoring isn’t reporting.',
     '没有人会收到平台告警：监控系统没有发来任何消息。',
   ],
   'alerts-unchecked': ['Alerts could not be checked right now.', '暂时无法检查告警。'],
   'doctor-never-ran': [
-    'The installation has not been checked. Run the command floodgate doctor.',
+    'The installation hasn’t been checked. Run floodgate doctor.',
     '尚未检查过部署。请运行命令 floodgate doctor。',
   ],
   'doctor-failed': () => [
-    'The last check of the installation has failed. Settings → Installation says what to do.',
+    'The last installation check failed. See Settings → Installation.',
     '最近一次部署检查未通过。处理方法见“设置 → 部署检查”。',
   ],
   'mails-wait': joined(
@@ -233,7 +233,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
   ),
   'terms-without-mail': joined(
     [
-      'The platform sends no emails, so buyers get no confirmation of an order or a withdrawal.',
+      'Email isn’t set up, so buyers won’t get order or withdrawal confirmations.',
       '平台不发送邮件，买家收不到订单或撤销的确认。',
     ],
     askTeam,
@@ -256,10 +256,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `${skuId} will be removed with its codes (${f.count(codes)}). Add the same SKU again to restore them.`,
     `${skuId} 及其 ${f.count(codes)} 个兑换码将被删除。重新添加相同 SKU 即可恢复。`,
   ],
-  'removed-codes-uncounted': [
-    'Any codes of the removed products will be removed too.',
-    '被删除商品的兑换码也将一并删除。',
-  ],
+  'removed-codes-uncounted': ['Codes for removed products will also be removed.', '被删除商品的兑换码也将一并删除。'],
   'audience-removed': ({ accounts, codes }, f) => [
     `The invited accounts (${f.count(accounts)}) and invitation codes (${f.count(codes)}) will be removed. Anyone will be able to buy.`,
     `${f.count(accounts)} 个受邀账号和 ${f.count(codes)} 个邀请码将被删除，所有人都可购买。`,

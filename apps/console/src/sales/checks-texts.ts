@@ -3,11 +3,11 @@ import { textsOf } from '@floodgate/pages';
 
 /** What each check says if it has found nothing. What it can find is in `reasons/checks-texts.ts`. */
 const english: Record<CheckName, string> = {
-  window: 'The dates are valid',
-  quotas: 'There are units to sell',
+  window: 'Dates are valid',
+  quotas: 'Products are in stock',
   'distinct-skus': 'Each SKU is unique',
-  prices: 'No price is above its old price',
-  payments: 'All prices can be paid',
+  prices: 'No price exceeds its original price',
+  payments: 'Prices are within payment limits',
   'payment-providers': 'Payments are set up',
   limits: 'Purchase limits are set',
   features: 'All settings are supported',
@@ -20,13 +20,13 @@ const english: Record<CheckName, string> = {
   redis: 'Reservations are ready',
   alerts: 'Your platform team gets alerts',
   installation: 'The installation passed its last check',
-  mail: 'Buyers get emails',
+  mail: 'Buyer emails are working',
   'bulk-mail': 'Reminders and raffle results can be sent in time',
   'login-time': 'Logins don’t depend on email',
   'winner-email-time': 'Winners get their emails in time',
   'payment-time': 'No known rate limit applies to payments',
-  clocks: 'The platform’s clocks are in sync',
-  'loaded-stock': 'Stock is prepared for the opening',
+  clocks: 'Server clocks are in sync',
+  'loaded-stock': 'Stock is ready',
   arming: 'The sale opens automatically once approved',
 };
 
