@@ -18,7 +18,7 @@ describe('an ignored product column', () => {
   it.each([
     ['Orderable', '1|0|1', 'flags'],
     ['Gift Card', 'FALSE|TRUE', 'flags'],
-    ['product_online', '1|2', 'flags'],
+    ['shop_online', '1|2', 'flags'],
     ['Freigabe', 'J|N', 'flags'],
     ['Nur Abholung', '|x|', 'flags'],
     ['是否预售', '否|是', 'flags'],
