@@ -149,7 +149,7 @@ export const useResultTexts = textsOf({
     taken: 'Payments',
     returned: 'Refunded',
     refunding: (amount: string) => `${amount} pending`,
-    kept: 'Net revenue',
+    kept: 'After refunds',
     tax: (amount: string) => `includes ${amount} tax`,
     sold: 'Sold',
     unitsSold: 'Units sold',

@@ -66,7 +66,7 @@ export const useColumnTexts = textsOf({
     confirmTitle: 'Confirm your columns',
     confirmHint: 'Make sure nothing under “Not imported” affects prices, quantities or which rows you need.',
     confirm: (guesses: number, leavesOut: boolean) =>
-      `${guesses > 0 ? 'Use the suggested columns' : 'Import these columns'}${leavesOut ? ' and ignore the rest' : ''}`,
+      guesses > 0 ? `Keep the best guesses${leavesOut ? ' and skip the unused data' : ''}` : 'Skip the unused data',
     rows: 'Which rows do you want to import?',
     allRows: 'All rows',
     count: (rows: number) => counted(rows, 'row'),
@@ -180,7 +180,7 @@ export const useColumnTexts = textsOf({
     confirmTitle: '确认导入的列',
     confirmHint: '请确认上方不导入的内容不影响价格、数量或导入范围。',
     confirm: (guesses, leavesOut) =>
-      `${guesses > 0 ? '采用推测的列' : '导入所选的列'}${leavesOut ? '，其余内容不导入' : ''}`,
+      guesses > 0 ? `采用推测的列${leavesOut ? '，其余内容不导入' : ''}` : '确认不导入这些内容',
     rows: '要导入哪些行？',
     allRows: '所有行',
     count: (rows) => `${formatCount(rows)} 行`,
