@@ -15,6 +15,8 @@ const texts = {
   toPay: 'Reserved for you. Please pay in time.',
 };
 
+/** Every API request except the cached list of payment methods, which loads only if the buyer scrolls to it. */
+const counted = /\/v1\/(?!.*payment-providers)/;
 const phone = { viewport: { width: 390, height: 664 } };
 /** Holds back a page's longer timers until `releaseTimers()`, so that no check finds the platform halfway through the opening. */
 const heldTimers = `if (!sessionStorage.isReleased) {
@@ -88,7 +90,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     if (late.aborted) close();
     else late.addEventListener('abort', close);
     await page.addInitScript(heldTimers);
-    page.on('request', (request) => request.url().includes('/v1/') && sent.push(nameOf(request)));
+    page.on('request', (request) => counted.test(request.url()) && sent.push(nameOf(request)));
     page.on('response', (response) => {
       const isShared = response.headers()['cache-control']?.startsWith('public');
       if (!isShared && response.url().startsWith(platform.run.gatewayUrl)) own.push(nameOf(response.request()));
@@ -136,7 +138,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     const loser = visits.find((one) => one !== winner)!;
     // A fifth request gets no response, so the result cannot depend on it.
     let left = 4 - loser.sent.length;
-    await loser.page.route('**/v1/**', (route) => (left-- > 0 ? route.fallback() : undefined));
+    await loser.page.route(counted, (route) => (left-- > 0 ? route.fallback() : undefined));
     await loser.page.evaluate('releaseTimers()');
     const expected = ['GET queue-entry', 'PUT queue-entry', 'GET queue-entry', 'GET stock'];
     await eventually(() => expect(loser.sent.slice(0, 4)).toEqual(expected));
