@@ -80,6 +80,15 @@ export const scripts: readonly Script[] = [
     ],
   },
   {
+    name: 'a wait for the provider extends the time to pay',
+    features: { units: 5, provider: 'stripe' },
+    acts: [
+      ['a buyer reserves in %', /1 lamp/],
+      ['the buyer waits for a turn at Stripe to pay %', /more time to pay$/],
+      ['the buyer pays %', /paid$/],
+    ],
+  },
+  {
     name: 'units pass to the next session',
     features: { sessions: 'two open ones', alone: true },
     acts: [buy('1 lamp'), buy('1 lamp'), ['an operator closes %, so that the next session gets its units', /^done$/]],

@@ -30,6 +30,12 @@ export class StripeAccount {
     return this.fake.refusedCalls;
   }
 
+  /** During the work, Stripe answers the first call about this order with 429. */
+  throttleOnce<T>(orderId: string, work: () => Promise<T>): Promise<T> {
+    this.fake.throttledOrders.add(orderId);
+    return work().finally(() => this.fake.throttledOrders.delete(orderId));
+  }
+
   sendEventsTo(gatewayUrl: string): void {
     this.webhookUrl = `${gatewayUrl}/v1/payments/callbacks/stripe`;
     this.fake.onEvent = (event: SignedEvent) => void this.deliver(event);

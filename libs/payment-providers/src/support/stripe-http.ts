@@ -42,6 +42,8 @@ export abstract class StripeHttp extends LocalServer {
   callsPerSecond = Infinity;
   /** The same for each endpoint. Stripe documents 100 in all and 25 per endpoint: https://docs.stripe.com/rate-limits */
   callsPerEndpoint = Infinity;
+  /** The next call that names one of these orders gets 429, as if another program had used up the account's limit. */
+  readonly throttledOrders = new Set<string | null>();
   /** How many calls got 429. */
   refusedCalls = 0;
   /** How far the fake's clock is ahead. A test can set it to several days. */
@@ -71,15 +73,16 @@ export abstract class StripeHttp extends LocalServer {
     const key = request.headers['idempotency-key'];
     this.requests.push(`${request.method} ${url.pathname}${key === undefined ? '' : ` ${String(key)}`}`);
     if (this.trouble === 'break') return void request.socket.destroy();
-    const reply = this.refusal(request, url) ?? this.once(request, url, body.toString());
+    const reply = this.refusal(request, url, body.toString()) ?? this.once(request, url, body.toString());
     if (this.trouble === 'lose') return void request.socket.destroy();
     response
       .writeHead(reply.status, { 'content-type': 'application/json', 'request-id': this.id('req') })
       .end(JSON.stringify(reply.body));
   }
 
-  private refusal({ method, headers }: IncomingMessage, { pathname }: URL): Reply | null {
-    if (this.isOneTooMany(`${method} ${pathname.replaceAll(/\w+_\d+/g, 'id')}`))
+  private refusal({ method, headers }: IncomingMessage, { pathname }: URL, body: string): Reply | null {
+    const isThrottled = this.throttledOrders.delete(new URLSearchParams(body).get('metadata[orderId]'));
+    if (isThrottled || this.isOneTooMany(`${method} ${pathname.replaceAll(/\w+_\d+/g, 'id')}`))
       return errorReply(429, 'invalid_request_error', 'rate_limit');
     const key = this.keys.find((one) => headers.authorization === `Bearer ${one}`);
     if (key === undefined) return errorReply(401, 'invalid_request_error');

@@ -4,6 +4,7 @@ import { freeOf } from '../fate.js';
 import { asBuyer, describeOrder, learnOutcome, outcomeOf, payOnline, providerOf, reserve } from '../purchase.js';
 import type { Scene } from '../purchase.js';
 import { endTimeToPay } from '../time-travel.js';
+import { demand } from '../waiting.js';
 import type { World } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 
@@ -40,6 +41,27 @@ export const buyerActs = [
     sends: ['startPayment', 'usePaymentPage'],
     on: payable,
     play: (scene, order) => payOnline(scene, order, 'capture'),
+  }),
+  act({
+    does: 'the buyer waits for a turn at Stripe to pay %',
+    weight: 2,
+    sends: ['startPayment'],
+    on: (world) => payable(world).filter((order) => providerOf(world, order) === 'stripe'),
+    async play(scene, order) {
+      const { caller, stripe } = scene;
+      const [buyer, at] = [asBuyer(order.buyer), [order.id]];
+      const deadline = async (): Promise<number> =>
+        Date.parse((await caller.read(buyer, 'getReservation', { at })).payBy);
+      const before = await deadline();
+      const started = await stripe.throttleOnce(order.id, () =>
+        caller.send(buyer, 'startPayment', { at, body: { provider: 'stripe' } }),
+      );
+      const after = await deadline();
+      demand(after >= before, 'waiting never shortens the time to pay', order.name);
+      // A payment that was already open needs no new call, and so no wait.
+      return `${outcomeOf(started)}, with ${after > before ? 'more' : 'the same'} time to pay`;
+    },
+    isAlone: true,
   }),
   act({
     does: 'the bank declines the payment of %',
