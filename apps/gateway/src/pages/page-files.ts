@@ -26,8 +26,8 @@ const types: Record<string, string> = {
 const cachedShortly = cachedFor(30, 'stale-while-revalidate=3600', 'stale-if-error=86400');
 
 /** A page that contains the stock is rebuilt this often, so it gets a faster level of Brotli. */
-const stockReusedMs = 1_000;
-const quickQuality = 5;
+const stockReusedMs = 4_000;
+const quickQuality = 10;
 
 const inOwnFrames = { 'x-frame-options': 'SAMEORIGIN' };
 
