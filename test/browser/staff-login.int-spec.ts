@@ -209,7 +209,7 @@ describe('floodgate login', () => {
     expect([statSync(file).mode & 0o777, statSync(path.dirname(file)).mode & 0o777]).toEqual([0o600, 0o700]);
     const [token] = /fgs_\w+/.exec(readFileSync(file, 'utf8'))!;
     expect((await run('staff list')).text).toContain(kim);
-    expect((await run(`staff list --url http://127.0.0.1:${port}`)).text).toContain('who asks?');
+    expect((await run(`staff list --url http://127.0.0.1:${port}`)).text).toContain('not logged in');
     expect((await run('logout')).exit).toBe(0);
     expect(readFileSync(file, 'utf8')).not.toContain(token);
     expect((await me(token)).status).toBe(401);

@@ -100,7 +100,7 @@ const cases: Record<string, () => Promise<void>> = {
     const payment = await failedRefund(sql, (await fixtures.soldSale()).id);
     await ended(2, `refunds settle ${payment} --by provider`);
     const settled = `refunds settle ${payment} --by provider --reason asked`;
-    expect((await ended(0, settled)).out).toBe(`the refund of ${payment} is being made again\n`);
+    expect((await ended(0, settled)).out).toBe(`the refund of ${payment} is being retried\n`);
     expect((await ended(1, settled)).err).toContain('INVALID_TRANSITION');
   },
   'person export': async () => {
@@ -124,7 +124,7 @@ const cases: Record<string, () => Promise<void>> = {
     expect(
       (await ended(0, `channels add on-call webhook --url-file ${dir}/url --secret-file ${dir}/secret --hears alerts`))
         .out,
-    ).toBe('on-call leads to 127.0.0.1:9 and hears alerts\n');
+    ).toBe('on-call sends to 127.0.0.1:9 (topics: alerts)\n');
     const { out } = await ended(0, 'channels list');
     expect(out).toMatch(/^on-call +webhook +127\.0\.0\.1:9 +alerts /m);
     expect(out).not.toContain('not-to-be-seen');
@@ -134,12 +134,14 @@ const cases: Record<string, () => Promise<void>> = {
     expect((await ended(1, 'payments check paypal')).err).toMatch(/is not set up\. These are: .*sandbox/);
   },
   'channels test': async () => {
-    expect((await ended(3, 'channels test on-call')).out).toMatch(/^on-call has not taken it, it is tried again: /);
+    expect((await ended(3, 'channels test on-call')).out).toMatch(
+      /^on-call has not accepted the test message, .* retried: /,
+    );
     await ended(1, 'channels test no-such-channel');
   },
   'channels remove': async () => {
     await ended(2, 'channels remove on-call');
-    expect((await ended(0, 'channels remove on-call --yes')).out).toBe('on-call is removed\n');
+    expect((await ended(0, 'channels remove on-call --yes')).out).toBe('removed on-call\n');
     await ended(1, 'channels remove on-call --yes');
   },
   report: async () => {
@@ -172,8 +174,8 @@ const cases: Record<string, () => Promise<void>> = {
     expect((await ended(0, `report ${id} --told ${reported}`)).out).toMatch(/^refused SOLD_OUT +4$/m);
     await ended(0, `report ${id} --told ${reported} --out ${file}`);
     expect(readFileSync(file, 'utf8')).toMatch(/data-figure="refused">4</);
-    expect((await ended(2, `report another-sale --told ${reported}`)).err).toContain(`is of the sale ${id}`);
-    expect((await ended(2, `report ${id} --told ${file}`)).err).toContain('is no report');
+    expect((await ended(2, `report another-sale --told ${reported}`)).err).toContain(`is for a different sale, ${id}`);
+    expect((await ended(2, `report ${id} --told ${file}`)).err).toContain('is not a scenario report');
     // The gateway stores its count some seconds after the attempt.
     await eventually(async () => {
       const { out } = await ended(0, `report ${id}`);
@@ -286,13 +288,13 @@ describe('the token, the arguments and the exit codes of the command', () => {
     });
     const { port } = server.address() as { port: number };
     const silent = await cli(`sale pause x --timeout 1 --url http://127.0.0.1:${port}`);
-    expect(silent).toMatchObject({ exit: 3, err: expect.stringContaining('it may have been done') });
+    expect(silent).toMatchObject({ exit: 3, err: expect.stringContaining('may have gone through') });
     await new Promise((resolve) => {
       server.close(resolve);
     });
     expect(await cli(`sale pause x --url http://127.0.0.1:${port}`)).toMatchObject({
       exit: 3,
-      err: expect.stringContaining('nothing was asked'),
+      err: expect.stringContaining('nothing was sent'),
     });
   });
 });

@@ -44,7 +44,7 @@ describe('the command line', () => {
       expect([exit, err]).toEqual([0, '']);
       for (const text of [row.about, ...(row.details ?? [])])
         expect(out.replaceAll(/\s+/g, ' ')).toContain(text.replaceAll('\n', ' '));
-      expect(out.includes('Needs the role ')).toBe(!row.offline && !row.withoutToken);
+      expect(out.includes('Required role: ')).toBe(!row.offline && !row.withoutToken);
     },
   );
 
@@ -52,7 +52,7 @@ describe('the command line', () => {
     ['sale list', 'merchant (own shop), approver, operator, auditor or support.'],
     ['reconcile', 'operator or auditor. With --fix: operator.'],
   ])('the help of %s has the roles of its operation', async (name, roles) => {
-    expect((await run(`${name} --help`)).out).toContain(`Needs the role ${roles}`);
+    expect((await run(`${name} --help`)).out).toContain(`Required role: ${roles}`);
   });
 
   it.each(commands.filter((row) => !row.offline && !row.withoutToken).map(({ name }) => name))(
@@ -69,7 +69,11 @@ describe('the command line', () => {
     async (name) => {
       const questions: string[] = [];
       const refused = await run(words(name), { ask: async (question) => questions.push(question) < 0 });
-      expect([refused.exit, refused.err, questions.length]).toEqual([2, 'floodgate: nothing was done\n', 1]);
+      expect([refused.exit, refused.err, questions.length]).toEqual([
+        2,
+        'floodgate: cancelled; nothing was changed\n',
+        1,
+      ]);
       expect(await run(words(name))).toMatchObject({ exit: 2, err: expect.stringContaining('add --yes') });
     },
   );

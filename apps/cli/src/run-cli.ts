@@ -89,15 +89,15 @@ const sessionOf = (options: Invocation['options'], { config, prompt }: Environme
 });
 
 async function confirm(question: string, { ask }: Environment): Promise<void> {
-  if (!ask) throw usageFailure(`${plainText(question)} Nobody is there to ask: add --yes`);
-  if (!(await ask(plainText(question)))) throw usageFailure('nothing was done');
+  if (!ask) throw usageFailure(`${plainText(question)} Not running interactively: add --yes to confirm`);
+  if (!(await ask(plainText(question)))) throw usageFailure('cancelled; nothing was changed');
 }
 
 function printFailure(error: unknown, json: boolean, { err }: Environment): Ending {
   const failure =
     error instanceof Failure
       ? error
-      : new Failure('unknown', `a fault of this command: ${error instanceof Error ? error.message : String(error)}`);
+      : new Failure('unknown', `unexpected error: ${error instanceof Error ? error.message : String(error)}`);
   const { ending } = failure;
   if (json) err(jsonText({ error: { ending, message: failure.message, ...(failure.problem ?? {}) } }));
   else

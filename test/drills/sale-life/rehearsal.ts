@@ -52,7 +52,7 @@ export function rehearsalTests(started: () => Platform): () => Promise<void> {
     await api.admin('operator', 'PUT', '/switches/line.reservations-per-second', { value: 0 });
     expect([run.exit, run.err]).toEqual([1, '']);
     expect(run.out).toMatch(/^verdict +no go$/m);
-    expect(run.out).toMatch(/^because +selling 5000 units takes 250 s, and the sale is open for 60 s$/m);
+    expect(run.out).toMatch(/^because +selling 5000 units takes 250 s, but the sale is only open for 60 s$/m);
     expect(run.out).toMatch(/^limited by +operator$/m);
   });
 

@@ -49,10 +49,10 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
   'public-url': [
     ['no setting', 'is not set', () => (at.config.PUBLIC_URL = undefined)],
     ['a closed port', 'ECONNREFUSED', () => (at.config.PUBLIC_URL = 'https://127.0.0.1:2')],
-    ['another site', 'does not lead to this installation', () => (at.proxy.settings.isStranger = true)],
+    ['another site', 'does not point to this installation', () => (at.proxy.settings.isStranger = true)],
     [
       'webhooks that go elsewhere',
-      'payment webhooks, but it does not lead',
+      'payment webhooks, but it does not point',
       () => (at.serviceUrls.order = `${at.gatewayUrl}/old`),
     ],
     [
@@ -61,12 +61,12 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
       () => (at.serviceUrls.notification = at.untrustedUrl),
     ],
     ['a copy of a private response', 'minimum TTL of 0', () => (at.proxy.settings.repeats = { '/v1/time': 1 })],
-    ['a copy that stays', 'obey max-age=1', () => (at.proxy.settings.repeats = { '/v1/sales': Infinity })],
+    ['a copy that stays', 'respect max-age=1', () => (at.proxy.settings.repeats = { '/v1/sales': Infinity })],
   ],
-  certificate: [['an unknown authority', 'Browsers refuse', () => (at.config.PUBLIC_URL = at.untrustedUrl)]],
+  certificate: [['an unknown authority', 'Browsers will reject', () => (at.config.PUBLIC_URL = at.untrustedUrl)]],
   'client-address': [
     ['an untrusted proxy', 'Add 127.0.0.3', () => (at.proxy.settings.from = '127.0.0.3')],
-    ['no X-Forwarded-For', 'into X-Forwarded-For', () => (at.proxy.settings.addsClientAddress = false)],
+    ['no X-Forwarded-For', 'in X-Forwarded-For', () => (at.proxy.settings.addsClientAddress = false)],
   ],
   streams: [['a buffer', 'Turn off buffering', () => (at.proxy.settings.buffers = true)]],
   uploads: [['a limit of 1 MB', 'client_max_body_size', () => (at.proxy.settings.bodyBytesMax = 1_048_576)]],
@@ -77,12 +77,12 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
   ],
   spf: [
     ['no record', 'has no SPF record', () => returnPath('site-verification=1')],
-    ['two records', 'Join them', () => setRecords(domain, 'v=spf1 mx -all', 'v=spf1 a -all')],
-    ['a record for all', 'every server', () => setRecords(domain, 'v=spf1 mx +all')],
-    ['a record for none', 'no server', () => returnPath('v=spf1 -all')],
+    ['two records', 'Merge them', () => setRecords(domain, 'v=spf1 mx -all', 'v=spf1 a -all')],
+    ['a record for all', 'allows any server', () => setRecords(domain, 'v=spf1 mx +all')],
+    ['a record for none', 'does not allow any server', () => returnPath('v=spf1 -all')],
     ['11 lookups', 'more than 10', () => including('a mx a/24 mx/24 ptr')],
     ['a loop', 'more than 10', () => setRecords(domain, `v=spf1 redirect=${domain}`)],
-    ['an include without a record', 'leads to gone.example', () => including('include:gone.example')],
+    ['an include without a record', 'refers to gone.example', () => including('include:gone.example')],
   ],
   dmarc: [
     ['no record', `at _dmarc.${domain}`, () => setRecords(`_dmarc.${domain}`)],
@@ -126,9 +126,9 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
     ['no backup', 'no backup', () => ['--last-backup', 'none']],
   ],
   'test-payment': [
-    ['a payment that is not paid', 'was not paid', () => pay('unpaid', false)],
-    ['a lost notice', 'no valid notice arrived', () => pay('refunded', false)],
-    ['a refused refund', 'not refunded (no balance)', () => pay('paid', true)],
+    ['a payment that is not paid', 'was not completed', () => pay('unpaid', false)],
+    ['a lost notice', 'no valid webhook arrived', () => pay('refunded', false)],
+    ['a refused refund', 'not been refunded (no balance)', () => pay('paid', true)],
   ],
 };
 
@@ -139,7 +139,7 @@ describe('floodgate doctor', () => {
     const { exit, out } = await at.doctor(pay('refunded', true));
     expect(saved().filter(({ result }) => result !== 'ok')).toEqual([]);
     expect(new Set(saved().map(({ check }) => check))).toEqual(new Set(Object.keys(damages)));
-    expect(out).toMatch(/^Scan this code, and pay .*\nall checks passed\n$/s);
+    expect(out).toMatch(/^Scan this code and pay .*\nall checks passed\n$/s);
     expect(exit).toBe(0);
   });
 
@@ -155,7 +155,7 @@ describe('floodgate doctor', () => {
   });
 
   it.each([
-    ['No cache answers', { repeats: {} }],
+    ['No cache was detected', { repeats: {} }],
     ['for 14400 s instead of 1 s', { cachedHeaders: { 'cache-control': 'public, max-age=14400' } }],
   ])('warns about the cache: %s', async (says, settings) => {
     Object.assign(at.proxy.settings, settings);
@@ -181,9 +181,9 @@ describe('floodgate doctor', () => {
     at.config.MERCHANT_HOST = '127.0.0.1';
     at.config.CONSOLE_HOST = 'localhost';
     const asStaff = ['--url', at.gatewayUrl.replace('127.0.0.1', 'localhost')];
-    expect((await at.doctor(asStaff)).out).toMatch(/^ok +uploads +127\S+ accepts the announced length/m);
+    expect((await at.doctor(asStaff)).out).toMatch(/^ok +uploads +127\S+ accepts a Content-Length/m);
     at.proxy.settings.bodyBytesMax = 1_048_576;
-    expect((await at.doctor(asStaff)).out).toMatch(/^failed +uploads .* is refused as too large/m);
+    expect((await at.doctor(asStaff)).out).toMatch(/^failed +uploads .* was rejected as too large/m);
     expect(at.proxy.tokens).toEqual([]);
   });
 
@@ -201,7 +201,7 @@ describe('floodgate doctor', () => {
     setRecords('_dmarc.shop.example', 'v=DMARC1; p=quarantine; rua=mailto:reports@shop.example');
     expect((await at.doctor()).out).toContain('_dmarc.shop.example has the policy quarantine.');
     at.dns.records = null;
-    expect((await at.doctor()).out).toMatch(/^failed +spf +DNS gives no answer/m);
+    expect((await at.doctor()).out).toMatch(/^failed +spf +The DNS lookup for \S+ failed/m);
   });
 
   it('accepts an SPF record with ten lookups, or at the Return-Path of a provider', async () => {

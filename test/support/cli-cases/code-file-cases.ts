@@ -35,7 +35,7 @@ export const codeFileCases = (stage: () => Stage): Record<string, () => Promise<
     expect((await stage().ended(0, generate, asMerchant)).out).toContain('2 received: 2 added');
     const written = readFileSync(file, 'utf8');
     expect(written).toMatch(/^code\r\n(?:\w{4}-\w{4}-\w{4}\r\n){2}$/);
-    expect((await stage().ended(2, `${generate}.2`, asMerchant)).err).toContain('lacks no codes');
+    expect((await stage().ended(2, `${generate}.2`, asMerchant)).err).toContain('has enough codes');
     await stage().ended(2, `${generate} --count 1`, asMerchant);
     expect(readFileSync(file, 'utf8')).toBe(written);
   },

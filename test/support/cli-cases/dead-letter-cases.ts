@@ -31,7 +31,7 @@ export const deadLetterCases = (stage: () => DeadLetterStage): Record<string, ()
     await stage().ended(2, `dead-letters prolong ${ofPoisoned}`);
     await stage().ended(2, `dead-letters prolong ${ofPoisoned} --minutes 1441`);
     expect((await stage().ended(0, `dead-letters prolong ${ofPoisoned} --minutes 90`)).out).toMatch(
-      /^the orders of \d+ dead letters stay open until 2.+Z$/m,
+      /^orders waiting on \d+ dead letters will stay open until 2.+Z$/m,
     );
   },
   'dead-letters list': async () => {
@@ -78,7 +78,7 @@ export const deadLetterCases = (stage: () => DeadLetterStage): Record<string, ()
     await stage().fixtures.keptOrder();
     expect((await stage().ended(1, `dead-letters replay ${ofPoisoned} --dry-run`)).out).toContain('would-die-again');
     expect((await stage().ended(1, `dead-letters replay ${ofPoisoned}`)).out).toMatch(
-      /^0 of \d+ dead letters of order\.place-order processed; stopped, because 1 failed again: .*poisoned account$/m,
+      /^0 of \d+ dead letters in order\.place-order processed; stopped because 1 failed again: .*poisoned account$/m,
     );
     await stage().ended(2, 'dead-letters replay');
     await stage().ended(2, `dead-letters replay ${letter} ${ofPoisoned}`);
@@ -96,6 +96,6 @@ export const deadLetterCases = (stage: () => DeadLetterStage): Record<string, ()
     const { queue } = await addDeadLetter(stage().sql, 'give this up');
     expect(
       (await stage().ended(0, `dead-letters discard --queue ${queue} --error up --reason broken --yes`)).out,
-    ).toContain(`1 of 1 dead letters of ${queue} discarded`);
+    ).toContain(`1 of 1 dead letters in ${queue} discarded`);
   },
 });

@@ -31,6 +31,6 @@ export const doctorCases = (stage: () => Stage): Record<string, () => Promise<vo
     const results = report.findings.map(({ check, result }: Finding) => `${check} ${result}`);
     expect(results).toEqual(expect.arrayContaining([...sound.map((check) => `${check} ok`), 'backup failed']));
     // A check can have several findings. This platform has no proxy.
-    expect(out).toMatch(/^warning +public-url +No cache answers/m);
+    expect(out).toMatch(/^warning +public-url +No cache was detected/m);
   },
 });

@@ -34,20 +34,22 @@ export const eventCases = (stage: () => Pick<RecordsStage, 'api' | 'ended'>): Re
     expect(out).not.toContain('whsec_');
   },
   'webhooks test': async () => {
-    expect((await stage().ended(3, `webhooks test shop ${of}`)).out).toMatch(/^the server has not accepted it/);
+    expect((await stage().ended(3, `webhooks test shop ${of}`)).out).toMatch(/^the server did not accept the test/);
   },
   'webhooks again': async () => {
     const { ended } = stage();
     await ended(2, `webhooks again shop ${of}`);
-    expect((await ended(0, `webhooks again shop --after 0 ${of}`)).out).toBe('shop gets all events after 0 again\n');
+    expect((await ended(0, `webhooks again shop --after 0 ${of}`)).out).toBe('resending all events after 0 to shop\n');
   },
   'webhooks secret': async () => {
-    expect((await stage().ended(0, `webhooks secret shop ${of}`)).out).toMatch(/whsec_.*\nthe old one signs until /);
+    expect((await stage().ended(0, `webhooks secret shop ${of}`)).out).toMatch(
+      /whsec_.*\nthe old secret is valid until /,
+    );
   },
   'webhooks remove': async () => {
     const { ended } = stage();
     await ended(2, `webhooks remove shop ${of}`);
-    expect((await ended(0, `webhooks remove shop --yes ${of}`)).out).toBe('shop gets no more events\n');
+    expect((await ended(0, `webhooks remove shop --yes ${of}`)).out).toBe('shop will no longer receive events\n');
     await ended(1, `webhooks remove shop --yes ${of}`);
   },
 });

@@ -17,11 +17,13 @@ export function mailCases(
       expect((await ended(1, 'mails of-order no-such-order')).err).toContain('NOT_FOUND');
     },
     'mails of-person': async () => {
-      expect((await stage().ended(0, 'mails of-person somebody', support)).out).toBe('this buyer gets no mails\n');
+      expect((await stage().ended(0, 'mails of-person somebody', support)).out).toBe(
+        'this buyer does not receive emails\n',
+      );
     },
     'mails send-again': async () => {
       const { ended } = stage();
-      expect((await ended(0, `mails send-again ${id} paid`, support)).out).toContain('waits to be sent again');
+      expect((await ended(0, `mails send-again ${id} paid`, support)).out).toContain('is queued to be resent');
       expect((await ended(1, `mails send-again ${id} closed`, support)).err).toContain('no such mail');
     },
     'mails preview': async () => {

@@ -32,9 +32,9 @@ export const orderCases = (
     const { dir, ended } = stage();
     const id = await listed(stage());
     const file = path.join(dir, 'orders.csv');
-    expect((await ended(0, `orders export ${file} --search ${id}`)).out).toMatch(/^1 order in 1 row, in /m);
+    expect((await ended(0, `orders export ${file} --search ${id}`)).out).toMatch(/^1 order in 1 row, saved to /m);
     expect(readFileSync(file, 'utf8')).toContain(`${id},`);
-    expect((await ended(2, `orders export ${file}`)).err).toContain('exists already');
+    expect((await ended(2, `orders export ${file}`)).err).toContain('already exists');
     expect((await ended(2, `orders export ${dir}/orders.pdf`)).err).toContain('.csv or .xlsx');
   },
   'orders ship': async () => {
@@ -58,7 +58,7 @@ export const orderCases = (
     expect(out).toMatch(/^state +ORDERED$/m);
     const paid = await listed(stage());
     expect((await ended(0, `orders show ${orderNumber(paid)}`)).out).toContain(paid);
-    expect((await ended(2, `orders show ${orderNumber(id)}`)).err).toContain('by its id');
+    expect((await ended(2, `orders show ${orderNumber(id)}`)).err).toContain('use its ID');
     expect((await ended(1, 'orders show no-such-order')).err).toContain('NOT_FOUND');
   },
   'orders explain': async () => {
@@ -68,7 +68,7 @@ export const orderCases = (
     await ended(2, `orders refund ${id} --reason scratched --amount 0.505 --yes`);
     expect((await ended(1, `orders refund ${id} --reason scratched --amount 9 --yes`)).err).toContain('Only 2.50 GBP');
     expect((await ended(0, `orders refund ${id} --reason scratched --amount 0.5 --yes`)).out).toBe(
-      `0.50 GBP of ${id} go back to the buyer, who keeps the order. 2.00 GBP can still be refunded\n`,
+      `refunding 0.50 GBP of ${id}; the buyer keeps the order. 2.00 GBP can still be refunded\n`,
     );
     const support = { roles: ['support'] };
     await eventually(async () =>
@@ -109,7 +109,7 @@ export const orderCases = (
     const id = await withdrawnFrom(api);
     const settle = `orders settle-withdrawal ${id} 1`;
     expect((await ended(0, `${settle} --dry-run`)).out).toContain(`Withdrawal 1 of ${id} would refund 2.50 GBP`);
-    expect((await ended(0, `${settle} --yes`)).out).toMatch(/is settled with 2\.50 GBP\n[^]*^For sale again: .*=1$/m);
+    expect((await ended(0, `${settle} --yes`)).out).toMatch(/is settled with 2\.50 GBP\n[^]*^Back on sale: .*=1$/m);
   },
   'orders refund': async () => {
     const { api, dir, ended } = stage();

@@ -47,7 +47,7 @@ export function pictureCases(
     'pictures remove': async () => {
       const url = /\/pictures\/\w{64}\.jpg/.exec(await listed())![0];
       const address = new URL(`${url}/share.jpg`, stage().api.run.gatewayUrl).href;
-      expect((await ended(2, 'pictures remove shoe.jpg --yes')).err).toContain('is no uploaded picture');
+      expect((await ended(2, 'pictures remove shoe.jpg --yes')).err).toContain('is not an uploaded image');
       await ended(0, `pictures remove ${address} --yes`);
       expect(await listed()).not.toContain(url);
       expect((await fetch(address)).status).toBe(404);

@@ -37,11 +37,11 @@ export function raffleCases(
       const { ended } = stage();
       const id = await raffle();
       const draw = `raffle draw ${id} --reason away`;
-      expect((await ended(2, draw)).err).toContain('nobody can prove that the draw was fair');
+      expect((await ended(2, draw)).err).toContain('the draw cannot be proven fair');
       await ended(2, `raffle draw ${id} --yes`);
       await ended(1, `${draw} --yes`, { roles: ['merchant'] });
       const patiently = { timeoutMs: 2 * entriesOpenMs };
-      expect(await eventually(() => out(`${draw} --yes`), patiently)).toMatch(/drawn without the beacon|has begun/);
+      expect(await eventually(() => out(`${draw} --yes`), patiently)).toMatch(/drawn without the beacon|has started/);
       await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^seed +[0-9a-f]{64}$/m));
       expect((await ended(1, `${draw} --yes`)).err).toContain('drawn already');
       await eventually(async () =>
@@ -59,12 +59,12 @@ export function raffleCases(
       const { ended } = stage();
       const id = await raffle();
       const check = `raffle check ${id}`;
-      const unproven = /^the raffle is consistent, but not proven: no beacon[^;]*; no authority[^;]*$/m;
+      const unproven = /^the raffle is consistent, but not proven: [^;]*known beacon; no trusted authority[^;]*$/m;
       await eventually(async () => expect(await out(check)).toMatch(unproven), { timeoutMs: 2 * entriesOpenMs });
       expect((await ended(1, `${check} --require-proof`)).out).toMatch(/^winners cancelled by staff +0$/m);
       expect(await out(`raffle show ${id}`)).toMatch(/^entries withdrawn +0$/m);
-      expect((await ended(2, `${check} --roots ${import.meta.filename}`)).err).toContain('certificates in PEM');
-      expect((await ended(2, `${check} --chain ${import.meta.filename}`)).err).toContain('the JSON of a chain');
+      expect((await ended(2, `${check} --roots ${import.meta.filename}`)).err).toContain('PEM certificates');
+      expect((await ended(2, `${check} --chain ${import.meta.filename}`)).err).toContain('must describe a chain');
       expect((await ended(1, 'raffle check none')).err).toContain('NOT_FOUND');
     },
   };

@@ -104,11 +104,11 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     expect((await ended(1, `sale purge ${id} --yes`)).err).toContain('Give the certificate');
     await ended(0, `sale export ${id} --out ${out}`);
     expect((await ended(2, `sale purge ${(await fixtures.keptSale()).id} --yes --certificate ${out}`)).err).toContain(
-      `is the certificate of the sale ${id}`,
+      `is the certificate for sale ${id}`,
     );
     await ended(1, `sale purge ${id} --yes --certificate ${out}`, { roles: ['auditor'] });
     expect((await ended(0, `sale purge ${id} --yes --abandon --certificate ${out}`)).out).toContain(
-      `every record of ${id} is deleted`,
+      `deleted all records of ${id}`,
     );
     expect(
       (await ended(0, `sale purge ${id} --yes --certificate ${out}/certificate.json --json`)).json(),

@@ -37,7 +37,7 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const { out } = await ended(0, 'sale list');
     expect(out).toMatch(/^ID +STATE +TITLE .*CLOSES/);
     expect(out).toMatch(new RegExp(`^${ids[0]} +SUBMITTED +First\\?\\[31m `, 'm'));
-    expect((await ended(0, 'sale list --limit 1')).out).toContain('there is more');
+    expect((await ended(0, 'sale list --limit 1')).out).toContain('increase --limit');
   },
   'sale show': async () => {
     const { fixtures, ended } = stage();
@@ -178,7 +178,7 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
       await api.admin('merchant', 'POST', '/sales', api.saleInput(items, { ...later, closesAt })),
     ).id;
     expectStatus(200, await api.admin('merchant', 'POST', `/sales/${held}/submit`));
-    expect((await ended(1, `sale arm ${held}`)).out).toMatch(new RegExp(`will not be armed.*\\ninventory: .*${skuId}`));
+    expect((await ended(1, `sale arm ${held}`)).out).toMatch(new RegExp(`from being armed.*\\ninventory: .*${skuId}`));
   },
   'sale pause': async () => {
     const { api, ended } = stage();

@@ -48,7 +48,7 @@ export const steerCases = (
   'sale withdraw': async () => {
     const { api, ended } = stage();
     const { id } = await api.armedSale([{}]);
-    expect((await ended(2, `sale withdraw ${id}`)).err).toContain('refund all that buyers have not received');
+    expect((await ended(2, `sale withdraw ${id}`)).err).toContain('refund everything buyers have not received');
     for (let n = 0; n < 2; n++)
       expect((await ended(0, `sale withdraw ${id} --yes`)).out).toMatch(
         new RegExp(`^${id} is WITHDRAWN\norders: 0 open`),
@@ -58,11 +58,11 @@ export const steerCases = (
     const { api, ended } = stage();
     const { id, items } = await api.armedSale([{ quota: 5 }]);
     const more = `sale stock ${id} ${items[0]!.skuId} 3 --reason found`;
-    const line = `${id}-1 has a quota of 8, 8 are free\n`;
+    const line = `${id}-1 has a quota of 8, 8 available\n`;
     expect((await ended(0, more)).out).toBe(line);
     // The same command again changes nothing, because the first response may have been lost.
     expect((await ended(0, more)).out).toBe(
-      `${line}(this was done before, and not again: to repeat it, give another reason)\n`,
+      `${line}(already done, so nothing changed; use a different --reason to do it again)\n`,
     );
     expect((await ended(1, `sale stock ${id} ${items[0]!.skuId} -9 --reason broken`)).err).toContain(
       'INSUFFICIENT_STOCK',

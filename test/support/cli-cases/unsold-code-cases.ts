@@ -26,14 +26,14 @@ export function unsoldCodeCases(
     'codes move': async () => {
       const from = await draft('moved-1', 'moved-2');
       const to = await draft();
-      expect((await ended(0, `codes move ${from} ${to}`)).out).toMatch(/^2 codes are moved to /);
+      expect((await ended(0, `codes move ${from} ${to}`)).out).toMatch(/^2 codes moved to /);
       expect((await ended(0, `codes move ${to} ${from} --json`)).json()).toEqual({ moved: 2 });
       expect((await ended(1, `codes move ${from} ${from}`)).err).toContain('has these codes already');
     },
     'codes remove': async () => {
       const item = await draft('removed-1');
       await ended(2, `codes remove ${item}`);
-      expect((await ended(0, `codes remove ${item} --yes`)).out).toBe('1 codes are removed\n');
+      expect((await ended(0, `codes remove ${item} --yes`)).out).toBe('1 code removed\n');
     },
   };
 }

@@ -47,9 +47,9 @@ export function waitingLineCases(stage: () => WaitingLineStage): Record<string, 
     'line pace': async () => {
       const { ended } = stage();
       await saleWithLine();
-      expect((await ended(0, 'line pace 250')).out).toBe('the pace is 250 reservations a second\n');
+      expect((await ended(0, 'line pace 250')).out).toBe('the pace is 250 reservations per second\n');
       expect(await valueOf('line.reservations-per-second')).toMatchObject({ value: 250, changedBy: 'cli-operator' });
-      await listed(/^250 reservations a second, set by hand$/m);
+      await listed(/^250 reservations per second, set manually$/m);
       expect((await ended(0, 'line pace 0')).out).toBe('the pace is not limited\n');
       await ended(2, 'line pace fast');
       await ended(1, 'line pace 5', { roles: ['auditor'] });

@@ -56,7 +56,7 @@ export function selfPublishingCases(
   const asMerchant = () => ({ env: { FLOODGATE_TOKEN: stage().api.as(merchantId, 'merchant') } });
   return {
     'staff allow-publishing': async () => {
-      expect((await stage().ended(0, `staff allow-publishing ${merchantId}`)).out).toContain('may publish');
+      expect((await stage().ended(0, `staff allow-publishing ${merchantId}`)).out).toContain('can now publish');
     },
     'staff publishers': async () => {
       expect((await stage().ended(0, 'staff publishers --limit 1000')).out).toContain(merchantId);

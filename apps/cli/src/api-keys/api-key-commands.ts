@@ -7,9 +7,9 @@ import { pagedTable } from '../output/list.js';
 export const apiKeyCommands: readonly Command[] = [
   command({
     name: 'keys create',
-    about: 'make a key for a till or a server; it is shown only once',
+    about: 'create an API key for a till or server (shown only once)',
     operation: 'createApiKey',
-    parameters: [{ name: 'name', about: 'the machine that gets the key' }],
+    parameters: [{ name: 'name', about: 'a name for the machine that will use the key' }],
     options: [
       {
         flags: '--rights <rights>',
@@ -17,14 +17,14 @@ export const apiKeyCommands: readonly Command[] = [
         required: true,
         parse: rightsIn,
       },
-      { flags: '--expires <time>', about: 'such as 2030-01-31T00:00:00Z; without it, never' },
-      { flags: '--merchant <id>', about: 'the merchant; only for the platform on this machine' },
+      { flags: '--expires <time>', about: 'expiry time, such as 2030-01-31T00:00:00Z (default: never)' },
+      { flags: '--merchant <id>', about: 'the merchant to act as (local platform only)' },
     ],
     async run({ gateway, args: [name], options }) {
       const { rights, expires, merchant } = options;
       const own = merchant === undefined ? gateway : gateway.asAccount(merchant);
       if (merchant !== undefined && (await own.call('getMe')).merchantId !== merchant)
-        throw usageFailure(`only ${merchant} can make its keys, and the token is another merchant's`);
+        throw usageFailure(`cannot create a key for ${merchant} with another merchant's token`);
       const key = await own.call('createApiKey', { body: { name, rights, expiresAt: expires ?? null } });
       return {
         value: key,
@@ -37,7 +37,7 @@ export const apiKeyCommands: readonly Command[] = [
   }),
   command({
     name: 'keys list',
-    about: "a merchant's keys, newest first, and when each was last used",
+    about: "list a merchant's API keys and when they were last used, newest first",
     operation: 'listApiKeys',
     options: [limitOption, ofMerchant],
     run: (call) =>
@@ -53,9 +53,9 @@ export const apiKeyCommands: readonly Command[] = [
   }),
   command({
     name: 'keys revoke',
-    about: 'refuse a key from now on',
+    about: 'revoke an API key',
     operation: 'revokeApiKey',
-    parameters: [{ name: 'key-id', about: 'the id in the list, not the key itself' }],
+    parameters: [{ name: 'key-id', about: "the key's ID from `keys list`, not its secret" }],
     options: [ofMerchant],
     confirm: ([id = '']) => `Revoke ${keyId(id)}? This cannot be undone.`,
     async run({ gateway, args: [id], options }) {
@@ -63,7 +63,7 @@ export const apiKeyCommands: readonly Command[] = [
         path: { id: keyId(id) },
         query: { merchantId: options.merchant },
       });
-      return { value: key, lines: [`${key.id} (${key.name}) is revoked; every gateway refuses it within two seconds`] };
+      return { value: key, lines: [`${key.id} (${key.name}) is revoked and will stop working within two seconds`] };
     },
   }),
 ];
@@ -71,7 +71,9 @@ export const apiKeyCommands: readonly Command[] = [
 /** A key must not get into a URL, because proxies log URLs. */
 function keyId(id: string): string {
   if (id.startsWith(apiKeyPrefix))
-    throw usageFailure('this is the key itself: "floodgate keys list" shows its id, and its last four characters');
+    throw usageFailure(
+      'pass the key\'s ID, not the key itself: find it by its last four characters in "floodgate keys list"',
+    );
   return id;
 }
 

@@ -8,7 +8,7 @@ import { refundsText } from './refunds-text.js';
 export const auditCommands: readonly Command[] = [
   command({
     name: 'audit',
-    about: 'whether every unit of a sale is accounted for; exit 0 only if the verdict is clean',
+    about: 'check that every unit in a sale is accounted for; exit 0 only if the audit is clean',
     details: ['Exit code 0: `clean`, 1: `broken`, 3: `unknown`.'],
     operation: 'auditSale',
     parameters: [saleId],

@@ -13,10 +13,10 @@ import { exportSale, prepareFolder } from './export-sale.js';
 export const exportCommands: readonly Command[] = [
   command({
     name: 'sale export',
-    about: "write a sale's ledger, orders and payments with a certificate, without personal data",
+    about: "export a sale's ledger, orders and payments, with a certificate and no personal data",
     operation: 'exportSale',
     parameters: [saleId],
-    options: [{ flags: '--out <dir>', about: 'an empty or new folder; default: audit-SALE' }],
+    options: [{ flags: '--out <dir>', about: 'a new or empty folder (default: audit-SALE)' }],
     async run({ gateway, args: [id], options }) {
       const dir = path.resolve(options.out ?? `audit-${id}`);
       const input = { path: { id: checkedId(id) } };
@@ -34,20 +34,20 @@ export const exportCommands: readonly Command[] = [
         value: certificate,
         lines: [
           `${files.join(', ')}, and certificate.json in ${dir}`,
-          `verify it anywhere: node verify.mjs ${dir} (the program is tools/verify.mjs)`,
+          `to verify it on any machine, copy tools/verify.mjs and run: node verify.mjs ${dir}`,
         ],
       };
     },
   }),
   command({
     name: 'sale verify',
-    about: 'verify such an export; exit 0 only if it is valid',
-    parameters: [{ name: 'dir', about: 'the folder of the export' }],
+    about: 'verify a sale export; exit 0 only if it is valid',
+    parameters: [{ name: 'dir', about: 'the export folder' }],
     options: [
-      { flags: '--earlier <file>', about: 'the certificate of an earlier export of the sale' },
-      { flags: '--roots <file>', about: 'root certificates (PEM) of time-stamping authorities that you trust' },
-      { flags: '--chain <file>', about: 'the JSON of a chain of the beacon that you trust, besides quicknet' },
-      { flags: '--require-proof', about: 'exit 0 only if the sale is a raffle that is proven' },
+      { flags: '--earlier <file>', about: 'the certificate from an earlier export of this sale' },
+      { flags: '--roots <file>', about: 'root certificates (PEM) of the timestamp authorities you trust' },
+      { flags: '--chain <file>', about: 'a beacon chain (JSON) to trust in addition to quicknet' },
+      { flags: '--require-proof', about: 'exit 0 only if the sale is a proven raffle' },
     ],
     offline: true,
     // Runs the same program that auditors run, without access to any setting.

@@ -38,7 +38,7 @@ describe('an export', () => {
     prepareFolder(dir);
     await expect(
       exportSale(requested(pages({ files: { 'a.ndjson': digest('1\n'), 'b.ndjson': digest('') } })), dir),
-    ).rejects.toThrow('a.ndjson did not arrive as it was made');
+    ).rejects.toThrow('a.ndjson does not match its checksum');
     expect(readdirSync(dir)).not.toContain('certificate.json');
   });
 

@@ -15,7 +15,7 @@ type FetchPage = (
 /** Throws if the folder is not empty, so that no file is overwritten. */
 export function prepareFolder(dir: string): void {
   if (existsSync(dir) && readdirSync(dir).length > 0)
-    throw new Error(`${dir} is not empty: name a folder that is, or none yet`);
+    throw new Error(`${dir} is not empty: choose a new or empty folder`);
   mkdirSync(dir, { recursive: true });
 }
 
@@ -47,7 +47,7 @@ export async function exportSale(request: FetchPage, dir: string): Promise<Certi
     await close();
     const certificate = page.certificate as Certificate;
     for (const [file, { sha256 }] of Object.entries(certificate.files))
-      if (digests.get(file) !== sha256) throw new Error(`${file} did not arrive as it was made: export the sale again`);
+      if (digests.get(file) !== sha256) throw new Error(`${file} does not match its checksum: export the sale again`);
     writeFileSync(path.join(dir, 'certificate.json'), `${JSON.stringify(certificate, null, 2)}\n`);
     return certificate;
   }

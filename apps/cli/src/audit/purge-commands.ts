@@ -11,24 +11,24 @@ const pollMs = 500;
 export const purgeCommands: readonly Command[] = [
   command({
     name: 'sale purge',
-    about: 'delete all records of a sale that has left Redis; from then on only its export proves it',
+    about: 'delete all records of a sale that is no longer in Redis, leaving its export as the only proof',
     details: ['See docs/operate/audit.md.'],
     operation: 'purgeSale',
     parameters: [saleId],
     options: [
-      { flags: '--certificate <file>', about: 'the certificate of an export with all of its records, or its folder' },
+      { flags: '--certificate <file>', about: 'the certificate or folder of a complete export' },
       {
         flags: '--wait <seconds>',
-        about: 'how long to wait until every row is deleted',
+        about: 'how long to wait for the deletion to finish',
         parse: integer('--wait', 0, 3_600),
         default: 60,
       },
       {
         flags: '--abandon',
-        about: 'also if orders still owe goods, or have unused vouchers, which then become invalid',
+        about: 'purge even if there are unfulfilled orders or unused vouchers; the vouchers become invalid',
       },
     ],
-    confirm: ([id]) => `Delete all orders, payments and codes of the sale ${id} for good?`,
+    confirm: ([id]) => `Permanently delete all orders, payments and codes for sale ${id}?`,
     async run({ gateway, args: [id], options, stop }) {
       const { certificate: file, wait, abandon } = options;
       const proof = file === undefined ? undefined : readCertificate(path.resolve(file), id);
@@ -37,14 +37,14 @@ export const purgeCommands: readonly Command[] = [
         gateway.call('purgeSale', { path: { id }, query: { unfinished: abandon && 'abandon' }, body: proof });
       let found = await request();
       while (found.state === 'purging' && Date.now() < deadline) {
-        await pause(pollMs, stop, `stopped while rows of ${id} were left; the platform goes on deleting them`);
+        await pause(pollMs, stop, `stopped waiting; the purge of ${id} continues in the background`);
         found = await request();
       }
       return found.state === 'purged'
-        ? { value: found, lines: [`every record of ${id} is deleted; keep its export`] }
+        ? { value: found, lines: [`deleted all records of ${id}; keep its export`] }
         : {
             value: found,
-            lines: [`the records of ${id} are being deleted: ask again, or give --wait more seconds`],
+            lines: [`still deleting the records of ${id}: run the command again, or increase --wait`],
             ending: 'unknown',
           };
     },
@@ -58,10 +58,10 @@ function readCertificate(given: string, id: string): SaleProof {
     const file = statSync(given).isDirectory() ? path.join(given, 'certificate.json') : given;
     certificate = JSON.parse(new TextDecoder().decode(readFileSync(file))) as typeof certificate;
   } catch (error) {
-    throw usageFailure(`${given} has no certificate that can be read: ${(error as Error).message}`);
+    throw usageFailure(`cannot read a certificate from ${given}: ${(error as Error).message}`);
   }
   const { saleId: proven, chain, files } = certificate ?? {};
-  if (!chain || !files) throw usageFailure(`${given} is no certificate of an export`);
-  if (proven !== id) throw usageFailure(`${given} is the certificate of the sale ${proven}, not of ${id}`);
+  if (!chain || !files) throw usageFailure(`${given} is not an export certificate`);
+  if (proven !== id) throw usageFailure(`${given} is the certificate for sale ${proven}, not ${id}`);
   return { chain, files };
 }

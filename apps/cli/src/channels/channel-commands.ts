@@ -11,7 +11,7 @@ const channelName: Parameter = { name: 'name', about: 'the channel' };
 export const channelCommands: readonly Command[] = [
   command({
     name: 'channels list',
-    about: 'the channels that get alerts and summaries of sales',
+    about: 'list the channels that receive alerts and sale summaries',
     operation: 'listChannels',
     options: [limitOption],
     run: (call) =>
@@ -27,19 +27,19 @@ export const channelCommands: readonly Command[] = [
   }),
   command({
     name: 'channels add',
-    about: 'make a channel, or replace it; its URL is a secret and comes from a file',
+    about: 'create or replace a channel, reading its secret URL from a file',
     operation: 'saveChannel',
     parameters: [channelName, { name: 'kind', about: channelKinds.join(', '), choices: channelKinds }],
     options: [
       {
         flags: '--url-file <file>',
-        about: 'the file with the URL of the robot or listener, or mailto: and a mailbox',
+        about: 'a file containing the bot or webhook URL, or a mailto: address',
         required: true,
       },
-      { flags: '--secret-file <file>', about: 'the file with the secret that signs the messages' },
+      { flags: '--secret-file <file>', about: 'a file containing the signing secret' },
       {
         flags: '--hears <topics>',
-        about: 'the topics that it gets, comma-separated',
+        about: 'topics to subscribe to, comma-separated',
         default: channelTopics.join(','),
       },
     ],
@@ -53,7 +53,7 @@ export const channelCommands: readonly Command[] = [
       return {
         value: channel,
         lines: [
-          `${channel.name} leads to ${channel.leadsTo} and hears ${channel.hears.join(', ')}`,
+          `${channel.name} sends to ${channel.leadsTo} (topics: ${channel.hears.join(', ')})`,
           ...warningLines(channel.warnings),
         ],
       };
@@ -71,8 +71,8 @@ export const channelCommands: readonly Command[] = [
         value: tested,
         lines: [
           sent
-            ? `${name} has taken a test message`
-            : `${name} has not taken it, it is tried again: ${tested.error ?? 'it may not be sent to yet'}`,
+            ? `${name} accepted the test message`
+            : `${name} has not accepted the test message, which will be retried: ${tested.error ?? 'still queued'}`,
         ],
         ending: sent ? 'done' : 'unknown',
       };
@@ -80,13 +80,13 @@ export const channelCommands: readonly Command[] = [
   }),
   command({
     name: 'channels remove',
-    about: 'remove a channel and its waiting messages',
+    about: 'remove a channel and its pending messages',
     operation: 'removeChannel',
     parameters: [channelName],
     confirm: ([name]) => `Remove the channel ${name}?`,
     async run({ gateway, args: [name] }) {
       await gateway.call('removeChannel', { path: { name } });
-      return { value: { name, removed: true }, lines: [`${name} is removed`] };
+      return { value: { name, removed: true }, lines: [`removed ${name}`] };
     },
   }),
 ];

@@ -7,33 +7,37 @@ import { pairs } from '../output/table.js';
 import { generateCodes } from './generate-codes.js';
 import { importCodes } from './import-codes.js';
 
-const item: Parameter = { name: 'item-id', about: 'a voucher of the sale' };
+const item: Parameter = { name: 'item-id', about: 'a voucher item in the sale' };
 const refundPolicies = ['burn', 'return'];
 
 export const codeCommands: readonly Command[] = [
   command({
     name: 'codes import',
-    about: 'add the codes of a CSV or NDJSON file to an item; exit 1 if a line is invalid',
+    about: "import an item's codes from a CSV or NDJSON file; exit 1 if any line is invalid",
     operation: 'importCodes',
     asMerchantOfSale: true,
-    parameters: [saleId, item, { name: 'file', about: 'a table with the column code, or one JSON object per line' }],
+    parameters: [saleId, item, { name: 'file', about: 'a CSV file with a "code" column, or one JSON object per line' }],
     options: [
-      { flags: '--column <name>', about: 'the column with the codes, if it has another name' },
-      { flags: '--pin <name>', about: 'a column with PINs; buyers see each PIN behind its code' },
-      { flags: '--charset <name>', about: 'of a file that is not in UTF-8 or UTF-16, such as windows-1252' },
+      { flags: '--column <name>', about: 'the name of the code column, if different' },
+      { flags: '--pin <name>', about: 'the name of the PIN column; buyers see the PIN after their code' },
+      { flags: '--charset <name>', about: "the file's encoding if not UTF-8 or UTF-16, such as windows-1252" },
     ],
     run: importCodes,
   }),
   command({
     name: 'codes generate',
-    about: 'add random codes to an item, and write them into a file for your till',
+    about: 'generate random codes for an item and save them to a file for your till',
     operation: 'importCodes',
     asMerchantOfSale: true,
-    parameters: [saleId, item, { name: 'file', about: 'a new CSV file; the platform never shows the codes again' }],
+    parameters: [
+      saleId,
+      item,
+      { name: 'file', about: 'the CSV file to create; you cannot view the codes again later' },
+    ],
     options: [
       {
         flags: '--count <n>',
-        about: 'how many codes; without it, as many as are missing',
+        about: 'number of codes (default: as many as are missing)',
         parse: integer('--count', 1, generatedCodesMax),
       },
     ],
@@ -41,7 +45,7 @@ export const codeCommands: readonly Command[] = [
   }),
   command({
     name: 'codes status',
-    about: 'how many codes an item has, by state',
+    about: "count an item's codes by state",
     operation: 'getCodePool',
     asMerchantOfSale: true,
     parameters: [saleId, item],
@@ -49,7 +53,7 @@ export const codeCommands: readonly Command[] = [
   }),
   command({
     name: 'codes on-refund',
-    about: 'whether a refund burns the codes that the buyer has seen, or returns them to be sold again',
+    about: 'choose whether a refund voids (burns) codes the buyer has seen or returns them for resale',
     operation: 'setCodePolicy',
     asMerchantOfSale: true,
     parameters: [saleId, item, { name: 'policy', about: refundPolicies.join(' or '), choices: refundPolicies }],

@@ -20,9 +20,11 @@ async function missingCodes({ gateway, args: [saleId, itemId] }: GenerateCall): 
   const { items: sales } = await gateway.call('listCodeShortages', { query: { saleId } });
   const short = sales[0]?.items.find((item) => item.itemId === itemId);
   if (!short)
-    throw usageFailure(`${itemId} lacks no codes, or is no voucher of this sale: give --count for spare codes`);
+    throw usageFailure(`${itemId} has enough codes or is not a voucher in this sale: use --count to generate spares`);
   const missing = short.units - short.codes;
   if (missing > generatedCodesMax)
-    throw usageFailure(`${missing} codes are missing: give a --count of at most ${generatedCodesMax}, several times`);
+    throw usageFailure(
+      `${missing} codes are missing: generate them in batches with --count (up to ${generatedCodesMax} each)`,
+    );
   return missing;
 }

@@ -38,7 +38,7 @@ function progressLines(startedAt: number, print: (line: string) => void): Progre
     printedAt = now;
     const seconds = (now - startedAt) / 1_000;
     print(
-      `${Math.floor(share * 100)} % taken in, ${(bytes / 2 ** 20).toFixed(1)} MB, ${seconds.toFixed(0)} s gone, about ${((seconds * (1 - share)) / share).toFixed(0)} s to go`,
+      `${Math.floor(share * 100)}% uploaded (${(bytes / 2 ** 20).toFixed(1)} MB) in ${seconds.toFixed(0)} s, about ${((seconds * (1 - share)) / share).toFixed(0)} s left`,
     );
   };
 }
@@ -49,10 +49,10 @@ function resultLines({ errors, invalid, ignored = [], warnings = [], places = []
     ...(ignored.length > 0 ? [`ignored columns: ${ignored.join(', ')}`] : []),
     ...warnings,
     ...errors.map(({ line, message }) => `line ${line}: ${message}`),
-    ...(invalid > errors.length ? [`and ${counted(invalid - errors.length, 'line')} more`] : []),
+    ...(invalid > errors.length ? [`and ${counted(invalid - errors.length, 'more line')}`] : []),
     ...places.map(
       ({ saleId, itemId, codes, line }) =>
-        `line ${line}${codes > 1 ? ` and ${codes - 1} more` : ''}: already a code of item ${itemId} in sale ${saleId}`,
+        `line ${line}${codes > 1 ? ` and ${codes - 1} more` : ''}: already imported for item ${itemId} in sale ${saleId}`,
     ),
   ];
 }

@@ -1,37 +1,38 @@
 import { command, type Command, type Parameter } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { checkedId } from '../gateway/checked-input.js';
+import { counted } from '../output/plain-text.js';
 
-const voucher: Parameter = { name: 'item-id', about: 'its voucher' };
+const voucher: Parameter = { name: 'item-id', about: 'a voucher item in that sale' };
 
 export const unsoldCodeCommands: readonly Command[] = [
   command({
     name: 'codes move',
-    about: 'move the codes that no buyer has from a sale that is over to an item of another one',
+    about: 'move unsold codes from a finished sale to an item in another sale',
     operation: 'moveCodes',
     asMerchantOfSale: true,
     parameters: [
       saleId,
       voucher,
-      { name: 'to-sale-id', about: 'the other sale' },
-      { name: 'to-item-id', about: 'its voucher' },
+      { name: 'to-sale-id', about: 'the destination sale' },
+      { name: 'to-item-id', about: 'a voucher item in that sale' },
     ],
     async run({ gateway, args: [id, itemId, toSale, toItem] }) {
       const body = { to: { saleId: checkedId(toSale), itemId: checkedId(toItem) } };
       const moved = await untilDone(() => gateway.call('moveCodes', { path: { id, itemId }, body }), 'moved');
-      return { value: { moved }, lines: [`${moved} codes are moved to ${toItem}`] };
+      return { value: { moved }, lines: [`${counted(moved, 'code')} moved to ${toItem}`] };
     },
   }),
   command({
     name: 'codes remove',
-    about: 'remove the codes of an item that no buyer has; they can be imported again',
+    about: "remove an item's unsold codes; you can import them again later",
     operation: 'removeCodes',
     asMerchantOfSale: true,
     parameters: [saleId, voucher],
-    confirm: ([sale, item]) => `Remove the codes of ${item} in sale ${sale} that no buyer has?`,
+    confirm: ([sale, item]) => `Remove the unsold codes for ${item} in sale ${sale}?`,
     async run({ gateway, args: [id, itemId] }) {
       const removed = await untilDone(() => gateway.call('removeCodes', { path: { id, itemId } }), 'removed');
-      return { value: { removed }, lines: [`${removed} codes are removed`] };
+      return { value: { removed }, lines: [`${counted(removed, 'code')} removed`] };
     },
   }),
 ];

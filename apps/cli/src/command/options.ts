@@ -13,20 +13,20 @@ export const integer =
 
 export const limitOption = {
   flags: '--limit <n>',
-  about: 'the largest number of rows',
+  about: 'maximum number of rows',
   parse: integer('--limit', 1, 10_000),
   default: 20,
 } as const;
 /** Added to the output if the same command was carried out before, and not again. */
 export const repeatedLines = (isRepeated: boolean): string[] =>
-  isRepeated ? ['(this was done before, and not again: to repeat it, give another reason)'] : [];
+  isRepeated ? ['(already done, so nothing changed; use a different --reason to do it again)'] : [];
 export const saleId: Parameter = { name: 'sale-id', about: 'the sale' };
 export const auditReason = {
   flags: '--reason <text>',
   about: 'the reason, for the audit log',
   required: true,
 } as const;
-export const ofMerchant = { flags: '--merchant <id>', about: 'the merchant; only operators need it' } as const;
+export const ofMerchant = { flags: '--merchant <id>', about: 'the merchant (only needed by operators)' } as const;
 
 /** The query for `--merchant`. */
 export const merchantQuery = ({ merchant }: { merchant: string | undefined }) => ({

@@ -47,7 +47,7 @@ export async function readCommandLine(argv: readonly string[], writers: Writers)
     if (error.exitCode === 0) return null;
     throw new Failure(
       'usage',
-      error.code === 'commander.help' ? 'say what to do' : error.message.replace(/^error: /, ''),
+      error.code === 'commander.help' ? 'specify a command' : error.message.replace(/^error: /, ''),
     );
   }
   return invocation;
@@ -56,26 +56,26 @@ export async function readCommandLine(argv: readonly string[], writers: Writers)
 /** The complete tree of commands. Completion uses it too. */
 export function makeProgram(writers: Writers, found: (invocation: Invocation) => void = () => undefined): Commander {
   const program = new Commander('floodgate')
-    .description('Run a platform on this machine, or look at a running one and act on it, as an operator.')
+    .description('Run Floodgate locally, or inspect and manage a running platform.')
     .exitOverride()
     // The caller prints the reason, once.
     .configureOutput({ writeOut: writers.out, writeErr: writers.err, outputError: () => undefined })
     .configureHelp({ showGlobalOptions: true })
     .helpCommand(false)
-    .option('--url <url>', 'the address of the gateway, instead of FLOODGATE_URL')
+    .option('--url <url>', 'the gateway URL (overrides FLOODGATE_URL)')
     .option(
       '--token-file <file>',
-      'the file with the token, or - for the standard input; instead of FLOODGATE_TOKEN or FLOODGATE_TOKEN_FILE',
+      'read the token from a file, or - for stdin (overrides FLOODGATE_TOKEN and FLOODGATE_TOKEN_FILE)',
     )
-    .option('--allow-http', 'send the token over plain HTTP to another machine too')
+    .option('--allow-http', 'allow sending the token to a remote host over plain HTTP')
     .addOption(
-      new CommanderOption('--timeout <seconds>', 'how long an answer may take')
+      new CommanderOption('--timeout <seconds>', 'how long to wait for a response')
         .argParser(integer('--timeout', 1, 3_600))
         .default(responseSeconds),
     )
-    .option('--json', 'print JSON for programs')
-    .option('-y, --yes', 'do not ask for confirmation; a dry run never asks')
-    .version(floodgateVersion, '--version', 'print the version of this command')
+    .option('--json', 'print output as JSON')
+    .option('-y, --yes', 'skip confirmation prompts (dry runs never prompt)')
+    .version(floodgateVersion, '--version', 'print the CLI version')
     .addHelpText('after', helpFooter);
   for (const row of commands) {
     const [first = '', second] = row.name.split(' ');
@@ -96,7 +96,7 @@ function add(parent: Commander, name: string, row: Command, found: (invocation: 
     .summary(row.about)
     .description([row.about, ...(row.details ?? [])].join('\n\n'));
   const roles = roleText(row);
-  if (roles) command.addHelpText('after', `\nNeeds the role ${roles}`);
+  if (roles) command.addHelpText('after', `\nRequired role: ${roles}`);
   for (const { name, about, optional } of row.parameters ?? [])
     command.argument(optional ? `[${name}]` : `<${name}>`, about);
   for (const { flags, about, required, choices, parse, default: byDefault } of row.options ?? []) {

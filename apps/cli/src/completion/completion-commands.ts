@@ -11,7 +11,7 @@ export const completionCommands = (all: () => readonly Command[]): readonly Comm
     offline: true,
     parameters: [{ name: 'shell', about: shells.join(' or '), choices: shells }],
     async run({ args: [shell] }) {
-      if (!isShell(shell)) throw usageFailure(`completion is there for ${shells.join(' and ')}`);
+      if (!isShell(shell)) throw usageFailure(`completion is only available for ${shells.join(' and ')}`);
       const script = completionScript(shell, all());
       return { value: { shell, script }, lines: script.split('\n') };
     },

@@ -59,7 +59,7 @@ const cases = (map: ReadonlyMap<string, readonly string[]>, act: (words: string)
     .map(([typed, words]) => `    ('${typed}') ${act(words.join(' '))} ;;`);
 
 function bash({ known, next, flags, withValue, values }: Words): string {
-  return `# Completion of floodgate for bash. Put this into ~/.bashrc: source <(floodgate completion bash)
+  return `# Bash completion for floodgate. Add this to ~/.bashrc: source <(floodgate completion bash)
 _floodgate() {
   local current=\${COMP_WORDS[COMP_CWORD]} previous=\${COMP_WORDS[COMP_CWORD-1]} typed= args= skip= word words=
   for word in "\${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
@@ -97,7 +97,7 @@ complete -F _floodgate floodgate`;
 
 function zsh({ known, next, flags, withValue, values }: Words): string {
   return `#compdef floodgate
-# Completion of floodgate for zsh. Put this into ~/.zshrc, after compinit: source <(floodgate completion zsh)
+# Zsh completion for floodgate. Add this to ~/.zshrc, after compinit: source <(floodgate completion zsh)
 _floodgate() {
   local typed= args= skip= word
   for word in "\${(@)words[2,CURRENT-1]}"; do

@@ -5,32 +5,36 @@ import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
 import { followRun, groupOf, groupOptions, deadLetterOrGroup } from './dead-letter-group.js';
 
-const letterId: Parameter = { name: 'letter-id', about: 'the dead letter, or a message that is tried again later' };
+const letterId: Parameter = { name: 'letter-id', about: 'a dead letter, or a message awaiting a retry' };
 const replayDetails = [
-  'A group is replayed with one letter first, then the others. It stops when one fails again (exit code 1). A replay of one letter prints `republished` when the broker has the message. The dead letter or the order then shows the result.',
-  '`--dry-run` reads the message as its consumer would. A `place-order` message is really processed, in a transaction that is rolled back. It prints one of these:',
+  'A group replay tries one message before sending the rest, and stops if any fails again (exit code 1). Replaying a single message prints `republished` once the broker has it; check the dead letter or the order for the result.',
+  '`--dry-run` parses the message as its consumer would. A `place-order` message is also processed, in a transaction that is rolled back. The possible results are:',
   [
     '- `would-be-processed`: it would change orders (exit code 0)',
     '- `would-be-acknowledged`: it is a duplicate, and would change nothing (0)',
-    '- `would-die-again`: it would fail again, with the shown error (1)',
-    '- `would-be-republished`: it can be read; the rest is unknown (3)',
+    '- `would-die-again`: it would fail again with the error shown (1)',
+    '- `would-be-republished`: it parses, but the outcome is unknown (3)',
     '- `already-replayed` (0) or `already-discarded` (1)',
   ].join('\n'),
-  'The prediction is valid only at the time of the command.',
+  'A later replay may have a different result.',
 ];
-const replayId = { ...letterId, about: `${letterId.about}; "retrying" for all of these`, optional: true } as const;
+const replayId = {
+  ...letterId,
+  about: `${letterId.about}; use "retrying" for all pending retries`,
+  optional: true,
+} as const;
 const states = ['waiting', 'replayed', 'discarded', 'retrying'] as const;
 
 export const deadLetterCommands: readonly Command[] = [
   command({
     name: 'dead-letters list',
-    about: 'messages that could not be processed, newest first',
+    about: 'list messages that could not be processed, newest first',
     operation: 'listDeadLetters',
     options: [
       limitOption,
       {
         flags: '--state <state>',
-        about: 'only those; retrying: they have failed, and are tried again',
+        about: 'filter by state; retrying means failed and awaiting another attempt',
         choices: states,
       },
     ],
@@ -48,7 +52,7 @@ export const deadLetterCommands: readonly Command[] = [
   }),
   command({
     name: 'dead-letters show',
-    about: 'one dead letter, with its errors and its body',
+    about: "show a dead letter's errors and body",
     operation: 'getDeadLetter',
     parameters: [letterId],
     async run({ gateway, args: [id] }) {
@@ -74,8 +78,8 @@ export const deadLetterCommands: readonly Command[] = [
   }),
   command({
     name: 'dead-letters groups',
-    about: 'waiting messages by queue and error: how many orders wait, until when, and what a replay would do',
-    details: ['Errors that differ only in ids, numbers and names are one group.'],
+    about: 'group dead letters by queue and error, with affected orders, deadlines and the predicted replay result',
+    details: ['Errors that differ only in IDs, numbers or names are grouped together.'],
     operation: 'listDeadLetterGroups',
     options: [limitOption],
     run: (call) =>
@@ -91,11 +95,11 @@ export const deadLetterCommands: readonly Command[] = [
   }),
   command({
     name: 'dead-letters replay',
-    about: 'send a message to its queue again, or with --queue all that have the same error',
+    about: 'requeue a message, or use --queue for all messages with the same error',
     details: replayDetails,
     operation: 'replayDeadLetter',
     parameters: [replayId],
-    options: [...groupOptions, { flags: '--dry-run', about: 'only predict the result' }],
+    options: [...groupOptions, { flags: '--dry-run', about: 'predict the result without replaying' }],
     async run(call) {
       const { gateway, options } = call;
       const chosen = await deadLetterOrGroup(call);
@@ -121,14 +125,14 @@ export const deadLetterCommands: readonly Command[] = [
   command({
     name: 'dead-letters discard',
     about:
-      'discard a message, or with --queue all that have the same error: their orders are closed, and the units are free again',
+      'discard a message, closing its orders and releasing their units; use --queue for all messages with the same error',
     operation: 'discardDeadLetterGroup',
     parameters: [{ ...letterId, optional: true }],
     options: [...groupOptions, auditReason],
     confirm: ([id]) =>
       id === undefined
-        ? 'Give all these messages up, and close the orders that wait for them?'
-        : `Give the message ${id} up, and close the orders that wait for it?`,
+        ? 'Discard all these messages and close the orders waiting on them?'
+        : `Discard message ${id} and close the orders waiting on it?`,
     async run(call) {
       const { gateway, options } = call;
       const chosen = await deadLetterOrGroup(call);
@@ -149,14 +153,14 @@ export const deadLetterCommands: readonly Command[] = [
   }),
   command({
     name: 'dead-letters prolong',
-    about: 'close the orders of these messages later than 30 minutes after the failure',
+    about: 'keep affected orders open beyond the usual 30 minutes after a failure',
     operation: 'prolongDeadLetterGroup',
     options: [
       { ...groupOptions[0], required: true },
       groupOptions[1],
       {
         flags: '--minutes <n>',
-        about: 'from now, at most a day',
+        about: 'minutes from now, up to one day',
         parse: integer('--minutes', 1, 1_440),
         required: true,
       },
@@ -168,7 +172,7 @@ export const deadLetterCommands: readonly Command[] = [
       });
       return {
         value: response,
-        lines: [`the orders of ${response.letters} dead letters stay open until ${response.closesAt}`],
+        lines: [`orders waiting on ${response.letters} dead letters will stay open until ${response.closesAt}`],
       };
     },
   }),

@@ -24,17 +24,17 @@ describe('the group of dead letters that a person names', () => {
 
   it('must exist', () => {
     expect(() => chooseGroup(groups, 'order.place-order', 'deadlock')).toThrow(
-      'no dead letter of order.place-order waits',
+      'order.place-order has no waiting dead letters',
     );
   });
 });
 
 it.each([
-  [{ state: 'running', failed: 0 }, '12 of 40 dead letters of q processed'],
-  [{ state: 'stopped', failed: 2 }, '12 of 40 dead letters of q processed; stopped, because 2 failed again: why'],
+  [{ state: 'running', failed: 0 }, '12 of 40 dead letters in q processed'],
+  [{ state: 'stopped', failed: 2 }, '12 of 40 dead letters in q processed; stopped because 2 failed again: why'],
   [
     { state: 'stopped', failed: 0 },
-    '12 of 40 dead letters of q processed; stopped, because no consumer took the next one within 10 s',
+    '12 of 40 dead letters in q processed; stopped because no consumer picked up the next one within 10 s',
   ],
 ] as const)('the progress of a replay: %j', (changes, text) => {
   const run = { action: 'replay', queue: 'q', letters: 40, done: 12, problem: 'why', ...changes };

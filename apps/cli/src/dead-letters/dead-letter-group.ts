@@ -7,8 +7,11 @@ const groupsMax = 10_000;
 
 /** Select the dead letters of a queue with the same cause. */
 export const groupOptions = [
-  { flags: '--queue <queue>', about: 'all letters of this queue that have the same error' },
-  { flags: '--error <text>', about: 'the error, or a part of it; needed if the queue has letters with several errors' },
+  { flags: '--queue <queue>', about: "select this queue's dead letters that share an error" },
+  {
+    flags: '--error <text>',
+    about: 'all or part of the error text; required if the queue has several different errors',
+  },
 ] as const;
 
 /**
@@ -22,10 +25,10 @@ export async function deadLetterOrGroup({
 }: Call<readonly [string | undefined], OptionsOf<typeof groupOptions>>): Promise<string | DeadLetterGroupView> {
   if (queue === undefined) {
     if (error !== undefined) throw usageFailure('--error needs --queue');
-    if (id === undefined) throw usageFailure('name a letter, or a queue with --queue');
+    if (id === undefined) throw usageFailure('specify a dead letter ID or --queue');
     return id;
   }
-  if (id !== undefined) throw usageFailure('name either a letter or a queue');
+  if (id !== undefined) throw usageFailure('specify a dead letter ID or --queue, not both');
   return groupOf(gateway, queue, error);
 }
 
@@ -39,10 +42,10 @@ export function chooseGroup(groups: readonly DeadLetterGroupView[], queue: strin
   const found =
     same.length > 0 ? same : ofQueue.filter((group) => group.error.toLowerCase().includes(error.toLowerCase()));
   if (found.length === 0)
-    throw new Failure('refused', `no dead letter of ${queue} waits${error ? ' with this error' : ''}`);
+    throw new Failure('refused', `${queue} has no waiting dead letters${error ? ' with this error' : ''}`);
   if (found.length > 1)
     throw usageFailure(
-      `${queue} has letters with several errors. Add --error with one of: ${found.map((one) => one.error).join(' | ')}`,
+      `${queue} has several different errors. Add --error with one of: ${found.map((one) => one.error).join(' | ')}`,
     );
   return found[0]!;
 }
@@ -67,9 +70,9 @@ export async function followRun({ gateway, json, screen, stop }: Call, run: Dead
 }
 
 export function progressOf({ action, queue, state, letters, done, failed, problem }: DeadLetterRunView): string {
-  const progress = `${done} of ${letters} dead letters of ${queue} ${action === 'replay' ? 'processed' : 'discarded'}`;
+  const progress = `${done} of ${letters} dead letters in ${queue} ${action === 'replay' ? 'processed' : 'discarded'}`;
   if (state !== 'stopped') return progress;
   return failed > 0
-    ? `${progress}; stopped, because ${failed} failed again: ${problem}`
-    : `${progress}; stopped, because no consumer took the next one within 10 s`;
+    ? `${progress}; stopped because ${failed} failed again: ${problem}`
+    : `${progress}; stopped because no consumer picked up the next one within 10 s`;
 }

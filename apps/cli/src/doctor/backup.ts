@@ -20,7 +20,7 @@ export function parseBackupTime(text: string): BackupTime {
 /** The services cannot see backups, so the caller says when the last one was made. */
 export function examineBackup(last: BackupTime | undefined, nowMs: number): Finding {
   const { ok, warning, failed } = findingsOf('backup');
-  const repair = 'Make a backup now, and repair the nightly one: see docs/runbooks/backup-failed.md.';
+  const repair = 'Take a backup now and fix the nightly job: see docs/runbooks/backup-failed.md.';
   if (last === undefined)
     return warning(
       'The age of the last backup was not checked.',

@@ -23,8 +23,8 @@ export async function examineCache(publicUrl: URL, stop: AbortSignal): Promise<F
     // The time has the headers of a buyer's orders, and needs no token that a bad cache could expose.
     if (await findCopy(() => read(new URL('v1/time', publicUrl), stop)))
       return failed(
-        "A cache keeps private responses, so a buyer could see another buyer's orders.",
-        `Let it obey Cache-Control, with a minimum TTL of 0, and empty it. ${manual}`,
+        "Private responses are being cached, so a buyer could see another buyer's orders.",
+        `Configure the cache to respect Cache-Control with a minimum TTL of 0, then purge it. ${manual}`,
       );
     return await examinePublic(() => read(new URL('v1/sales', publicUrl), stop));
   } catch (error) {
@@ -34,16 +34,16 @@ export async function examineCache(publicUrl: URL, stop: AbortSignal): Promise<F
 
 async function examinePublic(readList: Read): Promise<Finding> {
   const copy = await findCopy(readList);
-  if (!copy) return warning('No cache answers, so every page and poll of a crowd reaches a gateway.', manual);
+  if (!copy) return warning('No cache was detected, so every page load and poll reaches a gateway.', manual);
   if (!(await expires(copy, readList)))
     return failed(
-      'A cache keeps responses for too long, so buyers see an old stock and miss their turn.',
-      `Let it obey max-age=1. ${manual}`,
+      'Responses are cached for too long, so buyers see stale stock and miss their turn.',
+      `Configure the cache to respect max-age=1. ${manual}`,
     );
   if (copy.maxAgeSeconds > 1)
     return warning(
       `A cache tells browsers to keep a response for ${copy.maxAgeSeconds} s instead of 1 s.`,
-      `Let it pass on Cache-Control unchanged. ${manual}`,
+      `Configure it to forward Cache-Control unchanged. ${manual}`,
     );
   return ok('Public responses are cached and stay fresh. Private ones are not cached.');
 }
@@ -71,8 +71,8 @@ async function read(url: URL, stop: AbortSignal): Promise<Seen> {
   const signal = AbortSignal.any([stop, AbortSignal.timeout(responseMs)]);
   const response = await fetch(url, { signal, redirect: 'manual' });
   await response.arrayBuffer();
-  if (!response.ok) throw new Error(`${url.pathname} has the status ${response.status}`);
+  if (!response.ok) throw new Error(`${url.pathname} returned status ${response.status}`);
   const id = response.headers.get('x-request-id');
-  if (id === null) throw new Error('a proxy removes the header X-Request-Id');
+  if (id === null) throw new Error('a proxy strips the X-Request-Id header');
   return { id, maxAgeSeconds: Number(/max-age=(\d+)/.exec(response.headers.get('cache-control') ?? '')?.[1] ?? 0) };
 }

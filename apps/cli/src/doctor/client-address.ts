@@ -2,7 +2,7 @@ import { findingsOf, type Finding, type View } from '@floodgate/contracts';
 import { claimedAddress } from './read-probe.js';
 
 const { ok, warning, failed } = findingsOf('client-address');
-const forwardAdvice = "Let the proxy put the client's address into X-Forwarded-For.";
+const forwardAdvice = "Configure the proxy to send the client's address in X-Forwarded-For.";
 
 /**
  * Limits count by address. They fail if all buyers have the proxy's address, or if a bot can choose its own.
@@ -14,14 +14,11 @@ export function examineClientAddress(
 ): Finding {
   const isForwarded = forwardedFor.some((hop) => hop !== claimedAddress);
   if (!isForwarded && hasProxy)
-    return failed(
-      "The proxy does not tell the gateway the client's address, so limits by address fail.",
-      forwardAdvice,
-    );
+    return failed("The proxy does not forward the client's address, so per-IP limits will not work.", forwardAdvice);
   if (address === claimedAddress)
     return warning(
-      'The gateway trusts this machine as a proxy, so it believed an invented address.',
-      'Run the doctor outside of TRUSTED_PROXIES. If you did, bots can choose their addresses: list only your proxies there.',
+      'The gateway trusts this machine as a proxy, so it accepted a spoofed address.',
+      'Run the doctor from outside TRUSTED_PROXIES. If you already are, bots can spoof their addresses: list only your own proxies there.',
     );
   if (isForwarded && address === peer && forwardedFor.at(-1) !== peer)
     return failed(
@@ -33,10 +30,10 @@ export function examineClientAddress(
     return ok(`The gateway sees you at ${address}. If that is a CDN's address, add its networks to TRUSTED_PROXIES.`);
   if (isOnServer)
     return ok(
-      `The proxy passes on this server's own address, ${address}. Only a run from outside shows which address a buyer gets.`,
+      `The proxy forwards this server's own address, ${address}. Run the doctor from another network to check buyers' addresses.`,
     );
   return warning(
     `The gateway sees you at ${address}, which is a private address.`,
-    "Run the doctor from the internet. If you did, a load balancer hides all buyers' addresses: let it pass them on, and add it to TRUSTED_PROXIES.",
+    "Run the doctor from the internet. If you already are, a load balancer is hiding buyers' addresses: configure it to forward them, and add it to TRUSTED_PROXIES.",
   );
 }

@@ -12,37 +12,43 @@ import { tryPayment } from './test-payment.js';
 export const doctorCommands: readonly Command[] = [
   command({
     name: 'doctor',
-    about: 'check an installation, and say for each failure what to do; exit 1 if a check fails',
+    about: 'check an installation and suggest fixes; exit 1 if a check fails',
     details: [
-      'It checks the servers, `PUBLIC_URL` with its certificate and proxy, mail, login, beacon and witness, the payment providers, alerts and the last backup. Run it on a machine that reaches the shop as buyers do.',
-      'The console and the checks before a sale show its last result. See docs/operate/doctor.md.',
+      'Checks the servers, `PUBLIC_URL` and its certificate and proxy, email, login, the beacon and witness, payment providers, alerts and the last backup. Run it from a machine that reaches the shop the way buyers do.',
+      "The latest result appears in the console and in each sale's preflight checks. See docs/operate/doctor.md.",
     ],
     operation: 'saveDoctorReport',
     options: [
       {
         flags: '--last-backup <time>',
-        about: 'when the newest backup was made, such as 2030-01-31T03:00:00Z, or "none"',
+        about: 'the time of the latest backup, such as 2030-01-31T03:00:00Z, or "none"',
         parse: parseBackupTime,
       },
-      { flags: '--pay <provider>', about: 'also make the smallest real payment, wait for its notice, and refund it' },
-      { flags: '--currency <code>', about: 'of that payment; by default EUR, or CNY', parse: parseCurrency },
+      {
+        flags: '--pay <provider>',
+        about: 'also make a real payment for the minimum amount, wait for its webhook and refund it',
+      },
+      { flags: '--currency <code>', about: "the test payment's currency (default: EUR or CNY)", parse: parseCurrency },
       {
         flags: '--wait <seconds>',
-        about: 'how long notice and refund may take after you have paid',
+        about: 'how long to wait for the webhook and refund after you pay',
         parse: integer('--wait', 1, 3_600),
         default: 120,
       },
       {
         flags: '--dns-server <address>',
-        about: "for SPF and DMARC, instead of this machine's",
+        about: "the DNS server for SPF and DMARC lookups (default: this machine's)",
         parse: parseDnsServer,
       },
       {
         flags: '--return-path <domain>',
-        about: "for SPF: the domain in the Return-Path of a received mail, instead of the sender's",
+        about: "the Return-Path domain of a delivered email, for the SPF check (default: the sender's domain)",
         parse: parseReturnPath,
       },
-      { flags: '--on-server', about: "the command runs on the shop's own server, so its address is a private one" },
+      {
+        flags: '--on-server',
+        about: "expect a private client address, because you are running on the shop's own server",
+      },
     ],
     async run({ gateway, options, stop, screen, json }) {
       const { pay: provider, currency, wait } = options;
@@ -77,7 +83,7 @@ async function save(gateway: Gateway, findings: Finding[]): Promise<boolean> {
 
 function parseCurrency(text: string): string {
   if (/^[A-Za-z]{3}$/.test(text)) return text.toUpperCase();
-  throw usageFailure('--currency must have three letters, such as USD');
+  throw usageFailure('--currency must be a three-letter code, such as USD');
 }
 
 function parseReturnPath(text: string): string {

@@ -17,7 +17,7 @@ export async function examine(gateway: Gateway, options: Options, stop: AbortSig
   const inside = await gateway.call('examineInstallation').catch(unlessOutage);
   if (inside instanceof Failure) {
     const advice =
-      'Check this address, its certificate and the proxy, and whether gateway and promotion run. See docs/runbooks/service-down.md.';
+      'Check the URL, its certificate and the proxy, and that the gateway and promotion services are running. See docs/runbooks/service-down.md.';
     return [findingsOf('services').failed(`No other check could run: ${inside.message}.`, advice), backup];
   }
   const outside = await Promise.all([
@@ -42,7 +42,7 @@ async function examineProviders(gateway: Gateway, providers: readonly string[] |
   const checks = providers.map(async (provider) => {
     const check = await gateway.call('checkPaymentProvider', { path: { provider } }).catch(unlessOutage);
     if (!(check instanceof Failure)) return providerFindings(check);
-    return [payments.failed(`${provider} could not be checked: ${check.message}.`, "Read the order service's log.")];
+    return [payments.failed(`${provider} could not be checked: ${check.message}.`, "Check the order service's log.")];
   });
   return (await Promise.all(checks)).flat();
 }

@@ -14,7 +14,9 @@ export async function examineMailDomain(
   { dnsServer, returnPath }: MailDomainOptions,
 ): Promise<Finding[]> {
   if (domain === 'localhost')
-    return [findingsOf('spf').warning('Mails come from localhost.', 'Set MAIL_FROM to an address of your domain.')];
+    return [
+      findingsOf('spf').warning('Emails are sent from localhost.', 'Set MAIL_FROM to an address on your domain.'),
+    ];
   const resolver = new Resolver({ timeout: 3_000, tries: 2 });
   if (dnsServer !== undefined) resolver.setServers([dnsServer]);
   const read: ReadRecords = async (name, kind) => {
@@ -27,8 +29,8 @@ export async function examineMailDomain(
   };
   const pending = (check: 'spf' | 'dmarc') => (error: { code?: string; hostname?: string }) =>
     findingsOf(check).failed(
-      `DNS gives no answer about ${error.hostname ?? domain} (${error.code}).`,
-      "Check the domain's name servers, or ask another server with --dns-server.",
+      `The DNS lookup for ${error.hostname ?? domain} failed (${error.code}).`,
+      "Check the domain's name servers, or try another resolver with --dns-server.",
     );
   return Promise.all([
     examineSpf(returnPath ?? domain, returnPath !== undefined, read).catch(pending('spf')),
@@ -44,7 +46,8 @@ async function examineDmarc(domain: string, read: ReadRecords): Promise<Finding>
     const name = `_dmarc.${labels.slice(first).join('.')}`;
     const [record, ...more] = await read(name, /^v\s*=\s*DMARC1\s*(?:;|$)/);
     if (record === undefined) continue;
-    if (more.length > 0) return failed(`${name} has several DMARC records, so none counts.`, 'Keep only one.');
+    if (more.length > 0)
+      return failed(`${name} has several DMARC records, so all of them are ignored.`, 'Keep only one.');
     const policy = /;\s*p\s*=\s*(none|quarantine|reject)\s*(?:;|$)/i.exec(record)?.[1];
     return policy
       ? ok(`${name} has the policy ${policy}.`)

@@ -27,13 +27,16 @@ export async function examinePublicUrl(
   const { probe, status, localAddress } = response;
   const tls = examineCertificate(url, response.certificate, Date.now());
   if (!probe) {
-    const text = `${url.href} does not lead to this installation: it answers with status ${status}.`;
-    return [address.failed(text, 'Correct PUBLIC_URL, or let the proxy forward all its paths to the gateway.'), tls];
+    const text = `${url.href} does not point to this installation (status ${status}).`;
+    return [
+      address.failed(text, 'Correct PUBLIC_URL, or configure the proxy to forward all paths to the gateway.'),
+      tls,
+    ];
   }
   // Over plain HTTP, others could read the token.
   const isForStaff = !hasConsoleHost && tls.result !== 'failed';
   return [
-    address.ok(`${url.href} leads to this installation.`),
+    address.ok(`${url.href} points to this installation.`),
     tls,
     // The gateway has no TLS of its own.
     examineClientAddress(probe, { localAddress, hasProxy: url.protocol === 'https:', isOnServer }),
@@ -47,24 +50,27 @@ export async function examinePublicUrl(
 function connectionFinding({ host }: URL, { code = '', message }: NodeJS.ErrnoException): Finding {
   if (code === 'CERT_HAS_EXPIRED')
     return certificate.failed(
-      `The certificate of ${host} has expired.`,
+      `The certificate for ${host} has expired.`,
       'Renew it: see docs/runbooks/certificate-expires.md.',
     );
   if (/CERT|UNABLE_TO_VERIFY/.test(code))
     return certificate.failed(
-      `Browsers refuse the certificate of ${host} (${code}).`,
-      'Give the proxy a certificate for this name from a public authority, with its whole chain.',
+      `Browsers will reject the certificate for ${host} (${code}).`,
+      'Install a publicly trusted certificate for this hostname on the proxy, including the full chain.',
     );
   return address.failed(
-    `${host} cannot be reached from here (${code === 'ABORT_ERR' ? 'no answer in time' : code || message}).`,
-    'Check PUBLIC_URL, the DNS record of its name, the firewall and the proxy.',
+    `${host} cannot be reached from here (${code === 'ABORT_ERR' ? 'timed out' : code || message}).`,
+    'Check PUBLIC_URL, its DNS record, the firewall and the proxy.',
   );
 }
 
 export function examineCertificate(url: URL, valid: ProbeResponse['certificate'], nowMs: number): Finding {
   if (!valid) {
     const found = isLoopback(url.hostname) ? certificate.warning : certificate.failed;
-    return found('PUBLIC_URL has no TLS, so others can read logins.', 'Put a proxy with TLS in front, and use https.');
+    return found(
+      'PUBLIC_URL does not use TLS, so logins can be intercepted.',
+      'Put a TLS proxy in front of the gateway and use https.',
+    );
   }
   const text = `The certificate is valid until ${new Date(valid.untilMs).toISOString()}.`;
   // Automatic renewal comes when a third of the time is left, and some certificates live only for days.
@@ -78,8 +84,8 @@ function examineStream({ isBuffered }: ProbeResponse): Finding {
   const { ok, failed } = findingsOf('streams');
   return isBuffered
     ? failed(
-        'A proxy holds event streams back, so buyers and the console see changes late.',
-        'Turn off buffering and compression for answers of the type text/event-stream.',
+        'A proxy is buffering event streams, which delays updates for buyers and the console.',
+        'Turn off buffering and compression for text/event-stream responses.',
       )
-    : ok('Events pass the proxy at once.');
+    : ok('Event streams are not buffered.');
 }

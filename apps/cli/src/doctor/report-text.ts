@@ -10,7 +10,7 @@ export function reportLines(findings: readonly Finding[], isSaved: boolean): str
     plainText(`${result.padEnd(resultWidth)}${check.padEnd(checkWidth)}${text}`),
     ...(advice === undefined ? [] : [`${''.padEnd(resultWidth + checkWidth)}To do: ${plainText(advice)}`]),
   ]);
-  const unsaved = isSaved ? [] : ['the platform has not stored this result, so the console shows an older one'];
+  const unsaved = isSaved ? [] : ['this result could not be saved, so the console still shows an older one'];
   return [...rows, '', summary(findings), ...unsaved];
 }
 

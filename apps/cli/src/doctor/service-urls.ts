@@ -17,13 +17,13 @@ export async function examineServiceUrls(
     const url = serviceUrls?.[service];
     if (!url || (publicUrl && baseUrl(url).href === baseUrl(publicUrl).href)) return [];
     const problem = await readProbe(probeUrl(url, probeTicket), stop).then(
-      ({ probe, status }) => (probe ? null : `does not lead to this installation (status ${status})`),
+      ({ probe, status }) => (probe ? null : `does not point to this installation (status ${status})`),
       ({ code, message }: NodeJS.ErrnoException) => `cannot be reached from here (${code ?? message})`,
     );
     const subject = `The ${service} service uses ${url} for ${use}`;
     return problem
       ? [failed(`${subject}, but it ${problem}.`, `Set the ${service} service's PUBLIC_URL to the shop's address.`)]
-      : [ok(`${subject}, and it leads to this installation.`)];
+      : [ok(`${subject}, and it points to this installation.`)];
   });
   return (await Promise.all(findings)).flat();
 }

@@ -13,24 +13,31 @@ const lookupsMax = 10;
  * @param isReturnPath false: it is the sender's domain, which needs no record if the provider replaces the Return-Path
  */
 export async function examineSpf(domain: string, isReturnPath: boolean, read: ReadRecords): Promise<Finding> {
-  const example = `a TXT record at ${domain} with the value that your mail provider names, such as "v=spf1 include:PROVIDER ~all".`;
+  const example = `a TXT record at ${domain} with the value from your email provider, such as "v=spf1 include:PROVIDER ~all".`;
   const allowsNone = (text: string): Finding =>
     isReturnPath
       ? failed(text, `Set ${example}`)
       : warning(
-          `${text} That is right only if your provider replaces the Return-Path, as Postmark and Amazon SES do.`,
-          `Read the Return-Path of a test mail, and give its domain as --return-path. If it is this domain, set ${example}`,
+          `${text} This only works if your provider replaces the Return-Path, as Postmark and Amazon SES do.`,
+          `Check a test email's Return-Path and pass its domain as --return-path. If it is the same domain, set ${example}`,
         );
   const [record, ...more] = await read(domain, version);
   if (record === undefined) return allowsNone(`${domain} has no SPF record.`);
-  if (more.length > 0) return failed(`${domain} has several SPF records, so none counts.`, 'Join them into one.');
+  if (more.length > 0)
+    return failed(`${domain} has several SPF records, so none of them is valid.`, 'Merge them into one.');
   const terms = termsOf(record);
   if (terms.some((term) => term === 'all' || term === '+all'))
-    return failed(`The SPF record of ${domain} lets every server send its mails.`, 'End the record with ~all or -all.');
+    return failed(
+      `The SPF record for ${domain} allows any server to send its email.`,
+      'End the record with ~all or -all.',
+    );
   if (!terms.some((term) => /^\+?(?:include:|ip[46]:|exists:|redirect=|(?:a|mx|ptr)(?:[:/]|$))/.test(term)))
-    return allowsNone(`The SPF record of ${domain} lets no server send its mails.`);
+    return allowsNone(`The SPF record for ${domain} does not allow any server to send its email.`);
   const fault = await followLookups(domain, terms, read);
-  return fault ?? ok(`${domain} has "${record}". It must name your mail provider; that and DKIM were not checked.`);
+  return (
+    fault ??
+    ok(`${domain} has "${record}". Make sure it includes your email provider: neither that nor DKIM was checked.`)
+  );
 }
 
 /** The terms that a receiver evaluates. With `all`, it ignores later terms and a redirect. */
@@ -48,7 +55,7 @@ async function followLookups(domain: string, terms: readonly string[], read: Rea
   for (const term of lookups) {
     if (lookups.length > lookupsMax)
       return failed(
-        `The SPF record of ${domain} needs more than ${lookupsMax} DNS lookups, with those of its includes. Receivers give up there.`,
+        `The SPF record for ${domain} needs more than ${lookupsMax} DNS lookups, counting includes, so receiving servers will reject it.`,
         'Remove the providers that you no longer use, or send from a subdomain with its own record.',
       );
     // A name with a macro (%) depends on the mail, so it cannot be followed.
@@ -57,7 +64,7 @@ async function followLookups(domain: string, terms: readonly string[], read: Rea
     const records = await read(name, version);
     if (records.length !== 1)
       return failed(
-        `The SPF record of ${domain} leads to ${name}, which has ${records.length} SPF records instead of one.`,
+        `The SPF record for ${domain} refers to ${name}, which has ${records.length} SPF records instead of one.`,
         'Correct or remove that name.',
       );
     lookups.push(...termsOf(records[0]!).filter(needsLookup));

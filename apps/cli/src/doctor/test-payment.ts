@@ -32,8 +32,8 @@ export async function tryPayment(gateway: Gateway, options: Options, stop: Abort
   } catch (error) {
     if (!(error instanceof Failure) || error.ending === 'interrupted') throw error;
     const advice =
-      "Correct what the check `payments` names. If the amount is too small, give your account's --currency.";
-    return failed(`No payment was opened at ${provider} (${error.message}).`, advice);
+      "Fix any problems reported by the `payments` check. If the amount is too small, set --currency to your account's currency.";
+    return failed(`Could not start a payment with ${provider} (${error.message}).`, advice);
   }
   options.print(options.json ? `${JSON.stringify({ payment: started })}\n` : invitation(provider, started));
   return findingOf(provider, started, await follow(gateway, started.id, options.waitMs, stop));
@@ -41,12 +41,12 @@ export async function tryPayment(gateway: Gateway, options: Options, stop: Abort
 
 function invitation(provider: string, { amount, way }: Started): string {
   const how = way.text === undefined ? plainText(way.url ?? '') : `${renderANSI(way.text)}\n${plainText(way.text)}`;
-  const where = way.text === undefined ? 'Open this address' : 'Scan this code';
-  return `${where}, and pay ${moneyText(amount)} with ${provider} within 10 minutes. The money is refunded at once.\n${how}\n\n`;
+  const where = way.text === undefined ? 'Open this link' : 'Scan this code';
+  return `${where} and pay ${moneyText(amount)} with ${provider} within 10 minutes. You will be refunded immediately.\n${how}\n\n`;
 }
 
 async function follow(gateway: Gateway, id: string, waitMs: number, stop: AbortSignal): Promise<Payment> {
-  const stopped = `stopped. If you have paid, the provider's notice refunds the payment ${id}: check that at the provider`;
+  const stopped = `stopped. If you already paid, payment ${id} will be refunded when its webhook arrives: confirm this with the provider`;
   let payment: Payment = { state: 'open', hasNotice: false, error: null };
   let untilMs = performance.now() + timeToPayMaxMs;
   for (;;) {
@@ -64,22 +64,22 @@ async function follow(gateway: Gateway, id: string, waitMs: number, stop: AbortS
 }
 
 function findingOf(provider: string, { id, amount }: Started, { state, hasNotice, error }: Payment): Finding {
-  const what = `The payment ${id} of ${moneyText(amount)} at ${provider}`;
+  const what = `Payment ${id} (${moneyText(amount)}, ${provider})`;
   const why = error === null ? '' : ` (${error})`;
   if (state === 'open' || state === 'unpaid')
     return failed(
-      `${what} was not paid${why}.`,
-      'Run the command again, and pay in time. If you did pay, refund it at the provider.',
+      `${what} was not completed${why}.`,
+      "Run the command again and pay within 10 minutes. If you did pay, refund it in the provider's dashboard.",
     );
   if (state === 'paid')
     return failed(
-      `${what} is paid, but not refunded${why}.`,
-      'Look for the refund at the provider, and make it there if it is missing. The key needs the right to refund, and the account enough money.',
+      `${what} succeeded but has not been refunded${why}.`,
+      "Check the provider's dashboard and issue the refund there if it is missing. The key needs refund permission, and the account needs sufficient funds.",
     );
   return hasNotice
-    ? ok(`${what} was paid, its signed notice arrived, and it is refunded.`)
+    ? ok(`${what} succeeded, its signed webhook arrived, and it was refunded.`)
     : failed(
-        `${what} was paid and refunded, but no valid notice arrived.`,
-        `The provider must reach ${requestOf('receivePaymentCallback', { path: { provider } }).url}, and sign with the secret that the order service has. See docs/runbooks/notices-refused.md.`,
+        `${what} succeeded and was refunded, but no valid webhook arrived.`,
+        `Check that the provider can reach ${requestOf('receivePaymentCallback', { path: { provider } }).url} and uses the same signing secret as the order service. See docs/runbooks/notices-refused.md.`,
       );
 }

@@ -6,18 +6,20 @@ import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 
 const { ok, warning, failed } = findingsOf('uploads');
-const advice = 'Let the proxy accept bodies of at least 6 MB from the console. In nginx: client_max_body_size.';
+const advice = "Raise the proxy's request body limit for the console to at least 6 MB (client_max_body_size in nginx).";
 const responseMs = 20_000;
 
 /** Sends as many bytes as the largest picture has, and lets the gateway count them. */
 export async function examineUpload(gateway: Gateway): Promise<Finding> {
-  const what = `A picture of 5 MB for ${gateway.url.host}`;
+  const what = `A 5 MB upload to ${gateway.url.host}`;
   try {
     const { bytes } = await gateway.sendBytes('probeUpload', Buffer.alloc(pictureBytesMax));
-    return bytes === pictureBytesMax ? ok(`${what} arrives.`) : failed(`${what} is cut after ${bytes} bytes.`, advice);
+    return bytes === pictureBytesMax
+      ? ok(`${what} succeeded.`)
+      : failed(`${what} was cut off after ${bytes} bytes.`, advice);
   } catch (error) {
     if (!(error instanceof Failure) || error.ending === 'interrupted') throw error;
-    return failed(`${what} does not arrive (${error.message}).`, advice);
+    return failed(`${what} failed (${error.message}).`, advice);
   }
 }
 
@@ -26,11 +28,11 @@ export async function examineMerchantUpload(publicUrl: URL, merchantHost: string
   const url = new URL(requestOf('probeUpload', {}).url.slice(1), publicUrl);
   url.hostname = merchantHost;
   const status = await announceUpload(url, stop);
-  if (status === 100 || status === 401) return ok(`${url.host} accepts the announced length of a picture of 5 MB.`);
-  if (status === 413) return failed(`A picture of 5 MB for ${url.host} is refused as too large.`, advice);
+  if (status === 100 || status === 401) return ok(`${url.host} accepts a Content-Length of 5 MB.`);
+  if (status === 413) return failed(`A 5 MB upload to ${url.host} was rejected as too large.`, advice);
   return warning(
     `Uploads to ${url.host} could not be checked (${status}).`,
-    'As a merchant, upload a picture of 5 MB there.',
+    'Log in there as a merchant and try uploading a 5 MB image.',
   );
 }
 
@@ -47,6 +49,6 @@ function announceUpload(url: URL, stop: AbortSignal): Promise<number | string> {
   return new Promise<number | string>((resolve) => {
     request.on('continue', () => resolve(100));
     request.on('response', ({ statusCode = 0 }) => resolve(statusCode));
-    request.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? 'no answer'));
+    request.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? 'no response'));
   }).finally(() => request.destroy());
 }

@@ -8,15 +8,15 @@ const pageMax = 100;
 export const eventCommands: readonly Command[] = [
   command({
     name: 'events',
-    about: "what has happened to a merchant's orders, sales and items, as the merchant's own systems are told",
+    about: "list the order, sale and item events sent to a merchant's systems",
     operation: 'listEvents',
     options: [
       {
         flags: '--after <number>',
-        about: 'those that follow this one; without it, the newest',
+        about: 'start after this event number (default: show the latest)',
         parse: integer('--after', 0, 999_999_999),
       },
-      { flags: '--limit <n>', about: 'the largest number of rows', parse: integer('--limit', 1, pageMax), default: 20 },
+      { flags: '--limit <n>', about: 'maximum number of rows', parse: integer('--limit', 1, pageMax), default: 20 },
       ofMerchant,
     ],
     async run({ gateway, options }) {
@@ -33,7 +33,7 @@ export const eventCommands: readonly Command[] = [
         ],
         page.items,
       );
-      return { value: page, lines: [...lines, `the next ones: --after ${page.after}`] };
+      return { value: page, lines: [...lines, `next page: --after ${page.after}`] };
     },
   }),
 ];

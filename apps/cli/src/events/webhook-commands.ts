@@ -10,7 +10,7 @@ const webhookName: Parameter = { name: 'name', about: 'the webhook' };
 export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks list',
-    about: "a merchant's servers that get events; for operators without --merchant, those that refuse events",
+    about: "list a merchant's webhooks; without --merchant, operators see all failing webhooks",
     operation: 'listWebhooks',
     options: [ofMerchant],
     run: async ({ gateway, options }) =>
@@ -25,10 +25,10 @@ export const webhookCommands: readonly Command[] = [
   }),
   command({
     name: 'webhooks add',
-    about: 'send the events to a server from now on, or change its URL',
+    about: 'add a webhook for future events, or change its URL',
     operation: 'saveWebhook',
     parameters: [webhookName, { name: 'url', about: 'an https URL' }],
-    options: [{ flags: '--types <types>', about: 'only these types of events, comma-separated' }, ofMerchant],
+    options: [{ flags: '--types <types>', about: 'event types to send, comma-separated' }, ofMerchant],
     async run(call) {
       const types = call.options.types?.split(',') ?? null;
       const saved = await call.gateway.call('saveWebhook', {
@@ -38,7 +38,7 @@ export const webhookCommands: readonly Command[] = [
       const secret = saved.secret === undefined ? [] : [`its secret, which is shown only now: ${saved.secret}`];
       return {
         value: saved,
-        lines: [`${saved.name} gets the events after ${saved.after}`, ...secret, ...warningLines(saved.warnings)],
+        lines: [`${saved.name} will receive events after ${saved.after}`, ...secret, ...warningLines(saved.warnings)],
       };
     },
   }),
@@ -50,11 +50,13 @@ export const webhookCommands: readonly Command[] = [
     options: [ofMerchant],
     async run(call) {
       const tested = await call.gateway.call('testWebhook', named(call));
-      const response = `${tested.status ?? 'no answer'} ${tested.answer}`;
+      const response = `${tested.status ?? 'no response'} ${tested.answer}`;
       return {
         value: tested,
         lines: [
-          tested.accepted ? `the server has accepted it: ${response}` : `the server has not accepted it: ${response}`,
+          tested.accepted
+            ? `the server accepted the test: ${response}`
+            : `the server did not accept the test: ${response}`,
         ],
         ending: tested.accepted ? 'done' : 'unknown',
       };
@@ -62,7 +64,7 @@ export const webhookCommands: readonly Command[] = [
   }),
   command({
     name: 'webhooks failures',
-    about: 'the events that the server has refused, with its answers',
+    about: "list failed deliveries and the server's responses",
     operation: 'listWebhookFailures',
     parameters: [webhookName],
     options: [ofMerchant],
@@ -78,24 +80,24 @@ export const webhookCommands: readonly Command[] = [
   }),
   command({
     name: 'webhooks again',
-    about: 'send earlier events again',
+    about: 'resend past events',
     operation: 'sendEventsAgain',
     parameters: [webhookName],
     options: [
-      { flags: '--after <number>', about: 'those that follow this one', parse: integer('--after', 0, 999_999_999) },
-      { flags: '--since <time>', about: 'those since this time' },
+      { flags: '--after <number>', about: 'start after this event number', parse: integer('--after', 0, 999_999_999) },
+      { flags: '--since <time>', about: 'start at this time' },
       ofMerchant,
     ],
     async run(call) {
       const { after, since } = call.options;
-      if ((after === undefined) === (since === undefined)) throw usageFailure('give --after or --since');
+      if ((after === undefined) === (since === undefined)) throw usageFailure('specify either --after or --since');
       const moved = await call.gateway.call('sendEventsAgain', { ...named(call), body: { after, since } });
-      return { value: moved, lines: [`${moved.name} gets all events after ${moved.after} again`] };
+      return { value: moved, lines: [`resending all events after ${moved.after} to ${moved.name}`] };
     },
   }),
   command({
     name: 'webhooks secret',
-    about: 'make a new secret; the old one also signs for a day',
+    about: 'rotate the signing secret; the old one stays valid for a day',
     operation: 'changeWebhookSecret',
     parameters: [webhookName],
     options: [ofMerchant],
@@ -103,7 +105,10 @@ export const webhookCommands: readonly Command[] = [
       const made = await call.gateway.call('changeWebhookSecret', named(call));
       return {
         value: made,
-        lines: [`the new secret, which is shown only now: ${made.secret}`, `the old one signs until ${made.untilAt}`],
+        lines: [
+          `the new secret, which is shown only now: ${made.secret}`,
+          `the old secret is valid until ${made.untilAt}`,
+        ],
       };
     },
   }),
@@ -116,7 +121,7 @@ export const webhookCommands: readonly Command[] = [
     confirm: ([name]) => `Remove the webhook ${name}?`,
     async run(call) {
       await call.gateway.call('removeWebhook', named(call));
-      return { value: { name: call.args[0], removed: true }, lines: [`${call.args[0]} gets no more events`] };
+      return { value: { name: call.args[0], removed: true }, lines: [`${call.args[0]} will no longer receive events`] };
     },
   }),
 ];

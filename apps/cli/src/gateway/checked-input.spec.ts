@@ -8,6 +8,6 @@ it.each(['ann+2@shop.example', 'auth0|5f7c'])('the account %s can be in a path',
 it.each<Record<string, string>>([{ accountId: '..' }, { accountId: '' }, { email: 'ann' }, { id: 'ann@shop.example' }])(
   '%j cannot',
   (path) => {
-    expect(() => checkedPath(path)).toThrow(/ is no /);
+    expect(() => checkedPath(path)).toThrow(/ is not a valid /);
   },
 );

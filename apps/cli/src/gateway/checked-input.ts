@@ -18,26 +18,26 @@ export const checkedPath = (path: Readonly<Record<string, string>> = {}): Record
 /** A name or an id. @throws Failure usage */
 export function checkedId(text: string): string {
   if (/^[\w.~-]{1,128}$/.test(text) && !dots.test(text)) return text;
-  throw usageFailure(`${JSON.stringify(text)} is no id: letters, digits and . _ ~ - only`);
+  throw usageFailure(`${JSON.stringify(text)} is not a valid ID: use only letters, digits and . _ ~ -`);
 }
 
 /** An account may be a mail address, or an id such as `auth0|5f7c`. */
 function checkedAccount(text: string): string {
   if (accountSchema.safeParse(text).success && !dots.test(text)) return text;
-  throw usageFailure(`${JSON.stringify(text)} is no account: 1 to 255 printable ASCII characters`);
+  throw usageFailure(`${JSON.stringify(text)} is not a valid account: use 1 to 255 printable ASCII characters`);
 }
 
 export function checkedAddress(text: string): string {
   const address = accountOfMail(text);
   if (address !== null) return address;
-  throw usageFailure(`${JSON.stringify(text)} is no mail address`);
+  throw usageFailure(`${JSON.stringify(text)} is not a valid email address`);
 }
 
 /** A SKU may have any visible characters. */
 function checkedSku(text: string): string {
   const sku = skuSchema.safeParse(text);
   if (sku.success && !dots.test(sku.data)) return sku.data;
-  throw usageFailure(`${JSON.stringify(text)} is no SKU: it ${skuRule}`);
+  throw usageFailure(`${JSON.stringify(text)} is not a valid SKU: it ${skuRule}`);
 }
 
 /** Passes on what the user has written. Only the gateway checks it, because a newer one may accept more. */

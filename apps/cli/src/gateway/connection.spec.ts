@@ -26,7 +26,7 @@ describe('the connection', () => {
     expect(readConnection({}, config({ url: undefined, token: undefined, local }))).toBe(local);
     // The token for the local platform is not sent to other hosts.
     expect(failureOf({ url: 'https://sales.example' }, { url: undefined, token: undefined, local }).message).toMatch(
-      /^who asks/,
+      /^not logged in/,
     );
   });
 

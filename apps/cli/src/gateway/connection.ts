@@ -34,18 +34,18 @@ export function readConnection(options: ConnectionOptions, config: CliConfig): C
 export function readGatewayUrl({ url: given, allowHttp = false }: ConnectionOptions, config: CliConfig): URL {
   const text = given ?? config.url;
   if (text === undefined && config.local)
-    throw usageFailure('which gateway? Give --url, or set FLOODGATE_URL; the platform on this machine needs no token');
+    throw usageFailure('no gateway URL: pass --url or set FLOODGATE_URL (the local platform needs no token)');
   if (text === undefined)
-    throw usageFailure('which gateway? Give --url, or set FLOODGATE_URL; no platform runs on this machine');
+    throw usageFailure('no gateway URL: pass --url or set FLOODGATE_URL (no local platform is running)');
   const url = URL.canParse(text) ? new URL(text) : null;
   if (!url || !/^https?:$/.test(url.protocol))
-    throw usageFailure('the address of the gateway must look like https://sales.example');
+    throw usageFailure('the gateway URL must look like https://sales.example');
   if (url.username || url.password)
-    throw usageFailure('the address of the gateway must not hold a user or a password: a token says who asks');
-  if (url.search || url.hash) throw usageFailure('the address of the gateway must end before any ? or #');
+    throw usageFailure('the gateway URL must not contain a username or password: use a token instead');
+  if (url.search || url.hash) throw usageFailure('the gateway URL must not contain ? or #');
   if (url.protocol === 'http:' && !isLoopback(url.hostname) && !allowHttp) {
     throw usageFailure(
-      `over plain HTTP everybody on the way to ${url.hostname} can read the token: use https, or add --allow-http`,
+      `plain HTTP would expose your token on its way to ${url.hostname}: use https, or add --allow-http`,
     );
   }
   if (!url.pathname.endsWith('/')) url.pathname += '/';
@@ -58,7 +58,7 @@ function readToken(tokenFile: string | undefined, config: CliConfig, url: URL): 
   const text = file === undefined ? (token ?? savedToken(config, url)) : readTokenFile(file);
   if (text === undefined)
     throw usageFailure(
-      'who asks? Run "floodgate login ADDRESS", give --token-file FILE (- is the standard input), or set FLOODGATE_TOKEN or FLOODGATE_TOKEN_FILE',
+      'not logged in: run "floodgate login ADDRESS", pass --token-file FILE (- for stdin), or set FLOODGATE_TOKEN or FLOODGATE_TOKEN_FILE',
     );
   const trimmed = text.trim();
   if (!tokenPattern.test(trimmed))
@@ -79,6 +79,6 @@ function readTokenFile(file: string): string {
   try {
     return readFileSync(file === '-' ? 0 : file, 'utf8');
   } catch (error) {
-    throw fileFailure(`the token's file ${file}`, 'read', error);
+    throw fileFailure(`the token file ${file}`, 'read', error);
   }
 }

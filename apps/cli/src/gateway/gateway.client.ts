@@ -201,7 +201,8 @@ export class Gateway {
   ): Promise<OneTimeResponse<unknown>> {
     const response = await request().catch((error: unknown) => {
       if (!this.stop.aborted) throw unreachable(method, url, error, this.timeoutMs);
-      const maybe = method === 'GET' ? '' : ' before the answer: it may have been done; look before you ask again';
+      const maybe =
+        method === 'GET' ? '' : ' before the response: the request may have gone through, so check before retrying';
       throw new Failure('interrupted', `stopped${maybe}`);
     });
     return { value: valueOf(method, url, response), isRepeated: response.isRepeated ?? false };
@@ -233,7 +234,7 @@ function valueOf(method: string, url: URL, { status, retryAfter, text }: UploadR
   const value = parse(text);
   if (status < 200 || status >= 300) throw refusal(method, problemOf(status, value), retryAfter);
   if (value !== undefined || text === '') return value;
-  throw new Failure('unknown', `${url.origin} answered ${status} with something else than JSON: is it the gateway?`);
+  throw new Failure('unknown', `${url.origin} returned a non-JSON response (status ${status}): check the gateway URL`);
 }
 
 function parse(text: string): unknown {
@@ -247,12 +248,15 @@ function parse(text: string): unknown {
 function unreachable(method: string, url: URL, error: unknown, timeoutMs: number): Failure {
   const code = codeOf(error);
   if (code !== null && notSent.has(code))
-    return new Failure('unknown', `${url.origin} cannot be reached (${code}); nothing was asked`);
+    return new Failure('unknown', `${url.origin} cannot be reached (${code}); nothing was sent`);
   const what =
     (error as Error).name === 'TimeoutError'
-      ? `no answer from ${url.origin} within ${timeoutMs / 1000} s`
-      : `the connection to ${url.origin} broke (${code ?? 'no reason given'})`;
-  return new Failure('unknown', method === 'GET' ? what : `${what}: it may have been done; look before you ask again`);
+      ? `no response from ${url.origin} within ${timeoutMs / 1000} s`
+      : `lost the connection to ${url.origin} (${code ?? 'no reason given'})`;
+  return new Failure(
+    'unknown',
+    method === 'GET' ? what : `${what}: the request may have gone through, so check before retrying`,
+  );
 }
 
 /** The error code of the system, which fetch puts into different places. */

@@ -40,7 +40,7 @@ describe('a refusal', () => {
     });
     expect(refusal('PUT', problem, null).message).toBe('INVALID_REQUEST: /value is missing; body is not JSON');
     expect(refusal('POST', problemOf(503, { code: 'UNAVAILABLE' }), '2').message).toBe(
-      'UNAVAILABLE; it may have been done: look before you ask again; try again in 2 s',
+      'UNAVAILABLE; the request may have gone through, so check before retrying; try again in 2 s',
     );
     expect(refusal('GET', problemOf(503, { code: 'UNAVAILABLE' }), 'soon').message).toBe('UNAVAILABLE');
   });
@@ -53,7 +53,7 @@ describe('a refusal', () => {
 
 describe('an id in a path', () => {
   it.each(['..', '.', '', 'a/b', 'a?b', 'a%2fb', 'a b', 'ä', 'x'.repeat(129)])('is not %j', (text) => {
-    expect(() => segment(text)).toThrow('is no id');
+    expect(() => segment(text)).toThrow('is not a valid ID');
   });
 
   it.each(['s1.r_2~3-4', '...'])('may be %s', (text) => {
@@ -71,6 +71,6 @@ describe('a SKU in a path', () => {
   });
 
   it.each(['', ' ', '.', '..', 'a\nb', 'x'.repeat(101)])('is not %j', (text) => {
-    expect(() => skuSegment(text)).toThrow('is no SKU');
+    expect(() => skuSegment(text)).toThrow('is not a valid SKU');
   });
 });

@@ -24,11 +24,11 @@ export function refusal(method: string, problem: Problem, retryAfter: string | n
   const later = retryAfter !== null && /^\d+$/.test(retryAfter) ? `; try again in ${retryAfter} s` : '';
   if (problem.status >= 400 && problem.status < 500)
     return new Failure('refused', `${words}${hintFor(problem)}${later}`, problem);
-  const maybe = method === 'GET' ? '' : '; it may have been done: look before you ask again';
+  const maybe = method === 'GET' ? '' : '; the request may have gone through, so check before retrying';
   return new Failure('unknown', `${words}${maybe}${later}`, problem);
 }
 
 function hintFor({ status, rights }: Problem): string {
-  if (status === 401) return ' (the token is wrong or has expired)';
-  return status === 403 && !rights ? " (the token's account has not got the role)" : '';
+  if (status === 401) return ' (the token is invalid or has expired)';
+  return status === 403 && !rights ? ' (your account does not have the required role)' : '';
 }

@@ -77,5 +77,5 @@ function sizeOf(file: string): number {
   } catch (error) {
     throw fileFailure(file, 'read', error);
   }
-  throw usageFailure(`${file} is no file`);
+  throw usageFailure(`${file} is not a file`);
 }

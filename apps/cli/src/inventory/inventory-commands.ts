@@ -3,16 +3,16 @@ import { command, type Command, type Parameter, type Result } from '../command/c
 import { integer, merchantQuery } from '../command/options.js';
 import { pairs } from '../output/table.js';
 
-const sku: Parameter = { name: 'sku', about: 'the product; in quotes if it has spaces' };
+const sku: Parameter = { name: 'sku', about: "the product's SKU; quote it if it contains spaces" };
 const merchantOption = {
   flags: '--merchant <id>',
-  about: 'whose product; needed only if several merchants have the SKU',
+  about: "the product's merchant, if several use this SKU",
 } as const;
 
 export const inventoryCommands: readonly Command[] = [
   command({
     name: 'inventory show',
-    about: 'the real stock of a product: on the shelf, set aside by sales, and free',
+    about: "show a product's physical stock: on the shelf, set aside for sales, and free",
     operation: 'getInventory',
     parameters: [sku],
     options: [merchantOption],
@@ -21,7 +21,7 @@ export const inventoryCommands: readonly Command[] = [
   }),
   command({
     name: 'inventory set',
-    about: 'store the number of units that are on the shelf now',
+    about: 'set the number of units currently on the shelf',
     operation: 'setInventory',
     parameters: [sku, { name: 'units', about: 'a whole number' }],
     options: [merchantOption],

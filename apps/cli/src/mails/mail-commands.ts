@@ -3,42 +3,42 @@ import { command, type Command, type Parameter, type Result } from '../command/c
 import { forGatewayToCheck } from '../gateway/checked-input.js';
 import { pairs, table } from '../output/table.js';
 
-const order: Parameter = { name: 'order-id', about: 'the id of the order' };
+const order: Parameter = { name: 'order-id', about: 'the order ID' };
 const kindOfMail: Parameter = { name: 'kind', about: 'such as paid, shipped or reminder; see docs/build/mails.md' };
 const sampleOptions = [
   { flags: '--language <tag>', about: 'such as en, zh-CN or de' },
-  { flags: '--sale <id>', about: "with this sale's shop and items" },
+  { flags: '--sale <id>', about: "use this sale's shop and items" },
 ] as const;
 
 export const mailCommands: readonly Command[] = [
   command({
     name: 'mails of-order',
-    about: 'what became of the mails about an order, and why one waits or has failed',
+    about: "show the status of an order's emails, with the reason for any delay or failure",
     operation: 'listOrderMails',
     parameters: [order],
     run: async ({ gateway, args: [id] }) => listOf(await gateway.call('listOrderMails', { path: { id } })),
   }),
   command({
     name: 'mails of-person',
-    about: "what became of a buyer's reminders, results of raffles and news for a waiting line",
+    about: "show the status of a buyer's reminder, raffle and queue emails",
     operation: 'listPersonMails',
-    parameters: [{ name: 'account', about: "the person's account id" }],
+    parameters: [{ name: 'account', about: "the person's account ID" }],
     run: async ({ gateway, args: [accountId] }) =>
       listOf(await gateway.call('listPersonMails', { path: { accountId } })),
   }),
   command({
     name: 'mails send-again',
-    about: "send a mail about an order again, to the buyer's present address",
+    about: "resend an order email to the buyer's current address",
     operation: 'sendMailAgain',
-    parameters: [order, { name: 'mail', about: 'as `mails of-order` names it, such as paid' }],
+    parameters: [order, { name: 'mail', about: "the email's name from `mails of-order`, such as paid" }],
     async run({ gateway, args: [id, mailId] }) {
       const value = await gateway.call('sendMailAgain', { path: { id }, body: { mailId } });
-      return { value, lines: [`the mail ${mailId} about ${id} waits to be sent again`] };
+      return { value, lines: [`the ${mailId} email for ${id} is queued to be resent`] };
     },
   }),
   command({
     name: 'mails preview',
-    about: 'a mail with an invented order, as plain text; --json also has its HTML',
+    about: 'preview an email for a sample order as plain text; --json includes the HTML',
     operation: 'previewMail',
     parameters: [kindOfMail],
     options: sampleOptions,
@@ -55,15 +55,15 @@ export const mailCommands: readonly Command[] = [
   }),
   command({
     name: 'mails test',
-    about: 'send such a mail to an address; exit 1 if the mail server has not accepted it',
+    about: 'send a sample email; exit 1 if the mail server does not accept it',
     operation: 'sendTestMail',
-    parameters: [kindOfMail, { name: 'address', about: 'your mail address' }],
+    parameters: [kindOfMail, { name: 'address', about: 'your email address' }],
     options: sampleOptions,
     async run({ gateway, args: [kind, to], options: { language, sale } }) {
       const value = await gateway.call('sendTestMail', {
         body: forGatewayToCheck({ kind, to, language, saleId: sale }),
       });
-      if (value.isSent) return { value, lines: [`the mail server has accepted a test for ${to}`] };
+      if (value.isSent) return { value, lines: [`the mail server accepted a test email for ${to}`] };
       return { value, lines: [`the test was not sent (${value.problem}): ${value.error}`], ending: 'refused' };
     },
   }),
@@ -85,8 +85,8 @@ function listOf(value: View.Schema<'BuyerMails'>): Result {
   return {
     value,
     lines: [
-      ...(items.length > 0 ? rows : [byMail ? 'no mails are stored' : 'this buyer gets no mails']),
-      ...(address ? [`mails go to ${address}`] : []),
+      ...(items.length > 0 ? rows : [byMail ? 'no emails found' : 'this buyer does not receive emails']),
+      ...(address ? [`emails go to ${address}`] : []),
       ...(serverDownSince ? [`the mail server has been down since ${serverDownSince}`] : []),
     ],
   };

@@ -3,20 +3,22 @@ import { command, type Command } from '../command/command.js';
 import { usageFailure } from '../failure.js';
 
 const parameters = [
-  { name: 'order-id', about: 'the id of the order' },
-  { name: 'number', about: 'the number of the withdrawal, which `orders show` names' },
+  { name: 'order-id', about: 'the order ID' },
+  { name: 'number', about: 'the withdrawal number from `orders show`' },
 ] as const;
 
 export const buyerWithdrawalCommands: readonly Command[] = [
   command({
     name: 'orders settle-withdrawal',
-    about: "refund the items of a buyer's withdrawal, and the shipping fee if the buyer keeps nothing",
-    details: ['`orders list --buyer-withdrawal open` finds the orders. Repeated, the command refunds only once.'],
+    about: "refund the items in a buyer's withdrawal, plus shipping if they keep nothing",
+    details: [
+      'Find these orders with `orders list --buyer-withdrawal open`. The command is safe to retry: it only refunds once.',
+    ],
     operation: 'settleBuyerWithdrawal',
     parameters,
     options: [
-      { flags: '--missing', about: 'write the units off, also those that never left' },
-      { flags: '--dry-run', about: 'show the amount, and change nothing' },
+      { flags: '--missing', about: 'write off the units, even those that never shipped' },
+      { flags: '--dry-run', about: 'show the amount without refunding it' },
     ],
     confirm: ([id, number]) => `Settle withdrawal ${number} of ${id} with a refund?`,
     async run({ gateway, args: [id, text], options: { missing, dryRun } }) {
@@ -29,7 +31,7 @@ export const buyerWithdrawalCommands: readonly Command[] = [
         lines: [
           `Withdrawal ${number} of ${id} ${dryRun ? 'would refund' : 'is settled with'} ${moneyText(amount)}${fee}`,
           ...(items.length > 0 ? [`Units: ${unitsText(items)}`] : []),
-          ...(freed.length > 0 ? [`For sale again: ${unitsText(freed)}`] : []),
+          ...(freed.length > 0 ? [`Back on sale: ${unitsText(freed)}`] : []),
           ...(writtenOff.length > 0 ? [`Written off: ${unitsText(writtenOff)}`] : []),
           ...(redeemed ? [`The buyer has redeemed ${redeemed} of these vouchers`] : []),
         ],
@@ -39,7 +41,9 @@ export const buyerWithdrawalCommands: readonly Command[] = [
   command({
     name: 'orders answer-withdrawal',
     about: "mark a buyer's withdrawal as answered, without a refund",
-    details: ['`orders list --buyer-withdrawal open` finds the orders, and `orders settle-withdrawal` refunds one.'],
+    details: [
+      'Find these orders with `orders list --buyer-withdrawal open`. To refund one instead, use `orders settle-withdrawal`.',
+    ],
     operation: 'answerBuyerWithdrawal',
     parameters,
     async run({ gateway, args: [id, text] }) {
@@ -59,7 +63,8 @@ export function buyerWithdrawalPair({ number, state, items, reason, declaredAt }
 }
 
 function numberOf(text: string): number {
-  if (!/^[1-9]\d{0,3}$/.test(text)) throw usageFailure(`${JSON.stringify(text)} is no number of a withdrawal: write 1`);
+  if (!/^[1-9]\d{0,3}$/.test(text))
+    throw usageFailure(`${JSON.stringify(text)} is not a valid withdrawal number: use a number such as 1`);
   return Number(text);
 }
 

@@ -12,9 +12,9 @@ const lookMs = 1_000;
 export const orderExportCommands: readonly Command[] = [
   command({
     name: 'orders export',
-    about: 'write paid orders with their recipients into a new file: a row for each item',
+    about: 'export paid orders and their recipients, one row per item',
     operation: 'startOrderExport',
-    parameters: [{ name: 'file', about: 'ends in .csv, or in .xlsx for a spreadsheet' }],
+    parameters: [{ name: 'file', about: 'the .csv or .xlsx file to create' }],
     options: [
       ...filterOptions,
       { flags: '--since <export-id>', about: 'only orders that are new or have changed since this earlier export' },
@@ -23,7 +23,7 @@ export const orderExportCommands: readonly Command[] = [
       const file = path.resolve(name);
       const format = exportFormats.find((one) => file.toLowerCase().endsWith(`.${one}`));
       if (!format) throw usageFailure(`${name} must end in ${exportFormats.map((one) => `.${one}`).join(' or ')}`);
-      if (existsSync(file)) throw usageFailure(`${name} exists already`);
+      if (existsSync(file)) throw usageFailure(`${name} already exists`);
       let made = await gateway.call('startOrderExport', {
         body: { format, ...filtersIn(options), since: options.since },
       });
@@ -41,8 +41,8 @@ export const orderExportCommands: readonly Command[] = [
       return {
         value: made,
         lines: [
-          `${counted(made.orders, 'order')} in ${counted(made.rows, 'row')}, in ${name}`,
-          `later, get only what is new or has changed: --since ${made.id}`,
+          `${counted(made.orders, 'order')} in ${counted(made.rows, 'row')}, saved to ${name}`,
+          `to export only new and changed orders next time: --since ${made.id}`,
         ],
       };
     },

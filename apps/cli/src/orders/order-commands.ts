@@ -13,14 +13,14 @@ import { buyerWithdrawalCommands, buyerWithdrawalPair } from './buyer-withdrawal
 
 const orderId: Parameter = {
   name: 'order-id',
-  about: 'the id of the order, which `orders list --search NUMBER` finds',
+  about: 'the order ID; find it with `orders list --search NUMBER`',
 };
-const idOrNumber: Parameter = { name: 'order-id', about: 'the id of the order, or the number that the buyer sees' };
+const idOrNumber: Parameter = { name: 'order-id', about: 'the order ID, or the order number the buyer sees' };
 
 export const orderCommands: readonly Command[] = [
   command({
     name: 'orders list',
-    about: 'paid orders, the newest payment first',
+    about: 'list paid orders, most recently paid first',
     operation: 'listSoldOrders',
     options: [...filterOptions, limitOption],
     run: (call) =>
@@ -41,7 +41,7 @@ export const orderCommands: readonly Command[] = [
   }),
   command({
     name: 'orders show',
-    about: 'one order: its state, items and refund',
+    about: "show an order's state, items and refund",
     operation: 'getStaffOrder',
     parameters: [idOrNumber],
     async run({ gateway, args: [text] }) {
@@ -70,7 +70,7 @@ export const orderCommands: readonly Command[] = [
   }),
   command({
     name: 'orders explain',
-    about: 'what happened to an order and why, from the waiting line to the refund',
+    about: 'explain what happened to an order, from queue to refund',
     operation: 'explainReservation',
     parameters: [idOrNumber],
     async run({ gateway, args: [text] }) {
@@ -82,11 +82,11 @@ export const orderCommands: readonly Command[] = [
   refundOrderCommand,
   command({
     name: 'orders cancel',
-    about: 'cancel an unpaid order for its buyer',
+    about: "cancel an unpaid order on the buyer's behalf",
     operation: 'cancelBuyersOrder',
     parameters: [orderId],
     options: [auditReason],
-    confirm: ([id]) => `Cancel the order ${id}?`,
+    confirm: ([id]) => `Cancel order ${id}?`,
     async run({ gateway, args: [id], options: { reason } }) {
       const cancelled = await gateway.call('cancelBuyersOrder', { path: { id }, body: { reason } });
       return { value: cancelled, lines: [`${cancelled.id} is cancelled`] };
@@ -105,7 +105,7 @@ async function idOf(gateway: Call['gateway'], text: string): Promise<string> {
   const isMeant = (id: string): boolean => idEndIn(orderNumber(id)) === idEndIn(text);
   const [id, ...others] = items.map((order) => order.id).filter(isMeant);
   if (id === undefined)
-    throw usageFailure(`no paid or waiting order has the number ${text}: name an unpaid order by its id`);
+    throw usageFailure(`no paid or waiting order has the number ${text}: for an unpaid order, use its ID`);
   if (others.length > 0) throw usageFailure(`several orders have the number ${text}: ${[id, ...others].join(', ')}`);
   return id;
 }

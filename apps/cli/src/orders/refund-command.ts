@@ -5,21 +5,24 @@ import { usageFailure } from '../failure.js';
 
 export const refundOrderCommand: Command = command({
   name: 'orders refund',
-  about: 'refund a paid order and take back its units and codes, or refund a part of its money',
+  about: 'refund a paid order and take back its units and codes, or issue a partial refund',
   details: [
-    'With --items, units that never left are sold again at once, and the others are written off.',
-    'After a time-out, repeat the same command: it refunds only once.',
+    'With --items, unshipped units go straight back on sale and the rest are written off.',
+    'After a timeout, it is safe to rerun the same command: it only refunds once.',
   ],
   operation: 'refundOrder',
-  parameters: [{ name: 'order-id', about: 'the id of the order, which `orders list --search NUMBER` finds' }],
+  parameters: [{ name: 'order-id', about: 'the order ID; find it with `orders list --search NUMBER`' }],
   options: [
     auditReason,
-    { flags: '--missing', about: 'the units, or those of --items, do not exist any more: do not sell them again' },
-    { flags: '--amount <money>', about: 'return only this amount, such as 12.50; the buyer keeps the order' },
-    { flags: '--items <items>', about: 'return only what these units cost: ITEM=UNITS,…' },
-    { flags: '--shipping', about: 'return only the shipping fee, or with --items the fee too. Possible once' },
+    {
+      flags: '--missing',
+      about: 'write off the units (or just those in --items) instead of putting them back on sale',
+    },
+    { flags: '--amount <money>', about: 'refund only this amount, such as 12.50; the buyer keeps the order' },
+    { flags: '--items <items>', about: 'refund only these units: ITEM=UNITS,…' },
+    { flags: '--shipping', about: 'refund the shipping fee, alone or with --items (once per order)' },
   ],
-  confirm: ([id]) => `Refund the order ${id}?`,
+  confirm: ([id]) => `Refund order ${id}?`,
   async run({ gateway, args: [id], options }) {
     const body = { reason: options.reason, ...(await requestOf(gateway, id, options)) };
     const { value: refunded, isRepeated } = await gateway.callOnce('refundOrder', { path: { id }, body });
@@ -37,14 +40,14 @@ function refundLines({
   freed,
   writtenOff,
 }: View.Schema<'RefundedOrder'>): string[] {
-  const fate = freed ? '' : `. Its units are ${units === 'sell' ? 'sold again' : 'written off'}`;
+  const fate = freed ? '' : `. Its units are ${units === 'sell' ? 'back on sale' : 'written off'}`;
   return [
     units
       ? `${orderId} is being refunded: ${moneyText(amount)}${fate}`
-      : `${moneyText(amount)} of ${orderId} go back to the buyer, who keeps the order. ${moneyText(left)} can still be refunded`,
-    ...unitsLine('Sold again', freed),
+      : `refunding ${moneyText(amount)} of ${orderId}; the buyer keeps the order. ${moneyText(left)} can still be refunded`,
+    ...unitsLine('Back on sale', freed),
     ...unitsLine('Written off', writtenOff),
-    ...(redeemed ? [`The buyer has redeemed ${redeemed} of its vouchers. These are not sold again`] : []),
+    ...(redeemed ? [`The buyer has redeemed ${redeemed} of its vouchers, which will not be resold`] : []),
   ];
 }
 
@@ -65,20 +68,21 @@ async function requestOf(
   { missing, amount, items, shipping }: { missing?: true; amount?: string; items?: string; shipping?: true },
 ): Promise<RefundRequest> {
   if (amount !== undefined && (missing ?? items) !== undefined)
-    throw usageFailure('--amount excludes --missing and --items');
+    throw usageFailure('--amount cannot be combined with --missing or --items');
   if (items !== undefined)
     return { items: items.split(',').map(itemIn), ...(shipping && { shipping }), ...(missing && { units: 'missing' }) };
-  if (shipping && (missing ?? amount) !== undefined) throw usageFailure('--shipping stands alone, or beside --items');
+  if (shipping && (missing ?? amount) !== undefined) throw usageFailure('use --shipping alone or with --items');
   if (shipping) return { shipping };
   if (amount === undefined) return { units: missing ? 'missing' : 'sell' };
   const { currency } = (await gateway.call('getStaffOrder', { path: { id } })).amount;
   const minor = minorUnits(amount, currency);
-  if (minor === null) throw usageFailure(`${JSON.stringify(amount)} is no amount in ${currency}: write 12.50`);
+  if (minor === null)
+    throw usageFailure(`${JSON.stringify(amount)} is not a valid ${currency} amount: use a number such as 12.50`);
   return { amount: { amount: minor, currency } };
 }
 
 function itemIn(text: string): ItemQuantity {
   const [, itemId, units] = /^([^=]+)=([1-9]\d{0,2})$/.exec(text) ?? [];
-  if (itemId === undefined) throw usageFailure(`${JSON.stringify(text)} is no item: write ITEM=UNITS`);
+  if (itemId === undefined) throw usageFailure(`${JSON.stringify(text)} is not a valid item: use ITEM=UNITS`);
   return { itemId, quantity: Number(units) };
 }

@@ -6,29 +6,29 @@ import { fileBody } from '../gateway/upload.js';
 export const shipCommands: readonly Command[] = [
   command({
     name: 'orders ship',
-    about: "mark orders as shipped, from a courier's file or by their numbers; exit 1 if one is refused",
+    about: "mark orders as shipped, by number or from a carrier's file; exit 1 if any is rejected",
     operation: 'moveParcels',
     options: [
       {
         flags: '--file <file>',
-        about: 'a table with the columns order (id, number or your reference), tracking number and carrier',
+        about: 'a file with columns for the order (ID, number or your reference), tracking number and carrier',
       },
-      { flags: '--order <order-ids>', about: 'or the numbers of orders, with commas between them' },
-      { flags: '--step <step>', about: 'another step than shipped', choices: parcelSteps, default: 'shipped' },
-      { flags: '--carrier <name>', about: 'the carrier of all parcels that name none' },
-      { flags: '--number <tracking-number>', about: 'the tracking number, for one order' },
-      { flags: '--further', about: 'new tracking numbers belong to further parcels, and correct no earlier ones' },
-      { flags: '--needs-address', about: 'refuses orders whose address is missing, instead of warning about them' },
-      { flags: '--preview', about: 'shows what would happen, and changes nothing' },
-      { flags: '--column <name>', about: 'the column with the orders, if it has another name' },
-      { flags: '--tracking <name>', about: 'the column with the tracking numbers, if it has another name' },
-      { flags: '--untracked', about: 'also ships rows without a tracking number, in a file whose other rows have one' },
-      { flags: '--despite-withdrawal', about: 'also ships the orders of a file whose buyers have withdrawn' },
-      { flags: '--charset <name>', about: 'of a file that is not in UTF-8 or UTF-16, such as windows-1252' },
+      { flags: '--order <order-ids>', about: 'comma-separated order numbers, instead of --file' },
+      { flags: '--step <step>', about: 'the delivery step to record', choices: parcelSteps, default: 'shipped' },
+      { flags: '--carrier <name>', about: 'the carrier for parcels that do not specify one' },
+      { flags: '--number <tracking-number>', about: 'the tracking number, for a single order' },
+      { flags: '--further', about: 'add new tracking numbers as extra parcels instead of replacing earlier ones' },
+      { flags: '--needs-address', about: 'reject orders with no address instead of warning about them' },
+      { flags: '--preview', about: 'show what would happen without changing anything' },
+      { flags: '--column <name>', about: 'the name of the order column, if different' },
+      { flags: '--tracking <name>', about: 'the name of the tracking number column, if different' },
+      { flags: '--untracked', about: 'ship rows with no tracking number, even if other rows have one' },
+      { flags: '--despite-withdrawal', about: 'ship orders in the file even if the buyer has withdrawn' },
+      { flags: '--charset <name>', about: "the file's encoding if not UTF-8 or UTF-16, such as windows-1252" },
     ],
     async run({ gateway, options }) {
       const { file, order, step, carrier, number, column, charset, preview, further, needsAddress } = options;
-      if ((file === undefined) === (order === undefined)) throw usageFailure('name either --file or --order');
+      if ((file === undefined) === (order === undefined)) throw usageFailure('specify either --file or --order');
       const query = {
         step,
         carrier: carrier || undefined,
@@ -41,7 +41,7 @@ export const shipCommands: readonly Command[] = [
         needsAddress,
       };
       const orders = order?.split(',').map((orderId) => ({ orderId: orderId.trim() })) ?? [];
-      if (number !== undefined && orders.length !== 1) throw usageFailure('--number belongs to one --order');
+      if (number !== undefined && orders.length !== 1) throw usageFailure('--number needs exactly one --order');
       const parcels = orders.map((one) => ({ ...one, ...(number && { trackingNumber: number }) }));
       const moved =
         file === undefined

@@ -13,7 +13,7 @@ export async function pagedTable<N extends PagedOperation>(
   const rows = await gateway.list(name, input, options.limit);
   return {
     value: rows,
-    lines: [...table(columns, rows.items), ...(rows.more ? ['(there is more: raise --limit)'] : [])],
+    lines: [...table(columns, rows.items), ...(rows.more ? ['(increase --limit to see more)'] : [])],
   };
 }
 

@@ -2,15 +2,15 @@ import { command, type Command, type Parameter } from '../command/command.js';
 import { auditReason } from '../command/options.js';
 import { timelineLines, unpaidLine } from './timeline-lines.js';
 
-const account: Parameter = { name: 'account', about: "the person's account id" };
+const account: Parameter = { name: 'account', about: "the person's account ID" };
 
 export const personCommands: readonly Command[] = [
   command({
     name: 'person explain',
-    about: 'what happened to a person and why: the newest orders, or everything in one sale',
+    about: "explain what happened to a person's latest orders, or show their full history in one sale",
     operation: 'tellPerson',
     parameters: [account],
-    options: [{ flags: '--sale <id>', about: 'only this sale, also if the person got nothing' }],
+    options: [{ flags: '--sale <id>', about: 'show only this sale, even if the person got nothing' }],
     async run({ gateway, args: [accountId], options }) {
       const timeline = await gateway.call('tellPerson', { path: { accountId }, query: { saleId: options.sale } });
       return { value: timeline, lines: timelineLines(timeline) };
@@ -18,9 +18,9 @@ export const personCommands: readonly Command[] = [
   }),
   command({
     name: 'person reset-unpaid',
-    about: 'let an account reserve again that has abandoned too many reservations in a sale',
+    about: 'unblock an account that abandoned too many reservations in a sale',
     operation: 'resetUnpaidReservations',
-    parameters: [account, { name: 'sale', about: "the sale's id" }],
+    parameters: [account, { name: 'sale', about: 'the sale ID' }],
     options: [auditReason],
     async run({ gateway, args: [accountId, saleId], options: { reason } }) {
       const counts = await gateway.call('resetUnpaidReservations', { path: { accountId }, body: { saleId, reason } });
@@ -29,7 +29,7 @@ export const personCommands: readonly Command[] = [
   }),
   command({
     name: 'person end-logins',
-    about: 'log a buyer out on all devices, such as a lost phone; the buyer can log in again at once',
+    about: 'log a buyer out on all devices, for example after losing a phone; they can log back in right away',
     operation: 'endLogins',
     parameters: [account],
     options: [auditReason],
@@ -40,13 +40,13 @@ export const personCommands: readonly Command[] = [
   }),
   command({
     name: 'person export',
-    about: 'everything that the platform has stored about an account, as JSON',
+    about: 'export all data stored about an account as JSON',
     operation: 'exportPerson',
     parameters: [account],
     options: [
       {
         flags: '--this-address',
-        about: "leave out spellings with another +tag or other dots, if they may be somebody else's",
+        about: 'exclude variants of the address (+tags or dots) that may belong to someone else',
       },
     ],
     async run({ gateway, args: [accountId], options }) {
@@ -57,17 +57,17 @@ export const personCommands: readonly Command[] = [
   }),
   command({
     name: 'person erase',
-    about: 'remove an account from everything that is stored; orders and proofs keep a pseudonym',
-    details: ['Refused while a sale, an order or a refund needs the data. See docs/operate/staff.md#a-persons-data.'],
+    about: "erase an account's personal data; orders and proofs are kept under a pseudonym",
+    details: ['Fails while a sale, order or refund still needs the data. See docs/operate/staff.md#a-persons-data.'],
     operation: 'erasePerson',
     parameters: [account],
     options: [
       {
         flags: '--abandon',
-        about: 'also if orders still owe goods, which are then not shipped, or have unused vouchers',
+        about: 'erase even if there are unused vouchers or unfulfilled orders; those orders will not ship',
       },
     ],
-    confirm: ([accountId]) => `erase ${accountId}`,
+    confirm: ([accountId]) => `Permanently erase ${accountId}?`,
     async run({ gateway, args: [accountId], options }) {
       const query = { unfinished: options.abandon && 'abandon' } as const;
       const erased = await gateway.call('erasePerson', { path: { accountId }, query });

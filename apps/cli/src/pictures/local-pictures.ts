@@ -29,8 +29,8 @@ export async function withUploadedPictures(
   return {
     sale: replacePictures(sale, (text) => (names.has(text) ? (pictures.get(fileOf(text))?.url ?? text) : text)),
     lines: [
-      ...(pictures.size > 0 ? [`${pictures.size} ${pictures.size === 1 ? 'picture' : 'pictures'} uploaded`] : []),
-      ...unknown.map((name) => `${name} is no file in ${folder}, so pages look for it on the gateway's host`),
+      ...(pictures.size > 0 ? [`${pictures.size} ${pictures.size === 1 ? 'image' : 'images'} uploaded`] : []),
+      ...unknown.map((name) => `${name} was not found in ${folder}, so pages will load it from the gateway's host`),
     ],
   };
 }

@@ -10,18 +10,18 @@ import { uploadPictures } from './picture-files.js';
 
 const merchantOption = {
   flags: '--merchant <id>',
-  about: 'the merchant; only for the platform on this machine',
+  about: 'the merchant to act as (local platform only)',
 } as const;
 
 export const pictureCommands: readonly Command[] = [
   command({
     name: 'pictures upload',
-    about: 'upload pictures, and print the paths for sales and logos',
+    about: 'upload images and print their paths for use in sales and logos',
     details: [
-      `JPEG, PNG, WebP or AVIF, at most 5 MB and ${picturePixelsMax / 1e6} megapixels each. The platform turns them upright, removes their metadata and makes smaller sizes. The same file again is stored once. A picture that nothing uses is removed after ${unusedPictureDays} days.`,
+      `Accepts JPEG, PNG, WebP or AVIF, up to 5 MB and ${picturePixelsMax / 1e6} megapixels each. Images are auto-rotated, stripped of metadata and resized. Duplicates are stored once, and unused images are deleted after ${unusedPictureDays} days.`,
     ],
     operation: 'uploadPicture',
-    parameters: [{ name: 'file', about: 'a picture, or a folder with only pictures' }],
+    parameters: [{ name: 'file', about: 'an image, or a folder containing only images' }],
     options: [merchantOption],
     async run({ gateway, args: [file], options }) {
       const own = await asMerchant(gateway, options.merchant);
@@ -42,7 +42,7 @@ export const pictureCommands: readonly Command[] = [
   }),
   command({
     name: 'pictures list',
-    about: "a merchant's pictures, newest first, and how much of the total they use",
+    about: "list a merchant's images, newest first, and the storage used",
     operation: 'listPictures',
     options: [limitOption, merchantOption],
     async run({ gateway, options }) {
@@ -56,25 +56,25 @@ export const pictureCommands: readonly Command[] = [
         ],
         listed.items,
       );
-      const more = listed.more ? ['(there is more: raise --limit)'] : [];
+      const more = listed.more ? ['(increase --limit to see more)'] : [];
       return { value: { ...listed, ...total }, lines: [...rows, ...more, totalLine(total)] };
     },
   }),
   command({
     name: 'pictures remove',
-    about: 'take a picture offline, with all its sizes',
+    about: 'remove an image in all its sizes',
     details: [
-      'It is offline within a minute, also if a sale or a shop names it. Browsers and a CDN keep their copies.',
-      'If another merchant has uploaded the same file, it stays online. An operator removes it for all merchants.',
+      'The image goes offline within a minute, even if a sale or shop still uses it. Browsers and CDNs keep their cached copies.',
+      'It stays online if another merchant uploaded the same file. When an operator removes it, it is removed for all merchants.',
     ],
     operation: 'removePicture',
-    parameters: [{ name: 'picture', about: 'its path or its whole address' }],
+    parameters: [{ name: 'picture', about: "the image's path or full URL" }],
     options: [merchantOption],
-    confirm: ([picture = '']) => `Remove ${picture}? Sales and orders that name it then show no picture.`,
+    confirm: ([picture = '']) => `Remove ${picture}? Sales and orders that use it will no longer show it.`,
     async run({ gateway, args: [picture], options }) {
       const name = nameOf(picture);
       await (await asMerchant(gateway, options.merchant)).call('removePicture', { path: { name } });
-      return { value: { name, removed: true }, lines: [`${name} is removed`] };
+      return { value: { name, removed: true }, lines: [`removed ${name}`] };
     },
   }),
 ];
@@ -82,7 +82,7 @@ export const pictureCommands: readonly Command[] = [
 function nameOf(picture: string): string {
   const name = pictureNameIn(picture);
   if (name === null)
-    throw usageFailure(`${picture} is no uploaded picture: "floodgate pictures list" shows their paths`);
+    throw usageFailure(`${picture} is not an uploaded image: find its path with "floodgate pictures list"`);
   return name;
 }
 
@@ -90,7 +90,7 @@ async function asMerchant(gateway: Gateway, merchantId: string | undefined): Pro
   if (merchantId === undefined) return gateway;
   const own = gateway.asAccount(merchantId);
   if ((await own.call('getMe')).merchantId === merchantId) return own;
-  throw usageFailure(`only ${merchantId} has access to its pictures, and the token is another merchant's`);
+  throw usageFailure(`cannot access images for ${merchantId} with another merchant's token`);
 }
 
 /** Of a folder, its files without the hidden ones, such as `.DS_Store`. */
@@ -111,4 +111,4 @@ async function totalOf(gateway: Gateway): Promise<Total> {
 }
 
 const totalLine = ({ usedBytes, bytesMax, count, countMax }: Total): string =>
-  `${megabytesText(usedBytes)} of ${megabytesText(bytesMax)} used, ${count} of ${countMax} pictures`;
+  `${megabytesText(usedBytes)} of ${megabytesText(bytesMax)} used, ${count} of ${countMax} images`;

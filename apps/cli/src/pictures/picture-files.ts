@@ -28,10 +28,10 @@ export async function uploadPictures(
 
 function readPicture(file: string): Buffer {
   const found = reading(file, () => statSync(file));
-  if (!found.isFile()) throw usageFailure(`${file} is no file`);
+  if (!found.isFile()) throw usageFailure(`${file} is not a file`);
   if (found.size > pictureBytesMax)
     throw usageFailure(
-      `${file} has ${megabytesText(found.size)}, and a picture may have ${megabytesText(pictureBytesMax)}`,
+      `${file} is ${megabytesText(found.size)}, but the limit for images is ${megabytesText(pictureBytesMax)}`,
     );
   const content = reading(file, () => readFileSync(file));
   const format = pictureFormatOf(content);

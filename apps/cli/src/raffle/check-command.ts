@@ -11,20 +11,24 @@ import { verdictLines } from './verdict-text.js';
 
 export const raffleCheckCommand = command({
   name: 'raffle check',
-  about: 'repeat the draw of a raffle from its public values, and say whether it is proven',
+  about: 'verify a raffle by recomputing its draw from public data',
   details: [
-    'It loads the whole list, and trusts only the beacon and the authorities that this program brings, or that you name. The last line says `proven`, `consistent, but not proven` with what is missing, or `wrong`. The exit code is 1 for `wrong`. See docs/build/raffle.md.',
+    'Downloads the full entry list, and trusts only the built-in beacon and timestamp authorities or those you specify. The last line says `proven`, `consistent, but not proven` (with the reason), or `wrong` (exit code 1). See docs/build/raffle.md.',
   ],
   withoutToken: true,
   parameters: [saleId],
   options: [
-    { flags: '--require-proof', about: 'end with exit code 1 unless the raffle is proven' },
+    { flags: '--require-proof', about: 'exit 1 unless the raffle is proven' },
     {
       flags: '--roots <file>',
-      about: 'root certificates of time-stamping authorities in PEM, instead of the public ones',
+      about: 'root certificates (PEM) of timestamp authorities to trust instead of the public ones',
       parse: readRoots,
     },
-    { flags: '--chain <file>', about: "another beacon to trust: the JSON of its chain's `/info`", parse: readChain },
+    {
+      flags: '--chain <file>',
+      about: "another beacon to trust, as the JSON from its chain's `/info`",
+      parse: readChain,
+    },
   ],
   async run({ args: [id], options: { requireProof, roots, chain }, session, stop }) {
     const options = { ...(await import('./cryptography.js')), roots, chains: chain && [chain], signal: stop };
@@ -41,7 +45,7 @@ function readRoots(file: string): string[] {
   try {
     return (blocks ?? ['']).map((block) => new X509Certificate(block).toString());
   } catch {
-    throw usageFailure(`${file} must contain certificates in PEM`);
+    throw usageFailure(`${file} must contain PEM certificates`);
   }
 }
 
@@ -58,7 +62,7 @@ function readChain(file: string): BeaconChain {
     return chainSchema.parse(JSON.parse(text));
   } catch {
     throw usageFailure(
-      `${file} must be the JSON of a chain like quicknet, with hash, public_key, genesis_time and period`,
+      `${file} must describe a chain like quicknet in JSON, with hash, public_key, genesis_time and period`,
     );
   }
 }

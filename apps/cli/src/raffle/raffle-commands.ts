@@ -10,7 +10,7 @@ import { steeringRows } from './verdict-text.js';
 export const raffleCommands: readonly Command[] = [
   command({
     name: 'raffle show',
-    about: 'the entries of a raffle, the values of its draw, and how far the numbers have got',
+    about: "show a raffle's entries, draw values and progress",
     operation: 'getAdminRaffle',
     parameters: [saleId],
     async run({ gateway, args: [id] }) {
@@ -27,21 +27,21 @@ export const raffleCommands: readonly Command[] = [
   raffleCheckCommand,
   command({
     name: 'raffle draw',
-    about: 'let a draw go ahead that waits for the beacon; without the beacon, nobody can prove that it was fair',
+    about: 'force a draw that is waiting for the beacon; without the beacon, it cannot be proven fair',
     details: [
-      "Possible once the list is closed and the time of the beacon's round has passed. The round is still used if it can be fetched now. A draw cannot be repeated. See docs/build/raffle.md.",
+      'Available once the entry list is closed and the beacon round is overdue. The round is still used if it can be fetched. A draw cannot be repeated. See docs/build/raffle.md.',
     ],
     operation: 'drawRaffleWithoutBeacon',
-    roleNote: 'A merchant must be allowed to publish alone.',
+    roleNote: 'Merchants need self-publishing permission.',
     parameters: [saleId],
     options: [auditReason],
     confirm: ([id]) =>
-      `Draw the raffle ${id} now, for good? If the beacon does not answer, nobody can prove that the draw was fair, and buyers and the verifier are told so.`,
+      `Draw raffle ${id} now? This cannot be undone. If the beacon is unavailable, buyers and the verifier will see that the draw cannot be proven fair.`,
     async run({ gateway, args: [id], options: { reason } }) {
       const raffle = await gateway.call('drawRaffleWithoutBeacon', { path: { id }, body: { reason } });
       // The draw of a long list takes longer than the response.
       const status =
-        raffle.state === 'CLOSED' ? 'the draw has begun; `raffle show` has its result' : raffleStatus(raffle);
+        raffle.state === 'CLOSED' ? 'the draw has started; run `raffle show` for the result' : raffleStatus(raffle);
       return { value: raffle, lines: [`${id}: ${status}`] };
     },
   }),

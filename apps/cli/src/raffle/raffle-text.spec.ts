@@ -21,11 +21,11 @@ const empty: Raffle = {
 };
 
 it.each<[Partial<Raffle>, string]>([
-  [{ state: 'CLOSED', round }, `waits for round 7 of the beacon, due at ${at}`],
-  [{ state: 'CLOSED' }, 'takes no more entries, and waits for the closing of its list'],
-  [{ state: 'CLOSED', closedAt: at, round, roundDelaySeconds: 0 }, 'has no beacon, and draws its numbers now'],
-  [{ state: 'DRAWN', round, drawnAt: at, beacon }, 'drawn with round 7 of the beacon'],
-  [{ state: 'OVER', round, drawnAt: at }, 'over; drawn without the beacon, so nobody can prove that the draw was fair'],
+  [{ state: 'CLOSED', round }, `waiting for beacon round 7, due at ${at}`],
+  [{ state: 'CLOSED' }, 'entries closed, finalising the list'],
+  [{ state: 'CLOSED', closedAt: at, round, roundDelaySeconds: 0 }, 'drawing now, without a beacon'],
+  [{ state: 'DRAWN', round, drawnAt: at, beacon }, 'drawn with beacon round 7'],
+  [{ state: 'OVER', round, drawnAt: at }, 'over; drawn without the beacon, so it cannot be proven fair'],
   [{ state: 'OVER', round }, 'ended before the draw'],
 ])('the status of a raffle names the beacon only if it decided the draw: %#', (changes, text) => {
   expect(raffleStatus({ ...empty, ...changes })).toBe(text);

@@ -5,18 +5,17 @@ export type Raffle = View.Schema<'Raffle'>;
 /** What the raffle does now, or waits for. */
 export function raffleStatus(raffle: Raffle): string {
   const { state, round, drawnAt, entriesCloseAt } = raffle;
-  if (state === 'UPCOMING') return 'takes entries from the opening';
-  if (state === 'OPEN') return `takes entries until ${entriesCloseAt}`;
-  if (state === 'CLOSED' && raffle.closedAt && raffle.roundDelaySeconds === 0)
-    return 'has no beacon, and draws its numbers now';
+  if (state === 'UPCOMING') return 'not open for entries yet';
+  if (state === 'OPEN') return `open for entries until ${entriesCloseAt}`;
+  if (state === 'CLOSED' && raffle.closedAt && raffle.roundDelaySeconds === 0) return 'drawing now, without a beacon';
   if (state === 'CLOSED')
     return round
-      ? `waits for round ${round.round} of the beacon, due at ${round.at}`
-      : 'takes no more entries, and waits for the closing of its list';
+      ? `waiting for beacon round ${round.round}, due at ${round.at}`
+      : 'entries closed, finalising the list';
   if (drawnAt === null) return 'ended before the draw';
   const drawn = raffle.beacon
-    ? `drawn with round ${raffle.beacon.round} of the beacon`
-    : 'drawn without the beacon, so nobody can prove that the draw was fair';
+    ? `drawn with beacon round ${raffle.beacon.round}`
+    : 'drawn without the beacon, so it cannot be proven fair';
   return state === 'OVER' ? `over; ${drawn}` : drawn;
 }
 

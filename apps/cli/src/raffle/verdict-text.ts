@@ -2,21 +2,21 @@ import type { RaffleDrawCheck, RaffleFault, RaffleGap, RaffleSteering } from '@f
 import { pairs } from '../output/table.js';
 
 const gaps: Record<RaffleGap, string> = {
-  beacon: 'no beacon that this program knows has decided it',
-  witness: 'no authority that this program trusts has stamped the list before the round',
-  result: 'the public values do not show that all units went to the lowest numbers',
+  beacon: 'it was not drawn with a known beacon',
+  witness: 'no trusted authority timestamped the list before the round',
+  result: 'the public data does not show that all units went to the lowest numbers',
 };
 
 const errors: Record<RaffleFault, string> = {
-  unchanged: 'the platform has answered with other values than before, or with those of another sale',
+  unchanged: 'the platform returned values that have changed or belong to another sale',
   seed: 'the seed does not match its hash',
-  beacon: 'the randomness is not from the round that had to decide the draw',
-  stamp: 'the time stamp is damaged, or it is about another list or other terms',
-  list: 'the list is not the published one, or the counts do not fit it',
+  beacon: 'the randomness comes from the wrong beacon round',
+  stamp: 'the timestamp is corrupt, or covers a different list or different terms',
+  list: 'the list does not match the published list or its counts',
   entry: 'an entry is not in the list',
-  winners: 'a winner is not in the list for that item, or is named twice',
-  'passed-over': 'units went to higher numbers while lower ones waited',
-  number: 'a number does not follow from the draw',
+  winners: 'a winner is not in the list for that item, or appears twice',
+  'passed-over': 'units went to higher numbers while lower ones were still waiting',
+  number: 'a number does not match the draw',
 };
 
 /** The platform's own counts of what happened after the closing. */
@@ -52,7 +52,7 @@ export function verdictLines({
   return [
     ...facts,
     '',
-    'not shown: that each entry is another person, that only one list was stamped, or that the winners got their items',
+    'not checked: that each entry is a different person, that only one list was timestamped, or that the winners got their items',
     verdict === 'proven' ? 'the raffle is proven' : `the raffle is consistent, but not proven: ${reasons}`,
   ];
 }

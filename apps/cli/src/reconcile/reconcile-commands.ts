@@ -8,16 +8,16 @@ import { table } from '../output/table.js';
 export const reconcileCommands: readonly Command[] = [
   command({
     name: 'reconcile',
-    about: 'list the differences between Redis and Postgres, or repair them; exit 0 only if none is left',
+    about: 'list or fix differences between Redis and Postgres; exit 0 only if none remain',
     operation: 'getReconciliation',
     roleNote: `With --fix: ${rolesOf('reconcileSale')}.`,
     parameters: [saleId],
     options: [
-      { flags: '--fix', about: 'repair: send overdue reservations and the state in Postgres again; writes no counter' },
-      { flags: '--reason <text>', about: 'with --fix: the reason, for the audit log' },
+      { flags: '--fix', about: 'resend overdue reservations and the Postgres state; never writes counters directly' },
+      { flags: '--reason <text>', about: 'the reason for --fix, for the audit log' },
     ],
     async run({ gateway, args: [id], options: { fix, reason } }) {
-      if (reason !== undefined && fix !== true) throw usageFailure('--reason belongs to --fix');
+      if (reason !== undefined && fix !== true) throw usageFailure('--reason needs --fix');
       const found = fix
         ? await gateway.call('reconcileSale', { path: { id }, body: { reason: reason ?? 'floodgate reconcile --fix' } })
         : await gateway.call('getReconciliation', { path: { id } });
@@ -51,7 +51,9 @@ function reconciliationLines({ asOf, settling, mended, differences, more }: Reco
     ...(mended.length > 0 ? [`mended: ${mended.length}`, ...listed(mended), ''] : []),
     ...listed(differences),
     ...[...advice].map(([repair, text]) => `${repair}: ${text}`),
-    ...(settling > 0 ? [`${settling} messages or acts are under way: a difference may end by itself`] : []),
+    ...(settling > 0
+      ? [`${settling} messages or operations are still in progress, so differences may resolve on their own`]
+      : []),
     differences.length + more === 0
       ? `nothing differs as of ${asOf}`
       : `${differences.length + more} differences as of ${asOf}${more > 0 ? `, ${more} of them not shown` : ''}`,

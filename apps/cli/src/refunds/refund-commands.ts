@@ -4,13 +4,14 @@ import { auditReason } from '../command/options.js';
 export const refundCommands: readonly Command[] = [
   command({
     name: 'refunds settle',
-    about: "settle a refund that the buyer's bank sent back",
+    about: "settle a refund returned by the buyer's bank",
     operation: 'settleRefund',
-    parameters: [{ name: 'payment-id', about: 'the payment or its partial refund, as listed by sagas stuck' }],
+    parameters: [{ name: 'payment-id', about: 'the payment or partial refund ID from `sagas stuck`' }],
     options: [
       {
         flags: '--by <who>',
-        about: 'provider: refund the payment again in the same way; staff: the money went back in another way',
+        about:
+          'provider: retry the refund to the original payment method; staff: record that it was refunded another way',
         choices: ['provider', 'staff'],
         required: true,
       },
@@ -18,9 +19,7 @@ export const refundCommands: readonly Command[] = [
     ],
     async run({ gateway, args: [id], options: { by, reason } }) {
       const refund = await gateway.call('settleRefund', { path: { id }, body: { by, reason } });
-      const lines = [
-        `the refund of ${refund.paymentId} is ${refund.state === 'DONE' ? 'settled' : 'being made again'}`,
-      ];
+      const lines = [`the refund of ${refund.paymentId} is ${refund.state === 'DONE' ? 'settled' : 'being retried'}`];
       return { value: refund, lines };
     },
   }),

@@ -40,7 +40,7 @@ export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
     const busy = performance.eventLoopUtilization();
     await crowd.enter(0, buyers, AbortSignal.any([stop, draw]));
     const { utilization } = performance.eventLoopUtilization(busy);
-    if (stop.aborted) throw new Failure('interrupted', 'stopped; the platform removes the copy of the sale');
+    if (stop.aborted) throw new Failure('interrupted', 'stopped; the rehearsal copy will be removed automatically');
     await pause(await msUntil(gateway, copy.opensAt), stop);
     const closesAtMs = performance.now() + (await msUntil(gateway, copy.closesAt));
     const lines = await gateway.call('listLines');
@@ -74,8 +74,7 @@ async function untilArmed({ gateway, stop }: Call, { id, opensAt }: RehearsalVie
     const { state, armError } = await gateway.call('getAdminSale', { path: { id } });
     if (state !== 'APPROVED') return;
     const { now } = await gateway.call('getTime');
-    if (now > opensAt)
-      throw new Failure('refused', `the copy of the sale is not armed: ${armError ?? 'no reason is known'}`);
+    if (now > opensAt) throw new Failure('refused', `the rehearsal copy is not armed: ${armError ?? 'reason unknown'}`);
     await pause(pollMs, stop);
   }
 }

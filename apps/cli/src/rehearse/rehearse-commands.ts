@@ -13,24 +13,23 @@ const buyersPerUnit = 3;
 export const rehearseCommands: readonly Command[] = [
   command({
     name: 'rehearse',
-    about:
-      'play a copy of a sale with virtual buyers, and say whether the platform is ready for it; exit 0: go, 1: no go',
+    about: 'load-test a copy of a sale with virtual buyers; exit 0 for go, 1 for no go',
     details: ['Exit code 3 if the result is unknown. See docs/build/waiting-room.md#rehearsal.'],
     operation: 'startRehearsal',
     parameters: [saleId],
     options: [
       {
         flags: '--buyers <n>',
-        about: `how many come, up to 200000; without it three for each unit, at most ${buyersDefaultMax}`,
+        about: `number of virtual buyers, up to 200000 (default: three per unit, capped at ${buyersDefaultMax})`,
         parse: integer('--buyers', 1, 200_000),
       },
       {
         flags: '--seconds <n>',
-        about: 'for how long they buy at most',
+        about: 'maximum time to spend buying',
         parse: integer('--seconds', 1, 3_600),
         default: 30,
       },
-      { flags: '--beside-sales', about: 'also while another sale is open, which then has less capacity' },
+      { flags: '--beside-sales', about: "run even while another sale is open, reducing that sale's capacity" },
     ],
     run: rehearse,
   }),
@@ -82,8 +81,8 @@ function resultLines(figures: Figures, { verdict, reasons, ...evaluation }: Eval
       ['orders', `${figures.ordered} of ${figures.joined} virtual buyers`],
       ...Object.entries(errors).map(([code, count]) => [`failed ${code}`, count] as const),
       ['time to sell out', `${evaluation.secondsToSellOut} s for ${figures.units} units`],
-      ['pace to begin with', `${evaluation.beginWith ?? pace.reservationsPerSecond} reservations a second`],
+      ['pace to begin with', `${evaluation.beginWith ?? pace.reservationsPerSecond} reservations per second`],
     ]),
-    'The platform removes the copy within a few minutes.',
+    'The copy will be removed within a few minutes.',
   ];
 }

@@ -36,7 +36,7 @@ describe('the verdict of a rehearsal', () => {
     ['the queue stood still', { reserved: 0, ordered: 0 }, /^none of the 90000 entries got a unit$/],
     ['Redis and Postgres differ', { differences: 2 }, /^Redis and Postgres differ in 2 records$/],
     ['answers were slow', { answerMs: { p50: 300, p99: 2_400 } }, /more than 2400 ms$/],
-    ['the sale is too short', { saleSeconds: 59 }, /takes 60 s, and the sale is open for 59 s$/],
+    ['the sale is too short', { saleSeconds: 59 }, /takes 60 s, but the sale is only open for 59 s$/],
     [
       'an operator has set a pace that is too low',
       { pace: { reservationsPerSecond: 20, limitedBy: 'operator' }, ordersPerSecond: 20 },
@@ -57,7 +57,7 @@ describe('the verdict of a rehearsal', () => {
     [
       'the load did not reach the limit, and less would be too slow',
       { pace: { reservationsPerSecond: 500, limitedBy: 'demand' }, saleSeconds: 30 },
-      'its limit was not found',
+      'did not reach its limit',
     ],
   ])('is unknown if %s', (_, changes, reason) => {
     const { verdict, reasons } = evaluate({ ...found, ...changes });

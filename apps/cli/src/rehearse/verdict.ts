@@ -72,12 +72,12 @@ export function evaluate(found: Figures): Evaluation {
 
   const errors = errorsOf(found);
   const doubts = found.joined === 0 ? ['no virtual buyer could join'] : [];
-  if (isSlow && isBusy) doubts.push('this command was too busy to measure how fast the answers came');
-  else if (isSlow) errors.push(`one answer in a hundred took more than ${Math.round(answerMs.p99)} ms`);
-  const late = `selling ${units} units takes ${secondsToSellOut} s, and the sale is open for ${saleSeconds} s`;
+  if (isSlow && isBusy) doubts.push('the CLI was too busy to measure response times');
+  else if (isSlow) errors.push(`1% of responses took more than ${Math.round(answerMs.p99)} ms`);
+  const late = `selling ${units} units takes ${secondsToSellOut} s, but the sale is only open for ${saleSeconds} s`;
   if (isLate)
     (isLimited ? errors : doubts).push(
-      isLimited ? late : `${late}; the platform may be faster, its limit was not found`,
+      isLimited ? late : `${late}; the platform did not reach its limit, so it may be faster`,
     );
   return {
     verdict: errors.length > 0 ? 'no go' : doubts.length > 0 ? 'unknown' : 'go',

@@ -18,8 +18,8 @@ export interface BuyerResponses {
  */
 export function readBuyerResponses(file: string, saleId: string): BuyerResponses {
   const responses = parsed(readFile(file));
-  if (responses === null) throw usageFailure(`${file} is no report of a scenario's run`);
-  if (responses.sale !== saleId) throw usageFailure(`${file} is of the sale ${responses.sale}`);
+  if (responses === null) throw usageFailure(`${file} is not a scenario report`);
+  if (responses.sale !== saleId) throw usageFailure(`${file} is for a different sale, ${responses.sale}`);
   return responses;
 }
 

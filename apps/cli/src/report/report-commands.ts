@@ -18,18 +18,18 @@ const itemsShown = 20;
 export const reportCommands: readonly Command[] = [
   command({
     name: 'report',
-    about: 'how a sale went; with --out as a page for a browser, with plots',
+    about: "show a sale's results, or save them as an HTML page with charts using --out",
     details: [
-      'Shows money, demand, the 20 best-selling items, and after the end what to do next time, as the console does.',
-      'The page has the first 600 seconds, the time to sell out for each item, latencies, releases by reason, and the audit. The exit codes are those of `floodgate audit`.',
+      "Shows revenue, demand and the 20 best-selling items. Once the sale has ended, it adds the console's suggestions for next time.",
+      "The HTML page covers the first 600 seconds, each item's time to sell out, latencies, releases by reason and the audit. Exit codes are the same as for `floodgate audit`.",
     ],
     operation: 'auditSale',
     parameters: [saleId],
     options: [
-      { flags: '--out <file>', about: 'write an HTML page to this file, replacing it' },
+      { flags: '--out <file>', about: 'save an HTML page to this file, overwriting it' },
       {
         flags: '--told <file>',
-        about: 'what the buyers of a scenario were told (npm start -- --report FILE): adds refusals by reason',
+        about: 'add rejections by reason from a scenario report (npm start -- --report FILE)',
       },
     ],
     // Writes the report. Its exit code is that of the audit, so that scripts notice a sale with errors.
@@ -48,7 +48,7 @@ export const reportCommands: readonly Command[] = [
       const lines =
         out === undefined
           ? [...figureLines(parts), '', ...itemLines(parts)]
-          : [`${out} is written; the audit says ${audit.verdict}`];
+          : [`saved ${out}; the audit says ${audit.verdict}`];
       const value = { sale, report: figures, result, audit, raffle, told: responses ?? undefined, out };
       return { value, lines, ending: verdictEnding(audit.verdict) };
     },

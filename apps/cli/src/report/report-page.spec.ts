@@ -200,7 +200,7 @@ describe('the page of a report', () => {
     expect([...shown.matchAll(/class="value">([\d.]+) s/g)].map((match) => Number(match[1]))).toEqual(
       many.map((_, number) => 10 + number),
     );
-    expect(shown).toContain('The 18 after them');
+    expect(shown).toContain('Show 18 more');
     expect([...long.matchAll(/data-figure="(s1-\d+)\.sold"/g)].map((match) => match[1])).toEqual(
       many.map(({ itemId }) => itemId).reverse(),
     );
@@ -213,7 +213,7 @@ describe('the page of a report', () => {
       report: { ...report, funnel: { reserved: 0 }, percentiles: {}, items: [], startedAt: null, perSecond: [] },
       audit,
     });
-    expect(empty).toContain('Nobody has reserved anything.');
+    expect(empty).toContain('No reservations.');
     expect(empty).not.toMatch(/NaN|undefined|Infinity/);
     expect(page).not.toMatch(/NaN|undefined|Infinity/);
   });

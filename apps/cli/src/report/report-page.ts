@@ -46,11 +46,11 @@ export function reportPage({ sale, report, result, audit, raffle, responses = nu
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escapeHtml(sale.title)}</title><style>${style}</style></head><body>
 <header><h1>${escapeHtml(sale.title)}</h1><p>${escapeHtml(sale.id)} · ${escapeHtml(sale.state)} · ${clock(sale.opensAt)} to ${clock(sale.endedAt ?? sale.closesAt)} UTC</p></header>
 <section class="tiles"><div class="tile verdict ${audit.verdict}"><b data-figure="verdict">${audit.verdict}</b><span>audit</span></div>
-${tile('sold', sum(audit, 'sold'), 'units sold')}${tile('available', sum(audit, 'available'), 'units left')}${tile('paid', count('paid'), 'orders paid')}<div class="tile"><b data-figure="amount">${escapeHtml(moneyText(result.money.kept))}</b><span>kept after refunds</span></div></section>
+${tile('sold', sum(audit, 'sold'), 'units sold')}${tile('available', sum(audit, 'available'), 'units left')}${tile('paid', count('paid'), 'orders paid')}<div class="tile"><b data-figure="amount">${escapeHtml(moneyText(result.money.kept))}</b><span>net revenue</span></div></section>
 ${resultCards(sale, report, result, raffle)}
 ${card(
   'Funnel',
-  `<p>Reservations, from the first yes to the money.</p>${bars(
+  `<p>From reservation to payment.</p>${bars(
     'Funnel',
     stages.map((name) => ({ label: name, value: count(name), kind: name === 'released' ? 'd' : 'a' })),
   )}`,
@@ -60,7 +60,7 @@ ${card('Per second', perSecond(report))}
 ${raffle ? '' : card('Sold out', soldOut(sale, report))}
 ${card(
   'How long it took',
-  `<p>Of the orders that were made.</p>${bars(
+  `<p>Based on the orders placed.</p>${bars(
     'Latencies',
     Object.entries(report.percentiles).map(([name, ms]) => ({
       label: name.replace(/ ms$/, ''),
@@ -79,7 +79,7 @@ ${card(
 )}
 ${report.tax ? card('Tax', taxTable(report.tax, report.amount.currency)) : ''}
 ${card('Audit', auditTable(sale, audit))}
-<footer>As of ${clock(audit.asOf)} UTC. One buyer can make several attempts.${responses === null ? '' : ' The refusals by reason were counted by who sent them.'}</footer></body></html>
+<footer>As of ${clock(audit.asOf)} UTC. One buyer can make several attempts.${responses === null ? '' : ' Refusals by reason were counted by the client.'}</footer></body></html>
 `;
 }
 
@@ -93,10 +93,10 @@ function resultCards(sale: SaleView, report: ReportView, result: ReportParts['re
   const items = itemRows(sale, result, itemsMax, raffle);
   const later = items.slice(barsMax);
   const rest =
-    later.length > 0 ? `<details><summary>The ${later.length} after them</summary>${table(later, head)}</details>` : '';
+    later.length > 0 ? `<details><summary>Show ${later.length} more</summary>${table(later, head)}</details>` : '';
   return [
     advice.length > 0 ? card('For next time', advice.join('')) : '',
-    card('Money and demand', table([...saleMoneyPairs(report, result), ...resultRows(result, raffle)])),
+    card('Revenue and demand', table([...saleMoneyPairs(report, result), ...resultRows(result, raffle)])),
     card('Sales by item', table(items.slice(0, barsMax), head) + rest),
   ].join('');
 }
@@ -105,21 +105,21 @@ function refused({ accepted, refused: codes }: BuyerResponses): string {
   const rows = Object.entries(codes).toSorted(([, a], [, b]) => b - a);
   const all = rows.reduce((total, [, count]) => total + count, 0);
   const figure = (name: string, value: number): string => `<b data-figure="${escapeHtml(name)}">${value}</b>`;
-  return `<p>Of ${figure('attempts', accepted + all)} who asked, ${figure('accepted', accepted)} were accepted and ${figure('refused', all)} refused, counted by idempotency key.</p>${bars(
+  return `<p>Of ${figure('attempts', accepted + all)} attempts, ${figure('accepted', accepted)} were accepted and ${figure('refused', all)} refused, counted by idempotency key.</p>${bars(
     'Refused by reason',
     rows.map(([label, value]) => ({ label, value, kind: 'd' })),
   )}`;
 }
 
 function perSecond({ startedAt, perSecond: rows }: ReportView): string {
-  if (startedAt === null) return '<p>Nobody has reserved anything.</p>';
+  if (startedAt === null) return '<p>No reservations.</p>';
   const last = Math.max(1, ...rows.map(({ second }) => second));
   const drawn = lines(
-    'What happened in each second',
+    'Activity per second',
     curves.map(([name, kind]) => ({ name, kind, points: rows.map((row) => [row.second, row[name]] as const) })),
     last,
   );
-  return `<p>Reservations; from ${clock(startedAt)} UTC, at most ten minutes.</p>${drawn}`;
+  return `<p>Up to ten minutes of reservations, starting at ${clock(startedAt)} UTC.</p>${drawn}`;
 }
 
 function soldOut(sale: SaleView, report: ReportView): string {
@@ -133,7 +133,7 @@ function soldOut(sale: SaleView, report: ReportView): string {
     )
     .toSorted((one, other) => one.value - other.value);
   const row = ({ label, value }: Bar): Bar => ({ label, value, shown: `${value.toFixed(1)} s`, kind: 'c' });
-  const says = `<p><b data-figure="soldOutItems">${gone.length}</b> of <b data-figure="items">${report.items.length}</b> items had no free unit at some time; when for the first time, counted from the first reservation.</p>`;
+  const says = `<p><b data-figure="soldOutItems">${gone.length}</b> of <b data-figure="items">${report.items.length}</b> items sold out at least once. Times run from the first reservation to the first sell-out.</p>`;
   if (gone.length === 0) return says;
   const last = Math.ceil(gone.at(-1)!.value);
   const curve: ChartSeries = {
@@ -147,8 +147,8 @@ function soldOut(sale: SaleView, report: ReportView): string {
   const few = gone.length <= barsMax;
   const rest = few
     ? ''
-    : `<details><summary>The ${Math.min(gone.length, itemsMax) - barsMax} after them</summary>${bars('Time to sell-out by item, the later ones', gone.slice(barsMax, itemsMax).map(row))}</details>`;
-  return `${says}${few ? '' : lines('Items sold out so far', [curve], last)}${bars('Time to sell-out by item, the first ones', gone.slice(0, barsMax).map(row))}${rest}`;
+    : `<details><summary>Show ${Math.min(gone.length, itemsMax) - barsMax} more</summary>${bars('Time to sell out, remaining items', gone.slice(barsMax, itemsMax).map(row))}</details>`;
+  return `${says}${few ? '' : lines('Items sold out so far', [curve], last)}${bars('Time to sell out, fastest items', gone.slice(0, barsMax).map(row))}${rest}`;
 }
 
 function taxTable(tax: readonly TaxRow[], currency: string): string {
@@ -160,7 +160,7 @@ function taxTable(tax: readonly TaxRow[], currency: string): string {
     }),
   );
   const head = `<tr><th>rate</th>${heads.map((name) => `<th>${name}</th>`).join('')}</tr>`;
-  return `<p>Of all orders that were paid, in ${escapeHtml(currency)}.</p><div class="scroll"><table>${head}${rows.join('')}</table></div>`;
+  return `<p>All paid orders, in ${escapeHtml(currency)}.</p><div class="scroll"><table>${head}${rows.join('')}</table></div>`;
 }
 
 function auditTable(sale: SaleView, audit: AuditView): string {
@@ -186,13 +186,13 @@ function auditTable(sale: SaleView, audit: AuditView): string {
   );
   const rest =
     items.length > barsMax
-      ? `<details><summary>${items.length === audit.items.length ? 'The others' : `The ${items.length - barsMax} after them`}</summary>${table(items.slice(barsMax))}</details>`
+      ? `<details><summary>${items.length === audit.items.length ? 'Show the rest' : `Show ${items.length - barsMax} more`}</summary>${table(items.slice(barsMax))}</details>`
       : '';
   const checks = (['oversold', 'lost', 'duplicated', 'unexplained', 'settling'] as const).map(
     (name) => `<li>${name} <b data-figure="${name}">${audit[name]}</b></li>`,
   );
   return `<ul class="checks">${checks.join('')}<li>payments captured <b data-figure="captured">${audit.payments.captured}</b>, refunded <b data-figure="refunded">${refundsText(audit)}</b></li><li>Redis <b>${audit.redisEqualsPostgres ? 'equals' : 'differs from'}</b> Postgres</li></ul>
-${audit.findings?.length ? `<ul class="findings">${audit.findings.map((finding) => `<li>${escapeHtml(finding)}</li>`).join('')}</ul>` : ''}<p>Units by fate, those items first of which most were sold.</p>${table([all, ...items.slice(0, barsMax)])}${rest}`;
+${audit.findings?.length ? `<ul class="findings">${audit.findings.map((finding) => `<li>${escapeHtml(finding)}</li>`).join('')}</ul>` : ''}<p>Units by status, best sellers first.</p>${table([all, ...items.slice(0, barsMax)])}${rest}`;
 }
 
 const sum = (audit: AuditView, name: 'quota' | 'available' | 'held' | 'sold' | 'burned'): number =>

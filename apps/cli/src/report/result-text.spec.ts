@@ -31,7 +31,7 @@ describe('the result as text', () => {
     });
     expect(adviceLines({ ...sale, mode: 'lottery' }, result)).toEqual([
       expect.stringContaining('Lamp ran out of codes, so 2 paid orders'),
-      'Lamp sold out, and 48 entries got no unit. Offer more of it.',
+      'Lamp sold out, and 48 entries missed out. Stock more next time.',
     ]);
   });
 });

@@ -11,31 +11,31 @@ const entries = (count: number): string => (count === 1 ? '1 entry' : `${count} 
 
 const sentences: Record<Advice['kind'], (count: number, item: string, time: string) => string> = {
   'all-sold-out': (count, _, time) =>
-    `Everything sold out in ${time}${count > 0 ? `, and ${some(count, 'attempt')} to buy found too few units` : ''}. Offer more units, or try a smaller discount.`,
+    `Everything sold out in ${time}${count > 0 ? `, and ${some(count, 'attempt')} to buy failed for lack of stock` : ''}. Offer more units, or try a smaller discount.`,
   'item-sold-out': (count, item, time) =>
-    `${item} sold out in ${time}${count > 0 ? `, with ${some(count, 'more attempt')} to buy it` : ''}. Offer more of it.`,
+    `${item} sold out in ${time}${count > 0 ? `, with ${some(count, 'more attempt')} to buy it` : ''}. Stock more next time.`,
   unpaid: (count) =>
-    `${some(count, 'reservation')} expired without payment. Check the time to pay, or limit unpaid reservations for each buyer.`,
+    `${some(count, 'reservation')} expired without payment. Review the payment window, or limit unpaid reservations per buyer.`,
   unsold: (count, item) =>
     `${some(count, 'unit')} did not sell.${item && ` ${item} has the most left.`} Offer fewer units, lower the price, or share the link earlier.`,
   limit: (count) => `${some(count, 'attempt')} hit a purchase limit. A higher limit could sell the remaining units.`,
   'not-invited': (count) =>
-    `${some(count, 'attempt')} came without an invitation. Invite more buyers, or open the sale to everyone.`,
+    `${some(count, 'attempt')} came from uninvited buyers. Invite more people, or open the sale to everyone.`,
   busy: (count) =>
-    `${some(count, 'attempt')} came while the platform was busy or unavailable. Tell the platform's team how many buyers you expect.`,
+    `${some(count, 'attempt')} came while the platform was busy or unavailable. Tell your platform team how many buyers you expect.`,
 };
 
 const obstacleSentences: Partial<Record<string, (count: number, item: string) => string>> = {
   'codes-missing': (count, item) =>
     `${item} ran out of codes, so ${some(count, 'paid order')} had to be refunded. Import a code for every unit before the sale opens.`,
   'entries-not-reached': (count, item) =>
-    `${item} has units left, although ${entries(count)} still waited. End the raffle later, or give winners less time to pay.`,
+    `${item} had units left with ${entries(count)} still waiting. End the raffle later, or give winners less time to pay.`,
   'restock-unsold': (count, item) =>
-    `${item} sold out at first. After more were added, ${some(count, 'unit')} did not sell. Offer all units from the start, or tell buyers about a restock.`,
+    `${item} sold out, but ${some(count, 'unit')} went unsold after the restock. Offer all units from the start, or announce the restock.`,
 };
 
 const raffleSentences: Partial<typeof sentences> = {
-  'item-sold-out': (count, item) => `${item} sold out, and ${entries(count)} got no unit. Offer more of it.`,
+  'item-sold-out': (count, item) => `${item} sold out, and ${entries(count)} missed out. Stock more next time.`,
 };
 
 /** The name of each item by its id, with the SKU, which tells variants apart. */

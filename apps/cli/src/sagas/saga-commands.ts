@@ -5,7 +5,7 @@ import { pagedTable } from '../output/list.js';
 export const sagaCommands: readonly Command[] = [
   command({
     name: 'sagas stuck',
-    about: 'orders that wait between two steps, oldest first: for what, how often it was tried, and when next',
+    about: 'list orders stuck between steps, oldest first, with the cause, attempts and next retry',
     operation: 'listSagas',
     options: [limitOption],
     run: (call) =>

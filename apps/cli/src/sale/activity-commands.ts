@@ -5,19 +5,19 @@ import { usageFailure } from '../failure.js';
 import { table } from '../output/table.js';
 
 const activityId: Parameter = { name: 'activity-id', about: 'the activity' };
-const title = { flags: '--title <text>', about: 'its name for buyers; without it, the title of the sale' } as const;
+const title = { flags: '--title <text>', about: "the title buyers see (default: the sale's title)" } as const;
 const oneSession = {
   flags: '--one-session-per-buyer',
-  about: 'buyers of one session cannot buy in another',
+  about: 'limit each buyer to one session',
 } as const;
 const minuteMs = 60_000;
 
 export const activityCommands: readonly Command[] = [
   command({
     name: 'activity create',
-    about: 'copy a sale to several times, as the sessions of an activity',
+    about: 'create an activity by copying a sale into several sessions',
     details: [
-      'The same command again makes no second activity. `--every` keeps equal distances, so list the openings of a series that crosses a change to or from summer time.',
+      'Rerunning the same command does not create a duplicate. `--every` uses a fixed interval, so list the opening times yourself if the series spans a daylight saving change.',
     ],
     operation: 'createActivity',
     asMerchantOfSale: true,
@@ -25,7 +25,8 @@ export const activityCommands: readonly Command[] = [
       saleId,
       {
         name: 'openings',
-        about: 'such as 2026-11-27T10:00:00+01:00,2026-11-28T10:00:00+01:00; with --every, the first',
+        about:
+          'opening times, such as 2026-11-27T10:00:00+01:00,2026-11-28T10:00:00+01:00; with --every, only the first',
       },
     ],
     options: [
@@ -33,10 +34,10 @@ export const activityCommands: readonly Command[] = [
       oneSession,
       {
         flags: '--minutes <n>',
-        about: 'length of each; without it, that of the sale',
+        about: 'session length (default: same as the sale)',
         parse: integer('--minutes', 1, 525_600),
       },
-      { flags: '--every <minutes>', about: 'from one opening to the next', parse: integer('--every', 1, 525_600) },
+      { flags: '--every <minutes>', about: 'the interval between openings', parse: integer('--every', 1, 525_600) },
       { flags: '--count <n>', about: 'number of sessions, with --every', parse: integer('--count', 2, 100) },
     ],
     async run({ gateway, options, args: [id, openings] }) {
@@ -53,10 +54,10 @@ export const activityCommands: readonly Command[] = [
   }),
   command({
     name: 'activity group',
-    about: 'make an activity of drafts',
+    about: 'group drafts into an activity',
     operation: 'createActivity',
     asMerchantOfSale: true,
-    parameters: [saleId, { name: 'others', about: 'the ids of the other drafts, with commas' }],
+    parameters: [saleId, { name: 'others', about: 'the IDs of the other drafts, comma-separated' }],
     options: [title, oneSession],
     async run({ gateway, options, args: [id, others] }) {
       const sale = await gateway.call('getAdminSale', { path: { id } });
@@ -66,14 +67,14 @@ export const activityCommands: readonly Command[] = [
   }),
   command({
     name: 'activity show',
-    about: 'the sessions of an activity',
+    about: "show an activity's sessions",
     operation: 'getActivity',
     parameters: [activityId],
     run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('getActivity', { path: { id } })),
   }),
   command({
     name: 'activity submit',
-    about: 'submit all drafts of an activity for approval',
+    about: "submit all of an activity's drafts for approval",
     operation: 'submitActivity',
     parameters: [activityId],
     async run({ gateway, args: [id] }) {
@@ -83,7 +84,7 @@ export const activityCommands: readonly Command[] = [
   }),
   command({
     name: 'activity recall',
-    about: 'make all submitted sessions of an activity drafts again',
+    about: "move an activity's submitted sessions back to draft",
     operation: 'recallActivity',
     parameters: [activityId],
     async run({ gateway, args: [id] }) {
@@ -93,16 +94,16 @@ export const activityCommands: readonly Command[] = [
   }),
   command({
     name: 'activity approve',
-    about: 'approve all submitted sessions of an activity, or none',
+    about: "approve an activity's submitted sessions (all or nothing)",
     operation: 'approveActivity',
     parameters: [activityId],
     run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('approveActivity', { path: { id } })),
   }),
   command({
     name: 'activity publish',
-    about: 'publish all sessions of an activity without a second person, or none',
+    about: "publish an activity's sessions without separate approval (all or nothing)",
     operation: 'publishActivity',
-    roleNote: 'A merchant must be allowed to publish alone.',
+    roleNote: 'Merchants need self-publishing permission.',
     parameters: [activityId],
     async run({ gateway, args: [id] }) {
       const { merchantId } = await gateway.call('getActivity', { path: { id } });
@@ -120,13 +121,14 @@ const settingsOf = (sale: SaleView, options: OptionsOf<[typeof title, typeof one
 function series(given: number[], { every, count }: { every?: number; count?: number }): number[] {
   if (every === undefined && count === undefined) return given;
   if (every === undefined || count === undefined || given.length > 1)
-    throw usageFailure('a series needs one opening, --every and --count');
+    throw usageFailure('a series needs a single opening time, --every and --count');
   return Array.from({ length: count }, (_, at) => given[0]! + at * every * minuteMs);
 }
 
 function timeOf(text: string): number {
   const ms = /T.*(?:Z|[+-]\d\d:\d\d)$/.test(text) ? Date.parse(text) : NaN;
-  if (Number.isNaN(ms)) throw usageFailure(`${JSON.stringify(text)} is no time such as 2026-11-27T10:00:00+01:00`);
+  if (Number.isNaN(ms))
+    throw usageFailure(`${JSON.stringify(text)} is not a valid time: use the format 2026-11-27T10:00:00+01:00`);
   return ms;
 }
 

@@ -7,7 +7,7 @@ import { checkWarnings } from '../output/warnings.js';
 
 export const armSeconds = {
   flags: '--wait <seconds>',
-  about: 'how long to wait for it',
+  about: 'how long to wait for the sale to be armed',
   parse: integer('--wait', 0, 3_600),
   default: 15,
 } as const;
@@ -29,7 +29,7 @@ export async function armSale({
   let sale = await gateway.call('getAdminSale', { path });
   if (sale.state === 'SUBMITTED') sale = await gateway.call('approveSale', { path });
   while (isWaiting(sale) && !isLater(sale) && Date.now() < deadline) {
-    await pause(pollMs, stop, `stopped while ${sale.id} was not armed yet; the platform goes on trying`);
+    await pause(pollMs, stop, `stopped waiting; the platform will keep trying to arm ${sale.id}`);
     sale = await gateway.call('getAdminSale', { path });
   }
   return isWaiting(sale) && isLater(sale)
@@ -42,9 +42,14 @@ function forecast(sale: SaleView, preflight: PreflightView): Result {
   const failing = preflight.rows.filter(({ ok }) => !ok);
   const when = `ten minutes before it opens at ${sale.opensAt}`;
   if (failing.length === 0)
-    return describeEnding(sale, 'done', `is approved; it will be armed by itself ${when}`, checkWarnings(preflight));
+    return describeEnding(
+      sale,
+      'done',
+      `is approved and will be armed automatically ${when}`,
+      checkWarnings(preflight),
+    );
   const reasons = failing.map(({ check, detail }) => `${check}: ${detail}`);
-  return describeEnding(sale, 'refused', `is approved, but as it is now it will not be armed ${when}:`, [
+  return describeEnding(sale, 'refused', `is approved, but these problems will keep it from being armed ${when}:`, [
     ...reasons,
     ...checkWarnings(preflight),
   ]);
@@ -56,9 +61,9 @@ function resultOf(sale: SaleView): Result {
   if (state !== 'APPROVED')
     return describeEnding(sale, 'refused', `is ${state}: only a submitted or approved sale can be armed`);
   if (armError === null)
-    return describeEnding(sale, 'unknown', 'is approved and not armed yet: ask again, or give --wait more seconds');
+    return describeEnding(sale, 'unknown', 'is approved but not armed yet: run the command again, or increase --wait');
   return describeEnding(sale, 'refused', `is not armed: ${armError}`, [
-    'It is tried again by itself once that is mended.',
+    'It will be armed automatically once this is fixed.',
   ]);
 }
 

@@ -13,7 +13,7 @@ const modeOf = (sale: Pick<SaleView, 'mode'>): string => (isRaffle(sale) ? 'raff
 export const saleCommands: readonly Command[] = [
   command({
     name: 'sale list',
-    about: 'sales, newest first',
+    about: 'list sales, newest first',
     operation: 'listAdminSales',
     options: [limitOption],
     run: (call) =>
@@ -30,13 +30,13 @@ export const saleCommands: readonly Command[] = [
   }),
   command({
     name: 'sale show',
-    about: 'one sale, its items, and the results of the preflight checks',
+    about: 'show a sale, its items and its preflight checks',
     operation: 'getAdminSale',
     parameters: [saleId],
     options: [
       {
         flags: '--visitors <n>',
-        about: 'the expected crowd: also estimate how long its logins and payments will take',
+        about: 'estimate login and payment times for this many visitors',
         parse: integer('--visitors', 1, 100_000_000),
       },
     ],
@@ -44,27 +44,30 @@ export const saleCommands: readonly Command[] = [
   }),
   command({
     name: 'sale reminders',
-    about: 'how many buyers wait for a mail before the opening, and how many got it',
+    about: "count a sale's pending and sent reminder emails",
     operation: 'getSaleReminders',
     parameters: [saleId],
     async run({ gateway, args: [id] }) {
       const value = await gateway.call('getSaleReminders', { path: { id } });
       const { available, ...counts } = value;
-      const hint = available ? [] : ['this platform sends no reminders: notification needs BUYER_MAIL and PUBLIC_URL'];
+      const hint = available ? [] : ['reminders are off: the notification service needs BUYER_MAIL and PUBLIC_URL'];
       return { value, lines: [...pairs(Object.entries(counts)), ...hint] };
     },
   }),
   command({
     name: 'sale copy',
-    about: 'make a draft with the same items, limits, texts and pictures, at another time',
+    about: "copy a sale's items, limits, text and images into a draft with new dates",
     operation: 'copySale',
     asMerchantOfSale: true,
     parameters: [saleId],
     options: [
-      { flags: '--opens <time>', about: 'such as 2026-11-27T10:00:00+01:00', required: true },
-      { flags: '--closes <time>', about: 'in the same form', required: true },
-      { flags: '--entries-close <time>', about: 'of a raffle; without it, this time moves with the opening' },
-      { flags: '--units-left', about: 'start from the units that the sale has left, not from the planned ones' },
+      { flags: '--opens <time>', about: 'opening time, such as 2026-11-27T10:00:00+01:00', required: true },
+      { flags: '--closes <time>', about: 'closing time, in the same format', required: true },
+      {
+        flags: '--entries-close <time>',
+        about: "a raffle's entry deadline (default: shifted along with the opening time)",
+      },
+      { flags: '--units-left', about: "use the sale's remaining stock instead of its original quantities" },
     ],
     async run({ gateway, options, args: [id] }) {
       const body = { opensAt: options.opens, closesAt: options.closes, entriesCloseAt: options.entriesClose };
@@ -78,7 +81,7 @@ export const saleCommands: readonly Command[] = [
   }),
   command({
     name: 'sale waves',
-    about: 'release the units of an item in parts, at planned times; the quota becomes their sum',
+    about: "release an item's stock in scheduled waves; their total becomes its quota",
     operation: 'updateSale',
     asMerchantOfSale: true,
     parameters: [
@@ -89,7 +92,7 @@ export const saleCommands: readonly Command[] = [
     async run({ gateway, args: [id, sku, text] }) {
       const waves = text.split(',').map((wave) => {
         const [, at, units] = /^([^=]+)=(\d{1,10})$/.exec(wave) ?? [];
-        if (at === undefined) throw usageFailure(`${JSON.stringify(wave)} is no wave: write TIME=UNITS`);
+        if (at === undefined) throw usageFailure(`${JSON.stringify(wave)} is not a valid wave: use TIME=UNITS`);
         return { at, units: Number(units) };
       });
       const before = await gateway.call('getAdminSale', { path: { id } });
@@ -101,38 +104,38 @@ export const saleCommands: readonly Command[] = [
   }),
   command({
     name: 'sale arm',
-    about: 'approve a submitted sale if necessary, and wait until it is armed',
+    about: 'approve a submitted sale if needed, then wait until it is armed (ready to open)',
     details: [
-      'Exit code 1 if the sale cannot be armed, with the reason. A sale is armed ten minutes before it opens. Before that, the command prints the checks that would prevent it (exit code 1), or that none does.',
+      'Prints the reason and exits with 1 if the sale cannot be armed. Sales are armed ten minutes before they open. If you run this earlier, it reports any checks that would block arming (exit code 1).',
     ],
     operation: 'approveSale',
-    roleNote: `Only to wait for an approved sale: ${rolesOf('getPreflight')}.`,
+    roleNote: `If the sale is already approved: ${rolesOf('getPreflight')}.`,
     parameters: [saleId],
     options: [armSeconds],
     run: armSale,
   }),
   command({
     name: 'sale pause',
-    about: 'stop selling, at every gateway within a second; orders stay payable',
+    about: 'pause a sale within a second; existing orders can still be paid',
     operation: 'pauseSale',
     parameters: [saleId],
     run: (call) => move('pauseSale', call),
   }),
   command({
     name: 'sale resume',
-    about: 'continue selling after a pause',
+    about: 'resume a paused sale',
     operation: 'resumeSale',
-    roleNote: 'A merchant cannot end the pause of an operator.',
+    roleNote: 'Merchants cannot resume a sale that an operator paused.',
     parameters: [saleId],
     run: (call) => move('resumeSale', call),
   }),
   command({
     name: 'sale close',
-    about: 'end a sale before its time; orders stay payable',
+    about: 'end a sale early; existing orders can still be paid',
     operation: 'closeSale',
-    roleNote: 'A merchant must be allowed to publish alone.',
+    roleNote: 'Merchants need self-publishing permission.',
     parameters: [saleId],
-    confirm: ([id]) => `End the sale ${id} for good?`,
+    confirm: ([id]) => `End sale ${id}? This cannot be undone.`,
     run: (call) => move('closeSale', call),
   }),
 ];
@@ -171,7 +174,7 @@ async function show({
       '',
       ...(sale.items.some(({ waves }) => waves) ? [...waveLines(sale), ''] : []),
       ...(failing.length === 0
-        ? ['every check before arming passes']
+        ? ['all preflight checks passed']
         : table(
             [
               { head: 'check that fails', cell: (row) => row.check },

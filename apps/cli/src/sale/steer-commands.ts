@@ -9,19 +9,19 @@ import { forGatewayToCheck } from '../gateway/checked-input.js';
 import { withUploadedPictures } from '../pictures/local-pictures.js';
 
 const reason = { flags: '--reason <text>', about: 'the reason', required: true } as const;
-const units: Parameter = { name: 'units', about: 'units to add, such as 20; to take back unsold ones, -20' };
+const units: Parameter = { name: 'units', about: 'units to add (20), or unsold units to remove (-20)' };
 
 /** From the draft of a sale to its withdrawal. */
 export const steerCommands: readonly Command[] = [
   command({
     name: 'sale create',
-    about: 'make a draft from a JSON file with the fields of the operation createSale',
+    about: 'create a draft from a JSON file containing a createSale request body',
     details: [
-      'The same file again makes no second draft. See docs/build/sales.md#make-a-sale.',
-      'Pictures that the file names by a relative path, such as ./shoe.jpg, are uploaded first. The path begins at the folder of the file.',
+      'Rerunning with the same file does not create a duplicate. See docs/build/sales.md#make-a-sale.',
+      "Images with a relative path, such as ./shoe.jpg, are uploaded first. Paths are resolved from the JSON file's folder.",
     ],
     operation: 'createSale',
-    parameters: [{ name: 'file', about: 'the file; - is the standard input' }],
+    parameters: [{ name: 'file', about: 'the JSON file, or - for stdin' }],
     async run({ gateway, args: [file] }) {
       const content = await contentOf(file);
       // The same file again makes no second draft.
@@ -34,7 +34,7 @@ export const steerCommands: readonly Command[] = [
   }),
   command({
     name: 'sale submit',
-    about: 'ask for the approval of a draft',
+    about: 'submit a draft for approval',
     operation: 'submitSale',
     asMerchantOfSale: true,
     parameters: [saleId],
@@ -42,17 +42,17 @@ export const steerCommands: readonly Command[] = [
   }),
   command({
     name: 'sale publish',
-    about: 'publish a draft or a submitted sale without a second person',
+    about: 'publish a draft or submitted sale without separate approval',
     details: ['An operator must allow this first, with `floodgate staff allow-publishing`.'],
     operation: 'publishSale',
-    roleNote: 'A merchant must be allowed to publish alone.',
+    roleNote: 'Merchants need self-publishing permission.',
     asMerchantOfSale: true,
     parameters: [saleId],
     run: async ({ gateway, args: [id] }) => changed(await gateway.call('publishSale', { path: { id } })),
   }),
   command({
     name: 'sale recall',
-    about: 'make a submitted sale a draft again',
+    about: 'move a submitted sale back to draft',
     operation: 'recallSale',
     asMerchantOfSale: true,
     parameters: [saleId],
@@ -60,7 +60,7 @@ export const steerCommands: readonly Command[] = [
   }),
   command({
     name: 'sale reject',
-    about: 'return a submitted sale to its merchant, who reads the reason',
+    about: 'send a submitted sale back to its merchant with a reason',
     operation: 'rejectSale',
     parameters: [saleId],
     options: [reason],
@@ -69,12 +69,11 @@ export const steerCommands: readonly Command[] = [
   }),
   command({
     name: 'sale withdraw',
-    about:
-      'cancel a sale: unpaid orders end, and what buyers have not received is refunded. Repeat the command to see how far this is',
+    about: 'cancel a sale, close unpaid orders and refund anything buyers have not received; rerun to see progress',
     operation: 'withdrawSale',
-    roleNote: 'A merchant must be allowed to publish alone.',
+    roleNote: 'Merchants need self-publishing permission.',
     parameters: [saleId],
-    confirm: ([id]) => `Withdraw the sale ${id}, and refund all that buyers have not received?`,
+    confirm: ([id]) => `Cancel sale ${id} and refund everything buyers have not received?`,
     // Shows the progress of a sale that is withdrawn already.
     async run({ gateway, args: [id] }) {
       const path = { id };
@@ -91,20 +90,21 @@ export const steerCommands: readonly Command[] = [
   }),
   command({
     name: 'sale stock',
-    about: 'add units to a sale, or take unsold ones back',
-    details: ['The same command again changes nothing. To make the same change twice, give another reason.'],
+    about: 'add stock to a sale, or remove unsold units',
+    details: ['Rerunning the same command has no effect. To make the same change twice, use a different reason.'],
     operation: 'changeStock',
     roleNote: 'A merchant can only add units.',
     parameters: [saleId, { name: 'sku', about: 'the item' }, units],
     options: [reason],
     async run({ gateway, args: [id, sku, wanted], options }) {
-      if (!/^[+-]?[1-9]\d{0,8}$/.test(wanted)) throw usageFailure(`${JSON.stringify(wanted)} is no number of units`);
+      if (!/^[+-]?[1-9]\d{0,8}$/.test(wanted))
+        throw usageFailure(`${JSON.stringify(wanted)} is not a valid number of units`);
       const { items } = await gateway.call('getAdminSale', { path: { id } });
       const item = items.find(({ skuId }) => skuId === sku);
       if (!item) throw usageFailure(`the sale has no item with the SKU ${sku}`);
       const body = { delta: Number(wanted), reason: options.reason };
       const { value, isRepeated } = await gateway.callOnce('changeStock', { path: { id, itemId: item.id }, body });
-      const line = `${value.itemId} has a quota of ${value.quota}, ${value.available} are free`;
+      const line = `${value.itemId} has a quota of ${value.quota}, ${value.available} available`;
       return { value, lines: [line, ...repeatedLines(isRepeated)] };
     },
   }),

@@ -5,7 +5,7 @@ import { realProviders } from './settlement-commands.js';
 export const providerCheckCommands: readonly Command[] = [
   command({
     name: 'payments check',
-    about: "try a payment provider's credentials with calls that move no money; exit 1 if something fails",
+    about: "test a payment provider's credentials without moving money; exit 1 if a check fails",
     operation: 'checkPaymentProvider',
     parameters: [{ name: 'provider', about: 'the payment provider', choices: [...realProviders, 'sandbox'] }],
     async run({ gateway, args: [provider] }) {
@@ -26,5 +26,5 @@ export const providerCheckCommands: readonly Command[] = [
 const verdicts: Record<View.ProviderCheckView['result'], string> = {
   ok: 'passed the check',
   warning: 'passed the check, with warnings',
-  failed: 'failed the check: correct the cause, and run this command again',
+  failed: 'failed the check: fix the problem and run this command again',
 };

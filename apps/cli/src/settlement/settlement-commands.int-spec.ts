@@ -48,7 +48,7 @@ describe('payments reconcile', () => {
   it('does not choose among several real providers', async () => {
     expect(await reconcile(['alipay', 'wechat-pay', 'sandbox'])).toEqual([
       3,
-      'floodgate: the platform has several providers (alipay, wechat-pay): name one with --provider\n',
+      'floodgate: the platform has several providers (alipay, wechat-pay): choose one with --provider\n',
     ]);
   });
 

@@ -11,15 +11,15 @@ export const realProviders = ['alipay', 'wechat-pay', 'stripe'];
 export const settlementCommands: readonly Command[] = [
   command({
     name: 'payments reconcile',
-    about: "compare the payment provider's book with ours; exit 0 only if they are equal",
+    about: "compare the payment provider's records with Floodgate's; exit 0 only if they match",
     details: ['Exit code 0: equal, 1: different, 3: unknown.'],
     operation: 'compareSettlement',
     options: [
       {
         flags: '--provider <name>',
-        about: "the payment provider; without it, the platform's only real one, or sandbox if it has none",
+        about: 'the payment provider (default: the only real one configured, or sandbox if there is none)',
       },
-      { flags: '--day <day>', about: 'only this day, as 2026-11-27 (UTC)', parse: readDay },
+      { flags: '--day <day>', about: 'compare a single day (UTC), such as 2026-11-27', parse: readDay },
     ],
     async run(call) {
       const { provider, day } = call.options;
@@ -51,14 +51,14 @@ async function withOwnProvider(begin: (provider: string) => Promise<Settlement>)
   const begun = (await Promise.all(realProviders.map((name) => begin(name).catch(unlessAbsent)))).flat();
   if (begun.length <= 1) return begun[0] ?? begin('sandbox');
   const names = begun.map(({ provider }) => provider).join(', ');
-  throw new Failure('unknown', `the platform has several providers (${names}): name one with --provider`);
+  throw new Failure('unknown', `the platform has several providers (${names}): choose one with --provider`);
 }
 
 /** Waits for the end of a comparison, and reads all its differences. */
 async function complete({ gateway, stop }: Call, settlement: Settlement): Promise<Settlement> {
   const path = { provider: settlement.provider, id: settlement.id };
   while (settlement.state === 'running') {
-    await pause(pollMs, stop, 'stopped before the comparison had ended');
+    await pause(pollMs, stop, 'stopped before the comparison finished');
     settlement = await gateway.call('getSettlement', { path, query: { limit: pageSize } });
   }
   const differences = [...settlement.differences];
@@ -88,5 +88,5 @@ export function settlementLines(settlement: Settlement): string[] {
 function readDay(text: string): string {
   const date = /^\d{4}-\d{2}-\d{2}$/.test(text) ? new Date(`${text}T00:00:00Z`) : new Date(NaN);
   if (!Number.isNaN(date.getTime()) && date.toISOString().startsWith(text)) return text;
-  throw usageFailure(`--day must be a day as 2026-11-27, not ${text}`);
+  throw usageFailure(`--day must be a date such as 2026-11-27, not ${text}`);
 }

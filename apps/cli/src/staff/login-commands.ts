@@ -17,12 +17,12 @@ import type { SavedLogin } from './saved-logins.js';
 export const loginCommands: readonly Command[] = [
   command({
     name: 'login',
-    about: 'log in with a code that you get by mail',
+    about: 'log in with a code sent by email',
     details: [
-      'Your address must be on the staff list. Enter the code of the mail, or paste its link. For twelve hours, all commands for the same `--url` or `FLOODGATE_URL` then use this login, unless you give a token. It is saved in `~/.config/floodgate/logins.json` (`$XDG_CONFIG_HOME` if set), which only you can read.',
+      'Your address must be on the staff list. Enter the code from the email, or paste its link. The login lasts twelve hours and applies to all commands with the same `--url` or `FLOODGATE_URL`, unless you provide a token. It is saved in `~/.config/floodgate/logins.json` (under `$XDG_CONFIG_HOME` if set), which only you can read.',
     ],
     withoutToken: true,
-    parameters: [{ name: 'address', about: 'your mail address' }],
+    parameters: [{ name: 'address', about: 'your email address' }],
     async run({ args: [address], session, stop }) {
       const email = checkedAddress(address);
       const { url, logins } = session;
@@ -38,9 +38,9 @@ export const loginCommands: readonly Command[] = [
   }),
   command({
     name: 'logout',
-    about: 'end the login that `floodgate login` has saved',
+    about: 'log out of the session saved by `floodgate login`',
     withoutToken: true,
-    options: [{ flags: '--everywhere', about: 'also end all your other staff logins, such as those in browsers' }],
+    options: [{ flags: '--everywhere', about: 'also log out of all your other staff sessions, including browsers' }],
     async run({ options: { everywhere = false }, session, stop }) {
       const { url, logins } = session;
       const login = logins.find(url);
@@ -74,8 +74,8 @@ async function enterCode(
   pending: PendingLogin | null,
 ): Promise<SavedLogin> {
   let question = pending
-    ? `A mail to ${email} is on its way. Its code or link: `
-    : `${email} has had too many codes. The link in its newest mail: `;
+    ? `Enter the code or link sent to ${email}: `
+    : `Too many codes requested for ${email}. Paste the link from the latest email: `;
   for (;;) {
     const typed = await prompt(question);
     if (typed === null) throw usageFailure('no code was entered');
@@ -87,8 +87,8 @@ async function enterCode(
       ? await logInWithLink(client, { ...link, ...loginId }, 'staff')
       : pending && (await logInWithCode(client, pending, typed, 'staff'));
     if (login?.ok) return login.value;
-    if (!login || login.code === 'INVALID_REQUEST') question = 'This is no complete code or link. Try again: ';
-    else if (login.code === 'UNAUTHENTICATED' && login.triesLeft) question = 'The code is wrong. Try again: ';
+    if (!login || login.code === 'INVALID_REQUEST') question = 'That code or link is incomplete. Try again: ';
+    else if (login.code === 'UNAUTHENTICATED' && login.triesLeft) question = 'Incorrect code. Try again: ';
     else throw failureOf(login);
   }
 }

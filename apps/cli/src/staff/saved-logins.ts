@@ -21,7 +21,7 @@ export class SavedLogins {
   /** Only the user may read the file. It is replaced in one step, so another command never reads half of it. */
   save(url: URL, login: SavedLogin | null): void {
     const { file } = this;
-    if (file === undefined) throw usageFailure('there is no folder for the login: set HOME or XDG_CONFIG_HOME');
+    if (file === undefined) throw usageFailure('nowhere to save the login: set HOME or XDG_CONFIG_HOME');
     const text = JSON.stringify({ ...this.read(), [url.href]: login ?? undefined }, null, 2);
     const draft = `${file}.${process.pid}`;
     try {

@@ -4,9 +4,9 @@ import { limitOption } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { pagedTable } from '../output/list.js';
 
-const address = { name: 'address', about: 'the mail address; letter case is ignored' };
+const address = { name: 'address', about: 'the email address (case-insensitive)' };
 
-const merchantId = { name: 'merchant', about: 'the id of the merchant, as in its sales' };
+const merchantId = { name: 'merchant', about: 'the merchant ID, as shown on its sales' };
 
 export const rolesOption = {
   flags: '--roles <roles>',
@@ -18,7 +18,7 @@ export const rolesOption = {
 export const staffCommands: readonly Command[] = [
   command({
     name: 'staff list',
-    about: 'the addresses that may log in by mail, with their roles',
+    about: 'list the staff who can log in by email, and their roles',
     operation: 'listStaff',
     options: [limitOption],
     run: (call) =>
@@ -32,10 +32,13 @@ export const staffCommands: readonly Command[] = [
   }),
   command({
     name: 'staff set',
-    about: 'list an address, or replace its roles',
+    about: 'add a staff member, or replace their roles',
     operation: 'saveStaffMember',
     parameters: [address],
-    options: [rolesOption, { flags: '--merchant <id>', about: 'with the role merchant: for whom the person works' }],
+    options: [
+      rolesOption,
+      { flags: '--merchant <id>', about: 'the merchant this person works for (merchant role only)' },
+    ],
     async run({ gateway, args: [email], options: { roles, merchant } }) {
       const body = { roles, merchantId: merchant ?? null };
       const member = await gateway.call('saveStaffMember', { path: { email }, body });
@@ -45,7 +48,7 @@ export const staffCommands: readonly Command[] = [
   }),
   command({
     name: 'staff log-out',
-    about: 'end all logins of an address, for example after a device was lost',
+    about: 'log a staff member out everywhere, for example after losing a device',
     operation: 'endStaffLogins',
     parameters: [address],
     async run({ gateway, args: [email] }) {
@@ -55,31 +58,29 @@ export const staffCommands: readonly Command[] = [
   }),
   command({
     name: 'staff remove',
-    about: 'remove an address from the list, and end its logins',
-    details: ['API keys that the person has made stay valid: see `floodgate keys list`.'],
+    about: 'remove a staff member and log them out',
+    details: ['API keys they created stay valid: see `floodgate keys list`.'],
     operation: 'removeStaffMember',
     parameters: [address],
     async run({ gateway, args: [email] }) {
       await gateway.call('removeStaffMember', { path: { email } });
-      return { value: { email }, lines: [`${email} is removed; every gateway refuses its logins within two seconds`] };
+      return { value: { email }, lines: [`removed ${email}; their sessions will end within two seconds`] };
     },
   }),
   command({
     name: 'staff allow-publishing',
-    about: 'let a merchant publish, change, end and withdraw its sales without a second person',
-    details: [
-      'This holds for every person of the merchant, and for none of its API keys. See docs/operate/publish-alone.md.',
-    ],
+    about: 'let a merchant publish, edit, end and cancel its sales without separate approval',
+    details: ["Applies to all of the merchant's staff, but not to its API keys. See docs/operate/publish-alone.md."],
     operation: 'allowSelfPublishing',
     parameters: [merchantId],
     async run({ gateway, args: [id] }) {
       const value = await gateway.call('allowSelfPublishing', { path: { merchantId: id } });
-      return { value, lines: [`${id} may publish without a second person`] };
+      return { value, lines: [`${id} can now publish without approval`] };
     },
   }),
   command({
     name: 'staff publishers',
-    about: 'the merchants who may publish without a second person',
+    about: 'list the merchants with self-publishing permission',
     operation: 'listSelfPublishers',
     options: [limitOption],
     run: (call) =>
@@ -91,12 +92,12 @@ export const staffCommands: readonly Command[] = [
   }),
   command({
     name: 'staff forbid-publishing',
-    about: 'make a merchant need a second person again; its published sales go on',
+    about: "require approval for a merchant's sales again; published sales are not affected",
     operation: 'forbidSelfPublishing',
     parameters: [merchantId],
     async run({ gateway, args: [id] }) {
       await gateway.call('forbidSelfPublishing', { path: { merchantId: id } });
-      return { value: { merchantId: id }, lines: [`${id} needs a second person again`] };
+      return { value: { merchantId: id }, lines: [`${id} now needs approval to publish`] };
     },
   }),
 ];
@@ -105,5 +106,5 @@ function rolesIn(text: string): ListedRole[] {
   const roles = [...new Set(text.split(',').map((role) => role.trim()))];
   const isRole = (word: string): word is ListedRole => listedRoles.some((role) => role === word);
   if (roles.every(isRole)) return roles;
-  throw usageFailure(`--roles must be some of ${listedRoles.join(', ')}`);
+  throw usageFailure(`--roles takes one or more of ${listedRoles.join(', ')}`);
 }

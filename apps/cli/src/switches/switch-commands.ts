@@ -8,7 +8,7 @@ const switchCount = 1_000;
 export const switchCommands: readonly Command[] = [
   command({
     name: 'switches list',
-    about: 'every switch and its value',
+    about: 'list all switches and their values',
     operation: 'listSwitches',
     run: async ({ gateway }) =>
       wholeTable(await gateway.list('listSwitches', {}, switchCount), [
@@ -21,7 +21,7 @@ export const switchCommands: readonly Command[] = [
   }),
   command({
     name: 'switches set',
-    about: 'set a switch; it applies everywhere within 2 s, and the audit log records it',
+    about: 'set a switch; the change applies everywhere within 2 s and is recorded in the audit log',
     operation: 'setSwitch',
     parameters: [
       { name: 'name', about: 'the switch', choices: switchNames },
@@ -37,5 +37,5 @@ export const switchCommands: readonly Command[] = [
 function read(text: string): boolean | number {
   if (text === 'true' || text === 'false') return text === 'true';
   if (/^\d{1,10}$/.test(text)) return Number(text);
-  throw usageFailure('a switch is set to true, to false, or to a whole number');
+  throw usageFailure('the value must be true, false or a whole number');
 }

@@ -31,7 +31,7 @@ describe('a sample of a sale', () => {
   });
 
   it('is not made up while the orders are not counted', () => {
-    expect(() => sampleOf({ ...view, orders: null })).toThrow('cannot be counted');
+    expect(() => sampleOf({ ...view, orders: null })).toThrow('order counts are temporarily unavailable');
   });
 
   it('is one line in a log, with the changes', () => {

@@ -10,7 +10,7 @@ const barMax = 40;
 
 /** @throws Failure if Postgres does not answer, so that the orders are not counted */
 export function sampleOf({ at, saleId, state, units, orders }: LiveSaleView) {
-  if (!orders) throw new Failure('unknown', 'the orders cannot be counted at the moment');
+  if (!orders) throw new Failure('unknown', 'order counts are temporarily unavailable');
   const { left: remaining, quota, soldOutItems, items } = units;
   const { reserved, ordered, open, paid, released } = orders;
   return { at, saleId, state, remaining, quota, soldOutItems, items, reserved, ordered, open, paid, released };

@@ -8,20 +8,20 @@ import { watch } from '../output/watch.js';
 export const tailCommands: readonly Command[] = [
   command({
     name: 'tail',
-    about: 'watch the live figures of a sale until it has ended and no order is open',
+    about: "watch a sale's live figures until it ends and no orders are open",
     details: [
-      'Prints one line for each update if the output is not a terminal, and with `--json` one object for each. A raffle also shows its entries and its draw.',
+      'Prints one line per update when the output is not a terminal, or one object per update with `--json`. Raffles also show their entries and draw.',
     ],
     operation: 'streamLiveSale',
     parameters: [saleId],
     options: [
       {
         flags: '--every <seconds>',
-        about: 'the time between two updates',
+        about: 'the interval between updates',
         parse: integer('--every', 1, 3_600),
         default: 2,
       },
-      { flags: '--count <n>', about: 'end after this many updates', parse: integer('--count', 1, 1_000_000) },
+      { flags: '--count <n>', about: 'stop after this many updates', parse: integer('--count', 1, 1_000_000) },
     ],
     // Reads the first event of the live page's stream at each look. The gateway has everything in it in memory.
     run(call) {

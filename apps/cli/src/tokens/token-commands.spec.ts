@@ -33,9 +33,9 @@ it('signs a token with the first secret of the file', async () => {
 });
 
 it.each([
-  [secret, ['ann', '--roles', 'king'], '--roles must be'],
+  [secret, ['ann', '--roles', 'king'], '--roles takes one or more of'],
   [secret, ['änn', '--roles', 'merchant'], 'ASCII'],
-  ['\n', ['ann', '--roles', 'merchant'], 'has no secret'],
+  ['\n', ['ann', '--roles', 'merchant'], 'must contain a secret'],
 ])('refuses %j with %j', async (secrets, args, cause) => {
   expect(await sign(secrets, ...args)).toEqual({ exit: 2, text: expect.stringContaining(cause) });
 });

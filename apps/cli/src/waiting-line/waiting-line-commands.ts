@@ -12,23 +12,23 @@ const pace = integer('the pace', 0, 1_000_000);
 export const waitingLineCommands: readonly Command[] = [
   command({
     name: 'line list',
-    about: 'the queues of all sales, and their pace',
+    about: "list every sale's queue and the current pace",
     operation: 'listLines',
     async run({ gateway }) {
       const lines = await gateway.call('listLines');
       if (lines.items.length > 0) return { value: lines, lines: [...linesTable(lines.items), '', paceText(lines)] };
-      return { value: lines, lines: ['no sale has a waiting line', ...(lines.calling ? [] : [paceText(lines)])] };
+      return { value: lines, lines: ['no sale has a queue', ...(lines.calling ? [] : [paceText(lines)])] };
     },
   }),
   command({
     name: 'line show',
-    about: 'the queue of one sale, and how many people are waiting for each item',
+    about: "show a sale's queue and how many people are waiting for each item",
     operation: 'listLines',
     parameters: [saleId],
     options: [
       {
         flags: '--watch <seconds>',
-        about: 'repeat at this interval until the sale is over',
+        about: 'refresh at this interval until the sale ends',
         parse: integer('--watch', 1, 3_600),
       },
     ],
@@ -53,24 +53,24 @@ export const waitingLineCommands: readonly Command[] = [
   }),
   command({
     name: 'line pace',
-    about: 'limit how fast all queues place orders, or 0 for no limit',
+    about: 'limit how fast queues place orders',
     operation: 'setSwitch',
-    parameters: [{ name: 'reservations', about: 'per second, for all sales together; 0: no limit' }],
+    parameters: [{ name: 'reservations', about: 'reservations per second across all sales, or 0 for no limit' }],
     async run({ gateway, args: [text] }) {
       const value = pace(text);
-      const done = value === 0 ? 'the pace is not limited' : `the pace is ${value} reservations a second`;
+      const done = value === 0 ? 'the pace is not limited' : `the pace is ${value} reservations per second`;
       return set(gateway, 'line.reservations-per-second', value, done);
     },
   }),
   command({
     name: 'line stop',
-    about: 'stop the queues of all sales; buyers keep their positions',
+    about: "pause every sale's queue; buyers keep their positions",
     operation: 'setSwitch',
     run: ({ gateway }) => set(gateway, 'line.calling', false, 'the queues are stopped'),
   }),
   command({
     name: 'line go',
-    about: 'restart the queues after a stop',
+    about: 'resume the queues after `line stop`',
     operation: 'setSwitch',
     run: ({ gateway }) => set(gateway, 'line.calling', true, 'the queues are running'),
   }),

@@ -22,9 +22,9 @@ const line: WaitingLineLook = {
 
 describe('the pace', () => {
   it.each<[Partial<WaitingLineLook>, string]>([
-    [{}, '42 reservations a second, limited by Postgres: reservations wait for it'],
-    [{ limitedBy: 'operator', calling: false }, '42 reservations a second, set by hand; stopped by an operator'],
-    [{ reservationsPerSecond: null, limitedBy: null }, 'there is no pace yet'],
+    [{}, '42 reservations per second, limited by Postgres, where reservations are backing up'],
+    [{ limitedBy: 'operator', calling: false }, '42 reservations per second, set manually; stopped by an operator'],
+    [{ reservationsPerSecond: null, limitedBy: null }, 'no pace yet'],
   ])('%j is "%s"', (changes, text) => {
     expect(paceText({ ...line, ...changes })).toBe(text);
   });
@@ -32,7 +32,7 @@ describe('the pace', () => {
 
 it('a line in a log says where it is, and since when it stands still', () => {
   expect(waitingLineText(line)).toBe(
-    `${at} calling  called 100 of 1000  waiting 900  units left 5  42 reservations a second, limited by Postgres: reservations wait for it`,
+    `${at} calling  called 100 of 1000  waiting 900  units left 5  42 reservations per second, limited by Postgres, where reservations are backing up`,
   );
   expect(waitingLineText({ ...line, stillSince: at })).toContain(`  stands still since ${at}  `);
 });

@@ -21,17 +21,17 @@ export type WaitingLineLook = Pick<OperationResponse<'getSaleLine'>, UsedField> 
 
 const limits: Record<NonNullable<WaitingLinesView['limitedBy']>, string> = {
   demand: 'for entry-token clients; entries are served at full speed',
-  gateways: 'limited by the gateways: called buyers wait there',
-  postgres: 'limited by Postgres: reservations wait for it',
-  operator: 'set by hand',
+  gateways: 'limited by the gateways, where called buyers are backing up',
+  postgres: 'limited by Postgres, where reservations are backing up',
+  operator: 'set manually',
 };
 
 /** The pace of all lines in a sentence. */
 export function paceText({ reservationsPerSecond, limitedBy, calling }: Omit<WaitingLinesView, 'items'>): string {
   const pace =
     reservationsPerSecond === null || limitedBy === null
-      ? 'there is no pace yet'
-      : `${Math.round(reservationsPerSecond)} reservations a second, ${limits[limitedBy]}`;
+      ? 'no pace yet'
+      : `${Math.round(reservationsPerSecond)} reservations per second, ${limits[limitedBy]}`;
   return calling ? pace : `${pace}; stopped by an operator`;
 }
 
