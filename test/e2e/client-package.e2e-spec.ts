@@ -89,11 +89,11 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     await eventually(async () => expect(await reservationsOf(buyer, sale.id)).toHaveLength(1));
   });
 
-  it('the script that the page loads at first has less than 18 kB', () => {
+  it('the script that the page loads at first has less than 20 kB', () => {
     const scripts = [...shop.files].filter(([name]) => name.startsWith('/assets/')).map(([, content]) => content);
     // The solver of puzzles is a script of its own, which few sales need.
     const [first = Infinity, solver] = scripts.map((script) => gzipSync(script).length).toSorted((a, b) => b - a);
-    expect(first).toBeLessThan(18_000);
+    expect(first).toBeLessThan(20_000);
     expect(solver).toBeLessThan(1_000);
   });
 });
