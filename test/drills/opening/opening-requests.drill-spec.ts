@@ -14,8 +14,8 @@ import { RecordedOpening, type Recording } from './recorded-opening.js';
 const polls = /^GET \/v1\/sales\/\{sale\}\/(stock|queue-entry)\b/;
 /** The client sends these only if the platform is slow. */
 const ofSlowMoments = /^GET \/v1\/(time$|reservations\/\{order\} )/;
-/** Whether a browser's copy of a file has aged depends on the speed of the machine. */
-const revalidations = /^GET (?!.*\/stock ).* if-none-match$/;
+/** Whether a page requests a file or the stock for a second time depends on the speed of the machine. */
+const revalidations = /^GET .* if-none-match$/;
 /** A page requests these only if the ways to pay scroll into view. The bench's winners always do. */
 const afterScrolling = /^GET (\/assets\/providers\.js|\/v1\/sales\/\{sale\}\/payment-providers)$/;
 const comparedHeaders = ['authorization', 'idempotency-key', 'if-none-match'];

@@ -72,6 +72,10 @@ export class VirtualBuyer<Result = Promise<BuyerResponse>> {
     return this.send('POST', this.inSale('reservations'), { entryToken, items: this.profile.items }, key);
   }
 
+  listReservations(): Result {
+    return this.send('GET', this.inSale('reservations'));
+  }
+
   readReservation(id: string): Result {
     return this.send('GET', `/v1/reservations/${id}`);
   }

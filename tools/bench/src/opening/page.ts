@@ -11,6 +11,7 @@ export interface Page {
   readonly browser: Browser;
   readonly description: Description;
   readonly stock: Stock;
+  readonly hasPaid: boolean;
   /** Updates `stock`. */
   readStock(): Promise<void>;
   sleep(ms: number): Promise<void>;

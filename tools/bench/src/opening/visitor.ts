@@ -31,6 +31,7 @@ export const recipient = {
 const personal = /^\/v1\/(orders|reservations|me)\//;
 /** The client reads the order after this long without news from its event stream. */
 const orderPollMs = 2_000;
+const paidStates = ['PAID', 'FULFILLED'];
 
 /** A logged-in virtual buyer on the storefront, who loads the page, joins the queue at once, and pays after winning. */
 export class Visitor implements Page {
@@ -99,8 +100,14 @@ export class Visitor implements Page {
     stopFollowing();
     await scene.payAt(redirectUrl);
     await this.loadFiles();
-    await Promise.all([this.readStock(), scene.storefront.entersQueue ? buyer.readEntry() : undefined]);
-    await this.followUntil(orderId, ['PAID', 'FULFILLED']);
+    await this.readStock();
+    const [listed] = await Promise.all([
+      buyer.listReservations(),
+      scene.storefront.entersQueue ? buyer.readEntry() : undefined,
+    ]);
+    // The buyer can be back before the provider's webhook has been processed.
+    if (!bodyOf('listSaleReservations', listed).items.some(({ state }) => paidStates.includes(state)))
+      await this.followUntil(orderId, paidStates);
     await this.request('returned');
     this.hasPaid = true;
   }

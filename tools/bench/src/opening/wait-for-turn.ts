@@ -1,13 +1,13 @@
-import type { nextStockLookMs, Place, placeOf } from '@floodgate/client';
+import type { Place, placeOf } from '@floodgate/client';
 import { drawnNumber } from '@floodgate/contracts';
 import type { OperationResponse } from '@floodgate/contracts/api';
 import { bodyOf } from '@floodgate/platform/load';
 import type { Page } from './page.js';
+import { isOpen, pollStock, type StockSchedule } from './poll-stock.js';
 
 /** From the client of 1.1. */
-export interface TurnSchedule {
+export interface TurnSchedule extends StockSchedule {
   readonly placeOf: typeof placeOf;
-  readonly nextStockLookMs: typeof nextStockLookMs;
   nextLineLookMs(place: Place, line: OperationResponse<'getSaleLine'>, nowMs: number): number | null;
 }
 
@@ -36,16 +36,3 @@ export async function waitForTurn(page: Page, schedule: TurnSchedule): Promise<s
   page.showResult();
   return status === 202 ? String(body['reservationId']) : null;
 }
-
-async function pollStock(page: Page, schedule: TurnSchedule, placeNow: () => Place | null): Promise<void> {
-  for (;;) {
-    const { items, lookAgainMs } = page.stock;
-    const isSoldOut = items.every(({ remaining }) => remaining === 0);
-    if (isSoldOut) page.showResult();
-    const phase = isSoldOut ? 'sold-out' : isOpen(page) ? 'open' : 'upcoming';
-    await page.sleep(schedule.nextStockLookMs({ phase, place: placeNow(), lookAgainMs })!);
-    await page.readStock();
-  }
-}
-
-const isOpen = ({ description }: Page): boolean => Date.now() >= Date.parse(description.opensAt);

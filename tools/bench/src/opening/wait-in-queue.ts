@@ -1,6 +1,7 @@
 import type { OperationResponse } from '@floodgate/contracts/api';
 import { bodyOf } from '@floodgate/platform/load';
 import type { Description, Page, Stock } from './page.js';
+import { pollStock, type StockSchedule } from './poll-stock.js';
 
 type Entry = OperationResponse<'getQueueEntry'>;
 
@@ -16,10 +17,10 @@ interface Waiting {
 }
 
 /** From the client's queue/next-check.ts and queue/progress.ts. */
-export interface QueueSchedule {
+export interface QueueSchedule extends StockSchedule {
   nextCheck(waiting: Waiting): { inMs: number; reads: 'entry' | 'stock' | 'both' };
   progressOf(entry: Entry, sale: Sale): string;
-  mayHaveWon?(before: Waiting, sale: Sale): boolean;
+  mayHaveWon(before: Waiting, sale: Sale): boolean;
 }
 
 /** Joins the queue, and checks whenever the client would. A loser stays for returned units. @returns the order's ID, if any */
@@ -49,12 +50,20 @@ export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<
   }
   if (entry.reservationId) bodyOf('getReservation', await buyer.readReservation(entry.reservationId));
   page.showResult();
+  if (entry.reservationId) void resumePolling(page, schedule);
   return entry.reservationId;
+}
+
+/** A winner's page no longer has a waiting entry, so it keeps the stock up to date again. */
+async function resumePolling(page: Page, schedule: StockSchedule): Promise<void> {
+  await page.sleep(1_000 + 500 * Math.random());
+  await page.readStock();
+  await pollStock(page, schedule, () => null);
 }
 
 const hasNews = (schedule: QueueSchedule, before: Waiting, sale: Sale): boolean =>
   schedule.progressOf(before.entry, sale) !== schedule.progressOf(before.entry, before.sale) ||
-  !!schedule.mayHaveWon?.(before, sale);
+  schedule.mayHaveWon(before, sale);
 
 /** Most pages have the same stock, so they share the merged sale too. */
 const sales = new WeakMap<Stock, Sale>();
