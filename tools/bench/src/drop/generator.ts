@@ -22,8 +22,16 @@ const processesMax = 16;
 /** Leaves room for reconnects, and for the connections to the payment provider. */
 const usableFileShare = 0.8;
 const replyWithinMs = 60_000;
-/** All processes share one core, so helper threads would only compete with them. */
-const nodeFlags = ['--max-semi-space-size=32', '--min-semi-space-size=32', '--single-threaded-gc'];
+/** Visitors stay for the whole run, so full garbage collections find little. By default, the buffers of TLS keep triggering them. */
+const nodeFlags = [
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--initial-old-space-size=2048',
+  '--max-old-space-size=4096',
+  '--external-memory-accounted-in-global-limit',
+  '--no-memory-reducer',
+  '--single-threaded-gc',
+];
 
 /** The processes that play a crowd. Each visitor needs a file descriptor, so a large crowd needs several. */
 export class Generator {

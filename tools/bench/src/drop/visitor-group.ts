@@ -57,6 +57,9 @@ export interface VisitorOutcome extends Pick<Visitor, 'rank' | 'result'> {
 const thinkMs = { least: 10_000, most: 30_000 };
 /** From the payment until the browser is back at the shop. */
 const redirectMs = 500;
+/** Processes take turns, and visitors arrive in small groups, because a handshake costs far more with cold CPU caches. */
+const turnVisitors = 100;
+const tickMs = 50;
 /** A timer that fires this late shows that the process cannot keep up. */
 export const lateMs = 250;
 
@@ -92,8 +95,10 @@ export class VisitorGroup {
   /** Visitors arrive on schedule, however slow the platform is. */
   async play(group: number, groups: number, startsAtMs: number): Promise<void> {
     const { visitors, perSecond } = this.plan;
-    for (let nth = group; nth < visitors; nth += groups) {
-      await this.sleep(startsAtMs + (nth * 1_000) / perSecond - Date.now());
+    for (let nth = 0; nth < visitors; nth++) {
+      if (Math.floor(nth / turnVisitors) % groups !== group) continue;
+      const tick = Math.floor((nth * 1_000) / perSecond / tickMs);
+      await this.sleep(startsAtMs + tick * tickMs - Date.now());
       this.arrive(nth).catch((error: Error) => countIn(this.errors, error.message));
     }
   }
