@@ -135,12 +135,14 @@ const derivedTables = `
     PRIMARY KEY (sale_id, need, rank)
   );
 
-  -- Waiting entries per item and block of 256 ranks, so a position is a short sum. Item '' counts all items, and block -1 all ranks.
+  -- Waiting entries per item and block of 2,048 ranks, so a position is a short sum. Item '' counts all items, and block -1 all ranks.
   CREATE TABLE queue_demand (
     sale_id text COLLATE "C" NOT NULL,
     item_id text COLLATE "C" NOT NULL,
     block int NOT NULL,
     entries int NOT NULL,
+    -- One bit per rank of the block, set while its entry is waiting. Null for block -1.
+    ranks bit(2048),
     PRIMARY KEY (sale_id, item_id, block)
   ) WITH (fillfactor = 50);
   CREATE INDEX queue_demand_total ON queue_demand (sale_id) WHERE block = -1;
@@ -166,12 +168,14 @@ const needsOf = (rows: string): string => `
     FROM jsonb_array_elements(w.items) AS i GROUP BY CASE WHEN w.allow_partial THEN i ->> 'itemId' END) AS n
   WHERE w.rid IS NULL AND w.rank IS NOT NULL AND w.skip_reason IS DISTINCT FROM 'price-changed'`;
 
+/** Adding and removing an entry both flip its bit. */
 const countDemand = (rows: string, sign: '+' | '-'): string => `
-  INSERT INTO queue_demand AS d SELECT w.sale_id, i.item_id, b.block, ${sign}count(*)
+  INSERT INTO queue_demand AS d SELECT w.sale_id, i.item_id, b.block, ${sign}count(*),
+    bit_xor(set_bit(B'0'::bit(2048), w.rank % 2048, 1)) FILTER (WHERE b.block >= 0)
   FROM ${rows} w, LATERAL (SELECT '' UNION ALL SELECT jsonb_array_elements(w.items) ->> 'itemId') AS i (item_id),
-    LATERAL (VALUES (-1), (w.rank / 256)) AS b (block)
+    LATERAL (VALUES (-1), (w.rank / 2048)) AS b (block)
   WHERE w.rid IS NULL AND w.pseudonym IS NOT NULL AND b.block IS NOT NULL GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
-  ON CONFLICT (sale_id, item_id, block) DO UPDATE SET entries = d.entries + excluded.entries`;
+  ON CONFLICT (sale_id, item_id, block) DO UPDATE SET entries = d.entries + excluded.entries, ranks = d.ranks # excluded.ranks`;
 
 const keepHistory = (condition: string): string => `
   INSERT INTO wish_history

@@ -138,7 +138,7 @@ const queues: Declaration = {
   queue: { plain: 'sale_id phase beacon_round digest calls' },
   unseen_order: { plain: 'sale_id rid', rules: [{ rows: ofPlaces, deletes: 'pseudonym' }] },
   queue_attempt: { plain: 'sale_id items' },
-  queue_demand: { plain: 'sale_id item_id' },
+  queue_demand: { plain: 'sale_id item_id ranks' },
   queue_upgrade: { plain: 'pending' },
   queue_need: { plain: 'sale_id need' },
   last_place: { plain: 'sale_id item_id' },

@@ -68,12 +68,9 @@ export async function countAhead(
   const rows = await database.query<{ key: string; ahead: number }>({
     name: 'entries-ahead',
     text: `SELECT n.item_id || '/' || n.rank AS key,
-        (SELECT coalesce(sum(entries), 0) FROM queue_demand
-         WHERE sale_id = n.sale_id AND item_id = n.item_id AND block >= 0 AND block < n.rank / 256) +
-        (SELECT count(*) FROM wish w WHERE w.sale_id = n.sale_id AND w.rank >= n.rank / 256 * 256 AND w.rank < n.rank AND w.rid IS NULL
-           AND (n.item_id = '' OR w.items @> n.pattern)) AS ahead
-      FROM (SELECT $1::text AS sale_id, *, jsonb_build_array(jsonb_build_object('itemId', item_id)) AS pattern
-        FROM unnest($2::text[], $3::int[]) AS m (item_id, rank) OFFSET 0) AS n`,
+        (SELECT coalesce(sum(CASE WHEN block < n.rank / 2048 THEN entries ELSE bit_count(substring(ranks FOR n.rank % 2048))::int END), 0)
+         FROM queue_demand WHERE sale_id = n.sale_id AND item_id = n.item_id AND block BETWEEN 0 AND n.rank / 2048) AS ahead
+      FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, rank) OFFSET 0) AS n`,
     values: [saleId, texts(wanted.map(({ itemId }) => itemId)), numbers(wanted.map(({ rank }) => rank))],
   });
   const counts = new Map(rows.map(({ key, ahead }) => [key, ahead]));

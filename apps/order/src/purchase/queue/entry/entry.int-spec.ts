@@ -127,9 +127,13 @@ it('a price rise is shown at once, blocks nobody, and keeps the rank until it is
 it('a position counts the waiting entries for that item, however far back it is', async () => {
   const sale = await soldOutSale();
   await queue.join(sale, 'undeclared');
-  await queue.putCrowd(sale, 600, (index) => (index % 3 ? [1] : [0, 1]));
+  await queue.putCrowd(sale, 2_100, (index) => (index % 3 ? [1] : [0, 1]));
   await queue.put(sale, 'ann', [1, 1]);
   await queue.leave(sale, 'b0');
-  const items = [{ ahead: 400 }, { ahead: 199 }];
-  expect(await queue.entry(sale, 'ann')).toMatchObject({ rank: 602, items, undeclaredAhead: 1 });
+  await queue.put(sale, 'b2099', [0, 1]);
+  const items = [{ ahead: 1_399 }, { ahead: 700 }];
+  expect(await queue.entry(sale, 'ann')).toMatchObject({ rank: 2_102, items, undeclaredAhead: 1 });
+  // The last rank of one block, and the first of the next.
+  expect(await queue.entry(sale, 'b2045')).toMatchObject({ rank: 2_047, items: [{ ahead: 1_363 }] });
+  expect(await queue.entry(sale, 'b2046')).toMatchObject({ rank: 2_048, items: [{ ahead: 681 }] });
 });
