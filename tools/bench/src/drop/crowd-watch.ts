@@ -20,8 +20,8 @@ interface Sample {
 }
 
 const sampleMs = 5_000;
-/** A run ends after this many samples with a saturated generator. */
-const saturatedSamplesMax = 12;
+/** A run ends after this many samples with a saturated generator, before it is too far behind to report. */
+const saturatedSamplesMax = 4;
 
 /** Samples a running crowd, prints the progress, and decides whether the run is valid. */
 export class CrowdWatch {
