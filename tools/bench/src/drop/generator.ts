@@ -91,7 +91,9 @@ export class Generator {
       return (await once(child, 'message', { signal }))[0] as Reply;
     });
     return Promise.all(replies).catch((cause: unknown) => {
-      throw new Error('the run is invalid: a process of the load generator has ended, or is too busy to reply', { cause });
+      throw new Error('the run is invalid: a process of the load generator has ended, or is too busy to reply', {
+        cause,
+      });
     });
   }
 }
