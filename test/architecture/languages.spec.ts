@@ -42,9 +42,10 @@ it('only the sections of mails have names that pages leave out', () => {
 });
 
 it.each(files('libs/client/src/languages/!(list).ts').map((file) => file.path))(
-  '%s has no section that no table reads',
+  '%s has no text that no table reads',
   async (file) => {
-    expect(Object.keys(await load(file)).filter((section) => !english.has(section))).toEqual([]);
+    const sections = Object.entries(await load(file));
+    expect(sections.flatMap(([section, given]) => lacking(given, english.get(section), section))).toEqual([]);
   },
 );
 

@@ -10,7 +10,10 @@ export type SameKeys<Texts> = Texts extends (...values: infer Values) => infer R
 /** What is translated as a whole. Everything else is a group of texts. */
 type Text = string | readonly unknown[] | ((...values: never[]) => unknown);
 
-/** The paths, such as `pay.title`, at which a translation has an unknown key or a text of another type than the English one. */
+/**
+ * The paths, such as `pay.title`, at which a translation's type differs from the English text's. Extra keys are allowed, so that a new
+ * built-in text cannot break a program that has its own table for the same section.
+ */
 export type TranslationErrors<Given, Texts, Path extends string> = Given extends Text
   ? Given extends SameKeys<Texts>
     ? never
@@ -20,7 +23,7 @@ export type TranslationErrors<Given, Texts, Path extends string> = Given extends
     : {
         [Key in keyof Given & string]-?: Key extends keyof Texts
           ? TranslationErrors<NonNullable<Given[Key]>, NonNullable<Texts[Key]>, `${Path}.${Key}`>
-          : `${Path}.${Key}`;
+          : never;
       }[keyof Given & string];
 
 type Files = typeof languageFiles;

@@ -22,13 +22,13 @@ interface Wrong {
 }
 /** The compiler finds exactly these faults: this does not compile with one more, or one less. */
 void ({
-  'hats.titel': true,
   'hats.left': true,
   'hats.sizes.s': true,
-  'hats.sizes.xl': true,
 } satisfies Record<TranslationErrors<Wrong, typeof en, 'hats'>, true>);
-// @ts-expect-error German has this section, with other keys.
-textTable('zoom', { en, 'zh-CN': en });
+// German has more keys in this section.
+textTable('mailLogin', { en: { sendCode: 'Send' }, 'zh-CN': { sendCode: '发送' } });
+// @ts-expect-error In German, this text takes a parameter.
+textTable('mailLogin', { en: { sentTo: 'Sent' }, 'zh-CN': { sentTo: '已发送' } });
 
 it('the first known language is used, whatever its region', () => {
   const wanted = [['fr', 'de-AT', 'en'], ['', 'DE'], ['zh-TW', 'de'], ['den', 'constructor'], []];

@@ -21,7 +21,7 @@ export function addSection(section: string, byLanguage: Record<string, object>):
   return section;
 }
 
-/** A table of texts for buyers. It does not compile if the file of a language has an unknown key or wrong parameters in this section. */
+/** A table of texts for buyers. It does not compile if the file of a language has wrong parameters in this section. */
 /* @__NO_SIDE_EFFECTS__ */
 export function textTable<Section extends string, Texts extends object>(
   section: CheckedSection<Section, Texts>,
