@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import {
   holderOf,
   isMailAddress,
@@ -135,7 +136,7 @@ async function rulesOfMails(one: string, other: string): Promise<Record<string, 
   // Spellings with a tag have their own count of login mails, so that they take none from the plain address.
   if (!isMailAddress(one) || !isMailAddress(other) || one.includes('+') !== other.includes('+')) return { reminder };
   const request = (mail: string) =>
-    codes.add({ mail: mail.toLowerCase(), loginId: 'id', client: 'home', hasSolvedPuzzle: false });
+    codes.add({ mail: mail.toLowerCase(), loginId: randomUUID(), client: 'home', hasSolvedPuzzle: false });
   while ((await request(one)).result === 'code');
   return { reminder, loginMails: (await request(other)).result === 'needs-puzzle' };
 }
