@@ -87,12 +87,13 @@ describe("a sale's page", () => {
     );
     const page = await open();
     await buttonOf(page, 'Buy Stoneware mug').click();
-    await shows(page, 'Please log in.');
+    await page.getByRole('dialog').getByLabel('Your name').waitFor();
     const other = await open('/#/orders');
     await other.getByLabel('Your name').fill('Ann');
     await other.keyboard.press('Enter');
     await buttonOf(page, 'Log out').waitFor();
-    await eventually(async () => expect(await page.getByText('Please log in.').count()).toBe(0));
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await eventually(async () => expect(await page.locator('body').innerText()).not.toMatch(/log in/i));
   });
 
   it('offers the login after it has expired in sleep', async () => {
