@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { defineConfig, mergeConfig } from 'vite';
+import { defineConfig, mergeConfig, minifySync } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite-pages.mjs';
 import { regions } from '../../libs/pages/vite-regions.mjs';
 import { languages } from './vite-languages.mjs';
@@ -68,6 +68,11 @@ const inlineEntry = {
         `if("adoptedStyleSheets" in document){${start}}else tooOld()}</script>`,
       ].join('');
       const page = bundle['index.html'];
+      // Vite leaves classic inline scripts as they are.
+      page.source = page.source.replace(
+        /(?<=<script>).*?(?=<\/script>)/s,
+        (inline) => minifySync('inline.js', inline).code,
+      );
       page.source = page.source.replace(/<script type="module".*\n/, '').replace('</body>', () => `${script}</body>`);
     },
   },
