@@ -33,7 +33,7 @@ describe('the steps of the release check', () => {
   });
 
   it('can be chosen by part or by name', () => {
-    expect(chooseSteps(steps, ['upgrades', 'drill-faults'])).toHaveLength(3);
+    expect(chooseSteps(steps, ['upgrades', 'drill-faults'])).toHaveLength(4);
     expect(() => chooseSteps(steps, ['walks', 'kills'])).toThrow('there is no part or step "kills"');
   });
 });
