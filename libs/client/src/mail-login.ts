@@ -11,7 +11,7 @@ export type LoginLink = Pick<Schemas['LoginLinkTry'], 'email' | 'secret'>;
 export type LoginArea = 'staff';
 
 /**
- * Sends a login code to a mail address, and solves a puzzle if the gateway demands one. It retries only after `OVERLOADED`, because any
+ * Emails a login code, solving a puzzle if the gateway requires one. It retries only after `OVERLOADED`, because any
  * other request may have sent an email. During a rush, show `waitMs` and call `followLoginCode`.
  * To send a code again, pass the `loginId` of the first response: then both codes work. If `RATE_LIMITED` has `hasLink`, tell the
  * buyer to open the link in the newest mail.

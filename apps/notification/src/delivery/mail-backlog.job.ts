@@ -23,7 +23,7 @@ export interface MailBacklog {
   raffles: number;
 }
 
-/** Measures what waits, for the metrics. Without a mail server, the backlog's gauges have no values. */
+/** Measures the email backlog for the metrics. Without a mail server, the backlog's gauges have no values. */
 @Injectable()
 export class MailBacklogJob {
   constructor(

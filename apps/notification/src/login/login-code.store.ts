@@ -119,7 +119,7 @@ async function findQueued(tx: Transaction, request: RequestOf<'send-login-code'>
   return queued;
 }
 
-/** A mail without a code has empty hashes, which no try matches. @returns the row's sort key */
+/** An email without a code has empty hashes, which never match. @returns the row's sort key */
 async function insert(
   tx: Transaction,
   request: RequestOf<'send-login-code'>,
