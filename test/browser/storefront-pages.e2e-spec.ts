@@ -24,7 +24,7 @@ const layoutShift = `(() => {
   observer.observe({ type: 'layout-shift', buffered: true });
   return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
 })()`;
-const toPay = 'Reserved for you. Please pay in time.';
+const toPay = 'You got it!';
 
 interface Loaded {
   paths: string[];

@@ -7,8 +7,8 @@ import { sharedPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, listOnly, logIn, shows } from '../support/browser/storefront.js';
 
 const words = {
-  toPay: 'Reserved for you. Please pay in time.',
-  paid: 'Paid. It is yours.',
+  toPay: 'You got it!',
+  paid: 'Order confirmed.',
 };
 
 describe('promise: buyers see the real state, and never buy twice by mistake', () => {

@@ -12,7 +12,7 @@ import { sharedPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
 
 const texts = {
-  toPay: 'Reserved for you. Please pay in time.',
+  toPay: 'You got it!',
 };
 
 /** Every API request except the cached list of payment methods, which loads only if the buyer scrolls to it. */
@@ -58,12 +58,12 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/pause`));
     const join = async (buyer: Buyer, position: string): Promise<Page> => {
       const page = await open(buyer, id);
-      await buttonOf(page, 'Reserve at my turn: Lamp').click();
+      await buttonOf(page, 'Join the queue: Lamp').click();
       await shows(page, position);
       return page;
     };
     const ann = api.buyer();
-    await (await join(ann, 'You are next.')).context().close();
+    await (await join(ann, "You're next.")).context().close();
     const second = await join(api.buyer(), '1 person is ahead of you.');
     const third = await join(api.buyer(), '2 people are ahead of you.');
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/resume`));
@@ -154,7 +154,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     await buttonOf(winner.page, /^Order and pay/).click();
     await buttonOf(winner.page, /^Pay$/).click();
     await winner.page.getByRole('link', { name: 'Back to the shop' }).click();
-    for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
+    for (const text of ['Order confirmed.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
     expect(winner.own).toContain('PUT recipient');
     expect(winner.own.slice(11)).toEqual([]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));

@@ -225,7 +225,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
       await shop.waitForURL((url) => url.origin !== new URL(link).origin, patience);
       await press(shop, /^Pay/);
       await shop.getByText('Back to the shop').click(patience);
-      await shop.getByText('Paid. It is yours.').first().waitFor(patience);
+      await shop.getByText('Order confirmed.').first().waitFor(patience);
       await shop.context().close();
     }
   });

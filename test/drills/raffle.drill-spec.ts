@@ -168,9 +168,9 @@ describe('promise: the units of a raffle go to the lowest numbers, although serv
       const page = await (await logIn(browser, new Api(platform.run).buyer(loser))).newPage();
       await trustRoot(page, 'storefront', witness.rootPem, testChain);
       await page.goto(`${platform.run.gatewayUrl}/sale/${report.sale}`);
-      await shows(page, 'You did not win this time');
+      await shows(page, "You didn't win this time");
       await buttonOf(page, 'Check my result').click();
-      await shows(page, 'This check does not show');
+      await shows(page, "This check doesn't prove");
       expect(await page.locator('.check p').first().textContent()).toMatch(/^Proven\. .*“witness\.example”/);
     } finally {
       await browser.close();

@@ -175,7 +175,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       };
       await Promise.all(Array.from({ length: othersInLine }, join));
       await page.getByRole('radio', { name: '42' }).check({ force: true });
-      await button(/^Reserve at /).click();
+      await button(/^(Reserve when it opens|Join the queue)/).click();
       await page.locator('.place b').waitFor({ timeout: 90_000 });
       await look('3-line');
     }),
@@ -206,7 +206,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await page.goBack();
       await button('View receipt').waitFor();
       await look('5-paid');
-      const { text } = await mailAbout(/^Paid|^Payment/, 'paid');
+      const { text } = await mailAbout(/^Order confirmed/, 'paid');
       for (const part of [shoe, '€124.95', '€5.95', '€19.95', shop.termsUrl]) expect(text).toContain(part);
     }),
     240_000,

@@ -12,8 +12,8 @@ const shopOrigin = 'http://localhost:5173';
 const gatewayHost = 'localhost:8080';
 const text = {
   open: 'The sale is open.',
-  reserved: 'Reserved for you. Please pay in time.',
-  paid: 'Paid. It is yours.',
+  reserved: 'You got it!',
+  paid: 'Order confirmed.',
 };
 
 describe('promise: a shop needs thirty lines of code for a page that sells', () => {

@@ -88,7 +88,7 @@ describe('the sandbox payment provider', () => {
     const late = await pay(redirectUrl);
     expect([late.status, late.headers.get('content-type')]).toEqual([409, 'text/html; charset=utf-8']);
     const text = await late.text();
-    expect(text).toContain('No money was taken');
+    expect(text).toContain("You haven't been charged");
     expect(text).toContain('href="myshop://paid?session={CHECKOUT_SESSION_ID}"');
     const lost = await pay('/checkout/x.y');
     expect([lost.status, lost.headers.get('content-type')]).toEqual([404, 'text/html; charset=utf-8']);

@@ -21,12 +21,12 @@ export type Move = { moment?: Moment | undefined } & ({ input: Input } | { does:
 
 export const words = {
   pay: /^(Order and pay|Pay) €/,
-  buy: /^(Buy|Reserve at|Change to)/,
+  buy: /^(Buy|Reserve when|Join the queue|Change to)/,
   logIn: /^Log in$/,
   promise: /^You're in line/m,
-  reserved: /^Reserved for you/m,
-  paid: /^Paid\. It is yours/m,
-  failure: /No connection|You are offline|cannot be reached|not possible right now|did not work|cannot be saved/,
+  reserved: /^(Reserved for you|You got it!)/m,
+  paid: /^Order confirmed/m,
+  failure: /No connection|You're offline|temporarily unavailable|couldn't log you in|couldn't save/,
 };
 
 const address = { Country: 'DE', 'Full name': 'Ann Lund', Street: 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
@@ -136,7 +136,7 @@ export class Buyer {
     }
     const logIn = find(screen, 'button', words.logIn);
     if (code && logIn && field.value !== code) return type(field, code, 'login');
-    if (/This code (is incorrect|has expired)/.test(screen.text))
+    if (/This code is (incorrect|no longer valid)/.test(screen.text))
       return tap(find(screen, 'button', /^Send a new code/));
     return code && words.failure.test(screen.text) ? tap(logIn) : undefined;
   }
@@ -145,5 +145,5 @@ export class Buyer {
 /** Whether the screen has a login form, or is the page of a login link. */
 export const isLogin = (screen: Screen): boolean =>
   screen.url.includes('#login=') ||
-  screen.text.includes('The login did not work') ||
+  screen.text.includes("We couldn't log you in") ||
   !!find(screen, 'field', /^(Your name|Email address|Login code)/);

@@ -18,16 +18,16 @@ export class Violation extends Error {
 }
 
 const gone = /is sold out|^Sold out\./m;
-const toPay = /Please pay in time|^Time left to pay/m;
-const logIn = /^Log in(,| to| before)|Your login has expired|^Please log in/m;
+const toPay = /^You got it!|^Time left to pay/m;
+const logIn = /^Log in to|Your login has expired|^Please log in/m;
 const waiting = /(people are|person is) ahead of you|Places are assigned at random/;
 
 /** No screen may have a text of the first column with one of the others. The buyer of a walk wants only one order. */
 const contradictions: readonly (readonly [RegExp, ...RegExp[]])[] = [
   [words.promise, gone, words.reserved, words.paid, logIn],
-  [words.reserved, gone, waiting, logIn, /We do not know yet if you got it/],
-  [toPay, words.paid, /payment is being confirmed/, /This order has ended/],
-  [/^Coming up|has not opened yet/m, words.reserved, /^Open now|The sale is open/m],
+  [words.reserved, gone, waiting, logIn, /We couldn't confirm your order yet/],
+  [toPay, words.paid, /payment is being confirmed/, /Order cancelled/],
+  [/^Coming soon|hasn't opened yet/m, words.reserved, /^Open now|The sale is open/m],
   [/^Log out/m, logIn],
 ];
 

@@ -78,10 +78,10 @@ describe('the address form', () => {
   it('asks a buyer without an address before paying, and lets the buyer pay first', async () => {
     const page = await open(withRecipient('ORDERED'), ['DE']);
     await pay(page);
-    await expect(page.getByText('Enter your delivery address before you pay.').waitFor()).resolves.toBeUndefined();
+    await expect(page.getByText('Enter your shipping address to continue.').waitFor()).resolves.toBeUndefined();
     expect([await page.locator('[name=name]:focus').count(), writes()]).toEqual([1, []]);
     expect(await layoutErrors(page, 'address-before-paying')).toEqual([]);
-    await page.getByRole('button', { name: 'Pay now, and enter it later' }).click();
+    await page.getByRole('button', { name: 'Pay now and add details later' }).click();
     await eventually(() => expect(writes()).toEqual(['payment']));
   });
 
@@ -90,7 +90,7 @@ describe('the address form', () => {
     made.sale.shipping = { fee: { amount: 0, currency: 'GBP' }, freeFrom: null, countries: ['DE'] };
     const page = await open(made, ['DE']);
     await pay(page);
-    await page.getByText('Enter your delivery address before you pay.').waitFor();
+    await page.getByText('Enter your shipping address to continue.').waitFor();
     expect([await page.getByRole('button', { name: 'Pay now' }).count(), writes()]).toEqual([0, []]);
   });
 
@@ -99,7 +99,7 @@ describe('the address form', () => {
     await page.getByRole('button', { name: /^Buy/ }).first().click();
     await page.locator('[role=alert].fault').waitFor();
     await pay(page);
-    await page.getByText('Enter your delivery address before you pay.').waitFor();
+    await page.getByText('Enter your shipping address to continue.').waitFor();
     expect(await page.locator('.reservation .due .fault').allTextContents()).toEqual([]);
   });
 

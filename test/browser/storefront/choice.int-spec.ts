@@ -11,7 +11,7 @@ import { inLine, scene, scenes, type Scene } from './scenes.js';
 const mug = { title: 'Stoneware mug, forest', items: [{ itemId: 'S1-2', quantity: 1 }] };
 const lantern = { title: 'Iron lantern, tall', items: [{ itemId: 'S1-3', quantity: 1 }] };
 const promise = "You're in line";
-const reserved = 'Reserved for you';
+const reserved = 'You got it!';
 const before = (more: Partial<Scene> = {}): Scene => scene({ state: 'ARMED', opensIn: 134, endsIn: 194 }, more);
 const tokenOf = (sub: string): string => `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`;
 
@@ -54,7 +54,7 @@ const shows = (page: Page, text: string) => appears(page.getByText(text).first()
 const tick = (page: Page, { title }: typeof mug) =>
   page
     .locator('li.item', { hasText: title })
-    .getByRole('button', { name: /^(Select|Reserve at)/ })
+    .getByRole('button', { name: /^(Select|Reserve when|Join the queue)/ })
     .click();
 const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
 const presses = (): number => requests.filter((one) => /^(POST .*reservations|PUT .*queue-entry)$/.test(one)).length;
@@ -90,7 +90,7 @@ describe('a choice from before the opening', () => {
     await shows(second, promise);
     made.queue!.ahead = 3;
     await opening(made, first, second);
-    await appears(first.getByRole('button', { name: 'Reserve at my turn' }).first());
+    await appears(first.getByRole('button', { name: 'Join the queue' }).first());
     await shows(first, '1 × Stoneware mug');
     expect(await layoutErrors(first, 'choice-in-line')).toEqual([]);
     made.queue!.ahead = 0;
@@ -119,7 +119,7 @@ describe('a choice from before the opening', () => {
     await start(made);
     const page = await open();
     await tick(page, mug);
-    await shows(page, 'Log in, and we reserve this for you at your turn.');
+    await shows(page, 'Log in to confirm your selection.');
     expect(await layoutErrors(page, 'choice-guest')).toEqual([]);
     await logIn(page, '.choice');
     await opening(made, page);
@@ -135,7 +135,7 @@ describe('a choice from before the opening', () => {
     await tick(page, mug);
     await logIn(other);
     await other.close();
-    await appears(page.locator('.choice').getByRole('button', { name: 'Reserve at the opening' }));
+    await appears(page.locator('.choice').getByRole('button', { name: 'Reserve when it opens' }));
     await opening(made, page);
     await settled();
     expect(presses()).toBe(0);
@@ -204,7 +204,7 @@ describe('a size of a shoe', () => {
     const made = shoeSale(scenes['waiting']!());
     await start(made);
     const page = await open();
-    const request = page.getByRole('button', { name: 'Reserve at my turn: ' });
+    const request = page.getByRole('button', { name: 'Join the queue: ' });
     await page.getByRole('radio', { name: '40', exact: true }).check();
     await request.click();
     await shows(page, promise);
@@ -233,12 +233,12 @@ describe('a page stays true', () => {
     made.sale.acceptsCodes = true;
     await start(made);
     const page = await open();
-    await page.getByLabel('Do you have an invitation code?').fill('SPRING');
+    await page.getByLabel('Have an invitation code?').fill('SPRING');
     expect(await layoutErrors(page, 'choice-code')).toEqual([]);
     await page.keyboard.press('Enter');
-    await shows(page, 'Your invitation code is accepted.');
+    await shows(page, 'Invitation code applied.');
     await page.reload();
-    await shows(page, 'Your invitation code is accepted.');
+    await shows(page, 'Invitation code applied.');
   });
 
   it('the list follows the clock, without a request', async () => {
@@ -258,7 +258,7 @@ describe('a page stays true', () => {
     const page = await open(`${gatewayUrl}/${place}`);
     await page.locator('li.card').last().scrollIntoViewIfNeeded();
     await context.setOffline(true);
-    const { y, height } = (await page.getByText('You are offline.').boundingBox())!;
+    const { y, height } = (await page.getByText("You're offline.").boundingBox())!;
     await takePicture(page, 'choice-offline');
     expect([y >= 0, y + height < 844, await page.evaluate('scrollY > 200')]).toEqual([true, true, true]);
   });

@@ -42,7 +42,7 @@ describe('a request', () => {
     made.queue!.ahead = 0;
     await wake(page);
     await inState(page, 'to-pay');
-    await page.getByRole('link', { name: 'To the sale' }).click();
+    await page.getByRole('link', { name: 'View sale' }).click();
     await payButton(page).waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([pair]);
   });
@@ -185,7 +185,7 @@ describe('a payment', () => {
 
   it('is a link if the frame may open nothing', async () => {
     const { page } = await payInFrame('sandbox="allow-scripts allow-same-origin"');
-    const link = page.frameLocator('iframe').getByRole('link', { name: 'Open the payment in a new tab' });
+    const link = page.frameLocator('iframe').getByRole('link', { name: 'Open payment in a new tab' });
     expect(await link.getAttribute('href')).toBe(providerUrl);
   });
 });

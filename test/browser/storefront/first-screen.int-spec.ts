@@ -82,13 +82,13 @@ describe("a real shop's first screen on a phone", () => {
     );
     expect(await page.getByRole('link', { name: 'Size guide' }).getAttribute('href')).toBe(made.sale.sizeGuideUrl);
     await page.locator('.main').click();
-    expect(await page.getByRole('alert').textContent()).toBe('Size: please choose');
+    expect(await page.getByRole('alert').textContent()).toBe('Size is required');
     await takePicture(page, 'first-no-size');
     await page.keyboard.press('Space');
     await page.getByRole('button', { name: 'Buy Trail Runner (Ember, 38)' }).click();
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
-    await page.getByText('Reserved for you').waitFor();
+    await page.getByText('You got it!').waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-Ember-38', quantity: 1 }]]);
   });
 

@@ -71,7 +71,7 @@ describe('the login by mail', () => {
     await type(page, 'ann');
     await shows(page, 'Enter an email address');
     await type(page, 'down@shop.example');
-    await shows(page, 'We cannot send emails right now');
+    await shows(page, "We can't send emails right now");
     await type(page, email);
     await shows(page, `We sent a code to ${email}`);
     expect(await page.getByLabel('Login code').getAttribute('autocomplete')).toBe('one-time-code');
@@ -79,8 +79,8 @@ describe('the login by mail', () => {
     await shows(page, 'This code is incorrect. 4 tries left.');
     expect(await layoutErrors(page, 'mail-login-sheet')).toEqual([]);
     await type(page, '000000');
-    await shows(page, 'This code has expired');
-    for (const text of ['We sent another code', 'Try again in 7 minutes', 'open the link in our newest email']) {
+    await shows(page, 'This code is no longer valid');
+    for (const text of ['We sent another code', 'Try again in 7 minutes', 'Use the link in our latest email']) {
       await buttonOf(page, 'Send a new code').click();
       await shows(page, text);
     }
@@ -90,7 +90,7 @@ describe('the login by mail', () => {
     ]);
     expect(await layoutErrors(page, 'mail-login-limited')).toEqual([]);
     await page.getByLabel('Login code').fill('123 456');
-    await shows(page, 'Reserved for you. Please pay in time.');
+    await shows(page, 'You got it!');
     expect(await layoutErrors(page, 'mail-login-done')).toEqual([]);
   });
 
@@ -121,7 +121,7 @@ describe('the login by mail', () => {
 
   it('is offered before the opening, and still waits for the code in a new tab', async () => {
     const page = await tabs.open(withMailLogin(scenes['before']!(), 'openid-connect'), '/#/sale/S1', looks[2]);
-    await shows(page, '请在开始前登录');
+    await shows(page, '提前登录');
     await buttonOf(page, '登录').click();
     await page.getByLabel('邮箱地址').fill(email);
     expect(await layoutErrors(page, 'mail-login-before')).toEqual([]);

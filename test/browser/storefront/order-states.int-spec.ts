@@ -85,14 +85,14 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
   if (payPage)
     it('says so on the payment page', async () => {
       const page = await open(sceneOf(state), '/?pay=pay-1', looks[0], payPage);
-      const known = { payable: title, closing: title, paid: 'Paid. It is yours.', ended: 'This order has ended.' };
+      const known = { payable: title, closing: title, paid: 'Order confirmed.', ended: 'Order cancelled.' };
       await expectText(
         page.locator('.pay-page'),
         isToPay ? 'How would you like to pay?' : known[payPage.order ?? 'payable'],
       );
       const text = await page.locator('main').textContent();
       expect(text).toContain(`Order ${number}`);
-      expect(/Pay your order|like to pay/.test(text ?? '')).toBe(isToPay);
+      expect(/Complete your payment|like to pay/.test(text ?? '')).toBe(isToPay);
       await expectShop(page);
     });
 
@@ -116,7 +116,7 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
         payByMs: order.payBy === null ? null : Date.parse(order.payBy),
       };
       const letter = mailOf(kind, { ...event, ...update }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
-      expect(`${letter.heading}.`).toBe(title);
+      expect(letter.heading).toBe(title.replace(/\.$/, ''));
       for (const text of [detail, `Order: ${number}`]) expect(plainText(letter)).toContain(text);
       expect(letter.button?.label === 'Pay now').toBe(isToPay);
     });
@@ -134,7 +134,7 @@ describe('the pages of an order', () => {
   ] as const)('fit a phone and a desktop, and axe finds nothing: %s at %s', async (name, address, look) => {
     const state = orderStates[name]!;
     const page = await open(sceneOf(state), address, look, state.payPage);
-    if (state.kind) await page.getByRole('button', { name: /Show the codes|查看兑换码/ }).click();
+    if (state.kind) await page.getByRole('button', { name: /Show codes|查看兑换码/ }).click();
     const last = { shipped: '[data-status=shipped]', 'address missing': 'form', confirming: 'footer a' };
     await page
       .locator(Object.entries(last).find(([one]) => one === name)?.[1] ?? '.qr-code')
@@ -150,7 +150,7 @@ describe('the pages of an order', () => {
     const [code = ''] = made.order.codes ?? [];
     const page = await open(made, '/#/sale/S1');
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.getByRole('button', { name: 'Show the codes' }).press('Enter');
+    await page.getByRole('button', { name: 'Show codes' }).press('Enter');
     const drawn = await page
       .getByRole('img', { name: `QR code of ${code}` })
       .locator('path')

@@ -40,7 +40,7 @@ describe("a sale's page", () => {
     await buttonOf(page, 'Buy Stoneware mug').click();
     await page.getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
-    await shows(page, 'Reserved for you. Please pay in time.');
+    await shows(page, 'You got it!');
     expect(errors).toEqual([]);
   });
 
@@ -57,7 +57,7 @@ describe("a sale's page", () => {
     await eventually(() => expect(keys).toHaveLength(1));
     await freeze(first);
     await buttonOf(second, 'Buy Stoneware mug').click();
-    await shows(second, 'Reserved for you. Please pay in time.');
+    await shows(second, 'You got it!');
     expect(keys).toEqual([keys[0], keys[0]]);
   });
 
@@ -75,7 +75,7 @@ describe("a sale's page", () => {
     const second = await open();
     await listed;
     made.reservations.push(reservation('ORDERED'));
-    await expect(shows(second, 'Reserved for you. Please pay in time.')).resolves.toBeUndefined();
+    await expect(shows(second, 'You got it!')).resolves.toBeUndefined();
   });
 
   it('stops asking for the login when the buyer has logged in again in another tab', async () => {

@@ -119,7 +119,7 @@ describe('a buyer whose request waits', () => {
     await page.locator('[data-state=will-reserve]').waitFor();
     reprice(made, 2_500);
     await wake(page);
-    expect(await card(page).innerText()).toContain('You keep your place in line.');
+    expect(await card(page).innerText()).toContain("You'll keep your place in line.");
     expect(await page.locator('.promise').innerText()).toBe('');
     expect(await layoutErrors(page, 'price-change-in-line')).toEqual([]);
     await accept(page);

@@ -55,8 +55,8 @@ describe('products in the storefront', () => {
     const made = onePair(shoeSale());
     made.reservations.push(reservation('PAID', { items: [{ itemId: 'S1-Ocean-44', quantity: 1 }] }));
     const page = await open(made);
-    await page.getByText('You have yours: one per customer.').waitFor();
-    expect(await page.locator('.facts').textContent()).toContain('Up to 1 per customer');
+    await page.getByText("You've reached the limit of 1 per customer.").waitFor();
+    expect(await page.locator('.facts').textContent()).toContain('Limit 1 per customer');
     expect(await button(page, 'Limit reached').getAttribute('aria-disabled')).toBe('true');
   });
 
@@ -64,7 +64,7 @@ describe('products in the storefront', () => {
     const made = onePair(manyProducts(scene(), 3));
     const page = await open(made);
     const shoe = page.locator('.item', { hasText: 'Runner One' });
-    await shoe.getByText('Up to 1 per customer').waitFor();
+    await shoe.getByText('Limit 1 per customer').waitFor();
     await page.locator('.item .choose').first().click();
     for (const size of ['40', '41']) {
       await radio(page, size).check();
@@ -159,7 +159,7 @@ describe('products in the storefront', () => {
     await current('Picture 2');
     await button(page, 'Picture 3').press('Enter');
     await current('Picture 3');
-    const enlarge = button(page, 'Enlarge the picture');
+    const enlarge = button(page, 'Enlarge picture');
     await enlarge.press('Enter');
     const shown = (at: number) =>
       eventually(async () =>
@@ -260,7 +260,7 @@ describe('products in the storefront', () => {
     await radio(page, 'Ocean').check();
     await radio(page, '40').check();
     await button(page, 'Buy Runner One (Ocean, 40)').waitFor();
-    await button(page, 'Enlarge the picture').click();
+    await button(page, 'Enlarge picture').click();
     await eventually(async () => expect((await page.locator('dialog img').first().boundingBox())?.width).toBe(390));
     await page.goto(gatewayUrl);
   });

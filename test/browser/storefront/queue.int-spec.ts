@@ -24,7 +24,7 @@ async function shows(page: Page, text: string, picture: string): Promise<void> {
 it('a sold-out add-on does not cost the rest of the cart, and the page names it', async () => {
   const made = scenes['waiting']!();
   const page = await tabs.open(fake(made), '/#/sale/S1', phone);
-  for (const item of ['Glass star', 'Stoneware mug']) await button(page, `Reserve at my turn: ${item}`).click();
+  for (const item of ['Glass star', 'Stoneware mug']) await button(page, `Join the queue: ${item}`).click();
   await shows(page, "If one sells out, you'll get the rest.", 'cart');
   made.stock.items[1]!.remaining = 0;
   made.queue!.ahead = 0;
@@ -68,7 +68,7 @@ it('a refused change says why, and leaves the request as it was', async () => {
   );
   await page.getByRole('radio', { name: '43', exact: true }).check();
   await button(page, 'Change to Ember, 43').click();
-  await shows(page, 'Your account cannot buy', 'refused');
+  await shows(page, "Your account can't order", 'refused');
   expect(await page.locator('.news').innerText()).toContain('in line for Ember, 42');
 });
 
@@ -78,5 +78,5 @@ it('a skipped entry says why, and promises nothing', async () => {
   Object.assign(made.queue!, { ahead: 0, skipReason: 'limit-reached' });
   await wake(page);
   await shows(page, 'exceeds a purchase limit', 'skipped');
-  expect(await page.getByText(/We reserve|You are next|close this page/).count()).toBe(0);
+  expect(await page.getByText(/We'll (try to )?reserve|You're next|close this page/).count()).toBe(0);
 });

@@ -40,7 +40,7 @@ describe('"Check my result", in a browser that opens the page for the first time
     const page = await open(made);
     await trustRoot(page, 'storefront', sampleRoot);
     await check(page);
-    await says(page, 'Proven. The list has an entry that belongs to your account alone. The witness “Test Witness”');
+    await says(page, 'Proven. Your entry is in the list and is unique to your account. The witness “Test Witness”');
     await says(page, 'Your item had 20 units, and 20 winners drew a lower number than you.');
     await says(page, 'Entries blocked 2Winners cancelled by staff 1');
     await says(page, 'that the platform had only one list stamped');
@@ -48,7 +48,7 @@ describe('"Check my result", in a browser that opens the page for the first time
 
     made.winners.push(made.ranked[57]!.line);
     await check(page);
-    await says(page, 'Wrong. You should have won');
+    await says(page, 'Verification failed. You should have won');
     expect(await page.locator('.proven').count()).toBe(0);
     expect(tabs.errors).toEqual([]);
   });
@@ -62,7 +62,7 @@ describe('"Check my result", in a browser that opens the page for the first time
     made.entry = entry;
     await trustRoot(page, 'storefront', sampleRoot);
     await check(page);
-    await says(page, 'Missing for a proof:The item that this browser remembers.');
+    await says(page, 'A full proof also needs:A matching item.');
     expect(await layoutErrors(page, 'raffle-other-item')).toEqual([]);
   });
 
@@ -99,6 +99,6 @@ describe('"Check my result", in a browser that opens the page for the first time
     await page.reload();
     await check(page);
     await says(page, 'Consistent, but not proven.');
-    expect(await page.locator('.check').textContent()).toContain('Missing for a proof:A time stamp');
+    expect(await page.locator('.check').textContent()).toContain('A full proof also needs:A trusted timestamp');
   });
 });

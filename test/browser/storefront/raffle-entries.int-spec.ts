@@ -9,7 +9,7 @@ describe('an entrant', () => {
   });
   afterAll(() => tabs?.close());
 
-  it('reads on the button of a raffle with pickup what a win means, and that this raffle cannot be proven', async () => {
+  it("reads on the button of a raffle with pickup what a win means, and that this raffle can't be verified", async () => {
     const made = raffleScene('OPEN', null);
     Object.assign(made.raffle, { format: 2, roundDelaySeconds: 0, round: null });
     const shop = { name: 'Stride', termsUrl: 'https://stride.example/terms' };
@@ -17,11 +17,11 @@ describe('an entrant', () => {
     for (const item of made.sale.items) item.deliveryNote = 'Stride, 12 Market Street, Leeds';
     const page = await tabs.open(fakeRaffle(made), '/#/sale/S1', looks[0]);
     expect(await page.locator('.buy button').textContent()).toMatch(
-      /^Enter, with obligation to pay if I win If I win, I collect it by .+ and pay £[\d.]+\. Pickup only: Stride, 12 Market/,
+      /^Enter, with obligation to pay if I win If I win, I'll pick it up by .+ and pay £[\d.]+\. Pickup only: Stride, 12 Market/,
     );
     expect(await page.locator('.below > .notice').allTextContents()).toEqual([
-      expect.stringMatching(/^Pickup only\. If you win, the item is ordered/),
-      expect.stringContaining('cannot be proven'),
+      expect.stringMatching(/^Pickup only\. If you win, we'll place your order/),
+      expect.stringContaining("can't be verified"),
     ]);
     expect(await layoutErrors(page, 'raffle-pickup')).toEqual([]);
   });
@@ -31,10 +31,10 @@ describe('an entrant', () => {
     made.entries = [made.entry!, { ...made.entry!, saleId: 'S0', state: 'LOST', calledOff: true }];
     const page = await tabs.open(fakeRaffle(made), '/#/orders', looks[0]);
     await page.getByRole('heading', { name: 'Runner One (Ocean, 42)' }).first().waitFor();
-    expect(await page.locator('main').textContent()).toMatch(/My entries.*You are in the raffle.*was called off/);
+    expect(await page.locator('main').textContent()).toMatch(/My entries.*You're in the raffle.*was cancelled/);
     expect(await page.getByText('No orders yet').count()).toBe(0);
     expect(await layoutErrors(page, 'my-entries')).toEqual([]);
-    await page.getByRole('link', { name: 'Show raffle' }).first().click();
+    await page.getByRole('link', { name: 'View raffle' }).first().click();
     await page.getByRole('button', { name: 'Withdraw entry' }).waitFor();
   });
 });

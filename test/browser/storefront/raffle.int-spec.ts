@@ -33,17 +33,17 @@ describe("a raffle's page", () => {
     await page.reload();
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
-    await says(page, 'You are in the raffle');
+    await says(page, "You're in the raffle");
     expect(made.entry?.itemId).toBe('S1-Ember-42');
     await page.getByLabel('Ocean', { exact: true }).check();
-    await press(page, 'Change my entry');
+    await press(page, 'Switch to this item');
     await says(page, 'Runner One (Ocean, 42)');
     expect(await layoutErrors(page, 'raffle-entered')).toEqual([]);
 
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save receipt')]);
     expect(JSON.parse(readFileSync(await file.path(), 'utf8'))).toMatchObject({ itemId: ownItem, receipt: 'signed' });
     await press(page, 'Withdraw entry');
-    await says(page, 'You have withdrawn your entry');
+    await says(page, 'Entry withdrawn');
     made.refusal = { code: 'LIMIT_REACHED', scope: 'ip', limit: 3 };
     await press(page, 'Enter raffle');
     await says(page, 'limit of 3 entries', '.buy');
@@ -59,10 +59,10 @@ describe("a raffle's page", () => {
     const made = raffleScene('OPEN', {});
     made.raffle.items[0]!.units = 0;
     const page = await open(made);
-    await says(page, 'This item has no units in the raffle');
+    await says(page, "This item isn't available in the raffle");
     expect(await layoutErrors(page, 'raffle-no-units')).toEqual([]);
     await press(page, 'Withdraw entry');
-    await says(page, 'You have withdrawn your entry');
+    await says(page, 'Entry withdrawn');
     expect(await page.locator('.buy button').getAttribute('aria-disabled')).toBe('true');
   });
 
@@ -73,21 +73,21 @@ describe("a raffle's page", () => {
     await says(page, 'Waiting for the draw');
     expect(await page.getByText(made.raffle.digest!).isVisible()).toBe(true);
     await press(page, 'Withdraw entry');
-    await says(page, 'you cannot enter again');
+    await says(page, "you can't enter again");
     await press(page, 'Keep my entry');
     expect(made.entry?.state).toBe('ENTERED');
 
     const granting = raffleScene('DRAWN', { number: 300, ahead: 99 });
     Object.assign(granting.raffle.items[0]!, { unpaid: 200, paid: 0, lastNumber: 200 });
     await become(granting);
-    await says(page, 'The numbers are drawn');
+    await says(page, 'The draw is complete');
     await become(raffleScene('DRAWN', {}));
-    await says(page, '40 units are not paid yet.');
+    await says(page, '40 items are still unpaid');
     expect(await page.locator('.out:has(:checked), .stock .bar, .buy').count()).toBe(0);
 
     const order = reservation('ORDERED', { items: [{ itemId: ownItem, quantity: 1 }], payBy: inMinutes(350) });
     await become({ ...raffleScene('DRAWN', { state: 'WON', reservationId: order.id }), reservations: [order] });
-    await says(page, 'It is yours until');
+    await says(page, "We're holding it until");
     await says(page, 'Pay £', '.reservation');
     expect(await layoutErrors(page, 'raffle-won')).toEqual([]);
   });
@@ -111,9 +111,9 @@ describe("a raffle's page", () => {
     await page.goto(shop);
     expect(await page.evaluate(() => typeof crypto.subtle)).toBe('undefined');
     await press(page, 'Check my result');
-    await says(page, 'Consistent, but not proven. Your browser also gets', '.check');
-    await says(page, 'number 812. That is place 812 among the entries for your item.', '.check');
-    await says(page, 'signature of the public beacon drand.Missing for a proof:', '.check');
+    await says(page, 'Consistent, but not proven. Your browser also calculated', '.check');
+    await says(page, 'number 812, which is position 812 among the entries for your item.', '.check');
+    await says(page, 'signed by drand, a public randomness beacon.A full proof also needs:', '.check');
     expect(await layoutErrors(page, 'raffle-checked')).toEqual([]);
 
     // A real signature, but of round 42.
@@ -121,7 +121,7 @@ describe("a raffle's page", () => {
       '95a9f9f5b231b7714de1553105d8ffdf3dcda24cfdb1e689319bccf79a9c8ce430a91b811fbfaf763900bc998b5d686a';
     Object.assign(made.raffle.beacon!, { signature, randomness: randomnessOf(signature) });
     await press(page, 'Check my result');
-    await says(page, 'Wrong. The random value is not from the round', '.check');
+    await says(page, 'Verification failed. The random value is from the wrong beacon round', '.check');
   });
 
   it("calls a round wrong that was known before the end of the entries in the sale's terms", async () => {
@@ -129,16 +129,16 @@ describe("a raffle's page", () => {
     made.raffle.entriesCloseAt = made.raffle.closedAt!;
     const page = await open(made);
     await press(page, 'Check my result');
-    await says(page, 'it was known before entries closed', '.check');
+    await says(page, 'or was known before entries closed', '.check');
     expect(await layoutErrors(page, 'raffle-wrong')).toEqual([]);
   });
 
   it('says that a draw had no beacon', async () => {
     const drawn = drawnRaffle({ entries: 9, number: 7, itemId: ownItem, beacon: null });
     const page = await open(raffleScene('OVER', { state: 'LOST' }, drawn));
-    await says(page, 'You did not win this time');
+    await says(page, "You didn't win this time");
     expect(await layoutErrors(page, 'raffle-lost')).toEqual([]);
-    expect(await page.locator('.no-beacon').textContent()).toContain('without the public beacon');
+    expect(await page.locator('.no-beacon').textContent()).toContain("didn't use a public source of randomness");
   });
 
   it('is a raffle in the list of sales, also without a free unit', async () => {

@@ -94,7 +94,7 @@ describe('an address from the waiting time', () => {
     const made = scenes['before']!();
     made.sale.recipient = 'address';
     const page = await open(made);
-    await button(page, 'Add a delivery address').click();
+    await button(page, 'Add a shipping address').click();
     await fill(page, { ...address, city: 'Dres' });
     const { sale, stock } = made;
     Object.assign(made, withRecipient('ORDERED'));
@@ -133,7 +133,7 @@ describe('an address from the waiting time', () => {
     const made = withRecipient('ORDERED');
     const page = await open(made);
     await field(page, 'country').selectOption('ID');
-    await field(page, 'region').selectOption({ label: 'Not in the list…' });
+    await field(page, 'region').selectOption({ label: 'Not listed…' });
     await page.locator('input[name=region]:focus').fill('Papua Tengah');
     await fill(page, { name: 'Ann', lines: 'Jalan 1', city: 'Nabire' });
     await page.keyboard.press('Enter');
@@ -210,7 +210,7 @@ it("a shop's own page has the buyer's orders, with tracking and withdrawal, and 
 
 it('an address that names no page says so, and leads to the sales', async () => {
   const page = await open(scenes['list']!(), '/#/shoes/red');
-  await page.getByRole('heading', { name: 'This page does not exist' }).waitFor();
+  await page.getByRole('heading', { name: 'Page not found' }).waitFor();
   expect(await layoutErrors(page, 'missing-page')).toEqual([]);
   await page.locator('main').getByRole('link').click();
   await page.getByText('Kitchen favourites').waitFor();

@@ -131,7 +131,7 @@ describe('tax and receipts in the storefront', () => {
       ...['Paid', '20% £20.78 £4.16 £24.94', '5% · Ireland £23.81 £1.19 £25.00'],
       ...['Refunded', '5% · Ireland £11.91 £0.59 £12.50'],
       ...['Paid after refunds', '20% £20.78 £4.16 £24.94', '5% · Ireland £11.90 £0.60 £12.50'],
-      'This receipt is not an invoice. If you need an invoice, please contact the shop.',
+      'This receipt is not an invoice. Contact the shop if you need one.',
     ]);
     expect(await layoutErrors(page, 'receipt')).toEqual([]);
     await page.keyboard.press('Escape');

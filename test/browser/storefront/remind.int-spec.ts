@@ -26,7 +26,7 @@ describe('"Remind me"', () => {
     await page.keyboard.press('Enter');
     await eventually(() => expect(made.reminder).toBe('waiting'));
     const again = await open(Object.assign(made, { account: 'Ann' }));
-    await again.getByText('We will email you before the sale opens.').waitFor();
+    await again.getByText("We'll email you before the sale opens.").waitFor();
     expect(await layoutErrors(again, 'remind-waiting')).toEqual([]);
     await press(again, 'Cancel reminder');
     await again.getByRole('button', { name: 'Remind me' }).waitFor();
@@ -36,6 +36,8 @@ describe('"Remind me"', () => {
   it('says why an account gets no reminder', async () => {
     const page = await open(upcoming({ reminder: 'no-address' }));
     await press(page, 'Remind me');
-    await eventually(async () => expect(await page.locator('.remind p').textContent()).toContain('no email address'));
+    await eventually(async () =>
+      expect(await page.locator('.remind p').textContent()).toContain("We don't have an email address"),
+    );
   });
 });

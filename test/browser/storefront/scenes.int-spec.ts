@@ -25,13 +25,13 @@ describe('the pages of the storefront', () => {
   it('the button keeps the focus when the sale opens', async () => {
     const made = scenes['before']!();
     const page = await open(made);
-    await button(page, 'Reserve at the opening').first().focus();
+    await button(page, 'Reserve when it opens').first().focus();
     const { sale, stock } = scene();
     Object.assign(made, { sale, stock });
     await wake(page);
     await button(page, 'Buy Stoneware mug').waitFor();
     await page.keyboard.press('Enter');
-    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    await page.getByText('You got it!').waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-1', quantity: 1 }]]);
   });
 
@@ -39,7 +39,7 @@ describe('the pages of the storefront', () => {
     const page = await open(scenes['session']!(), looks[0], '#/activity/A1');
     expect(page.url()).toBe(`${gatewayUrl}/#/sale/S1`);
     const sessions = page.getByRole('navigation', { name: 'Lights every hour' });
-    const states = ['Ended', 'Open now', 'Coming up', 'Coming up'];
+    const states = ['Ended', 'Open now', 'Coming soon', 'Coming soon'];
     await eventually(async () => expect(await sessions.locator('.chip').allTextContents()).toEqual(states));
     const current = sessions.locator('[aria-current]');
     expect(await current.getAttribute('href')).toBe('#/sale/S1');
@@ -80,7 +80,7 @@ describe('the pages of the storefront', () => {
     await button(page, 'Buy Stoneware mug').click();
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
-    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    await page.getByText('You got it!').waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-2', quantity: 1 }]]);
   });
 
@@ -107,7 +107,7 @@ describe('the pages of the storefront', () => {
 
   it('an order with several items says to which each code belongs', async () => {
     const page = await open(scenes['orders']!(), looks[0], '#/orders');
-    await button(page, 'Show the codes').click();
+    await button(page, 'Show codes').click();
     const codes = page.locator('.codes');
     await codes.waitFor();
     const texts = ['Your codes', 'Adult', 'KJ3-0012', 'Child', 'PQ7-0044', 'PQ7-0045'];
@@ -117,14 +117,14 @@ describe('the pages of the storefront', () => {
   it('what a buyer has reserved comes before the place of a further request', async () => {
     const page = await open(scenes['reserved-in-line']!());
     const topOf = async (text: string): Promise<number> => (await page.getByText(text).first().boundingBox())!.y;
-    await page.getByRole('button', { name: 'Reserve at my turn: Wall clock' }).click();
+    await page.getByRole('button', { name: 'Join the queue: Wall clock' }).click();
     await page.getByText('Your number').waitFor();
-    expect(await topOf('Reserved for you')).toBeLessThan(await topOf('Your number'));
+    expect(await topOf('You got it!')).toBeLessThan(await topOf('Your number'));
   });
 
   it('a buyer who is not logged in can do so after the end, to pay what is reserved', async () => {
     const page = await open(scenes['ended-logged-out']!());
-    await page.getByText('Have you reserved something here? Log in to see it.').waitFor();
+    await page.getByText('Already ordered? Log in to see your order.').waitFor();
     expect(await page.getByText('still pay').count()).toBe(0);
   });
 
@@ -153,7 +153,7 @@ describe('the pages of the storefront', () => {
     const page = await open(scenes['refunded']!());
     await eventually(async () =>
       expect(await page.locator('.reservation .refund').textContent()).toMatch(
-        /^£19\.99 refunded on \d+ \w+ \d+\. The money reaches you by \d+ \w+ \d+\.$/,
+        /^£19\.99 refunded on \d+ \w+ \d+\. Expect it by \d+ \w+ \d+\.$/,
       ),
     );
   });
@@ -163,7 +163,7 @@ describe('the pages of the storefront', () => {
     made.sale.limits = { perAccount: 1 };
     const page = await open(made);
     const card = page.locator('li.item', { hasText: 'Stoneware mug' });
-    await card.getByText('You have yours: one per customer.').waitFor();
+    await card.getByText("You've reached the limit of 1 per customer.").waitFor();
     expect(await card.getByRole('button').getAttribute('aria-disabled')).toBe('true');
   });
 
@@ -190,10 +190,10 @@ describe('the pages of the storefront', () => {
     await page.keyboard.press('Enter');
     const isInStreet = () => page.getByLabel('Street and number').evaluate((field) => (field as any).matches(':focus'));
     await eventually(async () => expect(await isInStreet()).toBe(true));
-    expect(await page.getByText('Please fill this in.').count()).toBe(3);
+    expect(await page.getByText('This field is required.').count()).toBe(3);
     await typeAddress(page);
     await button(page, 'Save').press('Enter');
-    await page.getByText('Goes to').waitFor();
+    await page.getByText('Deliver to').waitFor();
     expect(made.recipient).toEqual(oddRecipient);
     await button(page, 'Change').press('Enter');
     await page.getByLabel('City').fill('Berlin');
@@ -204,7 +204,7 @@ describe('the pages of the storefront', () => {
   it('an address is also stored if the buyer only leaves the form, and remembered for the next order if the buyer wants that', async () => {
     const made = withRecipient('ORDERED');
     const page = await open(made);
-    await page.getByLabel('Remember this').check();
+    await page.getByLabel('Remember me').check();
     await typeAddress(page);
     await page.getByLabel('City').click();
     await page.getByRole('heading', { level: 1 }).click();
@@ -214,7 +214,7 @@ describe('the pages of the storefront', () => {
     made.reservations = [reservation('PAID', { id: 'S1.free', payBy: null })];
     made.recipient = undefined;
     await page.reload();
-    await page.getByText('Goes to').waitFor();
+    await page.getByText('Deliver to').waitFor();
     // The page shows a remembered address at once, while it sends it.
     await eventually(() => expect(made.recipient).toEqual(oddRecipient));
   });
@@ -229,7 +229,7 @@ describe('the pages of the storefront', () => {
     isAway = false;
     made.reservations = [reservation('PAID')];
     await page.reload();
-    await page.getByText('Goes to').waitFor();
+    await page.getByText('Deliver to').waitFor();
     expect(made.recipient).toEqual(oddRecipient);
   });
 
@@ -245,14 +245,14 @@ describe('the pages of the storefront', () => {
     };
     const page = await open(made);
     await button(page, 'Buy Stoneware mug').click();
-    await page.getByText('An invitation code lets you in.').waitFor();
-    const field = page.getByLabel('Do you have an invitation code?');
+    await page.getByText('You need an invitation code to buy.').waitFor();
+    const field = page.getByLabel('Have an invitation code?');
     for (const code of ['WINTER', 'SPRING']) {
       await field.fill(code);
       await page.keyboard.press('Enter');
-      if (code === 'WINTER') await page.getByText('This code is not valid.').waitFor();
+      if (code === 'WINTER') await page.getByText("That code isn't valid.").waitFor();
     }
-    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    await page.getByText('You got it!').waitFor();
     expect(made.reservations).toHaveLength(1);
   });
 

@@ -46,11 +46,11 @@ it('two scripts lead from the link through the login to the payment, and both lo
 it.each([
   ['first-script', '/#/sale/S1', 'Pay £19.99'],
   ['second-script', '/#/sale/S1', 'Pay £19.99'],
-  ['second-script', '/#/orders', 'Show the codes'],
+  ['second-script', '/#/orders', 'Show codes'],
 ])('if the %s of %s does not arrive, the page says so, and then goes on by itself', async (script, place, name) => {
   lost = script;
   const page = await open({ ...scenes['reserved']!(), orders: scenes['orders']!().orders! }, looks[0], place);
-  const message = page.getByRole('alert').getByText('has not loaded yet');
+  const message = page.getByRole('alert').getByText("didn't load");
   await message.waitFor();
   lost = null;
   await page.getByRole('button', { name }).waitFor();
@@ -69,5 +69,5 @@ it.each([
   await page.goto(url).finally(() => script.dispose());
   await page.getByText('This browser is too old').waitFor();
   await takePicture(page, `too-old-${name.slice(4)}`);
-  expect(await page.getByText('will try again').isVisible()).toBe(false);
+  expect(await page.getByText("This page didn't load").isVisible()).toBe(false);
 });

@@ -27,7 +27,7 @@ describe('a sale with shipping', () => {
     await textOf(
       page,
       '.shipping-terms',
-      '£3.90 per order · Free shipping from £40.00 · Ships only to Ireland and United Kingdom',
+      '£3.90 per order · Free shipping on £40.00+ · Ships only to Ireland and United Kingdom',
     );
     await page.getByRole('button', { name: 'Select Stoneware mug' }).click();
     await textOf(page, '.sum', '£16.40  incl. £3.90 shipping');
@@ -47,7 +47,7 @@ describe('a sale with shipping', () => {
     expect(await country.locator('option').allTextContents()).toEqual(['Choose…', 'Austria']);
     expect([await page.locator('[name=city]').inputValue(), await country.inputValue()]).toEqual(['Dresden', '']);
     await page.getByRole('button', { name: 'Pay £23.89' }).first().click();
-    await textOf(page, '.before-paying', 'before you pay');
+    await textOf(page, '.before-paying', 'to continue');
     expect([made.recipient, await layoutErrors(page, 'shipping-address')]).toEqual([undefined, []]);
   });
 

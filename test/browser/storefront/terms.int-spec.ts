@@ -151,7 +151,7 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
 it('the form of a withdrawal promises no mail to a buyer who gets none', async () => {
   const page = await open(withTerms({ orders: [{ ...order, withdrawable: [mugs!] }] }), '/#/orders', [], {});
   await page.getByRole('button', { name: 'Withdraw from contract here' }).click();
-  expect(await page.locator('.receipt-to').textContent()).toContain('We cannot email you a confirmation');
+  expect(await page.locator('.receipt-to').textContent()).toContain("We can't email you a confirmation");
 });
 
 it('the link in a mail shows its order, after a guest has logged in, and also if the first page of the list lacks it', async () => {
@@ -168,7 +168,7 @@ it('the link in a mail shows its order, after a guest has logged in, and also if
   await page.getByRole('link', { name: 'All my orders' }).click();
   await page.getByText('Newer mug').waitFor();
   await page.goto(`${gatewayUrl}/#/orders?id=S1.other`);
-  await page.getByText('This account has no such order.').waitFor();
+  await page.getByText("We couldn't find this order in your account.").waitFor();
 });
 
 it('an order from which its buyer has withdrawn offers no pickup', async () => {

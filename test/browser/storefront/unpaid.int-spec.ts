@@ -28,7 +28,7 @@ describe('a sale that limits unpaid reservations', () => {
     expect(await layoutErrors(page, 'unpaid-last-one')).toEqual([]);
     Object.assign(made.unpaid!, { open: 1, left: 0 });
     await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
-    await page.getByText('Pay for what you have reserved.').waitFor();
+    await page.getByText('Pay for your reserved items').waitFor();
   });
 
   it('asks to collect a free pickup, which is PAID', async () => {
@@ -37,7 +37,7 @@ describe('a sale that limits unpaid reservations', () => {
     made.reservations = [reservation('PAID'), made.reservations[0]!];
     Object.assign(made.unpaid!, { open: 1, left: 0 });
     const page = await tabs.open(fake(made), '/#/sale/S1', looks[0]);
-    await page.getByText('Collect what you have reserved.').waitFor();
+    await page.getByText('Pick up your reserved items').waitFor();
     expect(await layoutErrors(page, 'unpaid-collect-first')).toEqual([]);
   });
 

@@ -58,7 +58,7 @@ export function loginTests(platformOf: () => Platform): void {
       await page.getByLabel('Login code').fill(` ${code.slice(0, 3)} ${code.slice(3)} `);
       await page.getByTitle(email).waitFor();
       await buttonOf(page, 'Buy Lamp').click();
-      await shows(page, 'Reserved for you.');
+      await shows(page, 'You got it!');
       await eventually(async () => expect((await mailsTo(email))[0]!.subject).toContain('Lamp'));
       const { token } = JSON.parse((await page.evaluate(() => localStorage.getItem('floodgate login ')))!);
       expect((await api.call('GET', '/v1/admin/sales', { token })).status).toBe(403);

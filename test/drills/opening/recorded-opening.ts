@@ -115,7 +115,7 @@ export class RecordedOpening {
     const page = await context.newPage();
     await record(page, this.run.gatewayUrl, recording);
     await page.goto(`${this.run.gatewayUrl}/sale/${this.saleId}`);
-    await buttonOf(page, /^Reserve at the opening/)
+    await buttonOf(page, /^Reserve when it opens/)
       .first()
       .click();
     return page;
@@ -131,11 +131,7 @@ export class RecordedOpening {
     await page.waitForURL(({ origin }) => origin !== this.run.gatewayUrl);
     await this.payAt(page.url());
     await page.goto(`${this.run.gatewayUrl}/sale/${this.saleId}`);
-    await page
-      .getByText(recipient.city)
-      .or(page.getByText(/\bpaid\b/i))
-      .first()
-      .waitFor();
+    await page.getByText(recipient.city).or(page.getByText('Order confirmed')).first().waitFor();
   }
 
   /** Waits for the provider's webhook too, because a buyer who returns before it makes more requests. */

@@ -42,7 +42,7 @@ export function walletTests(platformOf: () => Platform): void {
     await buttonOf(page, isChinese ? /付款/ : 'Pay CN¥129.00').click();
     await page.waitForURL(/\?pay=/);
     const isPaid = async (): Promise<unknown> => {
-      await shows(page, isChinese ? '感谢您的购买，正在返回商家页面。' : 'Thank you. We take you back to the shop.');
+      await shows(page, isChinese ? '感谢您的购买，正在返回商家页面。' : 'Thank you! Taking you back to the shop…');
       await page.waitForURL(/\/sale\//);
       const { body } = await api.call('GET', `/v1/sales/${saleId}/reservations`, { token: buyer.token });
       return body.items.map(({ state }: { state: string }) => state);

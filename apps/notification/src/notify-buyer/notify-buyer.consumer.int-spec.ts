@@ -126,7 +126,7 @@ describe('messages to buyers', () => {
       expect.stringContaining('We have received £1.99.'),
       expect.stringContaining('Your codes are ready'),
     ]);
-    expect(sentTo(closed.rid).at(-1)).toMatch(/The time to pay is over[^]*Large teapot/);
+    expect(sentTo(closed.rid).at(-1)).toMatch(/the time to pay ran out[^]*Large teapot/);
   });
 
   it('are sent once, even if the event arrives several times, in one batch or later', async () => {
@@ -162,7 +162,7 @@ describe('messages to buyers', () => {
     const order = newOrder({ items: [{ itemId: 'Sale000001-1', quantity: 3 }] });
     await publish('order.created', order);
     await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
-    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Teapot');
+    expect(channel.delivered.at(-1)!.letter!.subject).toBe('You got it!: 3 × Teapot');
   });
 
   it('of a reworded sale have the titles of their order, and the newest delivery note', async () => {
@@ -183,7 +183,7 @@ describe('messages to buyers', () => {
     const order = newOrder({ amount: 0 });
     await publish('order.created', order);
     await publish('order.paid', { ...order, version: 2, state: 'PAID' });
-    await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringMatching(/^It is yours/)]));
+    await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringMatching(/^Order confirmed/)]));
     await eventually(async () => expect(await stateOf(order.rid)).toEqual(['paid delivered']));
   });
 
@@ -230,8 +230,8 @@ describe('a buyer', () => {
     const other = newOrder();
     await publish('order.created', order, other);
     await eventually(() => expect([sentTo(order.rid), sentTo(other.rid)].map((one) => one.length)).toEqual([1, 1]));
-    expect(sentTo(order.rid)[0]).toMatch(/^已抢到[^]*18:00/);
-    expect(sentTo(other.rid)[0]).toMatch(/^Reserved for you[^]*10:00 UTC/);
+    expect(sentTo(order.rid)[0]).toMatch(/^抢到了[^]*18:00/);
+    expect(sentTo(other.rid)[0]).toMatch(/^You got it[^]*10:00 UTC/);
     expect(channel.delivered.find(({ rid }) => rid === order.rid)).toMatchObject({ accountId, language: 'zh-CN' });
   });
 
@@ -250,7 +250,7 @@ describe('a buyer', () => {
     });
     await publish('order.created', order);
     await eventually(() => expect(sentTo(order.rid)).toHaveLength(1));
-    expect(sentTo(order.rid)[0]).toMatch(/^Für Sie reserviert/);
+    expect(sentTo(order.rid)[0]).toMatch(/^Es hat geklappt/);
     expect(await choose()).toEqual({ ok: true, value: { language: 'en', timeZone: 'UTC' } });
   });
 

@@ -77,7 +77,7 @@ describe.each(sampleKinds)('the mail %s', (kind) => {
 
 it('the confirmation of an order is complete as plain text', () => {
   const id = sampleOrder(potterySale, pottery).paid.rid;
-  expect(mailOf('paid').text).toBe(`Paid. It is yours
+  expect(mailOf('paid').text).toBe(`Order confirmed
 
 Thank you for your order. We have received €89.90.
 

@@ -179,12 +179,12 @@ describe('a message about an order with shipping', () => {
 describe('a message to a buyer', () => {
   it('has German words, times and amounts', () => {
     const german = text('created', { language: 'de', timeZone: 'Europe/Berlin', changes: { amount: 123_456 } });
-    expect(german).toMatch(/^Für Sie reserviert\. Bitte bezahlen Sie rechtzeitig\n/);
+    expect(german).toMatch(/^Es hat geklappt!\n/);
     expect(german).toContain('Bitte bezahlen Sie 1.234,56\u00A0£ bis Freitag, 27. November um 11:32 MEZ.');
   });
 
   it('reads like this', () => {
-    expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`Reserved for you. Please pay in time
+    expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`You got it!
 
 Please pay £12.34 by Friday 27 November at 11:32 CET. Until then, it is yours.
 
@@ -226,7 +226,7 @@ Sale: Autumn`);
   it('says where to pay an order that is collected, and shows its code', () => {
     const of = { ...sale(), isPickup: true };
     const made = mail('created', { of });
-    expect(plainText(made)).toContain('Please collect it by Friday 27 November at 10:32 UTC.\nYou pay £12.34 when');
+    expect(plainText(made)).toContain("Pick up by Friday 27 November at 10:32 UTC.\nYou'll pay £12.34 at pickup");
     expect(plainText(made)).toContain('Show this when you collect your order:\n' + orderNumber(order.rid));
     expect(plainText(made)).not.toContain('Pay now');
     expect(mail('paid', { of }).shown).toBeUndefined();
@@ -235,7 +235,7 @@ Sale: Autumn`);
   it('speaks of codes only if the order has some', () => {
     expect(text('fulfilled')).toContain('Your codes are ready');
     const handedOver = text('fulfilled', { changes: { handedOver: true } });
-    expect(handedOver).toContain('You have collected your order');
+    expect(handedOver).toContain('Order picked up');
     expect(handedOver).not.toContain('codes');
   });
 

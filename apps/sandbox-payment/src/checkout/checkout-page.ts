@@ -25,7 +25,7 @@ export function checkoutPage(payment: Payment, isTooLate = false): string {
   const undecided = payment.state === 'open' && payment.outcome === null;
   const status = payment.state === 'open' ? 'in progress' : payment.state;
   const back = payment.returnUrl ? `<p><a href="${escape(payment.returnUrl)}">Back to the shop</a></p>` : '';
-  const late = isTooLate ? '<p>It was too late to pay. No money was taken.</p>' : '';
+  const late = isTooLate ? "<p>The time to pay ran out. You haven't been charged.</p>" : '';
   return page(`<p>Order ${escape(payment.orderId)}: <strong>${escape(moneyText(payment.amount))}</strong></p>
 ${undecided ? buttons : `${late}<p>This payment is <strong>${escape(status)}</strong>.</p>${back}`}`);
 }

@@ -11,7 +11,7 @@ export class ProblemPageFilter implements ExceptionFilter<HttpException> {
     const http = host.switchToHttp();
     const reply = http.getResponse<FastifyReply>().status(refusal.getStatus());
     if (wantsPage(http.getRequest<FastifyRequest>().headers.accept))
-      void reply.type('text/html; charset=utf-8').send(problemPage(`This is not possible: ${refusal.message}.`));
+      void reply.type('text/html; charset=utf-8').send(problemPage(`We couldn't continue: ${refusal.message}.`));
     // Sets the type, because the route may have set it to HTML.
     else void reply.type('application/json; charset=utf-8').send(refusal.getResponse());
   }

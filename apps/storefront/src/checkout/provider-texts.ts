@@ -8,15 +8,15 @@ interface ProviderTexts {
 }
 
 const english: ProviderTexts = {
-  means: (names) => `Ways to pay: ${names}`,
-  openInTab: 'Open the payment in a new tab',
-  atPickup: 'You pay when you collect your order.',
+  means: (names) => `Payment methods: ${names}`,
+  openInTab: 'Open payment in a new tab',
+  atPickup: "You'll pay at pickup.",
   names: {
     alipay: ['Alipay', 'Balance, card or Huabei'],
     'wechat-pay': ['WeChat Pay', 'Balance or bank card'],
     stripe: ['Card', 'Visa, Mastercard'],
-    sandbox: ['Test payment', 'No money is taken'],
-    'sandbox-2': ['Second test payment', 'No money is taken'],
+    sandbox: ['Test payment', "You won't be charged"],
+    'sandbox-2': ['Second test payment', "You won't be charged"],
   },
 };
 

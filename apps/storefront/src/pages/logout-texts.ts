@@ -4,7 +4,7 @@ export const useLogoutTexts = buyerTextsOf('logout', {
   en: {
     question: 'Lost a phone, or used a shared computer?',
     action: 'Log out everywhere',
-    hint: 'Your orders stay. If the device can read your email, change your email password first.',
+    hint: "Your orders aren't affected. If the device has access to your email, change your email password first.",
   },
   'zh-CN': {
     question: '手机丢了，或用过公用电脑？',

@@ -3,7 +3,7 @@ import { buyerTextsOf } from '@floodgate/pages';
 export const useOrderListTexts = buyerTextsOf('orderList', {
   en: {
     noOrders: 'No orders yet',
-    noOrdersHint: 'What you buy in a sale appears here.',
+    noOrdersHint: 'Your purchases will appear here.',
   },
   'zh-CN': {
     noOrders: '还没有订单',

@@ -2,8 +2,8 @@ import { buyerTextsOf } from '@floodgate/pages';
 
 export const useSaleListTexts = buyerTextsOf('saleList', {
   en: {
-    noSales: 'No sale at the moment',
-    noSalesHint: 'The next one will appear here by itself.',
+    noSales: 'No sales right now',
+    noSalesHint: 'New sales will appear here.',
     ended: 'Recently ended',
   },
   'zh-CN': {

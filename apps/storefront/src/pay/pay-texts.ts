@@ -26,31 +26,28 @@ interface PayTexts {
 /** The words of the payment page. They are not in the table of the pages, because those load without this page. */
 export const payTexts = textTable<'pay', PayTexts>('pay', {
   en: {
-    title: 'Pay your order',
+    title: 'Complete your payment',
     yourOrder: 'Your order',
     choose: 'How would you like to pay?',
     other: 'Other ways to pay',
     left: (time) => `${time} left to pay`,
     opening: 'One moment…',
     scan: 'Scan with WeChat',
-    scanHint: 'Open WeChat on your phone, choose “Scan”, and confirm the payment. This page notices it by itself.',
+    scanHint: 'Open WeChat, tap “Scan” and confirm the payment. This page will update automatically.',
     next: {
-      paid: 'Thank you. We take you back to the shop.',
-      ended: 'If you have paid, your orders show what happens next.',
+      paid: 'Thank you! Taking you back to the shop…',
+      ended: "If you've already paid, check your orders for an update.",
     },
     over: {
-      payable: ['This payment did not go through', 'Your order is still reserved. Go back to start a new payment.'],
-      unknown: [
-        'This payment can no longer be made',
-        'Your order shows whether it is paid, and whether you can still pay.',
-      ],
+      payable: ["Your payment didn't go through", 'Your order is still reserved. Go back to try again.'],
+      unknown: ['This payment link has expired', 'Check your order for its payment status.'],
     },
-    missing: 'There is no such payment.',
-    refused: 'This way to pay does not work at the moment. Try another one, or tell the shop.',
+    missing: "We couldn't find this payment.",
+    refused: 'This payment method is unavailable. Try another or contact the shop.',
     back: 'Back to the shop',
     orders: 'My orders',
-    unfinished: 'The payment was not completed. You can try again.',
-    outside: 'Alipay does not open inside WeChat. Press ··· at the top right, and open this page in your browser.',
+    unfinished: "Your payment wasn't completed. Please try again.",
+    outside: "Alipay can't open inside WeChat. Tap ··· at the top right to open this page in your browser.",
   },
   'zh-CN': {
     title: '收银台',

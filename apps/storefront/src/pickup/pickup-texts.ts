@@ -3,14 +3,14 @@ import { buyerTextsOf } from '@floodgate/pages';
 /** The texts of what buyers show at a counter. They are beside it, because the first view of the page does not need them. */
 export const usePickupTexts = buyerTextsOf('pickup', {
   en: {
-    show: 'Show this when you collect your order:',
+    show: 'Show this at pickup:',
     code: 'QR code of your order',
     codes: 'Your codes',
-    showCodes: 'Show the codes',
+    showCodes: 'Show codes',
     voucher: (code: string) => `QR code of ${code}`,
     copy: 'Copy',
     copied: 'Copied',
-    copyByHand: 'The code is selected. Copy it from there.',
+    copyByHand: 'The code is selected and ready to copy.',
   },
   'zh-CN': {
     show: '取货时请出示：',

@@ -26,7 +26,7 @@ export const useReceiptTexts = buyerTextsOf('receipt', {
     net: 'Net',
     tax: 'VAT',
     gross: 'Gross',
-    noInvoice: 'This receipt is not an invoice. If you need an invoice, please contact the shop.',
+    noInvoice: 'This receipt is not an invoice. Contact the shop if you need one.',
   },
   'zh-CN': {
     show: '查看收据',

@@ -12,8 +12,8 @@ export const useBuyerWithdrawalTexts = buyerTextsOf('buyerWithdrawal', {
     noUnits: 'Choose at least one item.',
     reason: 'Reason (optional)',
     byMail: (address: string | null) =>
-      `We will email ${address ? `the confirmation to ${address}` : 'you a confirmation'}.`,
-    noMail: 'We cannot email you a confirmation. It will appear here, so please save or print this page.',
+      `We'll email ${address ? `the confirmation to ${address}` : 'you a confirmation'}.`,
+    noMail: "We can't email you a confirmation. It will appear here, so please save or print this page.",
     hint: 'The shop handles the return and your refund.',
     keep: 'Keep my order',
     received: 'Withdrawal received',

@@ -10,12 +10,12 @@ export const english = {
   language: 'Language',
   sales: 'Sales',
   myOrders: 'My orders',
-  skip: 'Skip to the content',
+  skip: 'Skip to content',
   loading: 'Loading…',
   more: 'Show more',
   retry: 'Try again',
   outdated: 'This may be out of date:',
-  notLoaded: 'A part of this page has not loaded yet. We keep trying.',
+  notLoaded: "Part of this page didn't load. Retrying…",
   reload: 'Reload',
 
   /** Links of the shop. */
@@ -24,7 +24,7 @@ export const english = {
   privacy: 'Privacy',
   shopTerms: 'Terms',
 
-  offline: 'You are offline. This page continues by itself as soon as you are connected again.',
+  offline: "You're offline. This page will update when you reconnect.",
 
   inclTax: 'incl. VAT',
   plusShipping: 'plus shipping',
@@ -34,7 +34,7 @@ export const english = {
   free: 'Free',
   fromPrice: (price: string) => `from ${price}`,
   phases: {
-    upcoming: 'Coming up',
+    upcoming: 'Coming soon',
     open: 'Open now',
     'sold-out': 'Sold out',
     paused: 'Paused',
@@ -49,30 +49,30 @@ export const english = {
 
   remind: 'Add to calendar',
   withdrawn:
-    'The shop called this sale off. Paid orders that were not delivered yet are refunded. What you have received stays yours, without a refund.',
+    "This sale was cancelled. Undelivered orders will be refunded. Delivered items are yours to keep and won't be refunded.",
   /** Instead of "sold out", if the sale releases more units. */
   moreAt: (time: string) => `More at ${time}`,
   /** In an activity with several sessions. */
-  oneSession: 'You can buy in one of the sessions',
-  perAccount: (limit: number) => `Up to ${limit} per customer`,
+  oneSession: 'One session per customer',
+  perAccount: (limit: number) => `Limit ${limit} per customer`,
   payWithin: (duration: string) => `Pay within ${duration}`,
 
   shipping: {
     freeShipping: 'Free shipping',
     fee: (amount: string) => `Shipping: ${amount} per order`,
-    freeFrom: (amount: string) => `Free shipping from ${amount}`,
+    freeFrom: (amount: string) => `Free shipping on ${amount}+`,
     only: (countries: string) => `Ships only to ${countries}`,
     many: (count: number) => `Ships to ${count} countries`,
   },
 
   reminder: {
-    waiting: 'We will email you before the sale opens.',
-    sent: 'Reminder sent. We will email you if the time changes.',
-    failed: 'We could not deliver the reminder to your email address.',
+    waiting: "We'll email you before the sale opens.",
+    sent: "Reminder sent. We'll email you if the time changes.",
+    failed: "We couldn't deliver your reminder email.",
     remind: 'Remind me',
     cancel: 'Cancel reminder',
-    logIn: 'Log in, and we will email you before the sale opens.',
-    noAddress: 'Your account has no email address that we can write to.',
+    logIn: 'Log in to get an email before the sale opens.',
+    noAddress: "We don't have an email address for your account.",
     tooLate: 'Reminders are no longer available for this sale.',
   },
 
@@ -85,10 +85,10 @@ export const english = {
   aboutSale: 'About this sale',
   sizeGuide: 'Size guide',
   /** The option is the merchant's word, such as "Size". */
-  pickFirst: (option: string) => `${option}: please choose`,
+  pickFirst: (option: string) => `${option} is required`,
   pictures: (item: string) => `Pictures of ${item}`,
   picture: (number: number) => `Picture ${number}`,
-  enlarge: 'Enlarge the picture',
+  enlarge: 'Enlarge picture',
   /** Of a combination of options that does not exist. */
   unavailable: 'Unavailable',
   discount: (percent: number) => `−${percent}%`,
@@ -102,14 +102,13 @@ export const english = {
   notYet: 'Not open yet',
   limitReached: 'Limit reached',
   /** Why a buyer cannot buy more. */
-  atLimit: (limit: number) =>
-    limit === 1 ? 'You have yours: one per customer.' : `You have your ${limit}: that is the most per customer.`,
+  atLimit: (limit: number) => `You've reached the limit of ${limit} per customer.`,
 
-  repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
+  repeated: 'This is already reserved for you. To buy more, check out first or change the quantity.',
 
   choose: (item: string) => `Select ${item}`,
   /** On the button that joins the queue. */
-  reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
+  reserveLater: { opening: 'Reserve when it opens', turn: 'Join the queue' },
   /** On the button of an item that the buyer has asked for, and that a guest has. */
   requested: 'Requested',
   selected: 'Selected',
@@ -125,36 +124,36 @@ export const english = {
   tabAhead: (count: number) => `${formatCount(count)} ahead of you`,
 
   payIn: 'Time left to pay',
-  payBy: (time: string) => `Pay by ${time}`,
+  payBy: (time: string) => `Check out by ${time}`,
   pay: (amount: string) => `Pay ${amount}`,
   /** For shops with terms: the law of the EU wants a button to say that the order costs money. */
   orderAndPay: (amount: string) => `Order and pay ${amount}`,
   orderToPay: 'Order with obligation to pay',
-  paying: 'Opening the payment…',
+  paying: 'Opening payment…',
   /** Instead of `pay`, if the shop's page takes the payment. */
-  checkout: 'To the checkout',
+  checkout: 'Check out',
   cancel: 'Cancel',
   cancelling: 'Cancelling…',
-  keep: 'Keep it',
-  toSale: 'To the sale',
+  keep: 'Keep order',
+  toSale: 'View sale',
 
   order: (number: string) => `Order ${number}`,
 
   logOut: 'Log out',
   logInToBuy: 'Log in to buy.',
   logIn: 'Log in',
-  logInForTurn: 'Log in, and we reserve this for you at your turn.',
-  logInForCode: 'This sale is by invitation. Log in to buy or to enter your code.',
+  logInForTurn: 'Log in to confirm your selection.',
+  logInForCode: 'This sale is by invitation only. Log in to buy or enter your code.',
   /** If the shop's page has not told the element where its login is. */
   logInAtShop: 'Log in to this shop, then come back to this page.',
-  logInEarly: 'Log in before the opening, so that you lose no time.',
+  logInEarly: 'Log in to be ready when the sale opens.',
   logInToSee: 'Log in to see your orders.',
   /** For a buyer who has pressed the button without a login. */
-  logInToReserve: 'Log in, and we reserve it for you right away.',
+  logInToReserve: 'Log in to reserve your selection.',
   logInAsBefore: 'Use the same account as before.',
   logInAgain: 'Your login has expired. Log in again to pay.',
   /** After the end of a sale. */
-  logInToPay: 'Have you reserved something here? Log in to see it.',
+  logInToPay: 'Already ordered? Log in to see your order.',
 };
 
 /** Each language has the same keys. */

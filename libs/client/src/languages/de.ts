@@ -19,9 +19,9 @@ const peopleAhead = (count: number): string =>
   count === 0 ? 'Vor Ihnen wartet niemand' : `Vor Ihnen ${plural(count, 'wartet', 'warten')} ${people(count)}`;
 const people = counted('Person', 'Personen');
 const available = (count: number): string => `Noch ${number(count)} Stück verfügbar.`;
-const moreAt = (time: string): string => `Im Moment ist alles vergeben. Nachschub gibt es ab ${time} Uhr.`;
+const moreAt = (time: string): string => `Vorerst ausverkauft. Nachschub gibt es ab ${time} Uhr.`;
 const reload = 'Diese Seite ist nicht mehr aktuell. Bitte laden Sie sie neu.';
-const repeated = 'Das ist bereits für Sie reserviert. Für mehr wählen Sie eine andere Menge, oder bezahlen Sie zuerst.';
+const repeated = 'Bereits für Sie reserviert. Um mehr zu kaufen, bezahlen Sie zuerst oder ändern Sie die Menge.';
 
 export const client = {
   refusals: {
@@ -34,17 +34,17 @@ export const client = {
     BUYER_BLOCKED: 'Mit Ihrem Konto können Sie derzeit nicht bestellen. Bitte wenden Sie sich an den Shop.',
     NOT_ELIGIBLE: 'Diese Aktion ist nur für eingeladene Kunden. Mit einem Einladungscode können Sie teilnehmen.',
     NOT_FOUND: 'Dieser Eintrag existiert nicht oder gehört zu einem anderen Konto.',
-    SALE_NOT_FOUND: 'Diese Aktion gibt es nicht.',
+    SALE_NOT_FOUND: 'Diese Aktion wurde nicht gefunden.',
     ITEM_NOT_FOUND: 'Dieser Artikel gehört nicht zur Aktion.',
     METHOD_NOT_ALLOWED: reload,
     SOLD_OUT: ({ remaining, mayReturn, nextUnitsAt }) => {
       const left = remaining > 0 && `Nur noch ${number(remaining)} Stück verfügbar.`;
       if (!nextUnitsAt)
-        return `${left || 'Ausverkauft.'}${mayReturn ? ' Was andere nicht rechtzeitig bezahlen, wird wieder frei.' : ''}`;
+        return `${left || 'Ausverkauft.'}${mayReturn ? ' Unbezahlte Artikel können wieder frei werden.' : ''}`;
       const time = formatTime(nextUnitsAt, 'de');
       return left ? `${left} Nachschub gibt es ab ${time} Uhr.` : moreAt(time);
     },
-    NOT_SOLD_OUT: 'Der Artikel ist wieder verfügbar: Sie können ihn jetzt kaufen.',
+    NOT_SOLD_OUT: 'Der Artikel ist wieder verfügbar.',
     NO_WISHES: 'In dieser Aktion gibt es keine Warteliste. Was wieder frei wird, erscheint auf dieser Seite.',
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
@@ -72,19 +72,19 @@ export const client = {
     OVERLOADED: 'Der Andrang ist gerade sehr groß. Bitte versuchen Sie es noch einmal.',
     UNAVAILABLE: 'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.',
     OUTCOME_UNKNOWN:
-      'Wir wissen noch nicht, ob es geklappt hat. Bitte versuchen Sie es noch einmal: Sie kaufen nichts doppelt.',
+      'Wir wissen noch nicht, ob es geklappt hat. Bitte versuchen Sie es erneut. Es wird nichts doppelt bestellt.',
     NO_ANSWER: ({ blockedOrigin }) =>
       blockedOrigin
         ? 'Die Aktion kann auf dieser Seite nicht angezeigt werden. Bitte wenden Sie sich an den Shop.'
-        : 'Keine Verbindung. Bitte prüfen Sie Ihr Netz und versuchen Sie es noch einmal: Sie kaufen nichts doppelt.',
+        : 'Keine Verbindung. Bitte prüfen Sie Ihr Netz und versuchen Sie es erneut. Es wird nichts doppelt bestellt.',
     UNEXPECTED_ANSWER:
-      'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal: Sie kaufen nichts doppelt.',
+      'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es erneut. Es wird nichts doppelt bestellt.',
   },
   phases: {
     loading: 'Die Aktion wird geladen.',
     upcoming: 'Die Aktion hat noch nicht begonnen.',
     open: 'Die Aktion läuft.',
-    'sold-out': 'Ausverkauft. Was andere nicht rechtzeitig bezahlen, wird wieder frei.',
+    'sold-out': 'Ausverkauft. Unbezahlte Artikel können wieder frei werden.',
     paused: 'Die Aktion ist unterbrochen und geht in Kürze weiter.',
     ended: 'Die Aktion ist beendet.',
   },
@@ -92,40 +92,39 @@ export const client = {
   repeated,
   places: {
     joining: ({ ahead, unitsLeft }) =>
-      `Gerade stellen sich sehr viele an. Lassen Sie diese Seite geöffnet, um Ihren Platz zu erhalten. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
-    draw: ({ joined }) =>
-      `Sie nehmen an der Verlosung der Plätze in der Warteschlange teil${joined > 1 ? `, mit bisher ${people(joined)}` : ''}. Wer früher kommt, zieht keine bessere Nummer.`,
+      `Der Andrang ist gerade groß. Lassen Sie diese Seite geöffnet, um Ihren Platz zu erhalten. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
+    draw: ({ joined }) => `Die Plätze werden ausgelost.${joined > 1 ? ` Bisher sind ${people(joined)} dabei.` : ''}`,
     drawn: ({ ahead, unitsLeft }) =>
       `Sie haben einen Platz in der Warteschlange. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}. ${available(unitsLeft)}${waitMs === null ? '' : ` In etwa ${roughly(waitMs, seconds, minutes)} sind Sie an der Reihe.`}`,
-    paused: ({ ahead }) => `Die Warteschlange steht kurz still. ${peopleAhead(ahead)}. Ihr Platz bleibt erhalten.`,
+    paused: ({ ahead }) => `Die Warteschlange pausiert. ${peopleAhead(ahead)}. Ihr Platz bleibt erhalten.`,
     called: () => 'Sie sind an der Reihe und können jetzt kaufen.',
-    late: () => 'Ihr Aufruf ist abgelaufen. Mit einem Klick auf „Kaufen“ stellen Sie sich wieder hinten an.',
+    late: () => 'Ihr Zeitfenster ist abgelaufen. Sie können sich erneut anstellen.',
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
         ? `${moreAt(formatTime(nextUnitsAt, 'de'))} Dann geht es automatisch weiter. ${peopleAhead(ahead)}.`
         : `Alles ist vergeben, aber ${notPaid(unitsUnpaid)}. Wird etwas frei, rufen wir die Wartenden der Reihe nach auf. ${peopleAhead(ahead)}.`,
-    over: () => 'Alles ist verkauft, und es wird nichts mehr frei. Sie brauchen nicht länger zu warten.',
+    over: () => 'Alles ist ausverkauft.',
   },
   odds: {
     likely: 'Ihre Chancen stehen gut.',
-    possible: 'Es kann für Sie noch reichen.',
+    possible: 'Sie haben noch eine Chance.',
     unlikely: 'Ihre Chancen sind gering.',
   },
 } satisfies TranslatedTextTable;
 
 export const reservationTitles = {
   reserving: 'Für Sie reserviert. Ihre Bestellung wird angelegt.',
-  'to-pay': 'Für Sie reserviert. Bitte bezahlen Sie rechtzeitig.',
+  'to-pay': 'Es hat geklappt!',
   declined: 'Die Zahlung wurde abgelehnt.',
   confirming: 'Ihre Zahlung wird bestätigt.',
   'to-collect': 'Zur Abholung bereit.',
-  paid: 'Bezahlt. Vielen Dank für Ihren Einkauf.',
-  'partly-refunded': 'Sie erhalten einen Teil des Betrags zurück.',
-  fulfilled: 'Bezahlt und geliefert.',
-  refunded: 'Sie erhalten Ihr Geld zurück.',
-  ended: 'Diese Bestellung wurde beendet.',
+  paid: 'Bestellung bestätigt.',
+  'partly-refunded': 'Bestellung teilweise erstattet.',
+  fulfilled: 'Bestellung abgeschlossen.',
+  refunded: 'Bestellung erstattet.',
+  ended: 'Bestellung storniert.',
 };
 
 export const orderTitles = {
@@ -136,7 +135,7 @@ export const orderTitles = {
   shipped: 'Ihre Bestellung ist unterwegs.',
   delivered: 'Ihre Bestellung wurde zugestellt.',
   collected: 'Sie haben Ihre Bestellung abgeholt.',
-  free: 'Ihre Bestellung ist bestätigt.',
+  free: 'Bestellung bestätigt.',
   'contact-missing': 'Uns fehlen noch Ihre Kontaktdaten.',
   withdrawn: 'Sie haben diese Bestellung widerrufen.',
 };
@@ -149,7 +148,7 @@ export const reservation = {
   reasons: {
     'payment-timeout': 'Die Zahlungsfrist ist abgelaufen. Ihre Reservierung ist deshalb verfallen.',
     'payment-declined': 'Die Zahlung wurde abgelehnt. Ihre Reservierung ist deshalb verfallen.',
-    'cancelled-by-buyer': 'Diese Bestellung wurde storniert.',
+    'cancelled-by-buyer': 'Mit der Stornierung wurden die Artikel freigegeben.',
     'out-of-inventory':
       'Der Artikel ist leider doch nicht lieferbar. Falls Sie schon bezahlt haben, erhalten Sie Ihr Geld zurück.',
     'order-rejected': 'Die Bestellung konnte nicht angenommen werden. Ihnen entstehen keine Kosten.',
@@ -231,18 +230,18 @@ export const buyerState = {
     open: 'Die Aktion läuft.',
     'your-turn': 'Sie sind an der Reihe.',
     paused: 'In Kürze geht es hier automatisch weiter.',
-    'limit-reached': 'In dieser Aktion können Sie nichts mehr reservieren.',
-    'sold-out': 'Im Moment ist alles vergeben.',
+    'limit-reached': 'Sie haben Ihr Limit für diese Aktion erreicht.',
+    'sold-out': 'Vorerst ausverkauft.',
     lost: 'Alles ist ausverkauft.',
-    ended: 'Diese Aktion ist beendet. Danke für Ihren Besuch.',
+    ended: 'Diese Aktion ist beendet.',
     withdrawn: 'Der Shop hat diese Aktion abgesagt.',
-    'login-needed': 'Melden Sie sich an, und wir reservieren bei Ihrem Aufruf.',
+    'login-needed': 'Melden Sie sich an, um Ihre Auswahl zu bestätigen.',
     'price-changed': 'Der Preis hat sich geändert.',
     'on-waitlist': 'Sie stehen auf der Warteliste.',
     returned: 'Wenn Sie bezahlt haben, wird Ihre Zahlung jetzt bestätigt.',
   },
   willReserve: (variant: string | null) =>
-    `Wir reservieren ${variant ?? 'für Sie'} bei Ihrem Aufruf. Lassen Sie diese Seite geöffnet.`,
+    `Wir versuchen, ${variant ?? 'für Sie'} zu reservieren. Lassen Sie die Seite geöffnet.`,
   inLine: (variant: string | null) =>
     `Sie stehen ${variant ? `für ${variant} an` : 'in der Warteschlange'} und können die Seite schließen.`,
   goneButInLine: (item: string) =>
@@ -258,7 +257,7 @@ export const buyerState = {
   drawAt: (time: string) => `Die Plätze werden ausgelost (${time} Uhr).`,
   gone: (item: string) => `${item} ist ausverkauft.`,
   goneButKept: (item: string) =>
-    `${item} ist ausverkauft. Lassen Sie diese Seite geöffnet: Wird etwas frei, reservieren wir bei Ihrem Aufruf.`,
+    `${item} ist ausverkauft. Lassen Sie diese Seite geöffnet, falls wieder etwas frei wird.`,
   fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
   ahead: (count: number) => `${peopleAhead(count)}.`,
   joining: 'Lassen Sie diese Seite geöffnet, um Ihren Platz zu erhalten.',
@@ -270,18 +269,18 @@ export const buyerState = {
 
   moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
   returns: {
-    page: 'Was nicht rechtzeitig bezahlt wird, ist hier wieder erhältlich.',
-    line: 'Was nicht rechtzeitig bezahlt wird, geht der Reihe nach an die Wartenden.',
-    list: 'Was nicht rechtzeitig bezahlt wird, geht an die Warteliste.',
+    page: 'Unbezahlte Artikel gehen hier wieder in den Verkauf.',
+    line: 'Unbezahlte Artikel gehen der Reihe nach an die Wartenden.',
+    list: 'Unbezahlte Artikel gehen an die Warteliste.',
   },
-  wished: (items: string) => `Wird ${items} wieder frei, reservieren wir für Sie und benachrichtigen Sie.`,
+  wished: (items: string) => `Wir melden uns, wenn wir ${items} für Sie reservieren können.`,
   logInToSee: (orderNumber: string) =>
     `Melden Sie sich an, um Ihre Bestellung ${orderNumber} zu sehen oder die Zahlung abzuschließen.`,
   refunds:
     'Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
-  draw: 'Sie nehmen an der Verlosung der Plätze in der Warteschlange teil. Wer früher kommt, zieht keine bessere Nummer.',
-  crowded: 'Gerade stellen sich sehr viele an.',
-  linePaused: 'Die Warteschlange steht kurz still. Ihr Platz bleibt erhalten.',
+  draw: 'Die Plätze werden ausgelost.',
+  crowded: 'Der Andrang ist gerade groß.',
+  linePaused: 'Die Warteschlange pausiert. Ihr Platz bleibt erhalten.',
   turnIn: (ms: number) => `In etwa ${roughly(ms, seconds, minutes)} sind Sie an der Reihe.`,
 };
 
@@ -326,7 +325,7 @@ export const storefront = {
   withdrawn:
     'Der Shop hat diese Aktion abgesagt. Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
   moreAt: (time: string) => `Wieder ab ${time} Uhr`,
-  oneSession: 'Sie können zu einem der Termine kaufen',
+  oneSession: 'Ein Termin pro Person',
   perAccount: (limit: number) => `Max. ${limit} pro Person`,
   payWithin: (duration: string) => `Zahlbar in ${duration}`,
 
@@ -372,12 +371,12 @@ export const storefront = {
   buying: 'Wird reserviert …',
   notYet: 'Demnächst',
   limitReached: 'Limit erreicht',
-  atLimit: (limit: number) => `Sie haben bereits ${limit} Stück. Mehr gibt es pro Person nicht.`,
+  atLimit: (limit: number) => `Sie haben das Limit von ${limit} Stück pro Person erreicht.`,
 
   repeated,
 
   choose: (item: string) => `${item} auswählen`,
-  reserveLater: { opening: 'Zum Start reservieren', turn: 'Beim Aufruf reservieren' },
+  reserveLater: { opening: 'Zum Start reservieren', turn: 'In die Warteschlange' },
   requested: 'Vorgemerkt',
   selected: 'Ausgewählt',
   changeTo: (variant: string) => `Auf ${variant} ändern`,
@@ -407,22 +406,22 @@ export const storefront = {
   logOut: 'Abmelden',
   logInToBuy: 'Melden Sie sich an, um zu kaufen.',
   logIn: 'Anmelden',
-  logInForTurn: 'Melden Sie sich an, und wir reservieren für Sie, sobald Sie an der Reihe sind.',
-  logInForCode: 'Diese Aktion ist nur mit Einladung. Melden Sie sich an, um zu kaufen oder Ihren Code einzugeben.',
+  logInForTurn: 'Melden Sie sich an, um Ihre Auswahl zu bestätigen.',
+  logInForCode: 'Nur mit Einladung. Melden Sie sich an, um zu kaufen oder Ihren Code einzugeben.',
   logInAtShop: 'Bitte melden Sie sich im Shop an, und kehren Sie dann zu dieser Seite zurück.',
   logInEarly: 'Melden Sie sich vor dem Start an, damit Sie keine Zeit verlieren.',
   logInToSee: 'Melden Sie sich an, um Ihre Bestellungen zu sehen.',
-  logInToReserve: 'Melden Sie sich an, und wir reservieren sofort für Sie.',
+  logInToReserve: 'Melden Sie sich an, um Ihre Auswahl zu reservieren.',
   logInAsBefore: 'Bitte verwenden Sie dasselbe Konto wie zuvor.',
   logInAgain: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
-  logInToPay: 'Haben Sie hier etwas reserviert? Melden Sie sich an, um es zu sehen.',
+  logInToPay: 'Schon bestellt? Melden Sie sich an, um Ihre Bestellung zu sehen.',
 };
 
 export const stateDetails = {
   yourPlace: 'Ihre Nummer',
   promise: 'Wir reservieren automatisch für Sie, sobald Sie an der Reihe sind und genug verfügbar ist.',
   takesPart: 'Ist ein Artikel ausverkauft, erhalten Sie die übrigen.',
-  sound: 'Ton bei meinem Aufruf',
+  sound: 'Ton abspielen, wenn ich dran bin',
   timeToPay: (duration: string) => `Zum Bezahlen haben Sie dann ${duration} Zeit.`,
   exits: {
     left: 'Sie haben die Warteschlange verlassen. Es wurde nichts bestellt.',
@@ -493,8 +492,8 @@ export const unpaid = {
   lastOne:
     'Sie können noch einmal reservieren. Wenn Sie dann stornieren oder nicht rechtzeitig bezahlen, können Sie in dieser Aktion nicht mehr reservieren.',
   oneMore: 'Sie können noch einmal reservieren, bevor Sie eine Reservierung bezahlen müssen.',
-  payFirst: 'Bitte bezahlen Sie Ihre Reservierung. Bis dahin können Sie in dieser Aktion nicht erneut reservieren.',
-  collectFirst: 'Bitte holen Sie Ihre Reservierung ab. Bis dahin können Sie in dieser Aktion nicht erneut reservieren.',
+  payFirst: 'Bitte bezahlen Sie Ihre Artikel, bevor Sie weitere reservieren.',
+  collectFirst: 'Bitte holen Sie Ihre Artikel ab, bevor Sie weitere reservieren.',
   barred: (count: number) =>
     `Sie können in dieser Aktion nicht mehr reservieren, weil ${count === 1 ? 'Ihre Reservierung nicht bezahlt wurde' : `${count} Ihrer Reservierungen nicht bezahlt wurden`}. Falls etwas schiefgegangen ist, wenden Sie sich bitte an den Shop.`,
 };
@@ -533,7 +532,7 @@ export const mailLogin = {
   tooOften: (minutes: number) =>
     `Zu viele Versuche. Versuchen Sie es in ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'} erneut.`,
   noPuzzle:
-    'Ihr Browser hat die Prüfung gegen Bots nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
+    'Ihr Browser hat die Sicherheitsprüfung nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
   offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
   unavailable: 'Die Anmeldung ist gerade nicht möglich. Versuchen Sie es gleich noch einmal.',
   mailIsDown: 'Wir können gerade keine E-Mails senden. Versuchen Sie es in ein paar Minuten noch einmal.',
@@ -569,7 +568,7 @@ export const loginMails = {
 };
 
 export const missingPage = {
-  title: 'Diese Seite gibt es nicht',
+  title: 'Seite nicht gefunden',
   hint: 'Der Link ist vielleicht unvollständig oder veraltet.',
 };
 
@@ -628,8 +627,8 @@ export const cancelPaid = {
 };
 
 export const recipient = {
-  where: 'Wohin dürfen wir liefern?',
-  who: 'Für wen ist die Bestellung?',
+  where: 'Lieferadresse',
+  who: 'Kontaktdaten',
   addressFirst: 'Bitte geben Sie vor dem Bezahlen Ihre Lieferadresse an.',
   contactFirst: 'Bitte geben Sie vor dem Bezahlen Ihre Kontaktdaten an.',
   payFirst: 'Jetzt bezahlen, später angeben',
@@ -643,7 +642,7 @@ export const recipient = {
   keptForSale: 'Sonst speichert dieses Gerät die Angaben nur für diese Aktion.',
   addAddress: 'Lieferadresse angeben',
   addContact: 'Kontaktdaten angeben',
-  earlyHint: 'Nutzen Sie die Wartezeit: Danach müssen Sie nur noch bezahlen.',
+  earlyHint: 'Jetzt ausfüllen und später schneller bestellen.',
   remove: 'Von diesem Gerät löschen',
   notListed: 'Nicht in der Liste …',
   optional: 'optional',
@@ -755,7 +754,7 @@ export const pay = {
       'In Ihrer Bestellung sehen Sie, ob sie bezahlt ist und ob Sie noch bezahlen können.',
     ],
   } as const,
-  missing: 'Diese Zahlung gibt es nicht.',
+  missing: 'Diese Zahlung wurde nicht gefunden.',
   refused: 'Diese Zahlungsart ist gerade nicht verfügbar. Bitte wählen Sie eine andere, oder fragen Sie den Shop.',
   back: 'Zurück zum Shop',
   orders: 'Meine Bestellungen',
@@ -1053,8 +1052,8 @@ export const raffle = {
   entered: 'Sie nehmen teil',
   enteredHint: (time: string) =>
     `Bis ${time} können Sie Ihre Teilnahme ändern oder zurückziehen. Danach wird ausgelost. Sie können diese Seite schließen.`,
-  noUnits: 'Von diesem Artikel wird kein Stück verlost',
-  chooseAnother: 'Wählen Sie einen anderen, und wechseln Sie zu ihm.',
+  noUnits: 'Dieser Artikel wird nicht verlost',
+  chooseAnother: 'Wechseln Sie zu einem anderen Artikel.',
   withdrawn: 'Sie haben Ihre Teilnahme zurückgezogen',
   enterAgain: 'Bis zum Teilnahmeschluss können Sie erneut teilnehmen.',
   closed: 'Die Ziehung steht bevor',
@@ -1079,7 +1078,7 @@ export const raffle = {
   orNext: 'Ohne Zahlung geht er dann an den nächsten Platz.',
   otherSpelling:
     'Die Bestellung gehört dem Konto, das zuletzt teilgenommen hat. Melden Sie sich mit dieser Schreibweise Ihrer E-Mail-Adresse an.',
-  orderEnded: 'Sie haben gewonnen, aber Ihre Bestellung ist beendet',
+  orderEnded: 'Sie haben gewonnen, aber Ihre Bestellung wurde storniert',
   lost: 'Sie haben diesmal nicht gewonnen',
   lostHint: 'Die Verlosung ist beendet. Danke für Ihre Teilnahme.',
   calledOff: 'Die Verlosung wurde abgesagt',
@@ -1099,7 +1098,7 @@ export const raffle = {
 };
 
 export const raffleCheck = {
-  values: 'Werte der Ziehung',
+  values: 'Details zur Ziehung',
   pseudonym: 'Ihr Eintrag in der Liste',
   digest: 'Prüfsumme der Liste',
   seedHash: 'Prüfsumme des Startwerts',
@@ -1119,7 +1118,7 @@ export const raffleCheck = {
 
   check: 'Mein Ergebnis prüfen',
   checking: 'Wird geprüft …',
-  verdicts: { proven: 'Bewiesen.', consistent: 'Stimmig, aber nicht bewiesen.', wrong: 'Falsch.' },
+  verdicts: { proven: 'Bewiesen.', consistent: 'Stimmig, aber nicht bewiesen.', wrong: 'Prüfung fehlgeschlagen.' },
   listed: 'Die Liste enthält einen Eintrag, der nur zu Ihrem Konto gehört.',
   stamped: (authority: string, time: string) =>
     `„${authority}“ hat die Liste mit einem Zeitstempel bezeugt (${time}), bevor der Zufallswert bekannt war.`,

@@ -45,7 +45,7 @@ it.each<[string, Partial<OrderFacts>, OrderStatus, unknown[]]>([
     'the sale is withdrawn after the delivery',
     { state: 'FULFILLED', saleWithdrawn: true },
     'fulfilled',
-    [expect.stringContaining('stays yours')],
+    [expect.stringContaining('yours to keep')],
   ],
   [
     "its payment has failed in the shop's checkout",
@@ -57,7 +57,7 @@ it.each<[string, Partial<OrderFacts>, OrderStatus, unknown[]]>([
     'a later release has a new cause',
     { state: 'RELEASED', reason: 'cancelled-by-buyer', cause: 'new' },
     'ended',
-    ['This order was cancelled.'],
+    ['The items were released when this order was cancelled.'],
   ],
 ])('describes an order if %s', (_when, facts, status, details) => {
   expect(describeOrder({ state: 'PAID', reason: null, ...facts }, 'en')).toMatchObject({ status, details });

@@ -21,30 +21,30 @@ interface OrderTexts {
 
 const english: OrderTexts = {
   hints: {
-    closing: 'It is too late to start a payment. If you have just paid, this page will show it.',
-    'address-missing': 'There is nothing more to pay.',
+    closing: 'The time to pay is up. If you just paid, this page will update shortly.',
+    'address-missing': "There's nothing more to pay.",
   },
   causes: {
     'cancelled-by-staff': 'The shop cancelled this order.',
     'cancelled-by-partner': 'The seller cancelled this order.',
-    'price-changed': 'The price has changed, so nothing was ordered. You do not pay anything.',
-    'not-collected': 'This order was not collected in time.',
-    'units-missing': 'Some items were missing at the pickup. The others are in a new order.',
-    'codes-missing': 'No voucher code was left for this order.',
+    'price-changed': "The price has changed, so nothing was ordered. You won't be charged.",
+    'not-collected': "This order wasn't picked up in time.",
+    'units-missing': 'Some items were unavailable at pickup. We moved the rest to a new order.',
+    'codes-missing': 'We ran out of voucher codes.',
     'refunded-by-staff': 'The shop refunded this order.',
     'refunded-by-shop': 'The shop refunded this order.',
     'refunded-by-partner': 'The seller refunded this order.',
     'refunded-at-provider': 'The shop or your bank reversed the payment.',
     refunded: 'This order was refunded.',
   },
-  collectBy: (time) => `Please collect it by ${time}.`,
+  collectBy: (time) => `Pick up by ${time}.`,
   place: (note) => `Pickup: ${note}`,
-  collectedAt: (time) => `Collected: ${time}`,
+  collectedAt: (time) => `Picked up: ${time}`,
   tracking: (number, step) => `Tracking: ${number}${step ? ` (${step})` : ''}`,
   parcels: { packed: 'packed', shipped: 'on its way', delivered: 'arrived' },
   preparing: 'The shop is preparing your items.',
-  codesFollow: 'Your codes are ready in a moment.',
-  kept: 'The shop called this sale off after the delivery. This order stays yours and is not refunded automatically. If it was for an event that does not take place, please ask the shop for your money.',
+  codesFollow: 'Your codes will be ready shortly.',
+  kept: "The sale was cancelled after delivery, so your order is yours to keep and won't be refunded automatically. If it was for a cancelled event, contact the shop for a refund.",
 };
 
 const chinese: OrderTexts = {

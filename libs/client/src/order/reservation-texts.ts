@@ -23,23 +23,22 @@ interface ReservationTexts {
 export const reservationTexts = textTable<'reservation', ReservationTexts>('reservation', {
   en: {
     hints: {
-      declined: 'Your reservation is still there: try again, or pay in another way.',
-      confirming: 'There is nothing more to do.',
+      declined: 'Your order is still reserved. Try again or use another payment method.',
+      confirming: "You don't need to do anything else.",
     },
     reasons: {
-      'payment-timeout': 'The time to pay is over, so your reservation has ended.',
-      'payment-declined': 'The payment was declined, so your reservation has ended.',
-      'cancelled-by-buyer': 'This order was cancelled.',
-      'out-of-inventory':
-        'The item turned out to be unavailable. You do not pay anything; if you have paid, you get your money back.',
-      'order-rejected': 'The order could not be accepted. You do not pay anything.',
-      'sale-withdrawn': 'The shop withdrew this sale. If you have paid, you get your money back.',
+      'payment-timeout': 'Your reservation expired because the time to pay ran out.',
+      'payment-declined': 'Your payment was declined, so the items are no longer reserved.',
+      'cancelled-by-buyer': 'The items were released when this order was cancelled.',
+      'out-of-inventory': 'Sorry, this item is out of stock. Any payment will be refunded.',
+      'order-rejected': "We couldn't accept your order. You won't be charged.",
+      'sale-withdrawn': 'This sale was cancelled. Any payment will be refunded.',
     },
-    payThere: (amount) => `You pay ${amount ? `${amount} ` : ''}when you collect it.`,
+    payThere: (amount) => `You'll pay ${amount ? `${amount} ` : ''}at pickup.`,
     refund: (amount, madeAt, arrivesBy) =>
       madeAt === null
-        ? `You get ${amount} back. The refund is under way.`
-        : `${amount} refunded on ${madeAt}. The money reaches you by ${arrivesBy}.`,
+        ? `Your refund of ${amount} is being processed.`
+        : `${amount} refunded on ${madeAt}. Expect it by ${arrivesBy}.`,
   },
   'zh-CN': {
     hints: {
@@ -47,12 +46,12 @@ export const reservationTexts = textTable<'reservation', ReservationTexts>('rese
       confirming: '无需其他操作。',
     },
     reasons: {
-      'payment-timeout': '付款时间已过，预留已失效。',
-      'payment-declined': '付款被拒绝，预留已失效。',
-      'cancelled-by-buyer': '该订单已取消。',
-      'out-of-inventory': '商品实际缺货。您无需付款；如已付款，将原路退款。',
+      'payment-timeout': '支付超时，商品不再保留。',
+      'payment-declined': '支付失败，商品不再保留。',
+      'cancelled-by-buyer': '订单取消后，商品不再保留。',
+      'out-of-inventory': '抱歉，商品缺货。如已付款，将原路退款。',
       'order-rejected': '订单未能受理，您无需付款。',
-      'sale-withdrawn': '商家已撤销本场活动。如已付款，将原路退款。',
+      'sale-withdrawn': '本场活动已取消。如已付款，将原路退款。',
     },
     payThere: (amount) => `取货时付款${amount ? ` ${amount}` : ''}。`,
     refund: (amount, madeAt, arrivesBy) =>

@@ -231,7 +231,7 @@ describe('an entry', () => {
   it.each([
     [14, 0, '14 people are ahead of you.'],
     [0, 14, '14 people are ahead of you.'],
-    [0, 0, 'You are next.'],
+    [0, 0, "You're next."],
   ])('behind %d entries and %d undeclared buyers reads "%s"', async (ahead, undeclaredAhead, sentence) => {
     Object.assign(queue, { ahead, undeclaredAhead });
     drop.stock.items[0]!.remaining = 0;

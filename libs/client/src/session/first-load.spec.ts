@@ -38,13 +38,13 @@ describe('a sale that does not load', () => {
 
   it('because it does not exist says so, and is not asked for again', async () => {
     const page = await pageWith(() => problem(404, 'SALE_NOT_FOUND'));
-    expect(page).toMatchObject({ text: 'This sale does not exist.', more: 0 });
+    expect(page).toMatchObject({ text: "We couldn't find this sale.", more: 0 });
   });
 
   it('because the origin is blocked names the setting, and is not asked for again', async () => {
     const page = await pageWith(({ path }) => (path === '/floodgate-sale.js' ? new Response('') : lost()));
     expect(page).toEqual({
-      text: expect.stringContaining('cannot be shown on this page'),
+      text: expect.stringContaining("can't be shown on this page"),
       more: 0,
       detail: expect.stringContaining("Add https://shop.example to the gateway's CORS_ORIGINS"),
     });

@@ -247,7 +247,7 @@ describe("a sale's session", () => {
     expect(shown()).toEqual(['confirming', undefined, expect.stringContaining('being confirmed')]);
     payment = 'declined';
     await after(5_000);
-    expect(shown()).toEqual(['declined', 'R1', expect.stringContaining('try again')]);
+    expect(shown()).toEqual(['declined', 'R1', expect.stringContaining('Try again')]);
     payment = 'confirming';
     const cancelled = session.cancel('R1');
     await after(1_000);

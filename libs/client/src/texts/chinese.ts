@@ -10,25 +10,25 @@ export const chinese: TextTable = {
     UNAUTHENTICATED: '请先登录。',
     BAD_SIGNATURE: '签名无效。',
     FORBIDDEN: '您的账号没有此权限。',
-    ENTRY_TOKEN_INVALID: '入场资格已过期，请再次点击按钮。',
-    CHALLENGE_FAILED: '浏览器未通过防机器人验证，请再次点击按钮。',
+    ENTRY_TOKEN_INVALID: '入场资格已过期，请重试。',
+    CHALLENGE_FAILED: '安全验证未通过，请重试。',
     BUYER_BLOCKED: '您的账号暂时无法购买，请联系商家。',
-    NOT_ELIGIBLE: '本场活动仅限受邀用户，您的账号不在名单中。凭邀请码可以参加。',
+    NOT_ELIGIBLE: '本场活动仅限受邀用户，请凭邀请码参加。',
     NOT_FOUND: '内容不存在，或属于其他账号。',
     SALE_NOT_FOUND: '该活动不存在。',
     ITEM_NOT_FOUND: '该商品不在本场活动中。',
     METHOD_NOT_ALLOWED: reload,
     SOLD_OUT: ({ remaining, mayReturn, nextUnitsAt }) =>
       nextUnitsAt
-        ? `${remaining > 0 ? `目前仅剩 ${remaining} 件` : '本轮已抢完'}，${formatTime(nextUnitsAt, 'zh-CN')} 继续放出。`
-        : `${remaining > 0 ? `仅剩 ${remaining} 件。` : '已售罄。'}${mayReturn ? '若有人未按时付款，商品会重新放出。' : ''}`,
-    NOT_SOLD_OUT: '现在又有货了，您可以直接购买。',
-    NO_WISHES: '本场活动中，退回的商品会直接卖给当时在页面上的用户。',
+        ? `${remaining > 0 ? `目前仅剩 ${remaining} 件` : '本轮已抢完'}，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢。`
+        : `${remaining > 0 ? `仅剩 ${remaining} 件。` : '已售罄。'}${mayReturn ? '超时未付款的商品将重新开售。' : ''}`,
+    NOT_SOLD_OUT: '商品已到货，可直接购买。',
+    NO_WISHES: '本场活动不支持候补，请留意本页补货。',
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
         ? `您的未付款订单已达本场上限（${limit} 笔）。请先支付待付款订单，或联系商家。`
         : otherSession
-          ? '您已在其他场次购买过，每位顾客只能在其中一场购买。'
+          ? '您已在其他场次购买过，每人限购一场。'
           : {
               item: `该商品每人限购 ${limit} 件${productLimit ? '（所有规格合计）' : ''}。`,
               sale: `本场活动每人限购 ${limit} 件。`,
@@ -48,27 +48,27 @@ export const chinese: TextTable = {
     INTERNAL: '系统出错，请重试。',
     OVERLOADED: '当前抢购人数过多，请重试。',
     UNAVAILABLE: '活动暂时无法访问，请重试。',
-    OUTCOME_UNKNOWN: '暂时无法确认是否抢到。请再次点击按钮查看结果，不会重复购买。',
+    OUTCOME_UNKNOWN: '暂时无法确认抢购结果，请重试，不会重复下单。',
     NO_ANSWER: ({ blockedOrigin }) =>
-      blockedOrigin ? '本页面无法显示该活动，请联系商家。' : '网络连接失败，请检查网络后重试，不会重复购买。',
-    UNEXPECTED_ANSWER: '活动暂时无法访问，请重试，不会重复购买。',
+      blockedOrigin ? '本页面无法显示该活动，请联系商家。' : '网络连接失败，请检查网络后重试，不会重复下单。',
+    UNEXPECTED_ANSWER: '活动暂时无法访问，请重试，不会重复下单。',
   },
   phases: {
     loading: '正在加载活动。',
     upcoming: '活动尚未开始。',
     open: '活动进行中。',
-    'sold-out': '已售罄。若有人未按时付款，商品会重新放出。',
+    'sold-out': '已售罄。超时未付款的商品将重新开售。',
     paused: '活动已暂停，稍后继续。',
     ended: '活动已结束。',
   },
-  moreAt: (time) => `本轮已抢完，${time} 继续放出。`,
+  moreAt: (time) => `本轮已抢完，${time} 再次开抢。`,
   repeated: '该商品已为您保留。如需更多，请选择其他数量，或先付款。',
   places: {
     joining: ({ ahead, unitsLeft }) =>
-      `目前加入排队的人很多，请不要关闭页面，系统会自动为您分配排队号。${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。`,
+      `当前排队人数较多，请不要关闭页面，系统会自动为您分配排队号。${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。`,
     draw: ({ joined }) =>
-      `您已参加排队抽签${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。加入的先后不影响抽到的号码。`,
-    drawn: ({ ahead, unitsLeft }) => `您已有排队号。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。`,
+      `您已参加排队抽签${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。排队顺序随机分配。`,
+    drawn: ({ ahead, unitsLeft }) => `您已在排队。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。${
         waitMs === null
@@ -79,18 +79,18 @@ export const chinese: TextTable = {
               (count) => `${count} 分钟`,
             )}后轮到您。`
       }`,
-    paused: ({ ahead }) => `队伍暂时停止前进。${peopleAhead(ahead)}，您的号码仍然保留。`,
+    paused: ({ ahead }) => `排队已暂停。${peopleAhead(ahead)}，您的位置不变。`,
     called: () => '轮到您了，现在可以抢购。',
-    late: () => '您已过号。请点击按钮重新排队。',
+    late: () => '您已过号，请重新排队。',
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
-        ? `本轮已抢完，${formatTime(nextUnitsAt, 'zh-CN')} 继续放出，届时将自动按顺序叫号。${peopleAhead(ahead)}。`
+        ? `本轮已抢完，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢，届时将自动按顺序叫号。${peopleAhead(ahead)}。`
         : `已售罄，但还有 ${formatCount(unitsUnpaid)} 件尚未付款。商品重新放出时，将按顺序叫号。${peopleAhead(ahead)}。`,
-    over: () => '商品已全部售出，不会再放出，您无需继续等待。',
+    over: () => '商品已全部售出。',
   },
   odds: {
-    likely: '您很可能买到。',
-    possible: '您有可能买到。',
-    unlikely: '您不太可能买到。',
+    likely: '抢到的机会较大。',
+    possible: '仍有机会抢到。',
+    unlikely: '抢到的机会较小。',
   },
 };

@@ -36,9 +36,11 @@ describe.each(languages)('in %s', (language) => {
 });
 
 it('the texts contain the numbers of the refusal', () => {
-  expect(refusalText(refusal('LIMIT_REACHED', { limit: 3, scope: 'sale' }), 'en')).toContain('at most 3 in this sale');
+  expect(refusalText(refusal('LIMIT_REACHED', { limit: 3, scope: 'sale' }), 'en')).toContain(
+    'Limit 3 per customer in this sale',
+  );
   expect(refusalText(refusal('SOLD_OUT', { remaining: 1, mayReturn: false }), 'en')).toBe('Only 1 left.');
-  expect(refusalText(refusal('RATE_LIMITED', { retryAfterMs: 4_200 }), 'en')).toContain('5 s');
+  expect(refusalText(refusal('RATE_LIMITED', { retryAfterMs: 4_200 }), 'en')).toContain('5 seconds');
 });
 
 afterEach(() => void jest.useRealTimers());
@@ -47,8 +49,8 @@ it('a sold-out item of which the sale releases more says when, in the time zone 
   const noon = new Date(2030, 0, 1, 12);
   jest.useFakeTimers({ now: new Date(2030, 0, 1, 11) });
   const soldOut = refusal('SOLD_OUT', { remaining: 0, mayReturn: true, nextUnitsAt: noon.toISOString() });
-  expect(refusalText(soldOut, 'en')).toBe('Everything is taken for now. More at 12:00.');
-  expect(refusalText(soldOut, 'zh-CN')).toBe('本轮已抢完，12:00 继续放出。');
+  expect(refusalText(soldOut, 'en')).toBe('Sold out for now. More at 12:00.');
+  expect(refusalText(soldOut, 'zh-CN')).toBe('本轮已抢完，12:00 再次开抢。');
 });
 
 it('before the opening, a buyer with a place reads that the sale is not open', () => {
@@ -56,7 +58,7 @@ it('before the opening, a buyer with a place reads that the sale is not open', (
   const place = { ...counts, state: 'waiting', nextUnitsAt: null, waitMs: null, odds: null } as const;
   const { view } = openSale(createClient(), 'S1');
   expect(saleText({ ...view, phase: 'upcoming', place }, 'en')).toBe(
-    'The sale has not opened yet. Nobody is ahead of you. 1 unit left.',
+    "The sale hasn't opened yet. Nobody is ahead of you. 1 item left.",
   );
 });
 
@@ -120,7 +122,7 @@ it('says that the buyer keeps an order of which only a part was refunded', () =>
   const refund = { amount: { amount: 250, currency: 'GBP' }, madeAt: null, arrivesBy: null };
   const text = (isPart: boolean) => stateText({ state: 'PAID', reason: null, refund: { ...refund, isPart } }, 'en');
   expect([text(true), text(false)]).toEqual([
-    'You get a part of your money back. You get £2.50 back. The refund is under way.',
-    'You get £2.50 back. The refund is under way.',
+    'Order partially refunded. Your refund of £2.50 is being processed.',
+    'Your refund of £2.50 is being processed.',
   ]);
 });

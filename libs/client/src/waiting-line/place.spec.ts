@@ -24,13 +24,13 @@ it.each<[PlaceState, Partial<SaleLine>, number | null]>([
 it('a place in a line that waits for more units says when they come', () => {
   const line = lineAt({ state: 'sold-out', unitsLeft: 0, unitsUnpaid: 0, nextUnitsAt: '2030-01-01T12:00:00.000Z' });
   const place = placeOf(line, 300);
-  expect(placeText(place, 'en')).toMatch(/More at .*:00: the line then continues by itself[.] 199 people/);
+  expect(placeText(place, 'en')).toMatch(/More at .*:00, when the queue resumes[.] 199 people/);
 });
 
 it('a buyer without a number sees the end of the line, with a text in each language, but only if others wait', () => {
   const place = placeOfNewcomer(lineAt())!;
   expect(place).toMatchObject({ state: 'joining', number: null, ahead: 5_900, odds: 'unlikely' });
-  expect(placeText(place, 'en')).toMatch(/^Many people [\x20-\x7e]+[.]$/);
+  expect(placeText(place, 'en')).toMatch(/^Lots of people [\x20-\x7e]+[.]$/);
   expect(placeText(place, 'zh-CN')).toMatch(/^[\p{Script=Han}\d, ，。：]+。$/u);
   for (const state of ['none', 'joining', 'drawn', 'over'] as const)
     expect(placeOfNewcomer(lineAt({ state }))).toBeNull();

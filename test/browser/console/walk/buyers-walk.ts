@@ -16,7 +16,7 @@ export async function buyersWalk(stage: Stage): Promise<void> {
   await page.getByRole('button', { name: 'Pay €49.90' }).first().click(patience);
   await page.getByRole('button', { name: 'Pay' }).click(patience);
   await page.getByText('Back to the shop').click(patience);
-  await page.getByText('Paid. It is yours.').first().waitFor(patience);
+  await page.getByText('Order confirmed.').first().waitFor(patience);
   await stage.picture(page, 'storefront');
   const token = api.as(name, 'buyer');
   const [own] = expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}/reservations`, { token })).items;

@@ -20,7 +20,7 @@ export function shoeSale(
         { name: 'Colour', value: colour },
         { name: 'Size', value: size },
       ],
-      description: 'A light running shoe with a knitted upper and a sole that grips on wet paths. Fits true to size.',
+      description: 'A lightweight running shoe with a knit upper and plenty of grip on wet trails. Fits true to size.',
       deliveryNote: 'Ships within 3 days. Free returns for 30 days.',
       imageUrl: picture('side'),
       moreImageUrls: [picture('top'), picture('sole')],

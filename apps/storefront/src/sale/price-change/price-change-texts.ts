@@ -3,11 +3,11 @@ import { buyerTextsOf } from '@floodgate/pages';
 export const usePriceChangeTexts = buyerTextsOf('priceChange', {
   en: {
     title: 'The price has changed',
-    before: 'Total before',
-    now: 'Total now',
+    before: 'Previous total',
+    now: 'New total',
     withShipping: 'Both totals include shipping.',
-    nothingOrdered: 'Nothing is ordered at the new price unless you agree.',
-    keepsPlace: 'You keep your place in line.',
+    nothingOrdered: "We'll only place your order if you accept the new price.",
+    keepsPlace: "You'll keep your place in line.",
     accept: (total: string) => `Continue at ${total}`,
   },
   'zh-CN': {

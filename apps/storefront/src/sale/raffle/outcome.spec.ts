@@ -23,23 +23,23 @@ function said(entry: Partial<RaffleEntry>, raffle: Partial<Raffle> = {}): string
 
 it('a loser reads the result, then the place for the chosen item, and the number only if there are other items', () => {
   expect(said({ state: 'LOST' })).toMatch(
-    /^You did not win this time\. The raffle has ended\..* Your place for this item is 2 of 2, and it has 1 unit\..* number 2 of 5\.$/,
+    /^You didn't win this time\. The raffle has ended\..* Your position for this item is 2 of 2, with 1 to be won\..* number 2 of 5 overall\.$/,
   );
   expect(said({ state: 'LOST' }, { entries: 2 })).not.toContain('number');
 });
 
 it('a winner reads of the next place only if the unit would go to it', () => {
-  expect(said({ state: 'WON', passesOn: true })).toContain('until noon. Pay by then, or it goes to the next place.');
+  expect(said({ state: 'WON', passesOn: true })).toContain('until noon. Pay by then, or it goes to the next in line.');
   expect(said({ state: 'WON' })).not.toContain('next');
 });
 
 it('an entry for which the raffle was called off has not lost, and a blocked one is on hold', () => {
-  expect(said({ state: 'LOST', calledOff: true })).toMatch(/^The raffle was called off\. \D*$/);
-  expect(said({ state: 'WAITING', blocked: true })).toContain('counts again when the block ends');
+  expect(said({ state: 'LOST', calledOff: true })).toMatch(/^This raffle was cancelled\. \D*$/);
+  expect(said({ state: 'WAITING', blocked: true })).toContain("count again once it's unblocked");
 });
 
 it('a raffle without a beacon does not wait for one', () => {
   const entered = { state: 'ENTERED', number: null } as const;
-  expect(said(entered, { format: 2, roundDelaySeconds: 0 })).toContain('The draw starts now.');
+  expect(said(entered, { format: 2, roundDelaySeconds: 0 })).toContain('The draw is starting.');
   expect(said(entered, { round: null })).toContain('public random value');
 });

@@ -2,10 +2,10 @@ import { buyerTextsOf } from '@floodgate/pages';
 
 export const useCodeFormTexts = buyerTextsOf('codeForm', {
   en: {
-    code: 'Do you have an invitation code?',
-    enterCode: 'Use it',
-    codeWrong: 'This code is not valid. Check the spelling, or ask the shop.',
-    codeAccepted: 'Your invitation code is accepted.',
+    code: 'Have an invitation code?',
+    enterCode: 'Apply',
+    codeWrong: "That code isn't valid. Check the spelling, or contact the shop.",
+    codeAccepted: 'Invitation code applied.',
   },
   'zh-CN': {
     code: '您有邀请码吗？',

@@ -6,7 +6,7 @@ export const useCardTexts = buyerTextsOf('orderCard', {
     yourOrder: 'Your order',
     logInToSeeOne: 'Log in with the account that placed this order.',
     otherAccount:
-      'This account has no such order. If you ordered with another account or email address, log out and use that one.',
+      "We couldn't find this order in your account. If you used another account or email address, log out and try that one.",
     allOrders: 'All my orders',
   },
   'zh-CN': {

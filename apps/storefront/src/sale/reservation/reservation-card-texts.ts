@@ -3,14 +3,14 @@ import { buyerTextsOf } from '@floodgate/pages';
 export const useReservationCardTexts = buyerTextsOf('reservationCard', {
   en: {
     again: 'Reserve again',
-    cancelSure: 'Let it go',
-    cancelHint: 'Somebody else can then have it.',
-    ahead: (count: number) => `${count} ahead of you. Nothing more to do: it is reserved.`,
+    cancelSure: 'Yes, cancel',
+    cancelHint: 'Your items will be released to other customers.',
+    ahead: (count: number) => `${count} ahead of you. Your items are already reserved.`,
   },
   'zh-CN': {
     again: '重新抢购',
-    cancelSure: '放弃',
-    cancelHint: '放弃后，其他人可以购买。',
+    cancelSure: '确认取消',
+    cancelHint: '取消后，商品将不再为您保留。',
     ahead: (count) => `前面还有 ${count} 单。商品已为您保留，请稍候。`,
   },
 });

@@ -3,10 +3,10 @@ import { buyerTextsOf } from '@floodgate/pages';
 export const useDetailTexts = buyerTextsOf('stateDetails', {
   en: {
     yourPlace: 'Your number',
-    promise: "We reserve your items automatically if they're available when it's your turn.",
+    promise: "We'll reserve your items automatically if they're available when it's your turn.",
     takesPart: "If one sells out, you'll get the rest.",
-    sound: 'Play a sound at my turn',
-    timeToPay: (duration: string) => `You then have ${duration} to pay.`,
+    sound: "Play a sound when it's my turn",
+    timeToPay: (duration: string) => `You'll then have ${duration} to pay.`,
     exits: {
       left: "You've left the queue. Nothing was ordered.",
       ordered: "Your order had already been placed. You can cancel it below while it's unpaid.",
