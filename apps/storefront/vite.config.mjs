@@ -78,6 +78,9 @@ const inlineEntry = {
   },
 };
 
+/** Only a shop's own page runs these, so they stay in `floodgate-sale.js`. */
+const elementOnly = /(shop-login\.ts|shop-tokens\.ts|embedded-account\.tsx)$/;
+
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {
     plugins: [languages, regions, smallParts, repeatableImports, preview, inlineEntry],
@@ -86,8 +89,8 @@ export default defineConfig(({ mode }) =>
         input: { index: 'index.html', 'floodgate-sale': 'src/floodgate-sale.ts', preview: 'src/preview/preview.ts' },
         preserveEntrySignatures: 'allow-extension',
         output: {
-          // Shops write the element's name into their pages, so it has no hash. The file is small and only imports another one, whose name
-          // has a hash.
+          // Shops write the element's name into their pages, so it has no hash. The file is small, and imports the rest from one whose
+          // name has a hash.
           entryFileNames: ({ name }) => (name === 'floodgate-sale' ? '[name].js' : 'assets/[name]-[hash].js'),
           chunkFileNames: 'assets/[name]-[hash].js',
           assetFileNames: 'assets/[name]-[hash][extname]',
@@ -96,7 +99,8 @@ export default defineConfig(({ mode }) =>
               {
                 name: 'first-script',
                 tags: ['$initial'],
-                test: (id) => !/(index\.html|start-page\.ts|floodgate-sale\.ts|preview\.ts)$/.test(id),
+                test: (id) =>
+                  !/(index\.html|start-page\.ts|floodgate-sale\.ts|preview\.ts)$/.test(id) && !elementOnly.test(id),
               },
             ],
           },

@@ -1,9 +1,13 @@
 // Everything that follows a press. The first view gets these parts from `useSecondScript`, and they import each other as usual.
 export { showLoginLink } from '@floodgate/pages';
 export { ProviderNames } from '../checkout/provider-names.js';
+export { saveOpening } from '../look/calendar.js';
 export { LoginSheet } from '../look/login-dialog.js';
 export { EmbeddedOrders } from './embedded-orders.js';
+export { LinkHeader } from './link-header.js';
+export { MissingPage } from './missing-page.js';
 export { OrdersPage } from './orders-page.js';
+export { SessionLinks } from './session-links.js';
 export { showPaymentPage } from '../pay/pay-page.js';
 export { EarlyRecipient } from '../recipient/early-recipient.js';
 export { ChoiceBar } from '../sale/request/choice-bar.js';
@@ -13,4 +17,6 @@ export { PriceChangeCard } from '../sale/price-change/price-change-card.js';
 export { Zoom } from '../sale/product/zoom.js';
 export { ReservationCards } from '../sale/reservation/reservation-cards.js';
 export { PlaceCard } from '../sale/state/state-details.js';
+export { StateNotice } from '../sale/state/state-notice.js';
+export { TabAlert } from '../sale/state/tab-alert.js';
 export { UnpaidBanner } from '../unpaid/unpaid-banner.js';

@@ -1,10 +1,10 @@
 import { listSales, lookAgainMsOf, refusalText, type Client, type Refusal, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 import { pollList } from './poll-list.js';
 import { goTo, linkTo } from './route.js';
-import { phaseOf, withCurrentSessions } from './sale-link.js';
+import { withCurrentSessions } from './sale-link.js';
 import { useClocked } from './use-clocked.js';
 import { useSaleListTexts } from './sale-list-texts.js';
 
@@ -12,51 +12,6 @@ import { useSaleListTexts } from './sale-list-texts.js';
 const lookAgainMs = 30_000;
 /** The most sessions of an activity, and the most sales that the gateway returns at once. */
 const sessionsMax = 100;
-
-/** The activity of a sale, as the sale's page knows it. */
-export interface ShownActivity {
-  id: string;
-  title: string;
-  /** The sale that is a session of it. */
-  saleId: string;
-}
-
-interface Props {
-  client: Client;
-  activity: ShownActivity;
-  saleId: string;
-}
-
-/** Links to the sessions of an activity, each with its time and state. */
-export function Sessions({ client, activity, saleId }: Props): JSX.Element | null {
-  const { t, time } = useWords();
-  const { sessions } = useSessions(client, activity.id);
-  const list = useRef<HTMLUListElement>(null);
-  const isLoaded = sessions !== null;
-  useLayoutEffect(() => {
-    const current = list.current?.querySelector<HTMLElement>('[aria-current]');
-    // Only the list scrolls, not the page.
-    if (current) list.current!.scrollLeft = current.offsetLeft - list.current!.offsetLeft - 16;
-  }, [saleId, isLoaded]);
-  // The buyer may have gone on to a sale that is no session. Its own page has not said so yet.
-  const isOfSale = activity.saleId === saleId || sessions?.some(({ id }) => id === saleId);
-  if (!sessions || !isOfSale) return null;
-  return (
-    <nav class="sessions" aria-label={activity.title}>
-      <p dir="auto">{activity.title}</p>
-      <ul ref={list}>
-        {sessions.map((session) => (
-          <li key={session.id} class={phaseOf(session)}>
-            <a href={linkTo.sale(session.id)} aria-current={session.id === saleId ? 'page' : undefined}>
-              {time(session.opensAt)}
-              <span class="chip">{t.phases[phaseOf(session)]}</span>
-            </a>
-          </li>
-        ))}
-      </ul>
-    </nav>
-  );
-}
 
 /** The address of an activity leads to the session that is open, or opens next. */
 export function ActivityPage({ client, activityId }: { client: Client; activityId: string }): JSX.Element {
@@ -83,7 +38,10 @@ export function ActivityPage({ client, activityId }: { client: Client; activityI
 }
 
 /** Loads the sessions again and again. */
-function useSessions(client: Client, activityId: string): { sessions: SaleSummary[] | null; refusal: Refusal | null } {
+export function useSessions(
+  client: Client,
+  activityId: string,
+): { sessions: SaleSummary[] | null; refusal: Refusal | null } {
   const [listed, setListed] = useState<SaleSummary[] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const look = async (signal: AbortSignal): Promise<number> => {

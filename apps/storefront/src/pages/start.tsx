@@ -1,10 +1,8 @@
 import { finishReturnedLogin, isOpenedByLoginLink, LanguageContext } from '@floodgate/pages';
 import { render } from 'preact';
 import { laterScripts } from './later-scripts.js';
-import { LinkHeader } from './link-header.js';
 import { loginStoreOf } from '../login/logins.js';
 import pageCss from '../look/page.css?inline';
-import sessionsCss from '../look/sessions.css?inline';
 import { styles } from '../look/styles.js';
 import { routeOf } from './route.js';
 import { Footer } from './shop-frame.js';
@@ -24,7 +22,7 @@ export async function startStorefront(): Promise<void> {
   const gateway = setting('gateway');
   const logins = loginStoreOf(gateway);
   const pageStyles = new CSSStyleSheet();
-  pageStyles.replaceSync(pageCss + sessionsCss);
+  pageStyles.replaceSync(pageCss);
   document.adoptedStyleSheets = [pageStyles, styles!];
   startLanguage();
   const app = document.getElementById('app')!;
@@ -33,8 +31,9 @@ export async function startStorefront(): Promise<void> {
   await finishReturnedLogin(logins);
   if (isOpenedByLoginLink()) {
     const route = routeOf(location);
+    const { LinkHeader, showLoginLink } = await secondScriptFor(app);
     const header = route.page === 'sale' && <LinkHeader logins={logins} saleId={route.saleId} />;
-    await (await secondScriptFor(app)).showLoginLink(logins, app, shownLanguage(), header);
+    await showLoginLink(logins, app, shownLanguage(), header);
     // A login without a sale began at the buyer's orders.
     if (location.pathname === '/') location.replace('#/orders');
   }

@@ -10,10 +10,10 @@ import { StillLoading } from '../sale/outdated-banner.js';
 import { useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
-import { MissingPage } from './missing-page.js';
 import { linkTo, useRoute } from './route.js';
 import { SaleListPage } from './sale-list-page.js';
-import { ActivityPage, Sessions, type ShownActivity } from './sessions.js';
+import type { ShownActivity } from './session-links.js';
+import { ActivityPage } from './sessions.js';
 import { Footer, Header, type Shop } from './shop-frame.js';
 
 interface StorefrontProps {
@@ -66,7 +66,8 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const shop = owner?.shop;
   const setShop = useCallback((known: Shop | undefined) => setOwner({ shop: known }), []);
   const [activity, setActivity] = useState<ShownActivity | null>(null);
-  const second = useSecondScript(route.page === 'orders');
+  const needsSecond = route.page === 'orders' || route.page === 'missing';
+  const second = useSecondScript(needsSecond);
   const shownSale = route.page === 'sale' ? route.saleId : null;
   const sales = useOpenSales(logins.client, shownSale, account);
   const isLoading = !owner && route.page === 'sale';
@@ -91,7 +92,9 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
       <main ref={main} tabIndex={-1}>
         {shownSale && activity && (
           <div class="sessions-place">
-            <Sessions key={activity.id} client={logins.client} activity={activity} saleId={shownSale} />
+            {second && (
+              <second.SessionLinks key={activity.id} client={logins.client} activity={activity} saleId={shownSale} />
+            )}
           </div>
         )}
         {sales.map((sale) =>
@@ -105,7 +108,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
         )}
         {route.page === 'sales' && <SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />}
         {route.page === 'activity' && <ActivityPage client={logins.client} activityId={route.activityId} />}
-        {route.page === 'orders' && !second && <StillLoading />}
+        {needsSecond && !second && <StillLoading />}
         {route.page === 'orders' && second && (
           <second.OrdersPage
             orderId={route.orderId}
@@ -115,7 +118,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
             onShop={setShop}
           />
         )}
-        {route.page === 'missing' && <MissingPage />}
+        {route.page === 'missing' && second && <second.MissingPage />}
       </main>
       <Footer shop={shop} />
     </>

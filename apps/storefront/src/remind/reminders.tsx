@@ -1,8 +1,8 @@
 import { getReminderOffer, type Sale, type SalePhase } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { saveOpening } from '../look/calendar.js';
 import type { Logins } from '../login/logins.js';
+import { loadSecondScript } from '../scripts/scripts.js';
 import { useWords } from '../texts/words.js';
 import { RemindButton } from './remind-button.js';
 
@@ -30,7 +30,10 @@ export function Reminders({ logins, sale, phase, account }: Props): JSX.Element 
     if (isEarly) void getReminderOffer(client, sale.id).then((offer) => setOffered(offer.ok && offer.value.available));
   }, [isEarly]);
   if (!isUpcoming) return null;
-  const save = (): void => saveOpening({ ...sale, closesAt: sale.entriesCloseAt ?? sale.closesAt });
+  const save = (): void =>
+    void loadSecondScript().then(({ saveOpening }) =>
+      saveOpening({ ...sale, closesAt: sale.entriesCloseAt ?? sale.closesAt }),
+    );
   return (
     <div class="remind row">
       <button onClick={save}>{t.remind}</button>

@@ -3,14 +3,12 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { isShopLogin } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
-import { useRaffleScript } from '../scripts/scripts.js';
+import { useRaffleScript, useSecondScript } from '../scripts/scripts.js';
 import { useWords } from '../texts/words.js';
 import { StillLoading } from './outdated-banner.js';
 import { RacePanel } from './race-panel.js';
 import { beginSteps, emitStates, type EmitStep } from './sale-steps.js';
-import { StateNotice } from './state/state-notice.js';
-import { useCall } from './state/use-call.js';
-import { usePurchase, type PurchaseProps } from './request/use-purchase.js';
+import { usePurchase, type Purchase, type PurchaseProps } from './request/use-purchase.js';
 
 interface Props extends PurchaseProps {
   /** The link back to the sale, if the storefront shows another page while the buyer's request goes on. */
@@ -21,17 +19,30 @@ interface Props extends PurchaseProps {
 export function SalePanel(props: Props): JSX.Element {
   const { logins, emit, awayFrom } = props;
   const purchase = usePurchase(props);
-  const { session, view } = purchase;
-  const { account } = view.state;
-  useMailLanguage(logins.client, account, isShopLogin(logins));
-  const onServed = (reservationId: string): void => showServed(reservationId, session, emit);
-  useCall(purchase.state);
-  const showsRaffle = isRaffle(view.sale);
-  const raffle = useRaffleScript(showsRaffle);
+  const { view, state } = purchase;
+  useMailLanguage(logins.client, state.account, isShopLogin(logins));
   useEffect(() => emitStates(view.reservations, emit), [view.reservations, purchase.newest]);
+  useEmitShown(awayFrom ? null : view.sale, emit);
+  const second = useSecondScript(!!awayFrom);
+  return (
+    <>
+      {second && <second.TabAlert state={state} />}
+      {awayFrom ? (
+        second && <second.StateNotice state={state} saleUrl={awayFrom} />
+      ) : (
+        <ShownSale {...props} purchase={purchase} />
+      )}
+    </>
+  );
+}
+
+function ShownSale({ logins, emit, purchase }: Props & { purchase: Purchase }): JSX.Element {
+  const { session, view } = purchase;
   const { sale, phase } = view;
-  useEmitShown(awayFrom ? null : sale, emit);
-  if (awayFrom) return <StateNotice state={purchase.state} saleUrl={awayFrom} />;
+  const { account } = view.state;
+  const onServed = (reservationId: string): void => showServed(reservationId, session, emit);
+  const showsRaffle = isRaffle(sale);
+  const raffle = useRaffleScript(showsRaffle);
   if (!sale || phase === 'loading' || (showsRaffle && !raffle))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)

@@ -4,7 +4,11 @@ import { useState } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
 import { isSoundOn, switchSound } from './chime.js';
 import { showAtOnce } from '../../look/show-at-once.js';
+import css from '../../look/sale/state-details.css?inline';
+import { addStyles } from '../../look/styles.js';
 import { useDetailTexts } from './state-details-texts.js';
+
+addStyles(css);
 
 /** The buyer's position in the queue, and what happens next. */
 export function PlaceCard({ state, sale }: { state: PurchaseState; sale: Sale }): JSX.Element {

@@ -4,7 +4,7 @@ import { useWords } from '../../texts/words.js';
 import { chime } from './chime.js';
 
 /** Calls a buyer who looks at another tab, by this tab's title and by a sound. */
-export function useCall(state: PurchaseState): void {
+export function TabAlert({ state }: { state: PurchaseState }): null {
   const { t, time } = useWords();
   const { name, place } = state;
   function title(): string | null {
@@ -14,6 +14,7 @@ export function useCall(state: PurchaseState): void {
   useTabTitle(title());
   const mustAct = ['to-pay', 'to-collect', 'price-changed', 'size-gone'].includes(name);
   useEffect(() => void (mustAct && chime()), [mustAct]);
+  return null;
 }
 
 /** Shows a text as the tab's title as long as it matters. */
