@@ -17,7 +17,11 @@ export const looks = [
   { locale: 'en-GB', colorScheme: 'dark', viewport: desktop },
 ] as const;
 export const german = { locale: 'de-DE', colorScheme: 'light', viewport: phone } as const;
+/** Its address forms begin with Germany. */
+export const inBerlin = { ...looks[0], timezoneId: 'Europe/Berlin' } as const;
 export interface Look {
+  /** Default: that of the machine. */
+  readonly timezoneId?: string;
   readonly locale: string;
   readonly colorScheme: 'light' | 'dark';
   readonly viewport: { readonly width: number; readonly height: number };
@@ -49,11 +53,13 @@ export class SceneTabs {
   readonly pages = (): Page[] => (this.current ? [this.current.page] : []);
 
   /** Ends the current scene, and opens a new one. @param place such as `/#/orders` */
-  async open(gateway: FakeGateway, place: string, { locale, colorScheme, viewport }: Look): Promise<Page> {
+  async open(gateway: FakeGateway, place: string, { locale, timezoneId, colorScheme, viewport }: Look): Promise<Page> {
     // Leave the page first. Playwright hands a request that is under way when its route is removed to the context's route twice.
     if (this.current) await leave(this.current.page);
     await this.current?.page.unrouteAll({ behavior: 'ignoreErrors' });
-    const page = this.tabs.get(locale) ?? (await this.newTab(locale));
+    const key = `${locale} ${timezoneId}`;
+    const page = this.tabs.get(key) ?? (await this.newTab(locale, timezoneId));
+    this.tabs.set(key, page);
     await page.evaluate((stored) => {
       for (const storage of [localStorage, sessionStorage]) storage.clear();
       Object.assign(localStorage, stored);
@@ -73,8 +79,12 @@ export class SceneTabs {
     return this.browser.close();
   }
 
-  private async newTab(locale: string): Promise<Page> {
-    const context = await this.browser.newContext({ locale, reducedMotion: 'reduce' });
+  private async newTab(locale: string, timezoneId: string | undefined): Promise<Page> {
+    const context = await this.browser.newContext({
+      locale,
+      ...(timezoneId && { timezoneId }),
+      reducedMotion: 'reduce',
+    });
     await context.route('**/*', (route) =>
       route.request().url() === blankUrl || !this.current
         ? route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' })
@@ -84,7 +94,6 @@ export class SceneTabs {
     page.on('console', (message) => message.type() === 'error' && this.errors.push(message.text()));
     page.on('pageerror', (error) => this.errors.push(String(error)));
     await page.goto(blankUrl);
-    this.tabs.set(locale, page);
     return page;
   }
 }

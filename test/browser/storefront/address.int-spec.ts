@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { inBerlin, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { oddRecipient, withRecipient, type Scene } from './scenes.js';
 
@@ -15,7 +15,7 @@ describe('the address form', () => {
   });
   afterAll(() => tabs?.close());
 
-  async function open(made: Scene, countries: string[], look: Look = looks[0]): Promise<Page> {
+  async function open(made: Scene, countries: string[], look: Look = inBerlin): Promise<Page> {
     made.sale.shop = { name: 'Hearth', ...made.sale.shop, countries };
     const gateway = fake(made);
     requests = [];
@@ -43,10 +43,10 @@ describe('the address form', () => {
 
   it("offers the shop's countries first, and loads only the regions of the chosen country", async () => {
     const made = withRecipient('ORDERED');
-    const page = await open(made, ['XK', 'US'], looks[3]);
+    const page = await open(made, ['XK', 'US'], { ...looks[3], timezoneId: 'UTC' });
     const names = await field(page, 'country').locator('option').allTextContents();
     expect(names.slice(1, 4)).toEqual(['Kosovo', 'United States', 'Afghanistan']);
-    expect(await field(page, 'country').inputValue()).toBe('XK');
+    expect(await field(page, 'country').inputValue()).toBe('');
     await field(page, 'country').selectOption('US');
     await page.getByLabel('State', { exact: true }).selectOption('California');
     await fill(page, { name: 'Ann', lines: '1 Loop', city: 'Cupertino', postalCode: '9501' });
@@ -63,7 +63,7 @@ describe('the address form', () => {
 
   it('needs a province and a phone number in China', async () => {
     const made = withRecipient('PAID');
-    const page = await open(made, ['CN'], looks[2]);
+    const page = await open(made, ['CN'], { ...looks[2], timezoneId: 'Asia/Shanghai' });
     await fill(page, { name: '王小明', lines: '南山区科技路1号', city: '深圳市' });
     await page.keyboard.press('Enter');
     await eventually(async () => expect(await invalid(page)).toBe('region phone'));

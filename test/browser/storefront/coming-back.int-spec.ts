@@ -145,7 +145,7 @@ describe('a winner', () => {
           page.getByLabel(label).boundingBox(),
           page.locator('.dock').boundingBox(),
         ]);
-        expect(field!.y + field!.height).toBeLessThanOrEqual(bar!.y);
+        expect(field!.y + field!.height).toBeLessThanOrEqual(bar?.y ?? phone.viewport.height);
       });
     }
   });

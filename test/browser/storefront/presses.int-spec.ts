@@ -36,7 +36,11 @@ function open(made: Scene): Promise<Page> {
     paidFor = made.recipient;
     return route.fulfill({ status: 201, json: { redirectUrl: providerUrl } });
   };
-  return tabs.open({ ...gateway, answer: respond }, '/#/sale/S1', { ...german, viewport: { width: 390, height: 664 } });
+  return tabs.open({ ...gateway, answer: respond }, '/#/sale/S1', {
+    ...german,
+    timezoneId: 'Europe/Berlin',
+    viewport: { width: 390, height: 664 },
+  });
 }
 
 async function press(control: Locator): Promise<void> {

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page, Route } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
+import { gatewayUrl, german, inBerlin, layoutErrors, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
 import { fake, shopUrl, tokenOf } from './fake.js';
 import { fakeRaffle, raffleScene } from './raffle-scenes.js';
 import { reservation, scene, scenes, withRecipient, type Scene } from './scenes.js';
@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => tabs?.close());
 
 /** Opens a shop in Germany whose payments lead to a provider's page. */
-function open(made: Scene, place = '/#/sale/S1', look: Look = looks[0], gateway = fake(made)): Promise<Page> {
+function open(made: Scene, place = '/#/sale/S1', look: Look = inBerlin, gateway = fake(made)): Promise<Page> {
   made.sale.shop = { ...made.sale.shop!, countries: ['DE'], termsUrl: 'https://hearth.example/terms' };
   payments = [];
   isLoginOver = false;
@@ -42,7 +42,7 @@ function open(made: Scene, place = '/#/sale/S1', look: Look = looks[0], gateway 
 const field = (page: Page, name: string) => page.locator(`.recipient [name=${name}]`);
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const storedText = (page: Page) => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
-const payButton = (page: Page) => page.locator('.dock .pay-row .primary');
+const payButton = (page: Page) => page.locator('.reservation .pay');
 
 async function fill(page: Page, texts: Record<string, string>): Promise<void> {
   for (const [name, text] of Object.entries(texts)) await field(page, name).fill(text);
@@ -65,7 +65,7 @@ describe('an address from the waiting time', () => {
   it("stays on the device until a raffle's winner has an order, no other account sees it, and a logout removes it", async () => {
     const made = raffleScene('OPEN', {});
     made.sale.recipient = 'address';
-    const page = await open(made, '/#/sale/S1', looks[0], fakeRaffle(made));
+    const page = await open(made, '/#/sale/S1', inBerlin, fakeRaffle(made));
     await fill(page, address);
     expect(await layoutErrors(page, 'ready-form')).toEqual([]);
     await page.keyboard.press('Enter');
@@ -106,7 +106,9 @@ describe('an address from the waiting time', () => {
     expect([cities, made.recipient]).toEqual([['Dres'], undefined]);
     await city.fill('Dresden');
     await city.press('Enter');
-    await eventually(() => expect(made.recipient).toEqual(recipient));
+    // The page keeps its draft until the response has arrived.
+    await page.locator('.recipient.given').waitFor();
+    expect(made.recipient).toEqual(recipient);
 
     Object.assign(made, { sale, stock, reservations: [] });
     await page.reload();
@@ -144,8 +146,8 @@ describe('an address from the waiting time', () => {
 describe('the button that orders', () => {
   it("has the goods and the total directly before it, and tells the provider the page's language", async () => {
     const page = await open(withRecipient('ORDERED', { recipient }), '/#/sale/S1', german);
-    const before = await page.locator('.dock .bill:has(+ .primary) li').last().locator('..').innerText();
-    expect(before).toMatch(/^1 × Glass star T-light holder\s+Gesamt\s+19,99\s£$/);
+    const before = await page.locator('.due > :has(+ .pay)').innerText();
+    expect(before).toMatch(/^1 × Glass star T-light holder\s+19,99\s£\s+Gesamt\s+19,99\s£$/);
     await page.getByText('01067 Dresden').waitFor();
     expect(await layoutErrors(page, 'ready-bill')).toEqual([]);
     await button(page, /^Zahlungspflichtig/).click();
@@ -195,7 +197,7 @@ it("a shop's own page has the buyer's orders, with tracking and withdrawal, and 
   const shopPage = `<!doctype html><html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
     <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script>
     <main><h1>Shop</h1><floodgate-sale sale="S1"></floodgate-sale></main>`;
-  const page = await open(made, '/blank', looks[0], fake(made, shopPage));
+  const page = await open(made, '/blank', inBerlin, fake(made, shopPage));
   await page.goto(shopUrl);
   await button(page, 'My orders').click();
   await page.locator('input:focus').fill('Ann');

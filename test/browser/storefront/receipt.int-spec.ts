@@ -142,12 +142,12 @@ describe('tax and receipts in the storefront', () => {
   it.each([
     ['has', mugs.itemId, 1],
     ['has no', 'S1-3', 0],
-  ])('the dock says that an order %s tax', async (_has, itemId, notes) => {
+  ])('the checkout says that an order %s tax', async (_has, itemId, notes) => {
     const reservations = [reservation('ORDERED', { items: [{ itemId, quantity: 1 }] })];
     const page = await tabs.open(gatewayOf({ ...paidScene(), reservations, orders: [] }), '/#/sale/S1', looks[0]);
-    await page.locator('.dock button').waitFor();
-    expect(await page.locator('.dock').getByText('incl. VAT').count()).toBe(notes);
-    expect(await layoutErrors(page, `tax-dock-${notes}`)).toEqual([]);
+    await page.locator('.reservation .pay').waitFor();
+    expect(await page.locator('.due').getByText('incl. VAT').count()).toBe(notes);
+    expect(await layoutErrors(page, `tax-checkout-${notes}`)).toEqual([]);
   });
 
   it.each([looks[0], looks[1]])("My orders and the receipt show a shop's discount %#", async (look) => {

@@ -84,7 +84,7 @@ describe('the pages of the storefront', () => {
     expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-2', quantity: 1 }]]);
   });
 
-  it('several items are reserved with one press, and the bar at the bottom of a phone has the payment', async () => {
+  it('several items are reserved with one press, and paid together', async () => {
     const made = scene();
     const page = await open(made);
     await page.getByLabel('Quantity of Stoneware mug').selectOption('2');
@@ -96,7 +96,7 @@ describe('the pages of the storefront', () => {
       ]),
     );
     await button(page, 'Reserve all').click();
-    await page.locator('.dock').getByRole('button', { name: 'Pay £' }).waitFor();
+    await page.locator('.reservation').getByRole('button', { name: 'Pay £' }).waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([
       [
         { itemId: 'S1-2', quantity: 2 },

@@ -90,15 +90,13 @@ const expectLinks = (place: Locator, terms = 'terms') =>
   });
 
 it.each([
-  ['sale', '/#/sale/S1', ['.reservation', '.dock']],
-  ['embed', '/embed', ['.reservation', '.dock']],
-  ['payment', '/?pay=pay-1', ['main']],
-])('the links stand beside the button, which says that it costs money: %s', async (name, address, places) => {
+  ['sale', '/#/sale/S1', '.reservation'],
+  ['embed', '/embed', '.reservation'],
+  ['payment', '/?pay=pay-1', 'main'],
+])('the links stand beside the button, which says that it costs money: %s', async (name, address, place) => {
   const page = await open(withTerms({ reservations: [reservation('ORDERED')] }), address);
-  for (const place of places) {
-    await expectLinks(page.locator(place));
-    expect((await page.locator(`${place} button`).allTextContents()).join()).toContain('Order and pay £19.99');
-  }
+  await expectLinks(page.locator(place));
+  expect((await page.locator(`${place} button`).allTextContents()).join()).toContain('Order and pay £19.99');
   if (name !== 'embed') expect(await layoutErrors(page, `terms-${name}`)).toEqual([]);
 });
 
@@ -162,7 +160,7 @@ it('the link in a mail shows its order, after a guest has logged in, and also if
   await page.getByText('Log in with the account that placed this order.').waitFor();
   await page.locator('#login-name').fill('ann');
   await page.keyboard.press('Enter');
-  await page.getByText('Iron lantern, tall').waitFor();
+  await page.getByText('1 × Iron lantern, tall').waitFor();
   expect(await page.locator('.orders > li').count()).toBe(1);
   expect(await layoutErrors(page, 'linked-order')).toEqual([]);
   await page.getByRole('link', { name: 'All my orders' }).click();

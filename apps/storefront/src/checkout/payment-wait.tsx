@@ -1,5 +1,6 @@
 import { describePaymentWait } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { showAtOnce } from '../look/show-at-once.js';
 import { useWords, type Words } from '../texts/words.js';
 
 /** What a Pay button says after the click. */
@@ -11,7 +12,7 @@ export function PaymentWait({ waitMs }: { waitMs: number | undefined }): JSX.Ele
   const { language } = useWords();
   if (waitMs === undefined) return null;
   return (
-    <p class="hint" role="status">
+    <p class="hint" role="status" ref={showAtOnce}>
       {describePaymentWait(waitMs, language).notice}
     </p>
   );

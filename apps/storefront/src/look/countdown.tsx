@@ -1,5 +1,5 @@
 import { formatDuration, type ServerClock } from '@floodgate/client';
-import { Fragment, type JSX } from 'preact';
+import { Fragment, type ComponentChildren, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 
@@ -20,10 +20,7 @@ interface Props {
   time: string;
 }
 
-/**
- * The days in words, and hours, minutes and seconds as tiles. Screen readers read only the label and the time of the
- * event, not every second.
- */
+/** The days in words, and hours, minutes and seconds as tiles. */
 export function Countdown({ clock, label, time }: Props): JSX.Element {
   const { language } = useWords();
   const leftMs = useCountdown(clock, Date.parse(time));
@@ -33,26 +30,48 @@ export function Countdown({ clock, label, time }: Props): JSX.Element {
   return (
     <div class="countdown">
       <span class="countdown-label">{label}</span>
-      <span class="countdown-tiles" role="timer" aria-hidden="true">
-        {days}
-        {[hours, minutes!, seconds!].map((value, at) => (
-          <Fragment key={at}>
-            {at > 0 && ':'}
-            <b class="tile">{leftMs === null ? '––' : value.padStart(2, '0')}</b>
-          </Fragment>
-        ))}
-      </span>
+      <Timer leftMs={leftMs}>
+        <span class="countdown-tiles" aria-hidden="true">
+          {days}
+          {[hours, minutes!, seconds!].map((value, at) => (
+            <Fragment key={at}>
+              {at > 0 && ':'}
+              <b class="tile">{leftMs === null ? '––' : value.padStart(2, '0')}</b>
+            </Fragment>
+          ))}
+        </span>
+      </Timer>
     </div>
   );
 }
 
 /** The countdown as one line of text. */
 export function ShortCountdown({ clock, label, time }: Props): JSX.Element {
-  const { language } = useWords();
-  const leftMs = useCountdown(clock, Date.parse(time));
   return (
     <p class="terms">
-      {label} <b aria-hidden="true">{leftMs === null ? '' : formatDuration(leftMs, language)}</b>
+      {label} <Timer leftMs={useCountdown(clock, Date.parse(time))} />
     </p>
+  );
+}
+
+interface TimerProps {
+  leftMs: number | null;
+  label?: string;
+  /** Replaces the plain digits. */
+  children?: ComponentChildren;
+}
+
+/** Screen readers get the time in words, because they read 8:18 as a time of day. They do not announce a timer's ticks. */
+export function Timer({ leftMs, label, children }: TimerProps): JSX.Element {
+  const { language, duration } = useWords();
+  const seconds = Math.ceil((leftMs ?? 0) / 1_000);
+  const ofHour = seconds % 3_600;
+  const parts = seconds < 60 ? [seconds] : [seconds - ofHour, ofHour - (seconds % 60)];
+  const digits = leftMs !== null && formatDuration(leftMs, language);
+  return (
+    <span role="timer" aria-label={label}>
+      <span class="unseen">{parts.filter(Boolean).map(duration).join(' ') || digits}</span>
+      {children ?? <b aria-hidden="true">{digits}</b>}
+    </span>
   );
 }

@@ -7,15 +7,20 @@ import {
   type Client,
   type Order,
   type OrderRecipient,
+  type OrderStatus,
   type PaymentProgress,
 } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Picture } from '../look/picture.js';
-import { lookAtOrdersMs } from '../look/while-visible.js';
+import { lookAtOrdersMs, whileVisible } from '../look/while-visible.js';
 import { InclTax } from '../sale/incl-tax.js';
+import { OrderHero } from '../sale/reservation/order-hero.js';
+import { PayBar } from '../sale/reservation/pay-bar.js';
 import { OrderState } from '../sale/reservation/order-state.js';
 import { lacksRecipient } from '../sale/reservation/use-order-facts.js';
+import { useCheckoutTexts } from '../checkout/checkout-texts.js';
+import { PayDeadline, TimeToPay } from '../checkout/pay-deadline.js';
 import { useTotalTexts } from '../checkout/total-texts.js';
 import { TermsLinks } from '../terms/terms-links.js';
 import { useWords } from '../texts/words.js';
@@ -37,15 +42,19 @@ interface Props {
   client: Client;
   /** The card stands in a shop's own page. There the buyer pays at the sale, because the shop may take the payment itself. */
   isEmbedded: boolean;
+  /** The page shows only this order, as it does for a link in an email. */
+  isAlone: boolean;
   /** Loads the orders again. */
   onChanged: () => void;
 }
 
 /** An order in "My orders": its state, its items, and what the buyer can do. */
-export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props): JSX.Element {
-  const { t, time, language } = useWords();
+export function OrderCard(props: Props): JSX.Element {
+  const { order, sale, client, isEmbedded, isAlone, onChanged } = props;
+  const { t, language } = useWords();
   const { id, state } = order;
   const payment = usePaymentOf(order, client, onChanged);
+  useExpiry(order, client, onChanged);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   const kept = order.items.filter(({ itemId, quantity }) => refundedOf(order, itemId) < quantity);
   const notes = kept.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
@@ -60,43 +69,83 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
       : undefined;
   const hasCodes = isWanted && state === 'FULFILLED' && (order.lines?.some(({ kind }) => kind === 'voucher') ?? true);
   const isToCollect = status === 'to-collect' && !isWithdrawnFrom(order);
-  const hasReceipt = (isKept || status === 'refunded') && order.amount.amount > 0;
-  return (
-    <li class={`card ${state.toLowerCase()}`}>
-      <Header order={order} />
+  const hasHero = isAlone || (!isEmbedded && state === 'ORDERED');
+  const news = (
+    <>
       <OrderState facts={facts} status={status}>
         <h3>{payment === undefined ? t.loading : title}</h3>
       </OrderState>
-      {isToPay && order.payBy && <p class="pay-until">{t.payBy(time(order.payBy))}</p>}
-      {asked && (
-        <RecipientCard
-          orderId={id}
-          asked={asked}
-          sale={sale}
-          items={order.items}
-          isPaid={isKept}
-          client={client}
-          onStored={setStored}
-          onCancelled={onChanged}
-        />
+      {isToPay && order.payBy && <PayDeadline clock={client.clock} payBy={order.payBy} />}
+    </>
+  );
+  return (
+    <li class={`card ${hasHero ? 'order-sheet' : ''} ${state.toLowerCase()}`} data-order={id}>
+      {hasHero ? <h2 class="unseen">{t.order(orderNumber(id))}</h2> : <Header order={order} />}
+      {hasHero ? (
+        <OrderHero status={status} lines={order.items} sale={sale} pictureBase={client.url}>
+          {news}
+        </OrderHero>
+      ) : (
+        news
       )}
-      <Items order={order} sale={sale} client={client} />
-      <Total order={order} />
-      <PaymentLines of={order} />
+      <div class="order-body">
+        {isToCollect && <PickupCard orderId={id} />}
+        {hasCodes && <Codes orderId={id} client={client} />}
+        {asked && (
+          <RecipientCard
+            orderId={id}
+            asked={asked}
+            sale={sale}
+            items={order.items}
+            isPaid={isKept}
+            client={client}
+            onStored={setStored}
+            onCancelled={onChanged}
+          />
+        )}
+        <Summary {...props} status={status} isToPay={isToPay} hasHero={hasHero} />
+      </div>
+      {isToPay && (
+        <div class="dock">
+          <PayBar clock={client.clock} order={order} />
+        </div>
+      )}
+    </li>
+  );
+}
+
+/** The items and the total, followed by what the buyer can do. */
+function Summary(props: Props & { status: OrderStatus; isToPay: boolean; hasHero: boolean }): JSX.Element {
+  const { order, sale, client, isEmbedded, onChanged, status, isToPay, hasHero } = props;
+  const { id, state, payBy, reference, createdAt } = order;
+  const { t, time } = useWords();
+  const { summary } = useCheckoutTexts();
+  const hasReceipt = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && order.amount.amount > 0;
+  return (
+    <div class="due" role="group" aria-label={summary} tabIndex={-1}>
+      <div>
+        <Items order={order} sale={sale} client={client} hasPictures={!hasHero} />
+        <Total order={order} />
+        <PaymentLines of={order} />
+      </div>
       {isToPay && <PayButton order={order} client={client} isWaiting={!sale} onChanged={onChanged} />}
-      {isToCollect && <PickupCard orderId={id} />}
-      {hasCodes && <Codes orderId={id} client={client} />}
+      {order.terms && <TermsLinks shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
+      {isToPay && payBy && <TimeToPay clock={client.clock} payBy={payBy} />}
       {hasReceipt && <ReceiptButton orderId={id} order={order} client={client} />}
       {!isEmbedded && (
-        <a class="button" href={linkTo.sale(order.saleId)}>
+        <a class={`button ${hasHero && status === 'ended' ? 'primary' : ''}`} href={linkTo.sale(order.saleId)}>
           {t.toSale}
         </a>
       )}
       {(order.withdrawable ?? order.buyerWithdrawals) && (
         <BuyerWithdrawals order={order} client={client} onChanged={onChanged} />
       )}
-      {order.terms && <TermsLinks shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
-    </li>
+      {hasHero && (
+        <small class="order-number">
+          {t.order(orderNumber(id))} {reference && <bdi>({reference})</bdi>} · {time(createdAt)}
+        </small>
+      )}
+    </div>
   );
 }
 
@@ -117,7 +166,7 @@ function Total({ order: { items, amount } }: { order: Order }): JSX.Element {
   const { total } = useTotalTexts();
   return (
     <p class="total">
-      <small>{total}</small>
+      <span>{total}</span>
       <InclTax items={items} />
       <strong>{amount.amount === 0 ? t.free : formatMoney(amount, language)}</strong>
     </p>
@@ -126,7 +175,12 @@ function Total({ order: { items, amount } }: { order: Order }): JSX.Element {
 
 const refundedOf = ({ lines }: Order, id: string): number => lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
 
-function Items({ order, sale, client }: Pick<Props, 'order' | 'sale' | 'client'>): JSX.Element {
+function Items({
+  order,
+  sale,
+  client,
+  hasPictures,
+}: Pick<Props, 'order' | 'sale' | 'client'> & { hasPictures: boolean }): JSX.Element {
   const { language } = useWords();
   // Orders of earlier releases have no picture of their own.
   const pictureOf = (itemId: string): string | undefined =>
@@ -134,8 +188,8 @@ function Items({ order, sale, client }: Pick<Props, 'order' | 'sale' | 'client'>
   return (
     <ul class="lines">
       {order.items.map(({ itemId, title, quantity, price, imageUrl }) => (
-        <li key={itemId} class="ordered-item">
-          <Picture url={imageUrl ?? pictureOf(itemId)} title={title} base={client.url} sizes="64px" />
+        <li key={itemId} class={hasPictures ? 'ordered-item' : ''}>
+          {hasPictures && <Picture url={imageUrl ?? pictureOf(itemId)} title={title} base={client.url} sizes="64px" />}
           <OrderedUnits title={title} quantity={quantity} refunded={refundedOf(order, itemId)} />
           <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
         </li>
@@ -143,6 +197,16 @@ function Items({ order, sale, client }: Pick<Props, 'order' | 'sale' | 'client'>
       <ChargeLines of={order} />
     </ul>
   );
+}
+
+const overdueAgainMs = 10_000;
+
+/** Reloads an overdue order more often than the list does, so that the page soon says how it has ended. */
+function useExpiry({ state, payBy, atPickup }: Order, { clock }: Client, onChanged: () => void): void {
+  useEffect(() => {
+    if (state !== 'ORDERED' || atPickup || !payBy) return undefined;
+    return whileVisible(() => clock.now() > Date.parse(payBy) && onChanged(), overdueAgainMs);
+  }, [clock, state, payBy]);
 }
 
 const confirmAgainMs = 3_000;

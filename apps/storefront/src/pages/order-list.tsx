@@ -61,6 +61,7 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
             client={client}
             sale={sales.get(order.saleId)}
             isEmbedded={!!embeddedBy}
+            isAlone={!!orderId}
             onChanged={renew}
           />
         ))}

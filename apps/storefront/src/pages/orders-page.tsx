@@ -43,7 +43,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
   useEffect(() => void (shop && onShop(shop)), [shop]);
   return (
     <>
-      <h1>{orderId ? yourOrder : t.myOrders}</h1>
+      <h1 class={orderId && isLoggedIn ? 'unseen' : ''}>{orderId ? yourOrder : t.myOrders}</h1>
       {isLoggedIn ? (
         <Orders
           key={`${logins.current?.name} ${orderId}`}

@@ -14,6 +14,7 @@ import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { PaymentWait } from '../checkout/payment-wait.js';
 import { useProviderTexts } from '../checkout/provider-texts.js';
+import { DeadlineWarning } from '../checkout/pay-deadline.js';
 import { useCountdown } from '../look/countdown.js';
 import { useShopPage } from '../look/use-shop-page.js';
 import { QrCode } from '../pickup/qr-code.js';
@@ -117,6 +118,7 @@ function Main({ client, payment, shop }: { client: Client; payment: Payment; sho
           {page.inclTax && <span>{words.inclTax}</span>}
           {page.orderNumber && <span>{words.order(page.orderNumber)}</span>}
           {isToPay && leftMs !== null && <span role="timer">{t.left(formatDuration(leftMs, language))}</span>}
+          {isToPay && <DeadlineWarning leftMs={leftMs} />}
         </p>
       )}
       {page?.goods && <Goods goods={page.goods} billed={page} />}

@@ -2,6 +2,7 @@ import { cancel, getOrder, refusalText, type Client, type Refusal } from '@flood
 import { awaitsFirstDelivery } from '@floodgate/contracts/shipping';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { ConfirmCancel } from '../look/confirm-cancel.js';
 import { useWords } from '../texts/words.js';
 import { useCancelPaidTexts } from './cancel-paid-texts.js';
 
@@ -15,7 +16,7 @@ interface Props {
 export function CancelPaid({ orderId, client, onCancelled }: Props): JSX.Element | null {
   const t = useCancelPaidTexts();
   const { t: words, language } = useWords();
-  const [step, setStep] = useState<'hidden' | 'offered' | 'asked' | 'cancelling' | 'done'>('hidden');
+  const [step, setStep] = useState<'hidden' | 'offered' | 'cancelling' | 'done'>('hidden');
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   useEffect(() => {
     void getOrder(client, orderId).then((order) => {
@@ -23,33 +24,29 @@ export function CancelPaid({ orderId, client, onCancelled }: Props): JSX.Element
     });
   }, [client, orderId]);
   const confirm = async (): Promise<void> => {
-    if (step === 'cancelling') return;
     setStep('cancelling');
     const result = await cancel(client, orderId);
     setRefusal(result.ok ? null : result);
-    setStep(result.ok ? 'done' : 'asked');
+    setStep(result.ok ? 'done' : 'offered');
     if (result.ok) onCancelled?.();
   };
   if (step === 'hidden') return null;
   if (step === 'done') return <p role="status">{t.done}</p>;
-  if (step === 'offered')
-    return (
-      <button class="link" onClick={() => setStep('asked')}>
-        {t.offer}
-      </button>
-    );
   return (
-    <div class="row">
-      <span role="alert">{t.question}</span>
-      <button onClick={() => setStep('offered')}>{words.keep}</button>
-      <button class="danger" aria-disabled={step === 'cancelling'} onClick={() => void confirm()}>
-        {step === 'cancelling' ? words.cancelling : t.confirm}
-      </button>
+    <>
+      <ConfirmCancel
+        label={t.offer}
+        question={t.question}
+        keep={words.keep}
+        confirm={step === 'cancelling' ? words.cancelling : t.confirm}
+        isDisabled={step === 'cancelling'}
+        onConfirm={() => void confirm()}
+      />
       {refusal && (
         <p class="fault" role="alert">
           {refusal.code === 'INVALID_TRANSITION' ? t.refused : refusalText(refusal, language)}
         </p>
       )}
-    </div>
+    </>
   );
 }

@@ -8,10 +8,6 @@ import { useRecipientTexts } from './recipient-texts.js';
 const ownCountries = (): string[] =>
   navigator.languages.flatMap((language) => /(?<=-)[A-Z]{2}\b/.exec(language) ?? []).filter(isCountry);
 
-/** The country with which a form begins. A browser's language alone is too weak a hint: many buyers use `en-US`. */
-export const firstCountry = (ofShop: readonly string[]): string | undefined =>
-  ownCountries().find((code) => ofShop.includes(code)) ?? ofShop[0];
-
 /**
  * The shop's countries, or else the browser's. Then all others, in the alphabetical order of the page's language. If a sale serves only
  * some countries, the list has only these.

@@ -11,7 +11,11 @@ export function GivenRecipient({ recipient }: { recipient: Recipient }): JSX.Ele
   return (
     <>
       <p class="heading">{t.goesTo}</p>
-      <p dir="auto">{[...addressLines(recipient, language), phone, mail].filter(Boolean).join('\n')}</p>
+      <p class="address" dir="auto">
+        {[...addressLines(recipient, language), phone, mail].filter(Boolean).map((line, at) => (
+          <span key={at}>{line} </span>
+        ))}
+      </p>
     </>
   );
 }

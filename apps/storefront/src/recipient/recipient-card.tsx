@@ -68,7 +68,12 @@ export function RecipientCard(props: Props): JSX.Element | null {
     if (occasion === 'press') root.current?.focus();
   };
   return (
-    <section ref={root} class="recipient" tabIndex={-1} aria-label={asked === 'address' ? t.where : t.who}>
+    <section
+      ref={root}
+      class={`recipient ${isGiven ? 'given' : ''}`}
+      tabIndex={-1}
+      aria-label={asked === 'address' ? t.where : t.who}
+    >
       {last && !isGiven && (
         <RecipientForm
           orderId={orderId}

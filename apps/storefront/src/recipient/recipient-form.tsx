@@ -55,7 +55,7 @@ export function RecipientForm(props: Props): JSX.Element {
       <p class="heading">{asked === 'address' ? t.where : t.who}</p>
       {isPaid && <small>{t.paidHint}</small>}
       {orderId === null && <small>{t.earlyHint}</small>}
-      {served && asked === 'address' && <ServedCountries countries={served} />}
+      {served && asked === 'address' && !recipient.typed.country && <ServedCountries countries={served} />}
       {payAnyway && !isPaid && state !== 'saved' && (
         <div class="before-paying">
           <p role="alert">{asked === 'address' ? t.addressFirst : t.contactFirst}</p>
@@ -67,14 +67,16 @@ export function RecipientForm(props: Props): JSX.Element {
         </div>
       )}
       <Fields {...props} recipient={recipient} />
-      <label class="remember">
-        <input type="checkbox" checked={isKept} onChange={({ currentTarget }) => remember(currentTarget.checked)} />
-        {t.remember}
-      </label>
-      {!isKept && <small>{t.keptForSale}</small>}
-      <button aria-disabled={state === 'saving'}>
-        {state === 'saving' ? t.saving : state === 'saved' ? t.saved : t.save}
-      </button>
+      <div class="form-end">
+        <label class="remember">
+          <input type="checkbox" checked={isKept} onChange={({ currentTarget }) => remember(currentTarget.checked)} />
+          {t.remember}
+        </label>
+        {!isKept && <small>{t.keptForSale}</small>}
+        <button aria-disabled={state === 'saving'}>
+          {state === 'saving' ? t.saving : state === 'saved' ? t.saved : t.save}
+        </button>
+      </div>
       {state === 'failed' && (
         <p class="fault" role="alert">
           {t.later}

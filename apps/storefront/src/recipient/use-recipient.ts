@@ -15,8 +15,8 @@ import {
 import { useStoredState } from '@floodgate/pages';
 import { useRef, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
-import { firstCountry } from './choices.js';
 import { keepDraft, keepRecipient, type KeptFor, type KeptRecipient } from './kept-recipient.js';
+import { likelyCountry } from './likely-country.js';
 import { useRegions } from './use-regions.js';
 
 /** Why the form is sent: it is complete from the beginning, the buyer left it, or pressed a button. */
@@ -140,10 +140,8 @@ export function completeRecipient(
 }
 
 /** If an earlier address has a code that is no country, or a country that is not served, the buyer chooses again. */
-function withCountry(typed: Typed, { countries, served }: RecipientTerms): Typed {
+function withCountry(typed: Typed, { served }: RecipientTerms): Typed {
   const isServed = (code: string): boolean => isCountry(code) && (served?.includes(code) ?? true);
-  const ofShop = countries.filter(isServed);
-  const likely = ofShop.length > 0 ? ofShop : (served ?? []);
-  const country = correctedCountry(typed.country ?? firstCountry(likely) ?? '');
+  const country = correctedCountry(typed.country ?? likelyCountry(served));
   return { ...typed, country: isServed(country) ? country : '' };
 }

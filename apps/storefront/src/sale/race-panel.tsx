@@ -85,7 +85,7 @@ export function RacePanel(props: Props): JSX.Element {
         >
           {!isLoginFirst && login}
         </Showcase>
-        <Dock sale={sale} clock={clock} view={view} purchase={purchase}>
+        <Dock clock={clock} purchase={purchase}>
           {!isPage && choice}
         </Dock>
       </section>

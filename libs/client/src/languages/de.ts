@@ -480,6 +480,16 @@ export const saleList = {
   ended: 'Kürzlich beendet',
 };
 
+export const checkout = {
+  left: 'übrig',
+  hurry: (duration: string) => `Weniger als ${duration} zum Bezahlen`,
+  timeUp: 'Die Zahlungsfrist ist abgelaufen',
+  moreItems: (count: number) => (count === 1 ? 'und ein weiterer Artikel' : `und ${count} weitere Artikel`),
+  summary: 'Bestellübersicht',
+  losesPlace: 'Sie verlieren auch Ihren Platz in der Warteschlange und müssten sich wieder hinten anstellen.',
+  losesWin: 'Auch Ihr Kaufrecht aus der Verlosung verfällt.',
+};
+
 export const zoom = { close: 'Schließen', previous: 'Vorheriges Bild', next: 'Nächstes Bild' };
 
 export const logout = {

@@ -3,6 +3,8 @@ import type { SaleItem } from '@floodgate/client';
 /** The items that are one product. An item without variants is a product of its own. */
 export type Variants = [SaleItem, ...SaleItem[]];
 
+/** What an item has even without its stock. */
+type Described = Pick<SaleItem, 'options' | 'imageUrl' | 'moreImageUrls'>;
 /** A value for each option of a product, by the option's name. */
 export type Values = ReadonlyMap<string, string>;
 
@@ -23,7 +25,7 @@ export const isOneProduct = (items: readonly SaleItem[]): boolean =>
 
 export const nameOf = ({ product, title }: SaleItem): string => product ?? title;
 
-export const valuesOf = ({ options = [] }: SaleItem): Values =>
+export const valuesOf = ({ options = [] }: Described): Values =>
   new Map(options.map(({ name, value }) => [name, value]));
 
 /** The variants that have these values. An option without a value allows any. */
@@ -41,7 +43,7 @@ export function summaryOf(variants: readonly SaleItem[]): SaleItem | undefined {
 }
 
 /** All values of each option, in the merchant's order. */
-export function optionsOf(variants: readonly SaleItem[]): Map<string, Set<string>> {
+export function optionsOf(variants: readonly Described[]): Map<string, Set<string>> {
   const all = new Map<string, Set<string>>();
   for (const { options = [] } of variants)
     for (const { name, value } of options) all.set(name, (all.get(name) ?? new Set<string>()).add(value));
@@ -69,16 +71,16 @@ export function swatchOptionOf(variants: readonly SaleItem[]): string | undefine
   return fewestFirst.find(([name, values]) => values.size > 1 && !isSize(name) && hasOwnPhotos(name, values))?.[0];
 }
 
-export const picturesOf = ({ imageUrl, moreImageUrls = [] }: SaleItem): string[] =>
+export const picturesOf = ({ imageUrl, moreImageUrls = [] }: Described): string[] =>
   imageUrl ? [imageUrl, ...moreImageUrls] : moreImageUrls;
 
 /**
  * The variant whose pictures stand for these values, also if their combination does not exist or has no picture. The option with the
  * fewest values counts most, because that is usually the colour and not the size.
  */
-export function pictured(variants: readonly SaleItem[], values: Values): SaleItem | undefined {
+export function pictured<Item extends Described>(variants: readonly Item[], values: Values): Item | undefined {
   const options = optionsOf(variants);
-  const likeness = (item: SaleItem): number =>
+  const likeness = (item: Item): number =>
     (item.options ?? []).reduce(
       (sum, { name, value }) => sum + (values.get(name) === value ? 1 / (options.get(name)?.size ?? 1) : 0),
       0,

@@ -73,10 +73,10 @@ export function RafflePanel(props: Props): JSX.Element {
     <>
       <OutdatedBanner refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage} data-state={purchase.state.name}>
-        {isCardFirst && card}
         <OwnReservations sale={sale} logins={logins} view={view} purchase={purchase} />
+        {isCardFirst && card}
         <RaffleShowcase {...props} raffle={raffle} stage={stage} entering={entering} card={!isCardFirst && card} />
-        <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
+        <Dock clock={client.clock} purchase={purchase} />
       </section>
     </>
   );

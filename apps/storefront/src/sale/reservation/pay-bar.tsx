@@ -1,77 +1,71 @@
-import {
-  formatDuration,
-  formatMoney,
-  type MyReservation,
-  type Sale,
-  type SaleView,
-  type ServerClock,
-} from '@floodgate/client';
+import type { ServerClock } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { fitsPayBar, payLabel } from '../../checkout/pay-button.js';
-import { payingLabel } from '../../checkout/payment-wait.js';
-import { useTotalTexts } from '../../checkout/total-texts.js';
-import { useCountdown } from '../../look/countdown.js';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { TimeToPay } from '../../checkout/pay-deadline.js';
 import dockCss from '../../look/sale/dock.css?inline';
 import { addStyles } from '../../look/styles.js';
-import { ChargeLines } from '../../money/money-lines.js';
-import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
-import { reservationTax } from '../incl-tax.js';
-import type { Purchase } from '../request/use-purchase.js';
 
 addStyles(dockCss);
 
+/** Between a focused control and the bar. */
+const gapPx = 24;
+/** Fractions of a pixel can keep a fully visible element below 1. */
+const visibleRatio = 0.98;
+
 interface Props {
-  sale: Sale;
   clock: ServerClock;
-  view: SaleView;
-  purchase: Purchase;
-  toPay: MyReservation;
+  order: { id: string; payBy: string | null };
 }
 
-/** The time to pay and the button, at the bottom of a phone's screen. */
-export function PayBar({ sale, clock, view, purchase, toPay }: Props): JSX.Element {
-  const words = useWords();
-  const { t, language } = words;
-  const leftMs = useCountdown(clock, toPay.payBy ? Date.parse(toPay.payBy) : null);
-  const isPaying = view.busy === 'paying';
-  const hasButton = fitsPayBar(sale, toPay);
-  const hasBill = hasButton && !!sale.shop?.termsUrl && !purchase.isPaidInShop;
+/**
+ * Leads to an order's checkout while its Pay button is off a phone's screen. The bar never places the order itself, because
+ * German law requires the items and the total directly above a button that does (§ 312j BGB).
+ */
+export function PayBar({ clock, order: { id, payBy } }: Props): JSX.Element {
+  const { t } = useWords();
+  const bar = useRef<HTMLDivElement>(null);
+  const [isNeeded, setNeeded] = useState(false);
+  const findCard = (): HTMLElement | null | undefined =>
+    bar.current?.closest('.sale, .orders')?.querySelector<HTMLElement>(`[data-order="${id}"]`);
+  useEffect(() => {
+    const card = findCard();
+    const button = card?.querySelector('.pay');
+    if (!card || !button) return undefined;
+    const observer = new IntersectionObserver(
+      (changes) => setNeeded(changes.at(-1)!.intersectionRatio < visibleRatio),
+      {
+        threshold: visibleRatio,
+      },
+    );
+    const onFocus = ({ target }: Event): void =>
+      void requestAnimationFrame(() => uncover(target, bar.current?.parentElement));
+    observer.observe(button);
+    card.addEventListener('focusin', onFocus);
+    return () => {
+      observer.disconnect();
+      card.removeEventListener('focusin', onFocus);
+    };
+  }, [id]);
+  const goToCheckout = (): void => {
+    const next = findCard()?.querySelector<HTMLElement>('.field :is(:invalid, [aria-invalid=true]), .due');
+    next?.focus({ preventScroll: true });
+    next?.scrollIntoView({ block: next.matches('.due') ? 'end' : 'start' });
+  };
   return (
-    <div class={`dock-row pay-row ${hasBill ? 'with-bill' : ''}`}>
-      <span>
-        <b aria-hidden="true">{leftMs === null ? '' : formatDuration(leftMs, language)}</b>
-        <small>{t.payIn}</small>
-      </span>
-      {hasBill ? <Bill sale={sale} toPay={toPay} /> : !purchase.isPaidInShop && reservationTax(sale, toPay)}
-      {hasButton && (
-        <button class="primary" aria-disabled={isPaying} onClick={() => void purchase.session.act()}>
-          {isPaying ? payingLabel(view.paymentWaitMs, words) : payLabel(sale, toPay, purchase.isPaidInShop, words)}
-        </button>
-      )}
-      {hasButton && <TermsLinks shop={sale.shop} />}
+    <div ref={bar} class="dock-row pay-row" hidden={!isNeeded}>
+      {payBy && <TimeToPay clock={clock} payBy={payBy} />}
+      <button class="primary" onClick={goToCheckout}>
+        {t.checkout}
+      </button>
     </div>
   );
 }
 
-/** German law wants the goods, the charges and the total directly before a button that orders (§ 312j BGB). */
-function Bill({ sale, toPay }: Pick<Props, 'sale' | 'toPay'>): JSX.Element {
-  const { language } = useWords();
-  const { total } = useTotalTexts();
-  return (
-    <ul class="bill">
-      {toPay.items.map(({ itemId, quantity }) => (
-        <li key={itemId} dir="auto">
-          {quantity} × {sale.items.find(({ id }) => id === itemId)?.title ?? itemId}
-        </li>
-      ))}
-      <ChargeLines of={toPay} />
-      <li>
-        <span>
-          {total} {reservationTax(sale, toPay)}
-        </span>
-        <strong>{toPay.amount && formatMoney(toPay.amount, language)}</strong>
-      </li>
-    </ul>
-  );
+/** Browsers scroll a focused control into view, but do not know that the bar covers it. */
+function uncover(target: EventTarget | null, dock: HTMLElement | null | undefined): void {
+  if (!(target instanceof HTMLElement) || !dock?.offsetHeight) return;
+  if (!target.matches('.recipient :is(input, textarea, select, button:focus-visible)')) return;
+  const covered = target.getBoundingClientRect().bottom - dock.getBoundingClientRect().top;
+  if (covered > 0) scrollBy({ top: covered + gapPx, behavior: 'instant' });
 }

@@ -1,6 +1,6 @@
 import {
-  formatDuration,
   formatMoney,
+  isRaffle,
   orderNumber,
   orderTitle,
   refusalText,
@@ -15,11 +15,12 @@ import {
 } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useCountdown } from '../../look/countdown.js';
-import { Picture } from '../../look/picture.js';
+import { ConfirmCancel } from '../../look/confirm-cancel.js';
 import { showAtOnce } from '../../look/show-at-once.js';
 import { ChargeLines } from '../../money/money-lines.js';
-import { fitsPayBar, payLabel } from '../../checkout/pay-button.js';
+import { useCheckoutTexts } from '../../checkout/checkout-texts.js';
+import { PayDeadline, TimeToPay } from '../../checkout/pay-deadline.js';
+import { useTotalTexts } from '../../checkout/total-texts.js';
 import { payingLabel, PaymentWait } from '../../checkout/payment-wait.js';
 import { ProviderLink } from '../../checkout/provider-link.js';
 import { OrderedUnits } from './ordered-units.js';
@@ -32,6 +33,7 @@ import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
 import { Codes } from './codes.js';
 import { reservationTax } from '../incl-tax.js';
+import { OrderHero } from './order-hero.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
 import type { Purchase } from '../request/use-purchase.js';
@@ -53,12 +55,10 @@ interface Props {
 export function ReservationCard(props: Props): JSX.Element {
   const { reservation, sale, client, purchase } = props;
   const attempt = attemptOn(props);
-  const refusal = attempt?.refusal;
   const isNew = reservation.id === purchase.newest;
-  const { state } = reservation;
-  const t = useReservationCardTexts();
+  const { state, payBy } = reservation;
   const { language } = useWords();
-  const heading = useHeading(isNew);
+  const heading = useHeading(isNew, state);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   const beforePaying = useReturn(reservation.id);
   const known = useOrderFacts(reservation, sale, client, isNew, beforePaying);
@@ -68,51 +68,78 @@ export function ReservationCard(props: Props): JSX.Element {
   const isConfirming = status === 'confirming';
   const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
   useShownOrder(reservation.id);
-  const held = <Held {...props} facts={known} />;
+  const lines = reservation.items.map((line) => ({
+    title: line.itemId,
+    ...known.seenItems.find(({ itemId }) => itemId === line.itemId),
+    ...line,
+  }));
   return (
-    <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
-      <OrderState facts={facts} status={status}>
-        <h3 ref={heading} tabIndex={-1}>
-          {title}
-        </h3>
-      </OrderState>
-      {!asked && held}
-      {asked && (
-        <RecipientCard
-          orderId={reservation.id}
-          asked={asked}
-          sale={sale}
-          items={reservation.items}
-          isPaid={state === 'PAID' || state === 'FULFILLED'}
-          client={client}
-          isJustMade={isJustMade(props)}
-          isBackFromPaying={beforePaying !== null && state !== 'RELEASED'}
-          onStored={setStored}
-        />
-      )}
-      <div class="due">
-        {/* The form must not stand between the goods and the button that orders them. */}
-        {asked && held}
-        <Total {...props} />
-        {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && (
-          <p>{t.ahead(reservation.ahead)}</p>
-        )}
-        {(state === 'QUEUED' || isConfirming) && (
-          <span class="bar way unknown" aria-hidden="true">
-            <span />
-          </span>
-        )}
+    <li
+      class={`reservation order-sheet card ${isConfirming ? 'confirming' : state.toLowerCase()}`}
+      data-order={reservation.id}
+    >
+      <OrderHero status={status} lines={lines} sale={sale} pictureBase={client.url}>
+        <OrderState facts={facts} status={status}>
+          <h3 ref={heading} tabIndex={-1}>
+            {title}
+          </h3>
+        </OrderState>
+        {(status === 'to-pay' || status === 'declined') && payBy && <PayDeadline clock={client.clock} payBy={payBy} />}
+      </OrderHero>
+      <div class="order-body">
         {status === 'to-collect' && <PickupCard orderId={reservation.id} />}
-        {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
-        {state === 'RELEASED' && <ReserveAgain {...props} />}
-        <Documents {...props} facts={facts} status={status} />
-        {refusal && (
-          <p class="fault" role="alert" ref={showAtOnce}>
-            {refusalText(refusal, language)}
-          </p>
+        {asked && (
+          <RecipientCard
+            orderId={reservation.id}
+            asked={asked}
+            sale={sale}
+            items={reservation.items}
+            isPaid={state === 'PAID' || state === 'FULFILLED'}
+            client={client}
+            isJustMade={isJustMade(props)}
+            isBackFromPaying={beforePaying !== null && state !== 'RELEASED'}
+            onStored={setStored}
+          />
         )}
+        <Summary {...props} facts={facts} status={status} />
       </div>
     </li>
+  );
+}
+
+/** The items and the total, directly above the button that orders them. */
+function Summary(props: Props & { facts: ReturnType<typeof useOrderFacts>; status: OrderStatus }): JSX.Element {
+  const { reservation, status } = props;
+  const { state, orderId } = reservation;
+  const t = useReservationCardTexts();
+  const { summary } = useCheckoutTexts();
+  const { t: words, language } = useWords();
+  const refusal = attemptOn(props)?.refusal;
+  const isConfirming = status === 'confirming';
+  return (
+    <div class="due" role="group" aria-label={summary} tabIndex={-1}>
+      {status !== 'ended' && (
+        <div>
+          <Held {...props} />
+          <Total {...props} />
+        </div>
+      )}
+      {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && <p>{t.ahead(reservation.ahead)}</p>}
+      {(state === 'QUEUED' || isConfirming) && (
+        <span class="bar way unknown" aria-hidden="true">
+          <span />
+        </span>
+      )}
+      {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
+      {state === 'RELEASED' && <ReserveAgain {...props} />}
+      <Documents {...props} />
+      {refusal && (
+        <p class="fault" role="alert" ref={showAtOnce}>
+          {refusalText(refusal, language)}
+        </p>
+      )}
+      {orderId && <small class="order-number">{words.order(orderNumber(orderId))}</small>}
+    </div>
   );
 }
 
@@ -163,30 +190,33 @@ const isJustMade = ({ reservation: { id, state, updatedAt }, client, view, purch
   view.repeated !== id &&
   client.clock.now() - Date.parse(updatedAt) < justMadeMs;
 
-/** The heading of a new reservation gets the focus, and comes into view. */
-function useHeading(isNew: boolean) {
+/** An order that is new, or has just been cancelled or expired, gets the focus and comes into view. */
+function useHeading(isNew: boolean, state: MyReservation['state']) {
   const heading = useRef<HTMLHeadingElement>(null);
+  const [firstState] = useState(state);
+  const isNews = state === 'RELEASED' ? firstState !== state : isNew;
   useEffect(() => {
-    if (!isNew) return;
+    if (!isNews) return;
     heading.current?.focus({ preventScroll: true });
-    heading.current?.scrollIntoView({ block: 'center', behavior: 'smooth' });
-  }, [isNew]);
+    heading.current?.closest('li')?.scrollIntoView({ block: 'start', behavior: 'smooth' });
+  }, [isNews, state === 'RELEASED']);
   return heading;
 }
 
 function Total({ reservation, sale }: Props): JSX.Element | null {
   const { t, language } = useWords();
+  const { total } = useTotalTexts();
   if (!reservation.amount) return null;
   return (
     <p class="total">
-      <small class="order-number">{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
+      <span>{total}</span>
       {reservationTax(sale, reservation)}
       <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
     </p>
   );
 }
 
-function Held({ reservation, client, facts }: Props & { facts: ReturnType<typeof useOrderFacts> }): JSX.Element {
+function Held({ reservation, facts }: Props & { facts: ReturnType<typeof useOrderFacts> }): JSX.Element {
   const { language } = useWords();
   return (
     <ul class="held">
@@ -194,7 +224,6 @@ function Held({ reservation, client, facts }: Props & { facts: ReturnType<typeof
         const item = facts.seenItems.find((one) => one.itemId === itemId);
         return (
           <li key={itemId}>
-            <Picture url={item?.imageUrl} title={item?.title ?? ''} base={client.url} isFirst />
             <OrderedUnits title={item?.title ?? itemId} quantity={quantity} refunded={facts.refundedOf(itemId)} />
             {!!item?.price?.amount && (
               <span class="amount">
@@ -209,70 +238,53 @@ function Held({ reservation, client, facts }: Props & { facts: ReturnType<typeof
   );
 }
 
-/** The time left to pay, and the buttons. */
+/** The buttons of an unpaid order. */
 function ToPay(props: Props): JSX.Element {
   const { reservation, sale, client, view, purchase } = props;
   const words = useWords();
-  const { t, time, language } = words;
-  const own = useReservationCardTexts();
+  const { t, language } = words;
   const { session, isPaidInShop } = purchase;
   const attempt = attemptOn(props);
   const busy = view.busy && attempt ? attempt.kind : null;
-  const canCancel = !busy || !!view.paymentWaitMs;
-  const isInDock =
-    purchase.state.name === 'to-pay' && reservation.id === view.toPay?.id && fitsPayBar(sale, reservation);
-  const [isSure, setSure] = useState(false);
-  const leftMs = useCountdown(client.clock, reservation.payBy ? Date.parse(reservation.payBy) : null);
-  const isPickup = reservation.payment === 'at-pickup';
-  const share = Math.min(1, (leftMs ?? 0) / (sale.paymentWindowSeconds * 1_000));
+  const { id, amount, payBy, payment } = reservation;
+  const isPickup = payment === 'at-pickup';
+  const payLabel = (sale.shop?.termsUrl ? t.orderAndPay : t.pay)(amount ? formatMoney(amount, language) : '');
   return (
     <>
-      {reservation.payBy && !isPickup && (
-        <div class="pay-by">
-          <span class="bar" aria-hidden="true">
-            <span style={{ width: `${100 * share}%` }} />
-          </span>
-          <span>
-            {t.payBy(time(reservation.payBy))}
-            <b aria-hidden="true" title={t.payIn}>
-              {leftMs === null ? '' : formatDuration(leftMs, language)}
-            </b>
-          </span>
-        </div>
+      {!isPickup && (
+        <button class="primary pay" aria-disabled={busy !== null} onClick={() => busy ?? void session.checkOut(id)}>
+          {busy === 'pay' ? payingLabel(view.paymentWaitMs, words) : isPaidInShop ? t.checkout : payLabel}
+        </button>
       )}
       {busy === 'pay' && <PaymentWait waitMs={view.paymentWaitMs} />}
-      {isSure ? (
-        <div class="row">
-          <span>{own.cancelHint}</span>
-          <button onClick={() => setSure(false)}>{t.keep}</button>
-          <button
-            class="danger"
-            aria-disabled={!canCancel}
-            onClick={() => canCancel && void session.cancel(reservation.id)}
-          >
-            {busy === 'cancel' ? t.cancelling : own.cancelSure}
-          </button>
-        </div>
-      ) : (
-        <div class="row">
-          {!isPickup && (
-            <button
-              class={`primary pay ${isInDock ? 'in-dock' : ''}`}
-              aria-disabled={busy !== null}
-              onClick={() => busy ?? void session.checkOut(reservation.id)}
-            >
-              {busy === 'pay'
-                ? payingLabel(view.paymentWaitMs, words)
-                : payLabel(sale, reservation, isPaidInShop, words)}
-            </button>
-          )}
-          <button class="link" onClick={() => setSure(true)}>
-            {t.cancel}
-          </button>
-        </div>
-      )}
       {purchase.blockedUrl && attempt && <ProviderLink url={purchase.blockedUrl} />}
       <TermsLinks shop={sale.shop} />
+      {!isPickup && payBy && <TimeToPay clock={client.clock} payBy={payBy} />}
+      <CancelOrder {...props} busy={busy} />
     </>
+  );
+}
+
+function CancelOrder({
+  reservation,
+  sale,
+  view,
+  purchase,
+  busy,
+}: Props & { busy: PurchaseAttempt['kind'] | null }): JSX.Element {
+  const { t } = useWords();
+  const { cancelHint, cancelSure } = useReservationCardTexts();
+  const { losesPlace, losesWin } = useCheckoutTexts();
+  const hasQueue = view.phase !== 'ended' && !!(sale.queue ?? view.entry);
+  const loss = isRaffle(sale) ? losesWin : hasQueue ? losesPlace : '';
+  return (
+    <ConfirmCancel
+      label={t.cancel}
+      question={`${cancelHint} ${loss}`}
+      keep={t.keep}
+      confirm={busy === 'cancel' ? t.cancelling : cancelSure}
+      isDisabled={busy !== null && !view.paymentWaitMs}
+      onConfirm={() => void purchase.session.cancel(reservation.id)}
+    />
   );
 }

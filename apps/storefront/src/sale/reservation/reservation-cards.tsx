@@ -30,7 +30,7 @@ export function ReservationCards(props: ReservationsProps): JSX.Element {
         />
       )}
       <QueueResult sale={sale} view={view} />
-      <ReservationList reservations={reservations} nowMs={nowMs}>
+      <ReservationList reservations={reservations} nowMs={nowMs} isWaiting={!!state.request}>
         {(reservation) => <ReservationCard key={reservation.id} {...props} reservation={reservation} />}
       </ReservationList>
     </>

@@ -8,6 +8,8 @@ const recentMs = 10 * 60_000;
 interface Props {
   reservations: readonly MyReservation[];
   nowMs: number;
+  /** The buyer has joined the queue again, which matters more than how the last order ended. */
+  isWaiting: boolean;
   children: (reservation: MyReservation) => JSX.Element;
 }
 
@@ -15,7 +17,7 @@ interface Props {
  * What the buyer holds, unpaid reservations first, and refunds until the money has arrived. Cancelled and lapsed
  * reservations are folded away.
  */
-export function ReservationList({ reservations, nowMs, children }: Props): JSX.Element | null {
+export function ReservationList({ reservations, nowMs, isWaiting, children }: Props): JSX.Element | null {
   const t = useReservationListTexts();
   if (reservations.length === 0) return null;
   const isHeld = ({ state, refund }: MyReservation): boolean =>
@@ -23,12 +25,12 @@ export function ReservationList({ reservations, nowMs, children }: Props): JSX.E
   const held = reservations.filter(isHeld).toSorted((a, b) => places[a.state] - places[b.state]);
   const over = reservations.filter((one) => !isHeld(one));
   // The buyer must learn why a reservation has just ended.
-  const shown = held.length === 0 && over[0] && isUpdate(over[0], nowMs) ? over.splice(0, 1) : held;
+  const shown = held.length === 0 && !isWaiting && over[0] && isUpdate(over[0], nowMs) ? over.splice(0, 1) : held;
   return (
     <section class="mine">
       {shown.length > 0 && (
         <>
-          <h2>{shown.some(isBought) ? t.orders(shown.length) : t.reservations(shown.length)}</h2>
+          <h2 class="unseen">{shown.some(isBought) ? t.orders(shown.length) : t.reservations(shown.length)}</h2>
           <ul class="reservations">{shown.map(children)}</ul>
         </>
       )}
@@ -44,5 +46,4 @@ export function ReservationList({ reservations, nowMs, children }: Props): JSX.E
 
 const places: Record<MyReservation['state'], number> = { QUEUED: 0, ORDERED: 0, PAID: 1, FULFILLED: 1, RELEASED: 2 };
 const isBought = ({ state, refund }: MyReservation): boolean => state === 'PAID' || state === 'FULFILLED' || !!refund;
-const isUpdate = ({ reason, updatedAt }: MyReservation, nowMs: number): boolean =>
-  reason !== 'cancelled-by-buyer' && nowMs - Date.parse(updatedAt) < recentMs;
+const isUpdate = ({ updatedAt }: MyReservation, nowMs: number): boolean => nowMs - Date.parse(updatedAt) < recentMs;

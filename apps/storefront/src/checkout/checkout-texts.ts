@@ -1,0 +1,23 @@
+import { buyerTextsOf } from '@floodgate/pages';
+
+export const useCheckoutTexts = buyerTextsOf('checkout', {
+  en: {
+    /** Follows the digits of a countdown. */
+    left: 'left',
+    hurry: (duration: string) => `Less than ${duration} to pay`,
+    timeUp: 'The time to pay has run out',
+    moreItems: (count: number) => `and ${count} more`,
+    summary: 'Order summary',
+    losesPlace: "You'll also lose your place in line: if you order again, you start at the back.",
+    losesWin: "You'll also give up your raffle win.",
+  },
+  'zh-CN': {
+    left: '后截止',
+    hurry: (duration) => `付款时间不足 ${duration}`,
+    timeUp: '付款时间已到',
+    moreItems: (count) => `另有 ${count} 款商品`,
+    summary: '订单明细',
+    losesPlace: '排队位置也将失效，再次购买需从队尾重新排队。',
+    losesWin: '中签资格也将失效。',
+  },
+});

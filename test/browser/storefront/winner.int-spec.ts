@@ -1,0 +1,157 @@
+import type { Schemas } from '@floodgate/client';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { buttonOf } from '../../support/browser/storefront.js';
+import { eventually } from '../../support/eventually.js';
+import { german, inBerlin, layoutErrors, SceneTabs, type Look } from '../scene-tabs.js';
+import { pair } from './buyer-states.js';
+import { fake } from './fake.js';
+import { realShop } from './real-shop.js';
+import { inLine, reservation, scene, type Scene } from './scenes.js';
+
+const viewport = { width: 390, height: 664 };
+const salePage = '/#/sale/S1';
+const recipient = { name: 'Ann Lund', lines: ['Ring 1'], postalCode: '01067', city: 'Dresden', country: 'DE' };
+const cart = ['Ember-42', 'Ocean-43', 'Ocean-38', 'Ember-40'].map((name) => ({ itemId: `S1-${name}`, quantity: 2 }));
+
+let tabs: SceneTabs;
+beforeAll(async () => {
+  tabs = await SceneTabs.start();
+});
+afterAll(() => tabs?.close());
+
+/** A buyer who has won these items in the real shop's queue. */
+function winner(wanted = pair, more: Partial<Scene> = {}): Scene {
+  const made = realShop(scene({}, { ...inLine(), ...more }));
+  const items = wanted.map((line) => {
+    const { skuId, title, price, taxRate } = made.sale.items.find(({ id }) => id === line.itemId)!;
+    return { ...line, skuId, title, price, taxRate };
+  });
+  const shipping = made.sale.shipping!.fee;
+  const total = items.reduce((sum, { price, quantity }) => sum + quantity * price.amount, shipping.amount);
+  const held = reservation('ORDERED', { items: wanted, shipping, amount: { ...shipping, amount: total } });
+  const terms = { url: made.sale.shop!.termsUrl };
+  made.reservations = [held];
+  made.orders = [{ ...held, reservationId: held.id, createdAt: held.updatedAt, items, terms } as Schemas['Order']];
+  return made;
+}
+
+function change(made: Scene, to: Partial<Schemas['Order']>): Scene {
+  for (const one of [...made.reservations, ...made.orders!]) Object.assign(one, to, { version: 9 });
+  return made;
+}
+
+const open = (made: Scene, place = salePage, look: Look = inBerlin): Promise<Page> =>
+  tabs.open(fake(made), place, { ...look, viewport });
+
+/** Waits until all these parts are completely on the screen, with nothing on top of them. */
+const expectOnScreen = (page: Page, parts: string[]): Promise<void> =>
+  eventually(async () => {
+    for (const part of parts) {
+      const isSeen = await page
+        .locator(part)
+        .first()
+        .evaluate((one: any) => {
+          const { x, width, top, bottom } = one.getBoundingClientRect();
+          return [top + 2, bottom - 2].every((y) => one.contains(one.getRootNode().elementFromPoint(x + width / 2, y)));
+        });
+      expect({ part, isSeen }).toEqual({ part, isSeen: true });
+    }
+  });
+
+const outcome = ['.order-state h3', '.order-photo img', '.order-items span:has-text("Size 42")'];
+
+describe.each([
+  ['sale', salePage],
+  ['email', `/#/orders?id=${reservation('ORDERED').id}`],
+])('a winner who comes from the %s', (from, place) => {
+  it.each([
+    ['pair', pair],
+    ['cart', cart],
+  ])('sees the outcome first, and a slim bar that leads through the checkout: %s', async (name, items) => {
+    const page = await open(winner(items), place);
+    await expectOnScreen(page, [...outcome, '.pay-by', '.recipient .heading', '.dock .primary']);
+    expect((await page.locator('.dock').boundingBox())!.height).toBeLessThan(0.11 * viewport.height);
+    await page.locator('.dock .primary').click();
+    await expectOnScreen(page, ['[name=name]:focus']);
+    for (const field of ['name', 'lines', 'postalCode', 'city'] as const)
+      await page.locator(`[name=${field}]`).fill(String(recipient[field]));
+    await page.evaluate('scrollTo(0, 0)');
+    await page.locator('.dock .primary').click();
+    await expectOnScreen(page, ['.due li', '.total', '.pay']);
+    await page.locator('.dock').waitFor({ state: 'hidden' });
+    expect(await layoutErrors(page, `winner-${from}-${name}`)).toEqual([]);
+  });
+
+  it('can pay from the first screen with a saved address', async () => {
+    const page = await open(winner(pair, { recipient }), place, german);
+    await expectOnScreen(page, ['.given .address', ...outcome, '.pay-by', '.total', '.pay']);
+  });
+
+  it.each([
+    ['confirmed', { state: 'PAID' }],
+    ['cancelled', { state: 'RELEASED', reason: 'cancelled-by-buyer' }],
+    ['expired', { state: 'RELEASED', reason: 'payment-timeout' }],
+  ] as const)('sees at once that the order is %s', async (word, to) => {
+    const page = await open(change(winner(pair, { recipient }), to), place);
+    await expectOnScreen(page, outcome);
+    expect(await page.locator('.order-state').textContent()).toContain(word);
+    expect(await page.locator('.pay-by').count()).toBe(0);
+  });
+
+  it('can read the countdown with a screen reader, and is warned before it ends', async () => {
+    const payByMs = Date.now() + 600_000;
+    const page = await open(change(winner(), { payBy: new Date(payByMs).toISOString() }), place);
+    await eventually(async () =>
+      expect(await page.locator('.pay-by').ariaSnapshot()).toMatch(/timer ".+": \d+ minutes/),
+    );
+    expect(await page.getByRole('alert').count()).toBe(0);
+    for (const [leftMs, warning] of [
+      [100_000, 'Less than 2 minutes'],
+      [20_000, 'Less than 30 seconds'],
+      [-10_000, 'has run out'],
+    ] as const) {
+      // Both clocks jump and then stand still, so a slow machine cannot miss a warning.
+      await page.evaluate((nowMs) => {
+        Date.now = () => nowMs;
+        performance.now = () => nowMs - performance.timeOrigin;
+      }, payByMs - leftMs);
+      await page.getByRole('alert').getByText(warning).waitFor();
+    }
+  });
+});
+
+it("the sale's own countdown is readable too", async () => {
+  const page = await open(scene({ endsIn: 150 }));
+  await eventually(async () => expect(await page.locator('.countdown').ariaSnapshot()).toMatch(/2 hours \d+ minutes/));
+});
+
+it('cancelling warns that it gives up the place in line, and the focus is on keeping the order', async () => {
+  const made = winner(pair, { recipient });
+  const page = await open(made);
+  await page.route('**/cancel', (route) =>
+    route.fulfill({ status: 202, json: change(made, { state: 'RELEASED', reason: 'cancelled-by-buyer' }).orders![0] }),
+  );
+  await buttonOf(page, /^Cancel/).focus();
+  for (const key of ['Enter', 'Escape']) {
+    await page.keyboard.press('Enter');
+    await page.getByRole('group', { name: 'lose your place in line' }).locator(':focus', { hasText: 'Keep' }).waitFor();
+    await page.keyboard.press(key);
+    await page.locator('.cancel > .link:focus').waitFor();
+  }
+  expect(made.reservations[0]!.state).toBe('ORDERED');
+  await page.keyboard.press('Enter');
+  await page.locator('.danger').click();
+  await expectOnScreen(page, ['[data-status=ended] h3:focus']);
+});
+
+it.each([
+  [['AT', 'DE'], 'DE'],
+  [['AT', 'GB'], ''],
+  [['AT'], 'AT'],
+])('a sale that ships to %j preselects "%s" for an English browser in Berlin', async (countries, expected) => {
+  const made = winner();
+  made.sale.shipping = { ...made.sale.shipping!, countries };
+  const page = await open(made);
+  expect(await page.locator('[name=country]').inputValue()).toBe(expected);
+});
