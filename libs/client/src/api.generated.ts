@@ -418,6 +418,8 @@ export interface components {
             /** @description The reservation and order that the wish got. */
             reservationId: string | null;
             madeAt: components["schemas"]["Timestamp"];
+            /** @description Present if the buyer has been asked to accept a higher price. The wish is skipped until `putQueueEntry` or `createWish` sends this as `maxTotal`. */
+            newTotal?: components["schemas"]["Money"];
             /** @description A compact signed string, as for every reservation. Only when served. */
             receipt?: string;
         };
@@ -1981,6 +1983,73 @@ export interface components {
             orderIds: string[];
             /** @description What goes back, without earlier refunds. */
             refund: components["schemas"]["Money"];
+        };
+        SaleDemand: {
+            /** @description Waiting entries for all items. A cart counts once. */
+            waiting: number;
+            /** @description How many of them are wishes that would pay less than the current total. See `repriceWaitlist`. */
+            atOldPrice: number;
+            /** @description How many of them have yet to accept a higher price. */
+            askedToAccept: number;
+            /** @description The items that entries are waiting for. */
+            items: {
+                itemId: components["schemas"]["Id"];
+                waiting: number;
+            }[];
+        };
+        RepricedWaitlist: {
+            /** @description How many buyers this request asked. */
+            asked: number;
+        };
+        RestockRequest: {
+            /** @description Each item at most once. */
+            items: {
+                itemId: components["schemas"]["Id"];
+                /** @description The units to add. */
+                quantity: number;
+            }[];
+            /** @description Saved in the audit log. */
+            reason: string;
+        };
+        Restock: {
+            items: {
+                itemId: components["schemas"]["Id"];
+                quota: number;
+                /** @description Only for vouchers. Units that have no code yet, and whose buyers would be refunded. */
+                codesMissing?: number;
+            }[];
+            preview?: components["schemas"]["RestockPreview"];
+        };
+        /** @description Only in a dry run. How the queue would allocate all free units, including the new ones, if the sale were selling now. */
+        RestockPreview: {
+            /**
+             * @description `truncated`: only the first 5,000 orders are counted. `before-draw`: entries have no ranks yet, so none are counted.
+             * @enum {string}
+             */
+            coverage: "complete" | "truncated" | "before-draw";
+            /** @description Buyers who joined with an entry token and have not said what they want. They may still take units at their rank. */
+            undeclared: number;
+            /** @description How many waiting entries would get an order. */
+            orderCount: number;
+            /** @description The first 100 of those orders. */
+            orders: {
+                rank: number;
+                items: components["schemas"]["ReservationItem"][];
+                total: components["schemas"]["Money"];
+            }[];
+            /** @description The restocked items. */
+            items: {
+                itemId: components["schemas"]["Id"];
+                /** @description The units that waiting entries would get, by unit price. */
+                toQueue: {
+                    units: number;
+                    price: components["schemas"]["Money"];
+                }[];
+                /** @description The units that would remain for other buyers. */
+                left: number;
+                /** @description What other buyers would pay now. For ten seconds after a rise, this is still the old price. */
+                price: components["schemas"]["Money"];
+            }[];
         };
         RehearsalRequest: {
             /** @description How many virtual buyers will come. */

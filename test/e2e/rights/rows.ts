@@ -121,6 +121,9 @@ const written: Record<string, Row> = {
   submitActivity: activity(),
   recallSale: draft(),
   recallActivity: activity(),
+  getSaleDemand: sale(),
+  repriceWaitlist: sale(),
+  restockSale: sale(({ sale }) => ({ items: [{ itemId: sale.items[0]!.id, quantity: 1 }], reason })),
   changeStock: {
     aim: ({ sale }) => ({ path: { id: sale.id, itemId: sale.items[0]!.id }, body: { delta: 1, reason } }),
   },

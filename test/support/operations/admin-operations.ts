@@ -85,6 +85,32 @@ export const adminOperations: Record<string, AdminOperation> = {
       after: { stock: some({ quota: 7 }) },
     },
   },
+  restockSale: {
+    role: 'merchant',
+    act: async ({ api, saleId }) => {
+      const response = await api.call('POST', `/v1/admin/sales/${saleId}/restock`, {
+        token: api.as('m-test', 'merchant'),
+        key: randomUUID(),
+        body: { items: [{ itemId: `${saleId}-1`, quantity: 1 }], reason: 'second delivery' },
+      });
+      expectStatus(200, response);
+      return saleId;
+    },
+    entry: {
+      action: 'change-stock',
+      reason: 'second delivery',
+      before: { stock: some({ quota: 7 }) },
+      after: { stock: some({ quota: 8 }) },
+    },
+  },
+  repriceWaitlist: {
+    role: 'merchant',
+    act: async ({ api, saleId }) => {
+      expectStatus(200, await api.admin('merchant', 'POST', `/sales/${saleId}/reprice-waitlist`));
+      return saleId;
+    },
+    entry: { action: 'reprice-waitlist', before: null, after: { asked: 0 } },
+  },
   importCodes: {
     role: 'merchant',
     act: async (stage) => {

@@ -12,6 +12,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   block: ['Blocked an account', '封禁账号'],
   'cancel-order': ['Cancelled an order', '取消订单'],
   'change-alone': ['Edited a published sale without approval', '未经第二人审核修改已发布的活动'],
+  'reprice-waitlist': ['Asked the waitlist to accept new prices', '请候补买家确认新价格'],
   'change-stock': ['Changed stock', '修改库存'],
   'check-provider': ['Tested a payment provider', '测试支付渠道'],
   'run-doctor': ['Checked the installation', '检查部署'],

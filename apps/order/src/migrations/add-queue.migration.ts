@@ -62,6 +62,7 @@ const tables = `
   DROP INDEX wish_of_person, wish_by_item, wish_by_place, wish_by_item_and_place;
   CREATE UNIQUE INDEX wish_of_place ON wish (pseudonym, sale_id) WHERE rid IS NULL AND pseudonym IS NOT NULL;
   CREATE UNIQUE INDEX wish_by_rank ON wish (sale_id, rank) WHERE rid IS NULL AND rank IS NOT NULL;
+  CREATE INDEX wish_with_old_price ON wish (sale_id, number) WHERE rid IS NULL AND (keeps_price OR skip_reason = 'price-changed');
 
   -- Units that the dispatcher has allocated, until their order exists.
   CREATE TABLE queue_grant (

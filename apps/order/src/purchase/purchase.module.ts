@@ -15,6 +15,9 @@ import { PurchaseService } from './place-order/purchase.service.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseLocks } from './place-order/purchase-locks.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
+import { DemandController } from './queue/demand/demand.controller.js';
+import { RepriceWaitlist } from './queue/demand/reprice-waitlist.js';
+import { RestockPreview } from './queue/demand/restock-preview.js';
 import { Dispatcher } from './queue/dispatch/dispatcher.js';
 import { GrantSender } from './queue/dispatch/grant-sender.js';
 import { QueueRound } from './queue/dispatch/queue-round.js';
@@ -88,6 +91,7 @@ const exported = [
     SetReference,
     OrderCountryController,
     UnpaidController,
+    DemandController,
     QueueController,
     QueueEntryController,
     QueuePlacesController,
@@ -122,6 +126,8 @@ const exported = [
     PutEntries,
     LeaveQueue,
     QueuePrices,
+    RepriceWaitlist,
+    RestockPreview,
     Dispatcher,
     QueueRound,
     GrantSender,

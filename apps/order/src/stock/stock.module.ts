@@ -31,6 +31,7 @@ import { PickupSales } from './sale/pickup-sales.js';
 import { SaleStore } from './sale/sale.store.js';
 import { ShopTermsConsumer } from './sale/shop-terms.consumer.js';
 import { AddWavesJob } from './stock-change/add-waves.job.js';
+import { Restock } from './stock-change/restock.js';
 import { ChangeStock } from './stock-change/change-stock.js';
 import { PassOnUnitsJob } from './stock-change/pass-on-units.job.js';
 import { QuotaRecorder } from './stock-change/quota-recorder.js';
@@ -56,6 +57,7 @@ const exported = [
   MissingCodesStore,
   OldCodeStore,
   PickupSales,
+  Restock,
   SaleStore,
   StockGaugeStore,
   StockPositionStore,

@@ -415,6 +415,8 @@ export interface Schemas {
         /** @description The reservation and order that the wish got. */
         reservationId: string | null;
         madeAt: Schemas["Timestamp"];
+        /** @description Present if the buyer has been asked to accept a higher price. The wish is skipped until `putQueueEntry` or `createWish` sends this as `maxTotal`. */
+        newTotal?: Schemas["Money"];
         /** @description A compact signed string, as for every reservation. Only when served. */
         receipt?: string;
     };
@@ -1978,6 +1980,73 @@ export interface Schemas {
         orderIds: string[];
         /** @description What goes back, without earlier refunds. */
         refund: Schemas["Money"];
+    };
+    SaleDemand: {
+        /** @description Waiting entries for all items. A cart counts once. */
+        waiting: number;
+        /** @description How many of them are wishes that would pay less than the current total. See `repriceWaitlist`. */
+        atOldPrice: number;
+        /** @description How many of them have yet to accept a higher price. */
+        askedToAccept: number;
+        /** @description The items that entries are waiting for. */
+        items: {
+            itemId: Schemas["Id"];
+            waiting: number;
+        }[];
+    };
+    RepricedWaitlist: {
+        /** @description How many buyers this request asked. */
+        asked: number;
+    };
+    RestockRequest: {
+        /** @description Each item at most once. */
+        items: {
+            itemId: Schemas["Id"];
+            /** @description The units to add. */
+            quantity: number;
+        }[];
+        /** @description Saved in the audit log. */
+        reason: string;
+    };
+    Restock: {
+        items: {
+            itemId: Schemas["Id"];
+            quota: number;
+            /** @description Only for vouchers. Units that have no code yet, and whose buyers would be refunded. */
+            codesMissing?: number;
+        }[];
+        preview?: Schemas["RestockPreview"];
+    };
+    /** @description Only in a dry run. How the queue would allocate all free units, including the new ones, if the sale were selling now. */
+    RestockPreview: {
+        /**
+         * @description `truncated`: only the first 5,000 orders are counted. `before-draw`: entries have no ranks yet, so none are counted.
+         * @enum {string}
+         */
+        coverage: "complete" | "truncated" | "before-draw";
+        /** @description Buyers who joined with an entry token and have not said what they want. They may still take units at their rank. */
+        undeclared: number;
+        /** @description How many waiting entries would get an order. */
+        orderCount: number;
+        /** @description The first 100 of those orders. */
+        orders: {
+            rank: number;
+            items: Schemas["ReservationItem"][];
+            total: Schemas["Money"];
+        }[];
+        /** @description The restocked items. */
+        items: {
+            itemId: Schemas["Id"];
+            /** @description The units that waiting entries would get, by unit price. */
+            toQueue: {
+                units: number;
+                price: Schemas["Money"];
+            }[];
+            /** @description The units that would remain for other buyers. */
+            left: number;
+            /** @description What other buyers would pay now. For ten seconds after a rise, this is still the old price. */
+            price: Schemas["Money"];
+        }[];
     };
     RehearsalRequest: {
         /** @description How many virtual buyers will come. */
@@ -4955,6 +5024,43 @@ export interface Operations {
         answer: Schemas["WithdrawalPreview"];
         /** @constant */
         answerName: "WithdrawalPreview";
+    };
+    getSaleDemand: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SaleDemand"];
+        /** @constant */
+        answerName: "SaleDemand";
+    };
+    restockSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+            };
+            body: Schemas["RestockRequest"];
+        };
+        answer: Schemas["Restock"];
+        /** @constant */
+        answerName: "Restock";
+        /** @enum {unknown} */
+        defaulted: "dryRun";
+    };
+    repriceWaitlist: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["RepricedWaitlist"];
+        /** @constant */
+        answerName: "RepricedWaitlist";
     };
     startRehearsal: {
         input: {

@@ -40,11 +40,15 @@ export async function compareEntry({ caller, records, saleId }: QueueScene, buye
   );
 }
 
-export async function compareDemand({ caller, records, saleId }: QueueScene): Promise<void> {
+export async function compareDemand({ caller, cast, records, saleId }: QueueScene): Promise<void> {
   const { queue } = await caller.read(null, 'getSaleStock', { at: [saleId] });
+  const forMerchant = await caller.read(cast.merchant, 'getSaleDemand', { at: [saleId] });
   for (const { itemId, title } of records.items) {
-    const shown = queue?.items.find((item: any) => item.itemId === itemId)?.waiting ?? 0;
-    same('the demand counts the waiting entries', title, shown, records.model.waitingFor(itemId).length);
+    const shown = [queue, forMerchant].map(
+      (view) => view?.items.find((item: any) => item.itemId === itemId)?.waiting ?? 0,
+    );
+    const { length } = records.model.waitingFor(itemId);
+    same('the demand counts the waiting entries', title, shown, [length, length]);
   }
 }
 

@@ -20,6 +20,8 @@ export const quickCases = [
   'a direct buyer is refused',
   'an old client buys',
   'a wish wins',
+  'a wish is asked to accept a new price',
+  'a previewed restock is allocated',
   'a buyer wins again',
   'an entry is skipped for the purchase limit',
   'a part is skipped because it loses free shipping',

@@ -79,7 +79,7 @@ async function change(scene: QueueScene): Promise<string | null> {
   return buyer ? `${buyer.name} changes the request: ${await putEntry(scene, buyer)}` : null;
 }
 
-async function acceptNewPrice(scene: QueueScene): Promise<string | null> {
+export async function acceptNewPrice(scene: QueueScene): Promise<string | null> {
   const { caller, records } = scene;
   const asked = records.waiting.filter((buyer) => records.needsNewPrice(buyer));
   const buyer = anyEligible(scene, asked);

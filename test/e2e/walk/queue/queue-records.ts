@@ -28,6 +28,8 @@ export interface Buyer {
   request: QueueRequest;
   /** Set while the buyer's rank belongs to an entry token. */
   entryToken: string | null;
+  /** What the page showed when the buyer last made a wish. */
+  wishedTotal?: number;
   isBlocked: boolean;
   /** False after an erasure, or a direct attempt, whose token may have come with a rank that the model does not know. */
   mayRejoin: boolean;

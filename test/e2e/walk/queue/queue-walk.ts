@@ -1,6 +1,7 @@
 import { Violation } from '../waiting.js';
 import { awaitAgreement, compareDemand, compareEntry, compareProofs } from './agreement.js';
 import type { Case } from './cases.js';
+import { demandActs } from './demand-acts.js';
 import { entryActs, join } from './entry-acts.js';
 import { announceSale, draw, open } from './queue-sale.js';
 import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
@@ -37,6 +38,7 @@ export class QueueWalk {
       }
       await this.playAtRandom(scene, lastLine - this.timeline.length);
       await this.play(scene, { play: resume, serves: 'units wait for the end of a pause' });
+      for (const act of demandActs) await this.play(scene, act);
       for (const buyer of records.waiting) await caller.until(() => compareEntry(scene, buyer));
       await caller.until(() => compareDemand(scene));
       await caller.must(cast.operator, 'closeSale', { at: [scene.saleId] });

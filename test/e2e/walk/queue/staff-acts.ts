@@ -3,7 +3,7 @@ import { endTimeToPaySql } from '../time-travel.js';
 import { awaited } from '../waiting.js';
 import { yuan } from '../world.js';
 import { slowCase } from './cases.js';
-import { priceRise, prices, unitsOf, type Cart, type Order } from './queue-records.js';
+import { priceRise, prices, unitsOf, type Cart, type Item, type Order } from './queue-records.js';
 import { changeStock } from './queue-sale.js';
 import { asAccount, type QueueAct, type QueueScene } from './queue-scene.js';
 
@@ -24,7 +24,7 @@ export const staffActs: readonly QueueAct[] = [
 ];
 
 /** Whether these units may return now. A silent old client would hold them for 20 s, which a walk has time for at most once. */
-function admitReturn({ features, records, reached }: QueueScene, units: Cart): boolean {
+export function admitReturn({ features, records, reached }: QueueScene, units: Cart): boolean {
   if (records.silent.length === 0 || units.every(({ itemId }) => records.model.freeUnits(itemId) > 0)) return true;
   if (features.oldClients !== 'absent' || reached.has(slowCase)) return false;
   reached.add(slowCase);
@@ -151,9 +151,12 @@ async function erase({ caller, cast, dice, records, reached }: QueueScene): Prom
 }
 
 /** Raises one price, or takes the rise back. */
-async function changePrices({ caller, cast, dice, records, saleId }: QueueScene): Promise<string> {
+export async function changePrices(
+  { caller, cast, dice, records, saleId }: QueueScene,
+  chosen?: Item,
+): Promise<string> {
   const at = [saleId];
-  const item = records.items.find(({ title, price }) => price > prices[title]) ?? dice.pick(records.items)!;
+  const item = chosen ?? records.items.find(({ title, price }) => price > prices[title]) ?? dice.pick(records.items)!;
   item.price = prices[item.title] + (item.price > prices[item.title] ? 0 : priceRise);
   // The request has the quotas too, so it is refused if a restock has just changed them.
   await caller.until(async () => {

@@ -113,8 +113,8 @@ async function declare(scene: QueueScene): Promise<string | null> {
   return buyer ? `${buyer.name} makes an entry at the token's rank: ${await putEntry(scene, buyer)}` : null;
 }
 
-/** A wish keeps its price, so no rise can stop it. */
-async function wish(scene: QueueScene): Promise<string | null> {
+/** A wish keeps its price, so a rise alone cannot stop it. */
+export async function wish(scene: QueueScene): Promise<string | null> {
   const { caller, dice, features, records, saleId } = scene;
   const item = dice.pick(records.soldOut);
   if (!item || records.phase !== 'open' || features.stock === 'two lanes') return null;
@@ -124,6 +124,7 @@ async function wish(scene: QueueScene): Promise<string | null> {
     at: [saleId],
     body: { items, entryToken: buyer.entryToken ?? undefined },
   });
+  buyer.wishedTotal = records.totalOf(items);
   records.enter(buyer, { items, maxTotal: Infinity });
   return `${buyer.name} wishes for 1 ${item.title}`;
 }

@@ -126,7 +126,8 @@ paths:
         Only in sales with `returns: list`, while fewer units are left than wished for. A person has one wish in a sale. The same
         request again changes nothing; a wish for other items replaces the first one.
 
-        A wish is an entry in the sale's queue, and keeps the price at which it was made. A buyer who has an unused rank keeps it, and
+        A wish is an entry in the sale's queue, and keeps the price at which it was made, unless the merchant calls `repriceWaitlist`.
+        A buyer who has an unused rank keeps it, and
         everyone else goes to the end. New programs should use `putQueueEntry`, which works in every race sale.
 
         If the sale has a challenge, the buyer must have solved it for an entry token, or the response is `NOT_ELIGIBLE`. `NO_WISHES`: the
@@ -294,6 +295,9 @@ components:
           description: 'The place on the list of all items, from 1 to 1,000. Null behind that, and when served. It rises if a buyer with a lower number in the waiting line joins.'
         reservationId: { type: [string, 'null'], description: The reservation and order that the wish got. }
         madeAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        newTotal:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: Present if the buyer has been asked to accept a higher price. The wish is skipped until `putQueueEntry` or `createWish` sends this as `maxTotal`.
         receipt: { type: string, description: 'A compact signed string, as for every reservation. Only when served.' }
     ReservationRequest:
       type: object

@@ -1,12 +1,13 @@
 import {
   priceOf,
   type ChargeAmounts,
+  type ChargeTerms,
   type ItemQuantity,
   type PricedUnits,
   type Reservation,
   type ShopTerms,
 } from '@floodgate/contracts';
-import type { LaneStock } from '../../stock/ledger/lane-stock.js';
+import type { LaneItem, LaneStock } from '../../stock/ledger/lane-stock.js';
 import { priceAt, termsAt, timesOfPrices } from '../../stock/offer/offer-history.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { OrderRow } from '../order/order-row.js';
@@ -60,6 +61,29 @@ interface LockedSale {
   nowMs: number;
 }
 
+/** What it takes to price an order, with or without locks. */
+interface Prices {
+  sale: ChargeTerms;
+  stock: {
+    find(lane: number, itemId: string): (Pick<LaneItem, 'price' | 'priceHistory'> & { kind: string }) | undefined;
+  };
+  nowMs: number;
+}
+
+/** What a waiting buyer would pay for an order placed at `reservedAtMs`, with one line per item. */
+export function quoteOf(
+  prices: Prices,
+  { items, maxTotal, pricedAtMs }: { items: readonly ItemQuantity[]; maxTotal: number | null; pricedAtMs: number },
+  reservedAtMs: number,
+): { lines: PricedUnits[]; total: number } {
+  const { lines } = pricesOf(prices, 0, {
+    items: [...items],
+    reservedAtMs,
+    ...agreementAt(new Date(pricedAtMs), maxTotal),
+  });
+  return { lines, total: priceOf(prices.sale, lines).amount };
+}
+
 /** What a new order takes from the offer that its buyer has accepted. */
 export function offerFieldsOf(work: LockedSale, lane: number, reservation: AgreedReservation): OfferFields {
   const { accountId, agreement, reservedAtMs } = reservation;
@@ -80,9 +104,9 @@ export function offerFieldsOf(work: LockedSale, lane: number, reservation: Agree
  * lower price can lose the free shipping.
  */
 function pricesOf(
-  work: LockedSale,
+  work: Prices,
   lane: number,
-  { items, agreement, maxTotal = Infinity, reservedAtMs }: AgreedReservation,
+  { items, agreement, maxTotal = Infinity, reservedAtMs }: Agreed & Pick<Reservation, 'items' | 'reservedAtMs'>,
 ): { lines: PricedUnits[]; pricedAt: Date | null } {
   const linesAt = (atMs: number): PricedUnits[] =>
     items.map(({ itemId, quantity }) => {

@@ -63,9 +63,8 @@ export class ChangeStock {
     const wanted: NewStockChange = { saleId, rid, lane, itemId, delta, accountId, reason };
     // Redis may hold the units already, so the change is finished whatever the state of the sale is now.
     if (known?.state === 'ASKED') return this.takeBack(wanted, nowMs, true);
-    const state = stateOf(sale, nowMs);
-    if (state !== 'ARMED' && state !== 'OPEN' && state !== 'PAUSED')
-      return refuse('INVALID_TRANSITION', 'stock-not-changeable', { state });
+    const refusal = refusalForState(sale, nowMs);
+    if (refusal) return refusal;
     return delta > 0 ? this.add(wanted, item.lanes) : this.takeBack(wanted, nowMs, false);
   }
 
@@ -79,9 +78,7 @@ export class ChangeStock {
       const recorded = await this.database.transaction((tx) => this.recorder.add(tx, wanted, lanes));
       return storedResponse(recorded, wanted, false) ?? unknown();
     } catch (error) {
-      if (!(error instanceof StockShortError || error instanceof CodesShortError)) throw error;
-      const { missing } = error instanceof StockShortError ? error.short[0]! : error;
-      return refuse('INSUFFICIENT_STOCK', error.why, { available: Math.max(0, wanted.delta - missing) });
+      return refusalForShortage(error, wanted.delta);
     }
   }
 
@@ -119,6 +116,19 @@ export class ChangeStock {
       return { word: error.outcome === 'unknown' ? 'outcome-unknown' : 'unavailable' };
     }
   }
+}
+
+export function refusalForState(sale: SaleCopy, nowMs: number): Refusal | null {
+  const state = stateOf(sale, nowMs);
+  if (state === 'ARMED' || state === 'OPEN' || state === 'PAUSED') return null;
+  return refuse('INVALID_TRANSITION', 'stock-not-changeable', { state });
+}
+
+/** Rethrows any error other than a shortage of inventory or codes. */
+export function refusalForShortage(error: unknown, delta: number): Refusal {
+  if (!(error instanceof StockShortError || error instanceof CodesShortError)) throw error;
+  const { missing } = error instanceof StockShortError ? error.short[0]! : error;
+  return refuse('INSUFFICIENT_STOCK', error.why, { available: Math.max(0, delta - missing) });
 }
 
 /** The response that is stored for the idempotency key; null while the outcome is unknown. */

@@ -6,7 +6,7 @@ import { countAhead, isAllocated } from '../entry/entry-views.js';
 import { LeaveQueue } from '../entry/leave-queue.js';
 import { PutEntries } from '../entry/put-entries.js';
 import { noteEntriesSeen } from '../../order/unseen-orders.js';
-import { readCopiedSale } from '../state/queue-sales.js';
+import { readCopiedSale, readOffer, type QueueSale } from '../state/queue-sales.js';
 
 /** The API shows no place beyond this one. */
 const placeMax = 1_000;
@@ -25,7 +25,7 @@ export class WishController {
     const sale = await readCopiedSale(this.database, saleId);
     if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
     const result = await this.putEntries.put(sale, { ...wish, allowPartial: false, isWish: true });
-    return result.ok ? accept(await this.viewOf(saleId, result.value)) : result;
+    return result.ok ? accept(await this.viewOf(sale, result.value)) : result;
   }
 
   @Answers('get-wish')
@@ -35,7 +35,7 @@ export class WishController {
     if (!entry) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
     if (entry.order) await noteEntriesSeen(this.database, sale!.copy, [entry]);
     const order = entry.order && { number: entry.order.number, reservedAtMs: entry.order.reservedAtMs };
-    return accept({ wish: await this.viewOf(saleId, entry), order });
+    return accept({ wish: await this.viewOf(sale!, entry), order });
   }
 
   @Answers('deleteWish')
@@ -45,7 +45,9 @@ export class WishController {
   }
 
   /** A wish counts as served only once its order can be read. */
-  private async viewOf(saleId: string, entry: FoundEntry): Promise<WaitlistEntryView> {
+  private async viewOf(sale: QueueSale, entry: FoundEntry): Promise<WaitlistEntryView> {
+    const { saleId, currency } = sale;
+    const offer = entry.skipReason === 'price-changed' ? await readOffer(this.database, sale, [entry]) : null;
     const reservationId = isAllocated(entry) ? null : entry.rid;
     return {
       saleId,
@@ -54,6 +56,7 @@ export class WishController {
       place: reservationId === null && entry.rank !== null ? await this.placeOf(saleId, entry.rank) : null,
       reservationId,
       madeAt: isoTime(entry.madeAtMs),
+      ...(offer && { newTotal: { amount: offer.totalOf(entry.items), currency } }),
     };
   }
 

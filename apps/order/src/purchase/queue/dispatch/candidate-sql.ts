@@ -10,6 +10,13 @@ export interface Need {
   rank: number;
 }
 
+/** Postgres underestimates a new sale, and would read all of its entries instead of the first few in an index. */
+export async function preferIndexScans(tx: Transaction): Promise<void> {
+  await tx.query(
+    'SET LOCAL enable_bitmapscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off',
+  );
+}
+
 /** Skips from one need to the next in the index, so its cost does not depend on how many entries share a need. */
 export async function readNeeds(tx: Transaction, saleId: string): Promise<Need[]> {
   const rows = await tx.query<{ need: string; rank: number }>({

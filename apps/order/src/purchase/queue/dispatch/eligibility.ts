@@ -8,6 +8,7 @@ import { BuyerLimits, type BrokenLimit, type BuyerRequest } from '../buyer-limit
 import type { Entry, SkipReason } from '../state/entry-sql.js';
 import type { QueueSale } from '../state/queue-sales.js';
 import type { DirectAttempt } from './direct-attempts.js';
+import type { RoundStock } from './round-stock.js';
 
 /** The checks that are repeated when units are allocated. */
 export class Eligibility {
@@ -22,6 +23,13 @@ export class Eligibility {
     private readonly hasDirectOrders: boolean,
   ) {
     this.limits = new BuyerLimits(sale, limitsOf(work, 0));
+  }
+
+  /** Counts the grants that have no order yet towards their buyers' limits. */
+  static ofRound({ work, sale, pending }: RoundStock, blockList: BlockList, hasDirectOrders: boolean): Eligibility {
+    const eligibility = new Eligibility(work, sale, blockList, hasDirectOrders);
+    for (const grant of pending) eligibility.limits.count(grant);
+    return eligibility;
   }
 
   async loadEntries(entries: readonly Entry[]): Promise<void> {

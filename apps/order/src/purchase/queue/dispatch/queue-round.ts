@@ -14,7 +14,7 @@ import { Places } from '../state/places.js';
 import { advanceCalls, areCallsOpen, noCalls, withSoldOut } from '../token-clients/calls.js';
 import { nobodyAwaited, readAwaited, saveAttempts } from '../token-clients/silent-places.js';
 import { Allocation } from './allocation.js';
-import { readNeeds, type Need } from './candidate-sql.js';
+import { preferIndexScans, readNeeds, type Need } from './candidate-sql.js';
 import { rankAttempts, waits, type DirectAttempt, type DirectResult, type RankedAttempt } from './direct-attempts.js';
 import { Eligibility } from './eligibility.js';
 import { writeGrants, type Grant } from '../state/grant-sql.js';
@@ -49,10 +49,7 @@ export class QueueRound {
 
   /** @param share this queue's part of the pace that all queues have together */
   async run(tx: Transaction, saleId: string, attempts: readonly DirectAttempt[], share: number): Promise<RoundResult> {
-    // Postgres underestimates a new sale, and would read all of its entries instead of the first few in an index.
-    await tx.query(
-      'SET LOCAL enable_bitmapscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off',
-    );
+    await preferIndexScans(tx);
     const queue = await lockQueue(tx, saleId);
     const needs = queue?.phase === 'ranked' ? await readNeeds(tx, saleId) : [];
     const stock = queue && (await lockRoundStock(tx, queue, this.inventory, [...needs, ...attempts]));
@@ -88,7 +85,7 @@ export class QueueRound {
     needs: Need[],
     attempts: RankedAttempt[],
   ): Promise<RoundResult> {
-    const { sale, work, pending } = stock;
+    const { sale, work } = stock;
     const { tx, nowMs } = work;
     const { saleId } = sale;
     const calls = queue.calls ?? noCalls;
@@ -97,8 +94,7 @@ export class QueueRound {
       queue.silent > 0 && nowMs < Math.min(sale.closesAtMs, servedUntilMs(sale)) && stock.wanted.length > 0
         ? await readAwaited(tx, { saleId, calls, limits: limitsOf(work, 0), present })
         : nobodyAwaited;
-    const eligibility = new Eligibility(work, sale, this.settings.blockList, queue.hasDirectOrders);
-    for (const grant of pending) eligibility.limits.count(grant);
+    const eligibility = Eligibility.ofRound(stock, this.settings.blockList, queue.hasDirectOrders);
     await eligibility.limits.load(tx, attempts);
 
     const allocation = new Allocation(new Map(stock.free), (itemId, rank) => awaited.unitsAhead(itemId, rank));

@@ -26,10 +26,10 @@ export interface RoundStock {
   isWaveDue: boolean;
 }
 
-/** Returns null if the sale is not armed yet. */
+/** Returns null if the sale is not armed yet. For a sale without a queue, pass only its ID. */
 export async function lockRoundStock(
   tx: Transaction,
-  queue: Queue,
+  queue: Queue | { saleId: string },
   inventory: CheckInventory,
   requests: readonly { items: readonly ItemQuantity[] }[],
 ): Promise<RoundStock | null> {
@@ -39,7 +39,7 @@ export async function lockRoundStock(
   if (!row) return null;
   await lockAllLanes(tx, { saleId, lanes: row.lanes });
   const sale = (await readCopiedSale(tx, saleId))!;
-  const pending = await settleGrants(tx, queue);
+  const pending = 'phase' in queue ? await settleGrants(tx, queue) : [];
   const units = await readUnits(tx, saleId);
   const free = new Map(units.map((item) => [item.itemId, item.free]));
   const mayReturn = new Set(units.filter(({ held }) => held > 0).map(({ itemId }) => itemId));

@@ -119,9 +119,10 @@ async function write(
   const winners = queue.phase === 'ranked' ? await pseudonymsWithGrant(tx, sale.saleId, people.flat()) : new Set();
   const written = new Map<string, FoundEntry>();
 
-  const results = requests.map((request, index): Outcome<FoundEntry> => {
-    const key = personKeyInSale(sale, request.accountId);
+  const results = requests.map((checked, index): Outcome<FoundEntry> => {
+    const key = personKeyInSale(sale, checked.accountId);
     const latest = written.get(key) ?? stored[index];
+    const request = latest?.skipReason === 'price-changed' ? atCurrentPrice(checked, sale) : checked;
     if (latest && isStillWon(latest, request)) {
       if (hasSameItems(latest, request)) return accept(latest);
       return request.isWish ? beingOrdered() : hasOrder(latest);
@@ -144,6 +145,16 @@ async function write(
   await places.save(tx);
   await writeEntries(tx, sale, [...written.values()]);
   return results;
+}
+
+/** Once a buyer is asked to accept a price, sending a wish again must neither accept it silently nor restore the old one. */
+function atCurrentPrice(request: Checked, { currency }: QueueSale): Checked {
+  const { total, maxTotal = total, refusal } = request;
+  return {
+    ...request,
+    isWish: false,
+    refusal: refusal ?? (total > maxTotal ? refusePrice(total, maxTotal, currency) : null),
+  };
 }
 
 /** Whether the request has to be taken for a retry or a late change of an entry that has won, rather than for a second purchase. */

@@ -20,6 +20,7 @@ const documentKeptMs = 2_000;
 
 type Shared =
   | 'saleId'
+  | 'merchantId'
   | 'version'
   | 'state'
   | 'opensAtMs'

@@ -1,0 +1,31 @@
+import type { View } from '@floodgate/contracts';
+import type { Database } from '@floodgate/platform';
+import type { QueueSale } from '../state/queue-sales.js';
+import { atOldPrices, type Wish } from './old-prices.js';
+
+type Group = Wish & { keepsPrice: boolean; entries: number };
+
+/** The queue's own counters, and how many entries a price change has affected. */
+export async function readDemand(database: Database, sale: QueueSale): Promise<View.Schema<'SaleDemand'>> {
+  const counters = await database.query<{ itemId: string; waiting: number }>(countersSql, [sale.saleId]);
+  const groups = await database.query<Group>(groupsSql, [sale.saleId]);
+  const wishes = groups.filter(({ keepsPrice }) => keepsPrice);
+  return {
+    waiting: counters.find(({ itemId }) => itemId === '')?.waiting ?? 0,
+    atOldPrice: entriesOf(await atOldPrices(database, sale, wishes)),
+    askedToAccept: entriesOf(groups) - entriesOf(wishes),
+    items: counters.filter(({ itemId }) => itemId !== ''),
+  };
+}
+
+const entriesOf = (groups: readonly Group[]): number => groups.reduce((sum, { entries }) => sum + entries, 0);
+
+const countersSql = `SELECT item_id AS "itemId", entries AS waiting FROM queue_demand
+  WHERE sale_id = $1 AND block = -1 AND entries > 0 ORDER BY item_id`;
+
+/** Equal wishes made between the same two price changes cost the same. The filter is that of the index `wish_with_old_price`. */
+const groupsSql = `
+SELECT keeps_price AS "keepsPrice", items, max_total AS "maxTotal", count(*) AS entries,
+  floor(extract(epoch FROM max(made_at)) * 1000)::bigint AS "madeAtMs"
+FROM wish WHERE sale_id = $1 AND rid IS NULL AND pseudonym IS NOT NULL AND (keeps_price OR skip_reason = 'price-changed')
+GROUP BY 1, 2, 3, width_bucket(made_at, ARRAY(SELECT DISTINCT from_at FROM offer_price WHERE sale_id = $1 ORDER BY 1))`;
