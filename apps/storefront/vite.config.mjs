@@ -63,7 +63,8 @@ const inlineEntry = {
       const start = `const file="./assets/${file}";import(file).then(module=>module.${name}(),failed)`;
       // Loading again cannot help a browser that is unable to run the script.
       const script = [
-        '<script>{const tooOld=()=>document.getElementById("too-old").hidden=false,',
+        '<script>{const tooOld=()=>{const note=document.getElementById("too-old");note.hidden=false;',
+        'note.style.cssText="max-width:26em;margin:20vh auto;padding:1em;font:18px/1.5 sans-serif"},',
         'failed=error=>error instanceof SyntaxError||error instanceof ReferenceError?tooOld():loadAgain();',
         `if("adoptedStyleSheets" in document){${start}}else tooOld()}</script>`,
       ].join('');

@@ -67,11 +67,12 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
     const second = await join(api.buyer(), '1 person is ahead of you.');
     const third = await join(api.buyer(), '2 people are ahead of you.');
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/resume`));
-    await shows(third, "Lamp is sold out, but you're still in line.");
+    await shows(third, 'Lamp is sold out.');
     const otherDevice = await open(ann, id);
     await shows(otherDevice, texts.toPay);
 
     await buttonOf(second, 'Cancel request').click();
+    await buttonOf(second, 'Leave the queue').click();
     await shows(second, 'Nothing was ordered.');
     const restock = { token: api.as('o-test', 'operator'), key: randomUUID(), body: { delta: 1, reason: 'Restock' } };
     expect((await api.call('POST', `/v1/admin/sales/${id}/items/${items[0]!.id}/stock`, restock)).status).toBe(200);

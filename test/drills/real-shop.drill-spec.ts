@@ -175,7 +175,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       };
       await Promise.all(Array.from({ length: othersInLine }, join));
       await page.getByRole('radio', { name: '42' }).check({ force: true });
-      await button(/^(Reserve when it opens|Join the queue)/).click();
+      await button(/^Join the queue/).click();
       await page.locator('.place b').waitFor({ timeout: 90_000 });
       await look('3-line');
     }),

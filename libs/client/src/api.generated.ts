@@ -157,6 +157,8 @@ export interface components {
             closesAt?: components["schemas"]["Timestamp"];
             /** @description Only for a raffle: until when it takes entries. */
             entriesCloseAt?: components["schemas"]["Timestamp"];
+            /** @description Buyers who join the queue by then get a random position. Absent after the opening, and for a raffle. */
+            drawAt?: components["schemas"]["Timestamp"];
             queue?: components["schemas"]["QueueProgress"];
             /** @description Always 0. Clients of earlier releases wait this long before they ask for an entry token. */
             newcomersWaitMs: number;
@@ -1332,6 +1334,11 @@ export interface components {
              * @enum {string|null}
              */
             listPriceLabel?: "list-price" | "rrp" | "lowest-30-days" | null;
+            /**
+             * @description Whether pages show how many units are left. The public API returns the counts either way. Absent: `shown`.
+             * @enum {string|null}
+             */
+            stockCounts?: "shown" | "hidden" | null;
             /** @description Pages begin with `https://`. */
             imprintUrl?: string | null;
             returnsUrl?: string | null;
@@ -1367,6 +1374,7 @@ export interface components {
             font?: string;
             corners?: string;
             listPriceLabel?: string;
+            stockCounts?: string;
             imprintUrl?: string;
             returnsUrl?: string;
             privacyUrl?: string;

@@ -49,7 +49,7 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
   ]);
   if (!cached.ok) return cached;
   if (!stock.ok) return stock;
-  const { revision, lookAgainMs, queue } = stock.value;
+  const { revision, lookAgainMs, queue, drawAt } = stock.value;
   // The merchant has changed the sale since the description was cached.
   const description = revision === cached.value.revision ? cached : await describe(`?revision=${revision}`);
   if (!description.ok) return description;
@@ -67,7 +67,16 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
       ? { opensAt, closesAt, endedAt: endedAt ?? null, ...(entriesCloseAt && { entriesCloseAt }) }
       : {};
   const pace = lookAgainMs === undefined ? {} : { lookAgainMs };
-  const value = { ...description.value, ...times, ...pace, ...(queue && { queue }), state, items, asOf };
+  const value = {
+    ...description.value,
+    ...times,
+    ...pace,
+    ...(queue && { queue }),
+    ...(drawAt && { drawAt }),
+    state,
+    items,
+    asOf,
+  };
   shownOf(client).set(id, value);
   return { ok: true, value };
 }

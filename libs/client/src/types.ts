@@ -5,7 +5,9 @@ export type Schemas = components['schemas'];
 
 export type Money = Schemas['Money'];
 export type SaleSummary = Schemas['PublicSaleSummary'];
-export type Sale = Schemas['PublicSale'] & Pick<Schemas['SaleStock'], 'queue'>;
+export type Sale = Schemas['PublicSale'] &
+  Pick<Schemas['SaleStock'], 'queue' | 'drawAt'> &
+  Partial<Pick<Schemas['SaleDescription'], 'merchantId'>>;
 export type SaleItem = Schemas['PublicSaleItem'];
 export type SaleState = Schemas['SaleState'];
 export type Reservation = Schemas['Reservation'];

@@ -6,6 +6,7 @@ export const shopChoices = {
   font: ['system', 'serif', 'geometric', 'mono'],
   corners: ['round', 'soft', 'square'],
   listPriceLabel: ['list-price', 'rrp', 'lowest-30-days'],
+  stockCounts: ['shown', 'hidden'],
 } as const;
 
 /** How a merchant presents itself on the pages of its sales. Everything but the name is optional. */
@@ -24,6 +25,7 @@ const shopSchema = z.object({
   font: z.string().optional(),
   corners: z.string().optional(),
   listPriceLabel: z.string().optional(),
+  stockCounts: z.string().optional(),
   imprintUrl: z.string().optional(),
   returnsUrl: z.string().optional(),
   privacyUrl: z.string().optional(),

@@ -10,6 +10,7 @@ export type Moment =
   | 'email'
   | 'login'
   | 'request'
+  | 'sleep'
   | 'opening'
   | 'reservation'
   | 'address'
@@ -21,7 +22,7 @@ export type Move = { moment?: Moment | undefined } & ({ input: Input } | { does:
 
 export const words = {
   pay: /^(Order and pay|Pay) €/,
-  buy: /^(Buy|Reserve when|Join the queue|Change to)/,
+  buy: /^(Buy|Join the queue|Change to)/,
   logIn: /^Log in$/,
   promise: /^You're in line/m,
   reserved: /^(Reserved for you|You got it!)/m,

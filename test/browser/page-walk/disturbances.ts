@@ -64,4 +64,14 @@ export const disturbances = {
     note(`  the change of the stock: ${await shop.removeUnits(shop.itemOf('42'))}`),
 } satisfies Record<string, (visit: Visit, die: number) => void | Promise<void>>;
 
+/** The phone is locked, and runs no script until the sale has opened. */
+export async function sleepThroughOpening({ phone, shop, note }: Visit): Promise<void> {
+  note('the phone sleeps through the opening');
+  const show = await phone.hide(true);
+  phone.network.cutConnections();
+  await sleep(Math.max(0, shop.opensAtMs - Date.now()) + 2_000);
+  await show();
+  note('the phone wakes up');
+}
+
 export type DisturbanceName = keyof typeof disturbances;

@@ -42,10 +42,12 @@ describe("promise: the buyer's page leads to one paid order, whatever happens to
       const failures: string[] = [];
       let done = 0;
       let requests = 0;
+      let sleepers = 0;
       const work = async (): Promise<void> => {
         for (const seed of waiting) {
           const { steps, moments, broken } = await walk(browser, platform.run, seed);
           if (moments.has('request')) requests++;
+          if (moments.has('sleep')) sleepers++;
           note(`${++done}/${seeds.length} seed ${seed}: ${steps.length} steps${broken ? `, BROKEN: ${broken}` : ''}`);
           if (broken || seeds.length === 1) note(steps.map((step) => `    ${step}`).join('\n'));
           if (broken) failures.push(`npm run walk -- --page --seed ${seed}: ${broken}`, ...(given ? [] : steps));
@@ -53,7 +55,7 @@ describe("promise: the buyer's page leads to one paid order, whatever happens to
       };
       await Promise.all(Array.from({ length: walksAtOnce }, work));
       // On a busy machine, fewer buyers are quick enough to ask before their turn.
-      note(`${requests} buyers have read "You're in line"`);
+      note(`${requests} buyers have read "You're in line", and ${sleepers} of them slept through the opening`);
       expect(failures).toEqual([]);
     },
     timeoutMs,

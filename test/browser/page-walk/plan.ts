@@ -28,6 +28,8 @@ export interface Plan {
   readonly firstLoss: Loss | null;
   /** `die` is a random whole number, for the details. */
   readonly disturbances: readonly { after: Moment; name: DisturbanceName; die: number }[];
+  /** Whether a buyer who is in line before the opening locks the phone until after it. */
+  readonly sleeps: boolean;
 }
 
 export function planOf(seed: number): Plan {
@@ -51,5 +53,6 @@ export function planOf(seed: number): Plan {
       name: oneOf(names),
       die: below(3_600),
     })),
+    sleeps: seed % 2 === 1,
   };
 }

@@ -19,8 +19,8 @@ export class Violation extends Error {
 
 const gone = /is sold out|^Sold out\./m;
 const toPay = /^You got it!|^Time left to pay/m;
-const logIn = /^Log in to|Your login has expired|^Please log in/m;
-const waiting = /(people are|person is) ahead of you|Places are assigned at random/;
+const logIn = /^Log in(,| to)|Your login has expired|^Please log in/m;
+const waiting = /(people are|person is) ahead of you|Places are assigned at random|Getting your result|on the waitlist/;
 
 /** No screen may have a text of the first column with one of the others. The buyer of a walk wants only one order. */
 const contradictions: readonly (readonly [RegExp, ...RegExp[]])[] = [
@@ -28,6 +28,7 @@ const contradictions: readonly (readonly [RegExp, ...RegExp[]])[] = [
   [words.reserved, gone, waiting, logIn, /We couldn't confirm your order yet/],
   [toPay, words.paid, /payment is being confirmed/, /Order cancelled/],
   [/^Coming soon|hasn't opened yet/m, words.reserved, /^Open now|The sale is open/m],
+  [gone, /Getting your result/],
   [/^Log out/m, logIn],
 ];
 

@@ -4,7 +4,7 @@ import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { brokenStorages } from '../../support/browser/storefront.js';
 import type { TestRun } from '../../support/platform.js';
 import type { Moment } from './buyer.js';
-import { disturbances } from './disturbances.js';
+import { disturbances, sleepThroughOpening } from './disturbances.js';
 import { Network } from './network.js';
 import { Phone } from './phone.js';
 import { planOf, type Plan } from './plan.js';
@@ -92,6 +92,10 @@ async function play(visit: Visit, plan: Plan): Promise<void> {
       coming.delete(one);
       note(one.name);
       await disturbances[one.name](visit, one.die);
+    }
+    if (plan.sleeps && buyer.past.has('request') && Date.now() < shop.opensAtMs) {
+      await sleepThroughOpening(visit);
+      buyer.past.add('sleep');
     }
     await visit.checkWayToPay();
     const hasMoved = await visit.move(1_000);

@@ -4,11 +4,14 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
 import sharp from 'sharp';
 import { floodgateDir } from '../../../tools/local-platform/src/supervisor/clone-platform.js';
 import { accessibilityErrors } from '../../support/browser/browser.js';
 import { german, looks, SceneTabs } from '../scene-tabs.js';
 import { buyerStates, openState, type StateName } from './buyer-states.js';
+import { dropScenes } from './drop-scenes.js';
+import { fake } from './fake.js';
 
 const names = Object.keys(buyerStates) as StateName[];
 const screens = [
@@ -37,6 +40,25 @@ async function writeSheet(file: string, pictures: Map<string, Buffer>): Promise<
   await sharp(await Promise.all(labelled), { join: { across: 5, background } }).toFile(path.join(folder, file));
 }
 
+/** Checks the page on each screen, and adds its pictures to the sheets. */
+async function firstScreenErrors(page: Page, name: string, sheets: Map<string, Buffer>[]): Promise<string[]> {
+  const errors: string[] = [];
+  for (const [at, screen] of screens.entries()) {
+    await page.setViewportSize(screen);
+    errors.push(...(await accessibilityErrors(page)));
+    sheets[at]!.set(name, await page.screenshot());
+    if ((await page.evaluate('document.documentElement.scrollWidth')) !== screen.width) errors.push('too wide');
+    const actions = await page.locator('.primary:visible').allInnerTexts();
+    if (actions.length > 1) errors.push(`several main actions: ${actions.join(', ')}`);
+    const sentence = page.locator('.state-card h2, .price-change h2, .order-state h3:visible, .band').first();
+    for (const part of [sentence, ...(await page.locator('.primary:visible').all())]) {
+      const { y, height } = (await part.boundingBox())!;
+      if (y < 0 || y + height > screen.height) errors.push(`not on the first screen: ${await part.innerText()}`);
+    }
+  }
+  return errors;
+}
+
 describe.each([looks[0], german, { ...looks[2], colorScheme: 'dark' } as const])(
   "each state of a buyer's page in $locale",
   (look) => {
@@ -48,22 +70,16 @@ describe.each([looks[0], german, { ...looks[2], colorScheme: 'dark' } as const])
 
     it.each(names)('has at most one main action, on the first screen, and axe finds nothing: %s', async (name) => {
       const { page } = await openState(tabs, name, { ...look, viewport: screens[0] });
-      const errors: string[] = [];
-      for (const [at, screen] of screens.entries()) {
-        await page.setViewportSize(screen);
-        errors.push(...(await accessibilityErrors(page)));
-        sheets[at]!.set(name, await page.screenshot());
-        if ((await page.evaluate('document.documentElement.scrollWidth')) !== screen.width) errors.push('too wide');
-        const actions = await page.locator('.primary:visible').allInnerTexts();
-        if (actions.length > 1) errors.push(`several main actions: ${actions.join(', ')}`);
-        const sentence = page.locator('.state-card h2, .price-change h2, .order-state h3:visible, .band').first();
-        for (const part of [sentence, ...(await page.locator('.primary:visible').all())]) {
-          const { y, height } = (await part.boundingBox())!;
-          if (y < 0 || y + height > screen.height) errors.push(`not on the first screen: ${await part.innerText()}`);
-        }
-      }
-      expect(errors).toEqual([]);
+      expect(await firstScreenErrors(page, name, sheets)).toEqual([]);
       expect(await page.locator('.sale').getAttribute('data-state')).toBe(name);
+    });
+
+    it.each(Object.entries(dropScenes))('and so does a drop with twelve sizes: %s', async (name, made) => {
+      const page = await tabs.open(fake(made()), '/#/sale/S1', { ...look, viewport: screens[0] });
+      await page
+        .locator(name === 'guest' || name === 'after-draw' ? '.outlook' : '.band:has(.news:not(:empty)) .outlook')
+        .waitFor();
+      expect(await firstScreenErrors(page, `drop: ${name}`, sheets)).toEqual([]);
     });
   },
 );

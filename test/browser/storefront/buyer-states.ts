@@ -21,6 +21,7 @@ interface Staged {
 function shop(name: string, more: Partial<Scene> = {}): Scene {
   const made = realShop(Object.assign(scenes[name]!(), more));
   if (name === 'at-pickup') Object.assign(made.sale, { shipping: undefined, recipient: undefined });
+  if (name === 'at-pickup') for (const item of made.sale.items) item.deliveryNote = 'Our store at Ring 1, Dresden';
   const { shipping } = made.sale;
   for (const one of made.reservations)
     Object.assign(one, { items: pair, amount: euro(7_900 + (shipping?.fee.amount ?? 0)), shipping: shipping?.fee });

@@ -54,7 +54,7 @@ const shows = (page: Page, text: string) => appears(page.getByText(text).first()
 const tick = (page: Page, { title }: typeof mug) =>
   page
     .locator('li.item', { hasText: title })
-    .getByRole('button', { name: /^(Select|Reserve when|Join the queue)/ })
+    .getByRole('button', { name: /^(Select|Join the queue)/ })
     .click();
 const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
 const presses = (): number => requests.filter((one) => /^(POST .*reservations|PUT .*queue-entry)$/.test(one)).length;
@@ -107,6 +107,7 @@ describe('a choice from before the opening', () => {
     const second = await open();
     await tick(first, mug);
     await button(second, 'Cancel request').click();
+    await button(second, 'Leave the queue').click();
     await first.getByText(promise).waitFor({ state: 'detached' });
     await second.close();
     await opening(made, first);
@@ -135,7 +136,7 @@ describe('a choice from before the opening', () => {
     await tick(page, mug);
     await logIn(other);
     await other.close();
-    await appears(page.locator('.choice').getByRole('button', { name: 'Reserve when it opens' }));
+    await appears(page.locator('.choice').getByRole('button', { name: 'Join the queue' }));
     await opening(made, page);
     await settled();
     expect(presses()).toBe(0);
@@ -211,7 +212,7 @@ describe('a size of a shoe', () => {
     const title = await page.locator('.chosen bdi').textContent();
     const { id } = made.sale.items.find((item) => item.title === title)!;
     made.stock.items.find((item) => item.id === id)!.remaining = 0;
-    await shows(page, 'Ember, 40 is sold out, but');
+    await shows(page, 'Ember, 40 is sold out.');
     await takePicture(page, 'choice-size-sold-out');
     await page.getByRole('button', { name: 'Choose another' }).press('Enter');
     await page.locator('[data-items] :focus').waitFor();

@@ -82,7 +82,7 @@ describe("a real shop's first screen on a phone", () => {
     );
     expect(await page.getByRole('link', { name: 'Size guide' }).getAttribute('href')).toBe(made.sale.sizeGuideUrl);
     await page.locator('.main').click();
-    expect(await page.getByRole('alert').textContent()).toBe('Size is required');
+    expect(await page.getByRole('alert').textContent()).toBe('Select Size');
     await takePicture(page, 'first-no-size');
     await page.keyboard.press('Space');
     await page.getByRole('button', { name: 'Buy Trail Runner (Ember, 38)' }).click();
@@ -100,7 +100,7 @@ describe("a real shop's first screen on a phone", () => {
     await radio(page, 'Ocean').check();
     await radio(page, '43').check();
     await page.getByText('1 × Trail Runner (Ember, 41)').waitFor();
-    expect(await isSeen(page.getByText('Ember, 41. You can close this page.'))).toBe(true);
+    expect(await isSeen(page.getByText('in line for Ember, 41.'))).toBe(true);
     await page.getByRole('button', { name: 'Change to Ocean, 43' }).click();
     await page.getByText('1 × Trail Runner (Ocean, 43)').waitFor();
     expect(await page.locator('.chosen li').count()).toBe(1);

@@ -36,8 +36,9 @@ it('a buyer can join after everything is sold and paid for, and gets a restocked
   const made = scene({ isEmpty: true, itemCount: 1 });
   const page = await tabs.open(fake(made), '/#/sale/S1', phone);
   await shows(page, 'Everything has sold out.', 'lost');
+  await page.getByText('Join the waitlist in case of a cancellation or a restock.').waitFor();
   await button(page, 'Join the waitlist').click();
-  await shows(page, "you're still in line", 'waitlist');
+  await shows(page, "You're first on the waitlist.", 'waitlist');
   made.stock.items[0]!.remaining = 1;
   await inState(page, 'to-pay');
   expect(made.reservations).toHaveLength(1);
@@ -53,6 +54,8 @@ it.each([
     return route.fallback();
   });
   await button(page, 'Cancel request').click();
+  await shows(page, "You'll lose your place", 'leaving');
+  await button(page, 'Leave the queue').click();
   await shows(page, text, `cancelled-${orders}`);
   made.queue!.ahead = 0;
   await page.reload();

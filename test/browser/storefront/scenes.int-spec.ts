@@ -25,7 +25,7 @@ describe('the pages of the storefront', () => {
   it('the button keeps the focus when the sale opens', async () => {
     const made = scenes['before']!();
     const page = await open(made);
-    await button(page, 'Reserve when it opens').first().focus();
+    await button(page, 'Join the queue').first().focus();
     const { sale, stock } = scene();
     Object.assign(made, { sale, stock });
     await wake(page);

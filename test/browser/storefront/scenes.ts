@@ -102,6 +102,7 @@ export function scene(options: Options = {}, more: Partial<Scene> = {}): Scene {
       id: 'S1',
       state,
       newcomersWaitMs: 0,
+      ...(opensIn > 0 && { drawAt: inMinutes(opensIn - 1) }),
       items: items.map(({ id, remaining }, index) => ({
         id,
         remaining: isEmpty ? 0 : remaining,

@@ -115,7 +115,7 @@ export class RecordedOpening {
     const page = await context.newPage();
     await record(page, this.run.gatewayUrl, recording);
     await page.goto(`${this.run.gatewayUrl}/sale/${this.saleId}`);
-    await buttonOf(page, /^Reserve when it opens/)
+    await buttonOf(page, /^Join the queue/)
       .first()
       .click();
     return page;

@@ -30,7 +30,7 @@ export function cacheTests(started: () => Platform): void {
       const paths: string[] = [];
       page.on('request', (request) => paths.push(new URL(request.url()).pathname));
       await page.goto(`${nginx.url}/${place}`);
-      await page.getByRole('button', { name: 'Reserve when it opens' }).waitFor();
+      await page.getByRole('button', { name: 'Join the queue' }).waitFor();
       await page.waitForLoadState('networkidle');
       return paths;
     } finally {

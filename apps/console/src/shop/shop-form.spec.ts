@@ -20,6 +20,7 @@ it('a profile that is saved unchanged keeps all its fields', () => {
     font: 'serif',
     corners: 'square',
     listPriceLabel: 'rrp',
+    stockCounts: 'hidden',
     termsText: '§ 1\n\nYou may withdraw.',
     replyTo: 'help@e.example',
   };

@@ -4,7 +4,7 @@ import { parseTypedMailAddress } from '@floodgate/contracts/address';
 export const linkNames = ['imprintUrl', 'privacyUrl', 'returnsUrl', 'termsUrl'] as const;
 export const colourNames = ['accentColor', 'backgroundColor'] as const;
 export const pictureNames = ['logoUrl', 'faviconUrl'] as const;
-export const choiceNames = ['font', 'corners', 'listPriceLabel'] as const;
+export const choiceNames = ['font', 'corners', 'listPriceLabel', 'stockCounts'] as const;
 const textNames = [
   'name',
   'legalName',

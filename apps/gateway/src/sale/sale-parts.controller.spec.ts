@@ -84,6 +84,15 @@ it('the stock is at most a second old, and gets a new ETag only after a change',
   expect(client.bodies('get-board')).toContainEqual({ saleIds: [sale.saleId], known: [] });
 });
 
+it('the stock has the time of the draw before anyone has joined, and only until the opening', async () => {
+  const query = `?itemIds=${sale.items[0]!.itemId}`;
+  expect((await get('getSaleStock', { query })).json).not.toHaveProperty('drawAt');
+  const opensAtMs = Date.now() + 1_800_000;
+  gateway.catalogue.approved({ ...sale, version: 5, opensAtMs });
+  show([7, 0], [5, 0]);
+  expect((await get('getSaleStock', { query })).json.drawAt).toBe(new Date(opensAtMs - 60_000).toISOString());
+});
+
 it('a sale that is not published has no description and no stock', async () => {
   for (const id of ['getSaleDescription', 'getSaleStock'] as const)
     expect((await get(id, { path: { saleId: 'Unknown' } })).json.code).toBe('SALE_NOT_FOUND');

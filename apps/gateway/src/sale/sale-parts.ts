@@ -10,6 +10,7 @@ import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { PollPace } from '../sale-cache/poll-pace.js';
 import { preparedJson, tagged } from '../openapi/tagged-response.js';
+import { Switches } from '../switches/switches.js';
 import { descriptionOf, saleStockOf } from './public-sale.js';
 
 /** After a failure of the platform, caches may still show what was on offer. */
@@ -40,6 +41,7 @@ export class SaleParts {
     private readonly lanes: RecentLanes,
     private readonly waitingLines: WaitingLines,
     private readonly pace: PollPace,
+    private readonly switches: Switches,
   ) {
     this.stocks = new RecentResponses(lanes, (document, known) => this.stockContent(document, known, null));
   }
@@ -90,6 +92,11 @@ export class SaleParts {
     return description;
   }
 
+  private drawAt(document: SaleDocument, nowMs: number): string | undefined {
+    if (document.mode !== 'race' || nowMs >= document.opensAtMs) return undefined;
+    return isoTime(this.waitingLines.drawAtMs(document, this.switches.values['line.draw-seconds']));
+  }
+
   private stockContent(
     document: SaleDocument,
     lanes: readonly LaneSnapshot[],
@@ -99,6 +106,7 @@ export class SaleParts {
     if (nowMs === null) return null;
     return {
       ...saleStockOf(document, lanes, nowMs, itemIds),
+      drawAt: this.drawAt(document, nowMs),
       revision: this.describe(document).revision,
       queue: this.queueProgress(document.saleId, itemIds),
       newcomersWaitMs: 0,

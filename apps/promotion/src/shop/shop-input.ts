@@ -44,6 +44,7 @@ const shopInputSchema = z.strictObject({
   font: z.enum(shopChoices.font).nullish(),
   corners: z.enum(shopChoices.corners).nullish(),
   listPriceLabel: z.enum(shopChoices.listPriceLabel).nullish(),
+  stockCounts: z.enum(shopChoices.stockCounts).nullish(),
   imprintUrl: pageSchema.nullish(),
   returnsUrl: pageSchema.nullish(),
   privacyUrl: pageSchema.nullish(),

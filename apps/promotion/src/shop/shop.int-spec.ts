@@ -21,6 +21,7 @@ const shop = {
   font: 'serif',
   corners: 'square',
   listPriceLabel: 'rrp',
+  stockCounts: 'hidden',
   imprintUrl: 'https://lantern.example/imprint',
   countries: ['GB', 'XK'],
 };

@@ -13,5 +13,5 @@ export function LinkHeader({ logins, saleId }: { logins: LoginStore; saleId: str
   useEffect(() => {
     if (sale) document.title = sale.shop?.name ?? sale.title;
   }, [sale]);
-  return <Header logins={logins} shop={sale?.shop} page="sale" isLoading={!sale} />;
+  return <Header logins={logins} owner={sale} page="sale" isLoading={!sale} />;
 }

@@ -1,6 +1,6 @@
 import { listSales, type Client, type Order, type Schemas } from '@floodgate/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Shop } from './shop-frame.js';
+import type { Owner } from './shop-frame.js';
 import { untilAnswered } from './poll-list.js';
 
 export type SaleDescription = Schemas['SaleDescription'];
@@ -26,17 +26,17 @@ export function useSalesOf(
 }
 
 /** The one shop that all listed sales belong to. It stands for the storefront while no order names a shop. */
-export function useListedShop(client: Client, merchantId: string | undefined, isNeeded: boolean): Shop | undefined {
-  const [shop, setShop] = useState<Shop>();
+export function useListedShop(client: Client, merchantId: string | undefined, isNeeded: boolean): Owner | undefined {
+  const [owner, setOwner] = useState<Owner>();
   useEffect(() => {
     if (isNeeded)
       void listSales(client, null, { merchantId }).then(
-        (response) => response.ok && setShop(shopOf(response.value.items)),
+        (response) => response.ok && setOwner(ownerOf(response.value.items)),
       );
   }, [client, merchantId, isNeeded]);
-  return shop;
+  return owner;
 }
 
 /** Undefined unless all these sales are of one shop. */
-export const shopOf = (sales: readonly { merchantId?: string; shop?: Shop }[]): Shop | undefined =>
-  new Set(sales.map((sale) => sale.merchantId)).size === 1 ? sales[0]?.shop : undefined;
+export const ownerOf = (sales: readonly Owner[]): Owner | undefined =>
+  new Set(sales.map((sale) => sale.merchantId)).size === 1 ? sales[0] : undefined;

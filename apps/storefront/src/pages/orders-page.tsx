@@ -7,9 +7,9 @@ import { forgetReturn, returnedOrder } from '../checkout/returned-order.js';
 import { LogOutEverywhere } from './log-out-everywhere.js';
 import { useCardTexts } from '../sale/reservation/order-card-texts.js';
 import { Orders } from './order-list.js';
-import { shopOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
+import { ownerOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
-import type { Shop } from './shop-frame.js';
+import type { Owner } from './shop-frame.js';
 
 interface Props {
   /** The page shows only this order. */
@@ -19,11 +19,11 @@ interface Props {
   /** The storefront lists only the sales of this merchant. */
   merchantId: string | undefined;
   /** Called with the shop's profile if the page is about one shop. */
-  onShop: (shop: Shop) => void;
+  onOwner: (owner: Owner) => void;
 }
 
 /** The buyer's orders in all sales, newest first, or the one to which a mail links. */
-export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: Props): JSX.Element {
+export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onOwner }: Props): JSX.Element {
   const { t, language } = useWords();
   const { yourOrder, logInToSeeOne, allOrders } = useCardTexts();
   const [sales, setSales] = useState<SaleDescription[] | null>(null);
@@ -34,13 +34,13 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
   );
   const ownSale = useSalesOf(logins.client, named).get(named?.[0]?.saleId ?? '');
   const listed = useListedShop(logins.client, merchantId, !named && (!isLoggedIn || sales?.length === 0));
-  const shop = ownSale?.shop ?? shopOf(sales ?? []) ?? listed;
+  const owner = ownSale ?? ownerOf(sales ?? []) ?? listed;
   const orderNumber = returnedOrder();
   const returned =
     orderNumber &&
     describeState({ name: 'returned', orderNumber, action: 'log-in', place: null, sale: null, chosen: [] }, language);
   useEffect(() => void (isLoggedIn && forgetReturn()), [isLoggedIn]);
-  useEffect(() => void (shop && onShop(shop)), [shop]);
+  useEffect(() => void (owner?.shop && onOwner(owner)), [owner]);
   return (
     <>
       <h1 class={orderId && isLoggedIn ? 'unseen' : ''}>{orderId ? yourOrder : t.myOrders}</h1>

@@ -3,7 +3,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 
 /** A page of the storefront. */
 export type Route =
-  | { page: 'sales' }
+  | { page: 'sales'; merchantId?: string | undefined }
   | { page: 'sale'; saleId: string }
   | { page: 'activity'; activityId: string }
   | { page: 'orders'; orderId: string | undefined }
@@ -17,6 +17,7 @@ const root = hasPaths ? '/' : '#/';
 export const linkTo = {
   sales: root,
   orders: `${hasPaths ? '/' : ''}#/orders`,
+  shop: (merchantId: string): string => `${hasPaths ? '/' : ''}#/?shop=${encodeURIComponent(merchantId)}`,
   sale: (saleId: string): string => `${root}sale/${saleId}`,
 };
 
@@ -34,7 +35,9 @@ export function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route
   if (id !== undefined) return page === 'sale' ? { page, saleId: id } : { page: 'activity', activityId: id };
   // Mails link to one order. Their servers may add parameters.
   const [isOrders, orderId] = /^\/orders\/?(?:\?id=([\w.~-]*[\w~-]).*)?$/.exec(place) ?? [];
-  return isOrders ? { page: 'orders', orderId } : { page: /^\/\w/.test(place) ? 'missing' : 'sales' };
+  if (isOrders) return { page: 'orders', orderId };
+  if (/^\/\w/.test(place)) return { page: 'missing' };
+  return { page: 'sales', merchantId: new URLSearchParams(place.slice(1)).get('shop') || undefined };
 }
 
 /** Also turns `/#/sale/ID` into `/sale/ID`, because buyers share what the address bar shows. */

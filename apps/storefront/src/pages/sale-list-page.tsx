@@ -7,7 +7,7 @@ import { useWords } from '../texts/words.js';
 import { pollList } from './poll-list.js';
 import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
 import css from './sale-list.css?inline';
-import type { Shop } from './shop-frame.js';
+import type { Owner } from './shop-frame.js';
 import { useClocked } from './use-clocked.js';
 import { useSaleListTexts } from './sale-list-texts.js';
 
@@ -28,21 +28,22 @@ interface Props {
   /** Lists only the sales of this merchant. */
   merchantId: string | undefined;
   /** Called with the shop's profile if all sales are of one shop. */
-  onShop: (shop: Shop | undefined) => void;
+  onOwner: (owner: Owner) => void;
 }
 
 /** All sales: the next opening first and large, then the open ones, later openings, and the last ended ones. */
-export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element {
+export function SaleListPage({ client, merchantId, onOwner }: Props): JSX.Element {
   const { t } = useWords();
   const own = useSaleListTexts();
   const { sales: listed, refusal, cursor, more } = useSales(client, merchantId);
   const all = useClocked(client.clock, listed);
   const sales = all && withCurrentSessions(all);
   const isOneShop = sales !== null && new Set(sales.map((sale) => sale.merchantId)).size === 1;
-  const shop = isOneShop ? sales[0]?.shop : undefined;
+  const owner: Owner = (isOneShop && sales[0]) || {};
   useEffect(() => {
-    if (sales) onShop(shop);
-  }, [JSON.stringify(shop), sales === null]);
+    // A shop without current sales keeps the header of the page that led here.
+    if (sales && (isOneShop || !merchantId)) onOwner(owner);
+  }, [JSON.stringify(owner.shop), sales === null]);
   if (!sales && !refusal)
     return (
       <p class="empty" role="status">

@@ -10,12 +10,18 @@ import { linkTo, type Route } from './route.js';
 
 export type Shop = Schemas['Shop'];
 
+/** Whose page it is. Empty for a page about several shops. */
+export interface Owner {
+  merchantId?: string | undefined;
+  shop?: Shop | undefined;
+}
+
 /** A logo that is so much wider than high is the shop's name in letters. */
 const nameRatioMin = 1.8;
 
 interface HeaderProps {
   logins: LoginStore;
-  shop: Shop | undefined;
+  owner: Owner | undefined;
   page: Route['page'];
   /** Whether the shop is not known yet. Its buyers must not see another name first. */
   isLoading: boolean;
@@ -44,7 +50,8 @@ export function Header(props: HeaderProps): JSX.Element {
 }
 
 /** The shop's logo and name, as the link to its sales. */
-function Brand({ logins, shop, page, isLoading }: HeaderProps): JSX.Element {
+function Brand({ logins, owner, page, isLoading }: HeaderProps): JSX.Element {
+  const { shop, merchantId } = owner ?? {};
   const { t } = useWords();
   const [isName, setIsName] = useState(false);
   // A shop that sets its own background has chosen a logo for it.
@@ -52,7 +59,7 @@ function Brand({ logins, shop, page, isLoading }: HeaderProps): JSX.Element {
   return (
     <a
       class={`brand ${plate} ${isLoading ? 'unknown-shop' : ''}`}
-      href={linkTo.sales}
+      href={shop && merchantId ? linkTo.shop(merchantId) : linkTo.sales}
       aria-current={page === 'sales' ? 'page' : undefined}
     >
       {shop?.logoUrl ? (

@@ -1,7 +1,7 @@
 import { unfinishedSales, type Client } from '@floodgate/client';
 import { LanguageContext, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
 import { useShopPage } from '../look/use-shop-page.js';
 import { useAccount } from '../login/use-account.js';
@@ -14,7 +14,7 @@ import { linkTo, useRoute } from './route.js';
 import { SaleListPage } from './sale-list-page.js';
 import type { ShownActivity } from './session-links.js';
 import { ActivityPage } from './sessions.js';
-import { Footer, Header, type Shop } from './shop-frame.js';
+import { Footer, Header, type Owner } from './shop-frame.js';
 
 interface StorefrontProps {
   logins: LoginStore;
@@ -62,9 +62,8 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const place = JSON.stringify(route);
   const main = useFocusOfNewPage(place, t);
   // Undefined until a page has said whose it is.
-  const [owner, setOwner] = useState<{ shop: Shop | undefined }>();
+  const [owner, setOwner] = useState<Owner>();
   const shop = owner?.shop;
-  const setShop = useCallback((known: Shop | undefined) => setOwner({ shop: known }), []);
   const [activity, setActivity] = useState<ShownActivity | null>(null);
   const needsSecond = route.page === 'orders' || route.page === 'missing';
   const second = useSecondScript(needsSecond);
@@ -81,14 +80,14 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
     const { activityId: id, activityTitle = '' } = detail;
     setActivity(id !== undefined && route.page === 'sale' ? { id, title: activityTitle, saleId: route.saleId } : null);
     document.title = [detail.title, detail.shop?.name].filter(Boolean).join(' · ');
-    setShop(detail.shop);
+    setOwner(detail);
   };
   return (
     <>
       <button class="skip" onClick={() => main.current?.focus()}>
         {t.skip}
       </button>
-      <Header logins={logins} shop={shop} page={route.page} isLoading={isLoading} />
+      <Header logins={logins} owner={owner} page={route.page} isLoading={isLoading} />
       <main ref={main} tabIndex={-1}>
         {shownSale && activity && (
           <div class="sessions-place">
@@ -106,7 +105,14 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
             'onfloodgate-shown': showSale,
           }),
         )}
-        {route.page === 'sales' && <SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />}
+        {route.page === 'sales' && (
+          <SaleListPage
+            key={place}
+            client={logins.client}
+            merchantId={merchantId ?? route.merchantId}
+            onOwner={setOwner}
+          />
+        )}
         {route.page === 'activity' && <ActivityPage client={logins.client} activityId={route.activityId} />}
         {needsSecond && !second && <StillLoading />}
         {route.page === 'orders' && second && (
@@ -115,7 +121,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
             logins={logins}
             isLoggedIn={logins.isLoggedIn}
             merchantId={merchantId}
-            onShop={setShop}
+            onOwner={setOwner}
           />
         )}
         {route.page === 'missing' && second && <second.MissingPage />}

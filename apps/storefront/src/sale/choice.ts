@@ -8,6 +8,10 @@ export function laterIn({ phase, canReserve }: SaleView): Later {
   return canReserve === 'at-turn' ? 'turn' : null;
 }
 
+/** Whether the sale has opened for a buyer in the queue, while the page still has the stock from before. */
+export const awaitsResult = ({ phase, place, sale }: SaleView): boolean =>
+  phase === 'open' && !!place && sale?.state !== 'OPEN';
+
 /** The most items of one order. */
 const itemsMax = 20;
 

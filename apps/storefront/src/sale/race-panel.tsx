@@ -1,4 +1,4 @@
-import { describeState, type Sale, type SaleSession, type SaleView } from '@floodgate/client';
+import { type Sale, type SaleSession, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { Logins } from '../login/logins.js';
 import { PaymentMeans } from '../checkout/payment-means.js';
@@ -14,8 +14,6 @@ import { Showcase } from './product/showcase.js';
 import { SaleLogin } from './sale-login.js';
 import { SaleTerms } from './sale-terms.js';
 import { StateBand } from './state/state-band.js';
-import { sentencePlaces } from './state/sentence-places.js';
-import { useWords } from '../texts/words.js';
 import type { Purchase } from './request/use-purchase.js';
 
 interface Props {
@@ -98,14 +96,12 @@ function Notes({ session, view, sale, logins, account, purchase }: Props): JSX.E
   const { client } = logins;
   const { id: saleId, acceptsCodes } = sale;
   const { state } = purchase;
-  const { details } = describeState(state, useWords().language);
   const second = useSecondScript();
   const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));
   return (
     <>
       {second && account && <second.UnpaidBanner view={purchase.view} />}
       {state.place && second && <second.PlaceCard state={state} sale={sale} />}
-      {!state.place && details && sentencePlaces[state.name] !== 'card' && <p class="notice">{details}</p>}
       {second && mayUseCode && account && (
         <second.CodeForm
           key={account}

@@ -6,6 +6,7 @@ import { isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
 import { useSecondScript } from '../scripts/scripts.js';
 import type { Purchase } from './request/use-purchase.js';
+import { useDrawDeadline } from './use-draw-deadline.js';
 
 interface Props {
   logins: Logins;
@@ -35,6 +36,7 @@ export function SaleLogin(props: Props): JSX.Element | null {
   const isOfShop = isShopLogin(logins);
   const hasSheet = account === null && (isOpen || needsLogin);
   const second = useSecondScript();
+  const deadline = useDrawDeadline(purchase.view, logins.client.clock);
   if (account !== null) return null;
   const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
@@ -52,7 +54,11 @@ export function SaleLogin(props: Props): JSX.Element | null {
       </button>
       {isOfShop && logins.hasNoWay && <NoLogin />}
       {!isOfShop && hasSheet && second && (
-        <second.LoginSheet logins={logins} reason={needsLogin ? pressed : reason} onClose={close} />
+        <second.LoginSheet
+          logins={logins}
+          reason={[needsLogin ? pressed : reason, deadline].join(' ').trim()}
+          onClose={close}
+        />
       )}
     </div>
   );

@@ -70,10 +70,10 @@ function showServed(reservationId: string, session: SaleSession, emit: EmitStep)
 
 /** Tells the page around the panel which sale it shows. */
 function useEmitShown(sale: SaleView['sale'], emit: EmitStep): void {
-  const { title, shop, activityId, activityTitle } = sale ?? {};
+  const { title, shop, merchantId, activityId, activityTitle } = sale ?? {};
   // Before the browser paints, so that the sale appears in the shop's colours and font.
   useLayoutEffect(() => {
-    if (title !== undefined) emit('shown', { title, shop, activityId, activityTitle });
+    if (title !== undefined) emit('shown', { title, shop, merchantId, activityId, activityTitle });
   }, [title, JSON.stringify(shop)]);
 }
 

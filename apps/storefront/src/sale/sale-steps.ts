@@ -6,6 +6,7 @@ export interface SaleSteps {
   shown: {
     title: string;
     shop: Schemas['Shop'] | undefined;
+    merchantId: string | undefined;
     activityId: string | undefined;
     activityTitle: string | undefined;
   };

@@ -79,13 +79,14 @@ export const english = {
   find: 'Find an item',
   found: (items: number) => `${items} ${items === 1 ? 'item' : 'items'}`,
   left: (count: number) => `${formatCount(count)} left`,
+  available: (count: number) => `${formatCount(count)} available`,
   fewLeft: (count: number) => `Only ${count} left`,
   soldOut: 'Sold out',
   details: 'Details',
   aboutSale: 'About this sale',
   sizeGuide: 'Size guide',
   /** The option is the merchant's word, such as "Size". */
-  pickFirst: (option: string) => `${option} is required`,
+  pickFirst: (option: string) => `Select ${option}`,
   pictures: (item: string) => `Pictures of ${item}`,
   picture: (number: number) => `Picture ${number}`,
   enlarge: 'Enlarge picture',
@@ -108,11 +109,16 @@ export const english = {
 
   choose: (item: string) => `Select ${item}`,
   /** On the button that joins the queue. */
-  reserveLater: { opening: 'Reserve when it opens', turn: 'Join the queue' },
+  reserveLater: { opening: 'Join the queue', turn: 'Join the queue' },
+  joinBy: (time: string) => `Join by ${time} to be in the draw for places in the queue.`,
+  drawOver: 'The draw has closed, but you can still join at the back.',
+  deciding: 'Getting your result…',
   /** On the button of an item that the buyer has asked for, and that a guest has. */
-  requested: 'Requested',
+  requested: 'In line',
+  waitlisted: 'On the waitlist',
   selected: 'Selected',
   changeTo: (variant: string) => `Change to ${variant}`,
+  chooseSize: 'Choose another size',
   chooseAnother: 'Choose another',
   remove: 'Remove',
 
@@ -120,7 +126,7 @@ export const english = {
   wish: 'Join the waitlist',
   wishing: 'One moment…',
 
-  /** Beside the clock, and in the title of the tab. */
+  /** In the title of the tab. */
   tabAhead: (count: number) => `${formatCount(count)} ahead of you`,
 
   payIn: 'Time left to pay',
@@ -146,7 +152,7 @@ export const english = {
   logInForCode: 'This sale is by invitation only. Log in to buy or enter your code.',
   /** If the shop's page has not told the element where its login is. */
   logInAtShop: 'Log in to this shop, then come back to this page.',
-  logInEarly: 'Log in to be ready when the sale opens.',
+  logInEarly: 'Log in, then join the queue.',
   logInToSee: 'Log in to see your orders.',
   /** For a buyer who has pressed the button without a login. */
   logInToReserve: 'Log in to reserve your selection.',

@@ -20,6 +20,8 @@ export interface StateDescription {
 /** Puts a buyer's state into words. */
 export function describeState(state: BuyerState<string>, language: BuyerLanguage): StateDescription {
   const details = [detailOf(state, language), ...(state.place ? aboutPlace(state, state.place, language) : [])];
+  if (state.place && state.entry && !state.entry.skipReason && !('reservation' in state))
+    details.push(stateTexts(language).mayClose);
   return { sentence: sentenceOf(state, language), details: joined(language, ...details.filter((one) => one !== null)) };
 }
 
@@ -101,7 +103,7 @@ function aboutPlace(
   // The odds count all units of the sale, so good ones say nothing about one size.
   const areOddsTrue = odds === 'unlikely' || sale?.items.length === 1;
   return [
-    name === 'waiting' || (entry?.skipReason && ahead === 0) ? null : t.ahead(ahead),
+    name === 'waiting' || place.number === null || (entry?.skipReason && ahead === 0) ? null : t.ahead(ahead),
     state === 'paused' ? t.linePaused : null,
     waitMs === null ? null : t.turnIn(waitMs),
     odds && areOddsTrue ? texts(withBuiltIn(language)).odds[odds] : null,

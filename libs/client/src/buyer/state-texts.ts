@@ -24,8 +24,9 @@ export const stateTexts = textTable('buyerState', {
       returned: "If you've paid, your payment is being confirmed.",
     },
     willReserve: (variant: string | null) => `We'll try to reserve ${variant ?? 'this'} for you. Keep this page open.`,
-    inLine: (variant: string | null) => `You're in line${variant ? ` for ${variant}` : ''}. You can close this page.`,
-    goneButInLine: (item: string) => `${item} is sold out, but you're still in line. You can close this page.`,
+    inLine: (variant: string | null) => `You're in line${variant ? ` for ${variant}` : ''}.`,
+    goneButInLine: (item: string) => `${item} is sold out, but you're still in line.`,
+    mayClose: 'You can close this page.',
     /** Why the queue is passing over an entry. */
     skipped: {
       'part-costs-more':
@@ -35,7 +36,7 @@ export const stateTexts = textTable('buyerState', {
       'buyer-blocked': "Your account can't order right now. Please contact the shop.",
       'other-session': 'Your request is on hold because you have an order in another session.',
     },
-    drawAt: (time: string) => `Places are assigned at random (${time}).`,
+    drawAt: (time: string) => `Places are assigned at random ${time.includes(' ') ? 'on' : 'at'} ${time}.`,
     gone: (item: string) => `${item} is sold out.`,
     goneButKept: (item: string) =>
       `${item} is sold out. Keep this page open and we'll try to reserve it if it comes back.`,
@@ -89,8 +90,9 @@ export const stateTexts = textTable('buyerState', {
       returned: '如果您已付款，我们正在确认。',
     },
     willReserve: (variant) => `将自动为您抢购${variant ? ` ${variant}` : ''}，请不要关闭页面。`,
-    inLine: (variant) => `您已在排队${variant ? `：${variant}` : ''}。关闭页面不影响排队。`,
-    goneButInLine: (item) => `${item} 已售罄，您仍在队列中。关闭页面不影响排队。`,
+    inLine: (variant) => `您已在排队${variant ? `：${variant}` : ''}。`,
+    goneButInLine: (item) => `${item} 已售罄，您仍在队列中。`,
+    mayClose: '关闭页面不影响排队。',
     skipped: {
       'part-costs-more': '有货商品加上运费后超出了您确认的金额，移除已售罄的商品即可下单。',
       'limit-reached': '您的预约超出限购数量，暂时无法下单。',

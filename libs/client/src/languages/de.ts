@@ -242,10 +242,9 @@ export const buyerState = {
   },
   willReserve: (variant: string | null) =>
     `Wir versuchen, ${variant ?? 'für Sie'} zu reservieren. Lassen Sie die Seite geöffnet.`,
-  inLine: (variant: string | null) =>
-    `Sie stehen ${variant ? `für ${variant} an` : 'in der Warteschlange'} und können die Seite schließen.`,
-  goneButInLine: (item: string) =>
-    `${item} ist ausverkauft. Ihr Platz bleibt erhalten, auch wenn Sie die Seite schließen.`,
+  inLine: (variant: string | null) => `Sie stehen ${variant ? `für ${variant} an` : 'in der Warteschlange'}.`,
+  goneButInLine: (item: string) => `${item} ist ausverkauft. Ihr Platz bleibt erhalten.`,
+  mayClose: 'Sie können die Seite schließen.',
   skipped: {
     'part-costs-more':
       'Mit Versand kosten die verfügbaren Artikel mehr als bestätigt. Entfernen Sie die ausverkauften, um zu bestellen.',
@@ -351,6 +350,7 @@ export const storefront = {
   find: 'Artikel suchen',
   found: (items: number) => `${number(items)} Artikel`,
   left: (count: number) => `Noch ${number(count)}`,
+  available: (count: number) => `${number(count)} verfügbar`,
   fewLeft: (count: number) => `Nur noch ${count}`,
   soldOut: 'Ausverkauft',
   details: 'Details',
@@ -376,10 +376,15 @@ export const storefront = {
   repeated,
 
   choose: (item: string) => `${item} auswählen`,
-  reserveLater: { opening: 'Zum Start reservieren', turn: 'In die Warteschlange' },
-  requested: 'Vorgemerkt',
+  reserveLater: { opening: 'In die Warteschlange', turn: 'In die Warteschlange' },
+  joinBy: (time: string) => `Bis ${time} Uhr anstellen und an der Auslosung der Plätze teilnehmen.`,
+  drawOver: 'Die Auslosung ist vorbei. Sie können sich noch hinten anstellen.',
+  deciding: 'Ihr Ergebnis wird abgerufen …',
+  requested: 'In der Warteschlange',
+  waitlisted: 'Auf der Warteliste',
   selected: 'Ausgewählt',
   changeTo: (variant: string) => `Auf ${variant} ändern`,
+  chooseSize: 'Andere Größe wählen',
   chooseAnother: 'Neu wählen',
   remove: 'Entfernen',
 
@@ -409,7 +414,7 @@ export const storefront = {
   logInForTurn: 'Melden Sie sich an, um Ihre Auswahl zu bestätigen.',
   logInForCode: 'Nur mit Einladung. Melden Sie sich an, um zu kaufen oder Ihren Code einzugeben.',
   logInAtShop: 'Bitte melden Sie sich im Shop an, und kehren Sie dann zu dieser Seite zurück.',
-  logInEarly: 'Melden Sie sich vor dem Start an, damit Sie keine Zeit verlieren.',
+  logInEarly: 'Nach der Anmeldung können Sie sich anstellen.',
   logInToSee: 'Melden Sie sich an, um Ihre Bestellungen zu sehen.',
   logInToReserve: 'Melden Sie sich an, um Ihre Auswahl zu reservieren.',
   logInAsBefore: 'Bitte verwenden Sie dasselbe Konto wie zuvor.',
@@ -431,11 +436,38 @@ export const stateDetails = {
   missing: (items: string) => `Nur ein Teil war verfügbar. Nicht bestellt: ${items}.`,
 };
 
+export const outlook = {
+  deciding: 'Das kann bis zu zwei Minuten dauern. Ihr Platz bleibt erhalten, Neuladen ist nicht nötig.',
+  first: 'Sie stehen ganz oben auf der Warteliste.',
+  behind: (count: number) => `Sie stehen hinter ${people(count)} auf der Warteliste.`,
+  behindAbout: (count: number) => `Sie stehen hinter etwa ${people(count)} auf der Warteliste.`,
+  unranked: 'Sie stehen weiter an. Wir rufen Ihre Position ab.',
+  chances: {
+    some: 'Wenn andere nicht bezahlen, haben Sie eine Chance.',
+    low: 'Ihre Chancen sind gering.',
+    restock: 'Eine Chance gibt es nur bei Storno oder Nachschub.',
+  },
+  moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr.`,
+  otherSizes: (count: number) => `${count} andere ${plural(count, 'Größe ist', 'Größen sind')} verfügbar.`,
+  otherOptions: 'Andere Varianten sind verfügbar.',
+  join: {
+    wave: 'Über die Warteliste stehen Sie für den Nachschub an.',
+    unpaid: 'Unbezahlte Artikel gehen an die Warteliste.',
+    restock: 'Bei Storno oder Nachschub kommt die Warteliste zuerst dran.',
+  },
+  missed: 'Diesmal hat es leider nicht geklappt. Es wurde nichts abgebucht.',
+};
+
 export const choiceBar = {
   reserveAll: 'Alle reservieren',
   clear: 'Leeren',
   reserveOne: 'Reservieren',
   cancelRequest: 'Vormerkung aufheben',
+  leave: {
+    question: 'Sie verlieren dadurch Ihren Platz. Trotzdem aufheben?',
+    keep: 'Platz behalten',
+    confirm: 'Warteschlange verlassen',
+  },
   take: (count: number) => `Auf ${count} ändern`,
 };
 

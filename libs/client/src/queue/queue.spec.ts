@@ -212,7 +212,7 @@ describe('an entry', () => {
   it('survives its page, appears on another device, and is hidden from the next account', async () => {
     (await join()).session.close();
     const other = await open();
-    expect(text(other)).toContain("You're in line. You can close this page.");
+    expect(text(other)).toMatch(/You're in line\..*You can close this page/);
     account = 'Bob';
     await other.refresh();
     expect([other.view.wanted, other.view.exit, bodies('DELETE queue-entry')]).toEqual([null, null, []]);

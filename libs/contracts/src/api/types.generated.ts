@@ -154,6 +154,8 @@ export interface Schemas {
         closesAt?: Schemas["Timestamp"];
         /** @description Only for a raffle: until when it takes entries. */
         entriesCloseAt?: Schemas["Timestamp"];
+        /** @description Buyers who join the queue by then get a random position. Absent after the opening, and for a raffle. */
+        drawAt?: Schemas["Timestamp"];
         queue?: Schemas["QueueProgress"];
         /** @description Always 0. Clients of earlier releases wait this long before they ask for an entry token. */
         newcomersWaitMs: number;
@@ -1329,6 +1331,11 @@ export interface Schemas {
          * @enum {string|null}
          */
         listPriceLabel?: "list-price" | "rrp" | "lowest-30-days" | null;
+        /**
+         * @description Whether pages show how many units are left. The public API returns the counts either way. Absent: `shown`.
+         * @enum {string|null}
+         */
+        stockCounts?: "shown" | "hidden" | null;
         /** @description Pages begin with `https://`. */
         imprintUrl?: string | null;
         returnsUrl?: string | null;
@@ -1364,6 +1371,7 @@ export interface Schemas {
         font?: string;
         corners?: string;
         listPriceLabel?: string;
+        stockCounts?: string;
         imprintUrl?: string;
         returnsUrl?: string;
         privacyUrl?: string;

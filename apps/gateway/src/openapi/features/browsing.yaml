@@ -353,6 +353,9 @@ components:
         entriesCloseAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: 'Only for a raffle: until when it takes entries.'
+        drawAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Buyers who join the queue by then get a random position. Absent after the opening, and for a raffle.
         queue: { $ref: 'queue.yaml#/components/schemas/QueueProgress' }
         newcomersWaitMs:
           type: integer

@@ -130,6 +130,10 @@ components:
           type: [string, 'null']
           enum: [list-price, rrp, lowest-30-days, null]
           description: "What pages call an item's `listPrice`: list price, recommended retail price, or lowest price of the last 30 days. Absent: `list-price`."
+        stockCounts:
+          type: [string, 'null']
+          enum: [shown, hidden, null]
+          description: 'Whether pages show how many units are left. The public API returns the counts either way. Absent: `shown`.'
         imprintUrl: { type: [string, 'null'], description: Pages begin with `https://`. }
         returnsUrl: { type: [string, 'null'] }
         privacyUrl: { type: [string, 'null'] }
@@ -180,6 +184,7 @@ components:
         font: { type: string }
         corners: { type: string }
         listPriceLabel: { type: string }
+        stockCounts: { type: string }
         imprintUrl: { type: string }
         returnsUrl: { type: string }
         privacyUrl: { type: string }

@@ -89,6 +89,11 @@ export function BuyRow(props: Props): JSX.Element {
       >
         {main.text}
       </button>
+      {main.another && (
+        <button class="another primary" onClick={props.askForAnother}>
+          {main.another}
+        </button>
+      )}
       {binds && (
         <TermsLinks shop={sale.shop} lead={main.text === usual.text || usual.text === t.buy ? undefined : usual.text} />
       )}

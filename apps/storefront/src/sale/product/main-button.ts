@@ -4,6 +4,7 @@ import { laterIn } from '../choice.js';
 import { setInCart } from '../request/cart.js';
 import type { Purchase } from '../request/use-purchase.js';
 import { sentencePlaces } from '../state/sentence-places.js';
+import { hasSizes } from './products.js';
 
 export interface ButtonFacts {
   purchase: Purchase;
@@ -24,6 +25,8 @@ export interface MainButton {
   isPrimary?: boolean;
   /** Whether the buyer has asked for this item. A second tap does not take that back. */
   isDone?: boolean;
+  /** The label of a button beside this one, which leads to the variants that are in stock and is the main action. */
+  another?: string;
 }
 
 /** Draws what the session offers for an item. It steps back while a card above the sale has the buyer's next step. */
@@ -35,21 +38,29 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
   const press = (): void =>
     hasOthers && waits ? setInCart(purchase, item.id, quantity) : void session.buy([{ itemId: item.id, quantity }]);
   const buying = (text: string): MainButton => ({ text, press, reserves: true });
+  const another = hasSizes(item) ? t.chooseSize : t.chooseAnother;
+  const hasAlternative = !hasOthers && state.name === 'size-gone' && view.phase === 'open';
   const buttons: Record<Offer, MainButton> = {
     reserve: { ...buying(t.buy), name: t.buyItem(item.title) },
     request: buying(t.reserveLater[later ?? 'turn']),
-    'join-waitlist': buying(t.wish),
+    'join-waitlist': { ...buying(t.wish), ...(hasAlternative && { another, isPrimary: false }) },
     'change-request': buying(t.changeTo(variantName(item))),
     'log-in': buying(t.logIn),
-    'choose-another': { text: t.chooseAnother, press: askForAnother },
+    'choose-another': { text: another, press: askForAnother },
     sending: { text: waits ? t.wishing : t.buying, reserves: true },
-    requested: { text: state.account ? t.requested : t.selected, reserves: true, isDone: true },
+    requested: {
+      text: state.account ? (item.soldOut ? t.waitlisted : t.requested) : t.selected,
+      reserves: true,
+      isDone: !item.soldOut,
+    },
     'price-changed': { text: t.selected },
     'limit-reached': { text: t.limitReached },
     'sold-out': { text: t.soldOut },
     closed: { text: t.unavailable },
   };
   // Until a size is picked, the item has no ID, and there is nothing to change a request to.
-  const button = buttons[offerFor(view, [item], hasOthers || !item.id)];
+  const button = buttons[hasAlternative && !item.id ? 'choose-another' : offerFor(view, [item], hasOthers || !item.id)];
+  // "Buy" would contradict a refusal that nothing on this page can fix, such as "Members only".
+  if (!hasOthers && button.press && state.name === 'refused' && !state.action) return buying(t.retry);
   return { isPrimary: !!button.press && sentencePlaces[state.name] !== 'card', ...button };
 }

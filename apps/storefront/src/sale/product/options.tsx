@@ -1,7 +1,15 @@
 import type { JSX } from 'preact';
 import { Picture } from '../../look/picture.js';
 import { useWords } from '../../texts/words.js';
-import { optionsOf, sizeOptionOf, swatchOptionOf, variantsWith, type Values, type Variants } from './products.js';
+import {
+  columnsFor,
+  optionsOf,
+  sizeOptionOf,
+  swatchOptionOf,
+  variantsWith,
+  type Values,
+  type Variants,
+} from './products.js';
 
 interface Props {
   variants: Variants;
@@ -60,7 +68,7 @@ export function Options({ variants, values, onPick, asked, sizeGuideUrl, picture
               </a>
             )}
           </p>
-          <div role="radiogroup" aria-label={name}>
+          <div role="radiogroup" aria-label={name} style={{ '--columns': String(columnsFor([...all])) }}>
             {[...all].map((value) => radio(name, value))}
           </div>
         </div>

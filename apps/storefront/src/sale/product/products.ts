@@ -52,6 +52,8 @@ export function optionsOf(variants: readonly Described[]): Map<string, Set<strin
 
 const isSize = (name: string): boolean => /size|grö(ß|ss)e|taille|talla|taglia|maat|尺|码/i.test(name);
 
+export const hasSizes = ({ options = [] }: SaleItem): boolean => options.some(({ name }) => isSize(name));
+
 /** The option that is the size: by its name, or else the last one without swatches. */
 export function sizeOptionOf(variants: readonly SaleItem[]): string | undefined {
   const names = [...optionsOf(variants).keys()];
@@ -86,6 +88,14 @@ export function pictured<Item extends Described>(variants: readonly Item[], valu
       0,
     );
   return variants.filter((item) => picturesOf(item).length > 0).sort((a, b) => likeness(b) - likeness(a))[0];
+}
+
+/** How many values to put in a row, so that the longest fits on a phone and the rows are equally full: twelve sizes make two rows of six. */
+export function columnsFor(values: readonly string[]): number {
+  // Chinese characters are twice as wide.
+  const longest = Math.max(...values.map((value) => value.replaceAll(/[\u2e80-\uffff]/g, '..').length));
+  const fitting = Math.max(1, Math.min(8, Math.floor(36 / (longest + 2))));
+  return Math.ceil(values.length / Math.ceil(values.length / fitting));
 }
 
 /** The discount in whole percent. It is rounded down, so that the page never promises too much. */

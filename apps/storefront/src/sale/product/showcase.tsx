@@ -49,13 +49,15 @@ function ProductPage({ band, notes, offers, facts, children, ...buying }: Props)
   const { title, pictureUrls, head, picker, about } = useProduct({ ...buying, variants }, true);
   return (
     <div class="product-page" style={{ '--options': String(optionsOf(variants).size) }}>
-      <div class="hero">
-        <Gallery urls={pictureUrls} title={title} base={buying.pictureBase} isFirst />
-        {band}
-      </div>
-      <div class="item" data-items={variants.map(({ id }) => id).join(' ')}>
-        <div class="item-text">{head}</div>
-        {picker}
+      <div class="first-screen">
+        <div class="hero">
+          <Gallery urls={pictureUrls} title={title} base={buying.pictureBase} isFirst />
+          {band}
+        </div>
+        <div class="item" data-items={variants.map(({ id }) => id).join(' ')}>
+          <div class="item-text">{head}</div>
+          {picker}
+        </div>
       </div>
       <div class="below">
         {notes}

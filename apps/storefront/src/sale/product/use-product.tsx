@@ -4,8 +4,9 @@ import { LinkedText } from '../../look/linked-text.js';
 import { cartOf } from '../request/cart.js';
 import { BuyRow, type Buying } from './buy-row.js';
 import { Options } from './options.js';
-import { Price, Stock } from './price.js';
+import { Price } from './price.js';
 import { nameOf, pictured, picturesOf, sizeOptionOf, summaryOf, swatchOptionOf, type Variants } from './products.js';
+import { Stock } from './stock.js';
 import { noValue, useVariant } from './use-variant.js';
 
 export interface ProductProps extends Buying {
@@ -59,7 +60,7 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
       <>
         <h2 dir="auto">{title}</h2>
         <Price item={priced} sale={sale} isLowest={matches.some(({ price }) => price.amount > priced.price.amount)} />
-        {rows ? rows.stock(matches) : !isOver && <Stock item={item} />}
+        {rows ? rows.stock(matches) : !isOver && <Stock item={item} view={view} />}
       </>
     ),
     picker: (

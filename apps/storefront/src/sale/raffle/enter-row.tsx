@@ -4,6 +4,7 @@ import { isBinding } from '../../terms/binding.js';
 import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
 import type { Offer } from '../product/buy-row.js';
+import { showsCounts } from '../product/stock.js';
 import { useSecondScript } from '../../scripts/scripts.js';
 import { RaffleRefusal } from './raffle-refusal.js';
 import { useRaffleTexts } from './raffle-texts.js';
@@ -13,13 +14,14 @@ import type { Entering } from './use-raffle-entry.js';
 interface ChancesProps {
   /** The variants with the picked values. None if the product does not come in this combination. */
   items: readonly SaleItem[];
+  sale: Sale;
   stage: Stage;
   raffle: Raffle | null;
   entry: Entering['entry'];
 }
 
 /** The units and entries of a product. It has a row in every state, so that the options do not move under the buyer's finger. */
-export function Chances({ items, stage, raffle, entry }: ChancesProps): JSX.Element {
+export function Chances({ items, sale, stage, raffle, entry }: ChancesProps): JSX.Element {
   const t = useRaffleTexts();
   const { unavailable } = useWords().t;
   if (items.length === 0) return <p class="stock">{unavailable}</p>;
@@ -27,9 +29,8 @@ export function Chances({ items, stage, raffle, entry }: ChancesProps): JSX.Elem
   // The count may be older than the buyer's own entry.
   const entriesOf = (id: string): number => Math.max(itemOf(raffle, id)?.entries ?? 0, entry?.itemId === id ? 1 : 0);
   const count = items.reduce((sum, { id }) => sum + entriesOf(id), 0);
-  return (
-    <p class="stock">{[t.units(units), ...(raffle && stage !== 'upcoming' ? [t.entries(count)] : [])].join(' · ')}</p>
-  );
+  const counts = [showsCounts(sale) && t.units(units), raffle && stage !== 'upcoming' && t.entries(count)];
+  return <p class="stock">{counts.filter(Boolean).join(' · ')}</p>;
 }
 
 interface Props extends Offer {

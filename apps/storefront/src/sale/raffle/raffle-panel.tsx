@@ -112,7 +112,7 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
       pictureBase={client.url}
       rows={{
         entered: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [],
-        stock: (items) => <Chances items={items} raffle={raffle} stage={stage} entry={entry} />,
+        stock: (items) => <Chances items={items} sale={sale} raffle={raffle} stage={stage} entry={entry} />,
         buy: (offer) => takesEntries(stage) && <EnterRow {...offer} sale={sale} stage={stage} entering={entering} />,
       }}
       band={<RaffleStatus sale={sale} stage={stage} clock={client.clock} />}

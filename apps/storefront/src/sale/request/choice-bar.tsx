@@ -1,6 +1,7 @@
 import { describeState, formatMoney, offerFor, type Offer, type Sale, type SaleItem } from '@floodgate/client';
 import { chargesOf, priceOf } from '@floodgate/contracts/charges';
 import type { JSX } from 'preact';
+import { ConfirmCancel } from '../../look/confirm-cancel.js';
 import css from '../../look/sale/choice.css?inline';
 import dockCss from '../../look/sale/dock.css?inline';
 import { addStyles } from '../../look/styles.js';
@@ -58,9 +59,18 @@ export function ChoiceBar({ sale, purchase }: Props): JSX.Element {
           <b>{formatMoney({ amount, currency }, language)}</b> <InclTax items={lines.map(({ item }) => item)} />{' '}
           <IncludedCharges charges={charges} currency={currency} />
         </p>
-        <button class="link" aria-disabled={!isSettled} onClick={() => isSettled && clearCart(purchase)}>
-          {isWaiting && view.busy === 'cancelling' ? t.cancelling : isWaiting ? own.cancelRequest : own.clear}
-        </button>
+        {isWaiting && isSettled ? (
+          <ConfirmCancel
+            {...own.leave}
+            label={own.cancelRequest}
+            isDisabled={false}
+            onConfirm={() => clearCart(purchase)}
+          />
+        ) : (
+          <button class="link" aria-disabled={!isSettled} onClick={() => isSettled && clearCart(purchase)}>
+            {isWaiting && view.busy === 'cancelling' ? t.cancelling : isWaiting ? own.cancelRequest : own.clear}
+          </button>
+        )}
         {!isWaiting && !isPage && (
           <MainButton lines={lines} purchase={purchase} isShort={!!short} mustPay={binds && amount > 0} />
         )}

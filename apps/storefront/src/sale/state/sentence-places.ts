@@ -36,3 +36,7 @@ export const sentencePlaces: Record<BuyerState['name'], 'phase' | 'band' | 'choi
   returned: 'card',
   'login-expired': 'card',
 };
+
+/** Whether the band says what happens next in this state. */
+export const isInBand = ({ name }: Pick<BuyerState, 'name'>): boolean =>
+  ['band', 'choice'].includes(sentencePlaces[name]);

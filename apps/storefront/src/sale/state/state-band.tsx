@@ -8,9 +8,12 @@ import {
 } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Countdown } from '../../look/countdown.js';
+import { useSecondScript } from '../../scripts/scripts.js';
 import { useWords } from '../../texts/words.js';
+import { awaitsResult } from '../choice.js';
 import { SaleBand } from '../sale-band.js';
-import { sentencePlaces } from './sentence-places.js';
+import { useDrawDeadline } from '../use-draw-deadline.js';
+import { isInBand, sentencePlaces } from './sentence-places.js';
 
 interface Props {
   sale: Sale;
@@ -21,23 +24,35 @@ interface Props {
   hasDock: boolean;
 }
 
-/** The sale's phase, the sentence of the buyer's state, and the time until the opening or the end. */
-export function StateBand({ sale, view: { phase }, state, clock, hasDock }: Props): JSX.Element | null {
-  const { t, time, language } = useWords();
+/** The sale's phase, where the buyer stands, what happens next, and the time until the opening or the end. */
+export function StateBand({ sale, view, state, clock, hasDock }: Props): JSX.Element | null {
+  const words = useWords();
+  const deadline = useDrawDeadline(view, clock);
+  const second = useSecondScript();
+  const { t, time, language } = words;
+  const { phase } = view;
   if (phase === 'loading') return null;
-  const where = sentencePlaces[state.name];
-  const hasSentence = where === 'band' || (where === 'choice' && !hasDock);
+  const isChoice = sentencePlaces[state.name] === 'choice';
+  const hasSentence = isInBand(state) && !(isChoice && hasDock);
+  const isGone = state.name === 'size-gone';
+  // The headline only says what has sold out. The outlook below it covers the waitlist.
+  const { sentence } = describeState(isGone ? { ...state, isKept: false } : state, language);
+  const isDeciding = state.name === 'will-reserve' && !state.entry?.skipReason && awaitsResult(view);
   const more = phase === 'sold-out' && nextUnitsAt(sale);
-  const ahead = where === 'choice' && state.place?.number ? state.place.ahead : 0;
   // A sentence about the buyer's choice needs the room more than the time until the end.
-  const hasEnd = phase === 'open' && !(hasSentence && where === 'choice');
+  const hasEnd = phase === 'open' && !(hasSentence && isChoice);
+  const chip = more ? t.moreAt(time(more)) : t.phases[phase];
+  const isSoldOut =
+    phase === 'sold-out'
+      ? !more && (isGone || state.name === 'sold-out' || state.name === 'lost')
+      : phase === 'open' && isGone;
   return (
     <SaleBand
       sale={sale}
-      state={more ? t.moreAt(time(more)) : ahead > 0 && phase !== 'paused' ? t.tabAhead(ahead) : t.phases[phase]}
-      isLive={(phase === 'upcoming' || phase === 'open') && state.name !== 'size-gone'}
-      update={hasSentence ? describeState(state, language).sentence : null}
-      counter={state.name === 'waiting' ? 'update' : ahead > 0 ? 'state' : null}
+      state={isSoldOut ? null : chip}
+      isLive={(phase === 'upcoming' || phase === 'open') && !isGone}
+      update={isDeciding ? t.deciding : hasSentence ? sentence : null}
+      hint={deadline ?? (isInBand(state) && second ? second.outlookOf(state, view, words) : null)}
     >
       {phase === 'upcoming' && <Countdown clock={clock} label={t.opensAt(time(sale.opensAt))} time={sale.opensAt} />}
       {hasEnd && <Countdown clock={clock} label={t.endsIn} time={sale.closesAt} />}

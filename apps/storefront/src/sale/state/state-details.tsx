@@ -6,6 +6,7 @@ import { isSoundOn, switchSound } from './chime.js';
 import { showAtOnce } from '../../look/show-at-once.js';
 import css from '../../look/sale/state-details.css?inline';
 import { addStyles } from '../../look/styles.js';
+import { isInBand } from './sentence-places.js';
 import { useDetailTexts } from './state-details-texts.js';
 
 addStyles(css);
@@ -18,8 +19,8 @@ export function PlaceCard({ state, sale }: { state: PurchaseState; sale: Sale })
   const hasPayment = sale.payment !== 'at-pickup' && !!entry?.total.amount;
   return (
     <div class={`line card ${place?.state}`}>
-      <PlaceNumber label={own.yourPlace} number={place?.number ?? null} />
-      <p>{describeState(state, language).details}</p>
+      <PlaceNumber label={own.yourPlace} number={entry && state.name !== 'size-gone' ? entry.rank : null} />
+      {!isInBand(state) && <p>{describeState(state, language).details}</p>}
       {entry && !entry.skipReason && (
         <p class="terms">
           {own.promise} {hasPayment && own.timeToPay(duration(sale.paymentWindowSeconds))}{' '}

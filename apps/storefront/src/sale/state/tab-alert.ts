@@ -9,6 +9,7 @@ export function TabAlert({ state }: { state: PurchaseState }): null {
   const { name, place } = state;
   function title(): string | null {
     if (state.name === 'to-pay' && state.reservation.payBy) return t.payBy(time(state.reservation.payBy));
+    if (state.name === 'size-gone' && state.isKept) return t.soldOut;
     return place?.number && place.ahead > 0 ? t.tabAhead(place.ahead) : null;
   }
   useTabTitle(title());

@@ -1,0 +1,36 @@
+import type { Sale, SaleItem, SaleView } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useWords } from '../../texts/words.js';
+import { awaitsResult } from '../choice.js';
+
+/** If so few units are left, their number is highlighted. */
+const fewUnits = 5;
+/** Below this share of the units, the bar changes from green to amber. */
+const lowShare = 0.5;
+/** The bar of a few units is at most a quarter full, however few there were at first. */
+const fewUnitsScale = 4 * fewUnits;
+
+export const showsCounts = (sale: Sale | null): boolean => sale?.shop?.stockCounts !== 'hidden';
+
+/** What is left. It has a row in every state, so that the options do not move under the buyer's finger. */
+export function Stock({ item, view }: { item: SaleItem | undefined; view: SaleView }): JSX.Element {
+  const { t } = useWords();
+  if (!item) return <p class="stock">{t.unavailable}</p>;
+  const { remaining, quota, unpaid, nextUnitsAt } = item;
+  const hasCounts = showsCounts(view.sale) && !awaitsResult(view);
+  if (remaining === 0) return <p class="stock">{hasCounts && unpaid ? t.unpaid(unpaid) : t.soldOut}</p>;
+  if (!hasCounts) return <p class="stock" />;
+  // An item is only running out once some have sold and no more are planned.
+  if (view.phase === 'upcoming' || remaining >= quota || nextUnitsAt)
+    return <p class="stock">{t.available(remaining)}</p>;
+  const isFew = remaining <= fewUnits;
+  const share = remaining / Math.max(isFew ? fewUnitsScale : 1, quota);
+  return (
+    <p class={`stock ${isFew ? 'few' : share < lowShare ? 'low' : ''}`}>
+      <span class="bar" aria-hidden="true">
+        <span style={{ width: `${Math.ceil(100 * share)}%` }} />
+      </span>
+      {isFew ? t.fewLeft(remaining) : t.left(remaining)}
+    </p>
+  );
+}

@@ -1,0 +1,44 @@
+import { formatCount, textTable } from '@floodgate/client';
+
+export const outlookTexts = textTable('outlook', {
+  en: {
+    deciding: "This can take up to two minutes. You're still in line, and there's no need to reload.",
+    first: "You're first on the waitlist.",
+    behind: (count: number) =>
+      `You're on the waitlist behind ${count === 1 ? '1 person' : `${formatCount(count)} people`}.`,
+    behindAbout: (count: number) => `You're on the waitlist behind about ${formatCount(count)} people.`,
+    unranked: "You're still in line, and we're checking your position.",
+    chances: {
+      some: 'You have a chance if orders go unpaid.',
+      low: 'Your chances are low.',
+      restock: 'Your only chance is a cancellation or a restock.',
+    },
+    moreAt: (time: string) => `Next release: ${time}.`,
+    otherSizes: (count: number) => `${count} other ${count === 1 ? 'size is' : 'sizes are'} available.`,
+    otherOptions: 'Other options are available.',
+    /** For a visitor who finds everything sold out. */
+    join: {
+      wave: 'Join the waitlist to get in line for the next release.',
+      unpaid: 'Join the waitlist in case an order goes unpaid.',
+      restock: 'Join the waitlist in case of a cancellation or a restock.',
+    },
+    missed: "Sorry, you didn't get it this time. You haven't been charged.",
+  },
+  'zh-CN': {
+    deciding: '最多需要两分钟。您仍在队列中，无需刷新。',
+    first: '您排在候补第一位。',
+    behind: (count) => `您已进入候补，前面还有 ${formatCount(count)} 人。`,
+    behindAbout: (count) => `您已进入候补，前面约有 ${formatCount(count)} 人。`,
+    unranked: '您仍在队列中，正在查询您的位置。',
+    chances: { some: '如有人未付款，您还有机会。', low: '候补成功的机会较小。', restock: '只能等待退单或补货。' },
+    moreAt: (time) => `下一批 ${time} 开售。`,
+    otherSizes: (count) => `另有 ${count} 个尺码有货。`,
+    otherOptions: '其他款式仍有货。',
+    join: {
+      wave: '加入候补，即可排队等待下一批。',
+      unpaid: '加入候补，如有人未付款还有机会。',
+      restock: '加入候补，如有退单或补货还有机会。',
+    },
+    missed: '很遗憾，这次没有抢到。未产生任何扣款。',
+  },
+});

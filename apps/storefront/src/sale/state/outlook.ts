@@ -1,0 +1,64 @@
+import { describeState, nextUnitsAt, type PurchaseState, type SaleItem, type SaleView } from '@floodgate/client';
+import type { Words } from '../../texts/words.js';
+import { awaitsResult } from '../choice.js';
+import { hasSizes, sizeOptionOf, valuesOf, variantsWith } from '../product/products.js';
+import { outlookTexts } from './outlook-texts.js';
+
+type Texts = ReturnType<typeof outlookTexts>;
+type Sentence = string | false | undefined;
+
+/** What a waiting buyer can expect, and what is left for one who has missed out. It only uses what the page has already loaded. */
+export function outlookOf(state: PurchaseState, view: SaleView, words: Words): string {
+  const sentences = !state.entry?.skipReason && sentencesOf(state, view, words);
+  if (!sentences) return describeState(state, words.language).details;
+  return sentences.filter(Boolean).join(words.language === 'zh-CN' ? '' : ' ');
+}
+
+/** Null if the client's details say it all. */
+function sentencesOf(state: PurchaseState, view: SaleView, { language, time }: Words): Sentence[] | null {
+  const t = outlookTexts(language);
+  const items = state.sale?.items ?? [];
+  switch (state.name) {
+    case 'will-reserve':
+      return awaitsResult(view) ? [t.deciding] : null;
+    case 'size-gone': {
+      const { item, entry } = state;
+      // A cart's position is not about this one item.
+      if (item.remaining > 0 || (entry && entry.items.length > 1)) return null;
+      const prospect = item.nextUnitsAt ? t.moreAt(time(item.nextUnitsAt)) : chanceOf(state, item, t);
+      return [positionOf(state, t), prospect, view.phase === 'open' && alternativesTo(item, items, t)];
+    }
+    case 'sold-out':
+      return [nextUnitsAt({ items }) ? t.join.wave : t.join.unpaid];
+    case 'lost':
+      return [t.join.restock];
+    case 'ended':
+      return [view.entry?.state === 'ENDED' && t.missed];
+    default:
+      return null;
+  }
+}
+
+/** In a large crowd, the page has no rank at first, and then an estimate. */
+function positionOf({ entry, place }: PurchaseState, t: Texts): Sentence {
+  if (!entry || !place) return false;
+  const isExact = entry.items.every(({ ahead }) => ahead !== null);
+  if (isExact) return place.ahead === 0 ? t.first : t.behind(place.ahead);
+  return place.number !== null && place.ahead > 1 ? t.behindAbout(place.ahead) : t.unranked;
+}
+
+function chanceOf({ entry, place }: PurchaseState, { unpaid = 0 }: SaleItem, t: Texts): Sentence {
+  if (!entry || !place?.number) return false;
+  if (unpaid === 0) return t.chances.restock;
+  // Most winners pay, so at best half of the unpaid units come back.
+  return place.ahead + entry.items[0]!.quantity <= Math.ceil(unpaid / 2) ? t.chances.some : t.chances.low;
+}
+
+function alternativesTo(item: SaleItem, items: readonly SaleItem[], t: Texts): Sentence {
+  const variants = items.filter(({ product }) => product !== undefined && product === item.product);
+  const inStock = variants.filter(({ soldOut }) => !soldOut);
+  const sameColour = new Map(valuesOf(item));
+  sameColour.delete(sizeOptionOf(variants) ?? '');
+  const sizes = hasSizes(item) ? variantsWith(inStock, sameColour).length : 0;
+  return sizes > 0 ? t.otherSizes(sizes) : inStock.length > 0 && t.otherOptions;
+}

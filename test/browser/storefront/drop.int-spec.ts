@@ -1,0 +1,104 @@
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { eventually } from '../../support/eventually.js';
+import { gatewayUrl, looks, SceneTabs } from '../scene-tabs.js';
+import { drop, dropScenes } from './drop-scenes.js';
+import { fake } from './fake.js';
+import { scenes, type Scene } from './scenes.js';
+
+const viewport = { width: 390, height: 664 };
+
+let tabs: SceneTabs;
+beforeAll(async () => {
+  tabs = await SceneTabs.start();
+});
+afterAll(() => tabs?.close());
+
+const open = (made: Scene, place = '/#/sale/S1'): Promise<Page> =>
+  tabs.open(fake(made), place, { ...looks[0], viewport });
+const pick = (page: Page, name: string): Promise<void> => page.getByRole('radio', { name, exact: true }).check();
+const expectText = (page: Page, part: string, text: RegExp): Promise<void> =>
+  eventually(async () => expect((await page.locator(part).innerText()).replaceAll(/\s+/g, ' ').trim()).toMatch(text));
+
+const another = ['Choose another size'];
+const expected: Record<keyof typeof dropScenes, [band: RegExp, mainActions: string[]]> = {
+  guest: [/Join by .*\d\d:\d\d to be in the draw/, ['Join the queue']],
+  'after-draw': [/draw has closed/, ['Join the queue']],
+  entered: [/in line for Size 42.*at random.*You can close this page/, []],
+  deciding: [/Getting your result.*still in line/, []],
+  'first-loser': [/Size 42 is sold out.*first on the waitlist.*have a chance.*11 other sizes/, another],
+  'far-behind': [/^(?!.*Open now).*Size 42 is sold out.*behind 477 people.*chances are low.*11 other sizes/, another],
+  unranked: [/Size 42 is sold out\. You're still in line, and we're checking your position\. 11 other/, another],
+  'all-paid': [/Size 42 is sold out.*behind 3 people.*cancellation or a restock\.$/, []],
+  missed: [/didn't get it this time/, []],
+};
+
+it.each(Object.keys(expected) as (keyof typeof expected)[])(
+  'the first screen has the outcome, the next step and an even grid of twelve sizes: %s',
+  async (name) => {
+    const [band, mainActions] = expected[name];
+    const page = await open(dropScenes[name]());
+    await expectText(page, '.band', band);
+    expect(await page.locator('.item .primary').allInnerTexts()).toEqual(mainActions);
+    const boxesOf = (part: string): Promise<Record<'top' | 'bottom' | 'width', number>[]> =>
+      page.locator(part).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const sizes = await boxesOf('.option label');
+    const [button] = await boxesOf('.buy');
+    expect(new Set(sizes.map(({ width }) => Math.round(width))).size).toBe(1);
+    expect(sizes.filter(({ top }) => top === sizes[0]!.top)).toHaveLength(6);
+    expect(sizes[11]!.bottom).toBeLessThanOrEqual(button?.top ?? viewport.height);
+  },
+);
+
+it('a guest still sees the deadline while logging in', async () => {
+  const page = await open(dropScenes.guest());
+  await pick(page, '42');
+  await page.locator('.main').click();
+  await expectText(page, 'dialog', /Join by/);
+});
+
+it('a sold-out size leads to the others first, and offers its waitlist second', async () => {
+  const made = drop();
+  made.stock.items[0]!.remaining = 0;
+  const page = await open(made);
+  await pick(page, '39, Sold out');
+  await expectText(page, '.buy', /^Join the waitlist Choose another size$/);
+  await page.locator('.item .primary').click();
+  await page.keyboard.press('Space');
+  await page.getByRole('button', { name: 'Buy Trail Runner (40)' }).waitFor();
+});
+
+it('a buyer without access is no longer invited to buy', async () => {
+  const page = await open({ ...drop(), reserve: () => ({ code: 'NOT_ELIGIBLE' }) });
+  await pick(page, '42');
+  await page.locator('.main').click();
+  await expectText(page, '.buy', /^Try again Members only/);
+});
+
+it.each([
+  ['shown', [/^4 available$/, /^Only 1 left$/, /^2 may come back$/]],
+  ['hidden', [/^$/, /^$/, /^Sold out$/]],
+])('a size is only scarce once some have sold, with stock counts %s', async (stockCounts, texts) => {
+  const made = drop();
+  made.sale.shop = { ...made.sale.shop!, stockCounts };
+  made.stock.items[1]!.remaining = 1;
+  Object.assign(made.stock.items[2]!, { remaining: 0, unpaid: 2 });
+  const page = await open(made);
+  for (const [at, size] of ['39', '40', '40.5, Sold out'].entries()) {
+    await pick(page, size);
+    await expectText(page, '.stock', texts[at]!);
+  }
+});
+
+it.each(['/#/sale/S1', '/#/orders'])(
+  "the brand's name on %s leads to its own sales, also after a reload",
+  async (place) => {
+    const made = scenes['orders']!();
+    made.sale.merchantId = 'a+b@shop.example';
+    const page = await open(made, place);
+    const list = `${gatewayUrl}/v1/sales?merchantId=a%2Bb%40shop.example&limit=100`;
+    await Promise.all([page.waitForRequest(list), page.getByRole('link', { name: 'Hearth & Home' }).first().click()]);
+    await Promise.all([page.waitForRequest(list), page.reload()]);
+    expect(page.url()).toBe(`${gatewayUrl}/#/?shop=a%2Bb%40shop.example`);
+  },
+);
