@@ -128,7 +128,7 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
   await expectLinks(page.locator('.orders'), 'terms-2025');
   await page.getByRole('button', { name: 'Withdraw from contract here' }).press('Enter');
   await page.getByText('ann@example.com').waitFor();
-  await page.getByText('We will email the confirmation to ann@mail.example.').waitFor();
+  await page.getByText("We'll email the confirmation to ann@mail.example.").waitFor();
   expect(await layoutErrors(page, 'withdrawal-form')).toEqual([]);
   const confirm = page.getByRole('button', { name: 'Confirm withdrawal' });
   for (const item of ['Stoneware mug', 'Iron lantern']) await page.getByLabel(item).selectOption('0');
