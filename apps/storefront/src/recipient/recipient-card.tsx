@@ -32,6 +32,7 @@ interface Props {
 export function RecipientCard(props: Props): JSX.Element | null {
   const { orderId, asked, sale, items, isPaid, client, onStored, onCancelled } = props;
   const t = useRecipientTexts();
+  const heading = asked === 'address' ? t.where : t.who;
   const countries = sale?.shop?.countries ?? [];
   const ordered = sale?.items.filter(({ id }) => items.some(({ itemId }) => itemId === id));
   const served = servedCountries(sale?.shipping, ordered ?? []);
@@ -68,12 +69,7 @@ export function RecipientCard(props: Props): JSX.Element | null {
     if (occasion === 'press') root.current?.focus();
   };
   return (
-    <section
-      ref={root}
-      class={`recipient ${isGiven ? 'given' : ''}`}
-      tabIndex={-1}
-      aria-label={asked === 'address' ? t.where : t.who}
-    >
+    <section ref={root} class={`recipient ${isGiven ? 'given' : ''}`} tabIndex={-1} aria-label={heading}>
       {last && !isGiven && (
         <RecipientForm
           orderId={orderId}
