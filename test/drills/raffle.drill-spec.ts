@@ -144,11 +144,11 @@ describe('promise: the units of a raffle go to the lowest numbers, although serv
     const queued = `notification.raffle_mail WHERE kind = 'raffle-over' AND state IN ('waiting', 'sent')`;
     await eventually(async () => expect((await accounts(queued)).join() === losers.join()).toBe(true));
 
-    const byHeading = Map.groupBy(mail.mails, ({ text }) => readMail(text).subject.split(':')[0]);
+    const byHeading = Map.groupBy(mail.mails, ({ text }) => readMail(text).subject.split(/[:!]/)[0]);
     const mailed = (heading: string): string[] => (byHeading.get(heading) ?? []).map(({ to }) => to[0]!.split('@')[0]!);
     const won = mailed('You won the raffle');
-    const notYet = mailed('You have not won yet');
-    const over = mailed('The raffle is over');
+    const notYet = mailed('You haven’t won yet');
+    const over = mailed('Sorry, you didn’t win this time');
     // After a crash, the news that a winner has cancelled or paid can overtake that of the win, which is then not sent.
     const overtaken = await accounts(`notification.buyer_message WHERE kind = 'created' AND state = 'superseded'`);
     expect([...new Set(won), ...overtaken].toSorted()).toEqual(winners);

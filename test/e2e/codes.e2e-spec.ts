@@ -94,7 +94,7 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
     await eventually(async () => {
       const lines = readFileSync(log, 'utf8').split('\n');
       for (const { id } of orders)
-        expect(lines.some((line) => line.includes(id) && line.includes('is not refunded automatically'))).toBe(true);
+        expect(lines.some((line) => line.includes(id) && line.includes('won’t be refunded automatically'))).toBe(true);
     });
     await eventually(async () => expect(await api.audit(sale.id)).toMatchObject({ verdict: 'clean' }), {
       timeoutMs: 60_000,

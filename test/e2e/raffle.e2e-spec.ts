@@ -53,11 +53,11 @@ describe('promise: the units of a raffle go to the lowest numbers, and nobody ca
     expectStatus(202, await first.cancel(declined));
     await second.pay(await orderOf(second));
 
-    await eventually(() => expect(reported(third)).toEqual(['You have not won yet']), patiently);
+    await eventually(() => expect(reported(third)).toEqual(['You haven’t won yet']), patiently);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/close`));
     await eventually(async () => {
       expect((await entryOf(third, id)).state).toBe('LOST');
-      expect(reported(third)).toEqual(['You have not won yet', 'The raffle is over']);
+      expect(reported(third)).toEqual(['You haven’t won yet', 'Sorry, you didn’t win this time']);
       expect(reported(second)).toContain('You won the raffle');
       expect(await api.audit(id)).toMatchObject({ verdict: 'clean', items: [{ sold: 1, held: 0, available: 0 }] });
     }, patiently);

@@ -150,12 +150,12 @@ describe('the watchdog', () => {
     await settled();
     await look();
     expect(robot.texts).toEqual([
-      expect.stringMatching(/^FIRING page: alerts do not arrive\nThe watchdog was last heard at 2/),
+      expect.stringMatching(/^FIRING page: alerts are not being delivered\nThe last watchdog alert arrived at 2/),
     ]);
     await post(watchdog);
     await post(watchdog);
     await settled();
-    expect(robot.texts.slice(1)).toEqual([expect.stringMatching(/^resolved: alerts arrive again/)]);
+    expect(robot.texts.slice(1)).toEqual([expect.stringMatching(/^resolved: alerts are being delivered again/)]);
   });
 
   it('shows whether an alert would reach a channel, to the checks before a sale and to Prometheus', async () => {

@@ -59,16 +59,16 @@ export class WatchdogJob {
 
 const awayUpdate = (seenAt: Date, runbooks: Runbooks): TeamUpdate => ({
   occasion: `watchdog:away:${seenAt.toISOString()}`,
-  title: 'FIRING page: alerts do not arrive',
+  title: 'FIRING page: alerts are not being delivered',
   lines: [
-    `The watchdog was last heard at ${seenAt.toISOString()}. Prometheus, Alertmanager or the way from there is down: nobody is told of anything else now.`,
+    `The last watchdog alert arrived at ${seenAt.toISOString()}. Check Prometheus, Alertmanager and their connection to Floodgate. You won't receive other alerts until this is fixed.`,
     runbooks.lineFor('docs/runbooks/watchdog.md'),
   ],
   link: null,
 });
 const backUpdate = (seenAt: Date): TeamUpdate => ({
   occasion: `watchdog:back:${seenAt.toISOString()}`,
-  title: 'resolved: alerts arrive again',
-  lines: [`The watchdog had been away since ${seenAt.toISOString()}.`],
+  title: 'resolved: alerts are being delivered again',
+  lines: [`The watchdog had been silent since ${seenAt.toISOString()}.`],
   link: null,
 });

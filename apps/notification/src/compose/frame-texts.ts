@@ -3,18 +3,18 @@ import { textTable } from '@floodgate/client';
 /** The texts around a mail, in which the shop speaks of itself. */
 export const frameTexts = textTable('shopMails', {
   en: {
-    address: 'Delivery address',
+    address: 'Shipping address',
     seller: 'Seller',
     taxNumber: (number: string) => `Tax number: ${number}`,
     questions: (address: string) => `Questions? Reply to this email, or write to ${address}.`,
     links: { imprintUrl: 'Legal notice', termsUrl: 'Terms', returnsUrl: 'Returns', privacyUrl: 'Privacy' },
     terms: 'Terms and right of withdrawal',
     agreed: (version: string | null) => `Our terms${version ? ` (version ${version})` : ''} apply to your order.`,
-    withdraw: 'They state your right of withdrawal. You can withdraw from a paid order on its page.',
+    withdraw: 'They explain your right of withdrawal. You can withdraw from a paid order on your order page.',
     keep: 'The full text is at the end of this email. Please keep it for your records.',
     fullText: 'Terms of your order',
     testMark: '[Test]',
-    testNotice: 'This is a test email with example data. You do not need to do anything.',
+    testNotice: 'This is a test email with sample data. No action is needed.',
   },
   'zh-CN': {
     address: '收货地址',

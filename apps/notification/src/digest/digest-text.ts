@@ -45,7 +45,7 @@ export function digestOf(
       figures === null
         ? [
             `${sale.units} units of ${sale.items} ${sale.items === 1 ? 'item' : 'items'}, until ${isoTime(sale.closesAtMs)}`,
-            ...(sale.state === 'PAUSED' ? ['it is paused'] : []),
+            ...(sale.state === 'PAUSED' ? ['the sale is paused'] : []),
           ]
         : figureLines(sale, figures),
     link,

@@ -8,14 +8,14 @@ import { examineMail } from './examine-mail.js';
 
 const { ok, failed } = findingsOf('alerts');
 export const alertFindings: Record<AlertDelivery, Finding> = {
-  works: ok("Alertmanager's watchdog arrives, and a channel hears alerts."),
-  'no-channel': failed('No channel hears alerts.', 'Add one with `floodgate channels add`.'),
+  works: ok('Alertmanager is connected, and a channel is subscribed to alerts.'),
+  'no-channel': failed('No channel is subscribed to alerts.', 'Add one with `floodgate channels add`.'),
   'channels-fail': failed(
-    'Each channel for alerts has refused its last message.',
-    '`floodgate channels list` shows why. Repair the channel, and run `floodgate channels test NAME`.',
+    'The last delivery failed on every alert channel.',
+    'Run `floodgate channels list` to see why. Fix the channel, then run `floodgate channels test NAME`.',
   ),
   'no-watchdog': failed(
-    'Nothing arrives from Alertmanager.',
+    'Nothing is arriving from Alertmanager.',
     'Connect Prometheus and Alertmanager, with the same ALERTS_SECRET: see docs/runbooks/alerts-undelivered.md.',
   ),
 };

@@ -9,11 +9,11 @@ const { ok, warning, failed } = findingsOf('mail-server');
 
 /** By the error codes of Nodemailer. */
 const advice: Partial<Record<string, (setting: string) => string>> = {
-  EAUTH: (setting) => `Correct the user and the password in ${setting}. Percent-encode characters such as @, / and #.`,
+  EAUTH: (setting) => `Check the username and password in ${setting}. Percent-encode characters such as @, / and #.`,
   ETLS: (setting) => `Use a port with TLS in ${setting}: smtps:// with 465, or smtp:// with 587.`,
 };
 const usualAdvice = (setting: string): string =>
-  `Check host and port in ${setting}: smtps:// goes with 465, and smtp:// with 587. Many hosters block these ports until you ask.`;
+  `Check the host and port in ${setting}: use 465 for smtps:// and 587 for smtp://. Many hosting providers block these ports by default.`;
 
 /** Logs in at each mail server, without sending a mail. */
 export async function examineMail(
@@ -25,8 +25,8 @@ export async function examineMail(
   if (!options) {
     const todo = 'Set SMTP_URL, MAIL_FROM and BUYER_MAIL: see docs/operate/mail.md.';
     return buyersLogIn || staffLogIn
-      ? [failed('The login by mail is on, but no mail server is set up.', todo)]
-      : [warning('No mail server is set up, so buyers get no mail.', todo)];
+      ? [failed('Email login is on, but no mail server is configured.', todo)]
+      : [warning("No mail server is configured, so buyers won't receive emails.", todo)];
   }
   const { smtpUrl, bulkSmtpUrl, requireTls } = options;
   const servers = await Promise.all([
@@ -40,7 +40,7 @@ async function examineServer(setting: string, smtpUrl: string, requireTls: boole
   const { host } = new URL(smtpUrl);
   try {
     await verifyServer({ smtpUrl, requireTls });
-    return ok(`${host} accepts the connection and the login. \`floodgate mails test\` sends a mail through it.`);
+    return ok(`Connected and logged in to ${host}. Run \`floodgate mails test\` to send a test email.`);
   } catch (error) {
     const adviceFor = advice[(error as { code?: string }).code ?? ''] ?? usualAdvice;
     return failed(`${host} cannot be used (${errorText(error)}).`, adviceFor(setting));
@@ -48,10 +48,12 @@ async function examineServer(setting: string, smtpUrl: string, requireTls: boole
 }
 
 const outageFinding = ({ stream, lastError }: Outage): Finding =>
-  failed(`At the moment, ${stream} mails wait (${lastError}).`, 'See docs/runbooks/mail-server-down.md.');
+  failed(`Delivery of ${stream} emails is delayed (${lastError}).`, 'See docs/runbooks/mail-server-down.md.');
 
 function recipientFindings(config: Partial<Config>, buyersLogIn: boolean): Finding[] {
   if (buyersLogIn && !new Settings(config).mailsLogins)
-    return [failed('Buyers cannot log in, because they get no codes.', 'Set BUYER_MAIL to {mail} or {accountId}.')];
-  return config.BUYER_MAIL === undefined ? [warning('Buyers get no mail.', 'Set BUYER_MAIL.')] : [];
+    return [
+      failed("Buyers can't log in because login codes aren't being sent.", 'Set BUYER_MAIL to {mail} or {accountId}.'),
+    ];
+  return config.BUYER_MAIL === undefined ? [warning("Buyers won't receive emails.", 'Set BUYER_MAIL.')] : [];
 }

@@ -201,7 +201,7 @@ it('a login of staff has a long code and a link to the console, and neither work
   const buyerCode = await codeOf(buyer);
   const [link = '', buyerLink = ''] = linksTo(staff.mail);
   expect([code.length, link.split('#')[0]]).toEqual([10, staff.pageUrl]);
-  expect(mailsTo(staff.mail)[0]!.text).toContain('Subject: Your login code for the console of Lamps');
+  expect(mailsTo(staff.mail)[0]!.text).toContain('Subject: Your login code for the Lamps console');
   expect([await enter(buyer, code), await enter(staff, buyerCode)]).toEqual([4, 4]);
   expect([await follow(link), await follow(buyerLink, { area: 'staff' })]).toEqual([false, false]);
   expect([await follow(link, { area: 'staff' }), await enter(staff, code)]).toEqual([true, 'in']);

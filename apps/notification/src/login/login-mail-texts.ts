@@ -4,17 +4,18 @@ export const loginMailTexts = textTable('loginMails', {
   en: {
     heading: 'Your login code',
     subject: (shop: string) => `Your login code for ${shop}`,
-    enter: 'Enter this code on the page where you requested it. It works once, and expires in 10 minutes.',
+    enter: 'Enter this code on the login page. It can be used once and expires in 10 minutes.',
     secret: 'Do not share it. We will never ask you for it.',
-    notAsked: 'If you did not request a code, you can ignore this email.',
-    orLink: 'Or log in with the link below. It works once, and expires in one hour.',
-    doNotForward: 'Do not forward or share this email: it lets anyone log in as you. We will never ask you for it.',
+    notAsked: 'If you didn’t try to log in, you can ignore this email.',
+    orLink: 'Or use the link below, which works once and expires in one hour.',
+    doNotForward:
+      'Don’t forward or share this email: anyone who has it can log in as you. We will never ask you for it.',
     logIn: 'Log in',
     linkHeading: 'Your login link',
     linkSubject: (shop: string) => `Your login link for ${shop}`,
     linkOnly:
-      'Many codes were requested for your address, so this email has only a link. It works once, and expires in one hour.',
-    console: (shop: string) => (shop === '' ? 'the console' : `the console of ${shop}`),
+      'Use the link below to log in. It works once and expires in one hour. We haven’t included a code because too many were requested for your address.',
+    console: (shop: string) => (shop === '' ? 'the console' : `the ${shop} console`),
     forConsole: 'This login is for the console, where staff and merchants manage sales.',
   },
   'zh-CN': {

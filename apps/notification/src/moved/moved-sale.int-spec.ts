@@ -104,7 +104,7 @@ describe('a sale that is moved', () => {
     expect(await teamUpdates(saleId)).toEqual([{ title: 'TIME CHANGED: Ten phones', lines }]);
     await eventually(() => expect(mailsOf(saleId)).toHaveLength(2));
     const texts = new Map(mailsOf(saleId).map(({ accountId, body }) => [accountId, body]));
-    expect(texts.get('ann')).toContain('It opens on Thursday 24 December at 19:30 CET, and not on');
+    expect(texts.get('ann')).toContain('now opens on Thursday 24 December at 19:30 CET, instead of');
     expect(texts.get('bob')).toContain('19:30');
     // After a crash, the same correction may be due again.
     await query(

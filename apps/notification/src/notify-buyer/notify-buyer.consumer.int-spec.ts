@@ -122,8 +122,8 @@ describe('messages to buyers', () => {
       expect(await stateOf(paid.rid)).toEqual(['created delivered', 'paid delivered', 'fulfilled delivered']),
     );
     expect(sentTo(paid.rid)).toEqual([
-      expect.stringContaining('Please pay £1.99 by Friday 27 November at 10:00 UTC.'),
-      expect.stringContaining('We have received £1.99.'),
+      expect.stringContaining('Pay £1.99 by Friday 27 November at 10:00 UTC'),
+      expect.stringContaining('received your payment of £1.99.'),
       expect.stringContaining('Your codes are ready'),
     ]);
     expect(sentTo(closed.rid).at(-1)).toMatch(/the time to pay ran out[^]*Large teapot/);
@@ -162,7 +162,7 @@ describe('messages to buyers', () => {
     const order = newOrder({ items: [{ itemId: 'Sale000001-1', quantity: 3 }] });
     await publish('order.created', order);
     await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
-    expect(channel.delivered.at(-1)!.letter!.subject).toBe('You got it!: 3 × Teapot');
+    expect(channel.delivered.at(-1)!.letter!.subject).toBe('You got it! Pay by 27 Nov, 10:00 UTC – 3 × Teapot');
   });
 
   it('of a reworded sale have the titles of their order, and the newest delivery note', async () => {

@@ -14,7 +14,7 @@ import PostalMime from 'postal-mime';
 import { AppModule } from '../app.module.js';
 import { BulkJob } from '../bulk/bulk.job.js';
 import { SaleMailStore } from '../staff-mails/sale-mail.store.js';
-import { MailServer } from '../support/mail-server.js';
+import { headingOf, MailServer } from '../support/mail-server.js';
 import { NotifyQueueConsumer } from './notify-queue.consumer.js';
 import type { QueueMailKind } from './queue-mail.js';
 
@@ -87,11 +87,11 @@ async function sent(): Promise<string[]> {
   server.mails.length = 0;
   await query("UPDATE queue_mail SET claimed_until = now() - interval '1 second'");
   await service.get(BulkJob).run(neverStopping);
-  return server.mails.map(({ to, text }) => `${nameOf(to[0]!)}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`).toSorted();
+  return server.mails.map(({ to, text }) => `${nameOf(to[0]!)}: ${headingOf(text)}`).toSorted();
 }
 
 const newPrice = 'ann: Please confirm the new price';
-const ended = 'ann: The sale has ended';
+const ended = 'ann: Sorry, you didn’t get it this time';
 
 it('a price email names the request, both totals and the page, even before the sale is armed', async () => {
   const accountIds = [accountOf('ann'), 'no-address'];

@@ -18,7 +18,7 @@ import { ReminderQueue } from '../remind/reminder-queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { FakeOrders } from '../support/fake-orders.js';
-import { MailServer } from '../support/mail-server.js';
+import { headingOf, MailServer } from '../support/mail-server.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import { RaffleMailQueue } from './raffle-mail-queue.js';
 import { NotifyEntrantsConsumer } from './notify-entrants.consumer.js';
@@ -98,14 +98,14 @@ async function sent(): Promise<string[]> {
   await service.get(BulkJob).run(neverStopping);
   return server.mails
     .slice(before)
-    .map(({ to, text }) => `${to[0]!.split('@')[0]}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`)
+    .map(({ to, text }) => `${to[0]!.split('@')[0]}: ${headingOf(text)}`)
     .toSorted();
 }
 
-const notWon = 'You have not won yet';
+const notWon = 'You haven’t won yet';
 
 describe('the confirmation of an entry', () => {
-  const confirmed = 'ann: You are in the raffle';
+  const confirmed = 'ann: You’ve entered the raffle';
   const entered = (atMs: number) => ({ saleId, atMs, accountIds: ['ann@buyers.example', 'demo'] });
   const enter = (atMs: number) => {
     enteredAt = new Date(atMs).toISOString();
@@ -117,7 +117,7 @@ describe('the confirmation of an entry', () => {
     await service.publisher.publish('raffle.entered', entered(1));
     await eventually(async () => expect(await sent()).toEqual([confirmed]));
     const body = server.mails[0]!.text.replaceAll('=\r\n', '');
-    for (const part of ['Air One, 42', '8 January at 12:00 UTC', 'Round 7654321', 'at 12:10 UTC', 'abababab abababab'])
+    for (const part of ['Air One, 42', '8 January at 12:00 UTC', 'round 7654321', 'at 12:10 UTC', 'abababab abababab'])
       expect(body).toContain(part);
   });
 
@@ -146,7 +146,7 @@ describe('an entrant without an order', () => {
     const body = server.mails[0]!.text.replaceAll('=\r\n', '');
     for (const part of ['812 of 5,000', '9 January at 18:00 UTC', 'Check my result', 'Air One, 42', 'item: 17'])
       expect(body).toContain(part);
-    expect(body).toContain('Your place in the draw for this item is 98 of 600.');
+    expect(body).toContain('Your position in the draw for this item is 98 of 600.');
     expect(body).toContain(`https://shop.example/sale/${saleId}`);
     expect(body).toContain('Air &lt;One&gt;');
   });
@@ -157,7 +157,7 @@ describe('an entrant without an order', () => {
       await announce(resultsOf(step, ['ann']));
       mails.push(await sent());
     }
-    expect(mails).toEqual([[`ann: ${notWon}`], [], ['ann: The raffle is over'], [], [], []]);
+    expect(mails).toEqual([[`ann: ${notWon}`], [], ['ann: Sorry, you didn’t win this time'], [], [], []]);
   });
 
   it('gets the end also if it comes while the first mail is being sent', async () => {
@@ -166,7 +166,7 @@ describe('an entrant without an order', () => {
     const first = await service.get(RaffleMailQueue).claim();
     await announce(resultsOf('over', ['ann']));
     await service.get(RaffleMailQueue).finish(first!, 'sent');
-    expect(await sent()).toEqual(['ann: The raffle is over']);
+    expect(await sent()).toEqual(['ann: Sorry, you didn’t win this time']);
   });
 
   it('reads that the raffle was called off, if it was withdrawn, or has ended before its draw or with a unit left', async () => {
@@ -174,7 +174,7 @@ describe('an entrant without an order', () => {
     await announce(resultsOf('over', [], { losers: [{ accountId: 'bob@buyers.example', itemId, number: null }] }));
     const first = { accountId: 'cid@buyers.example', itemId, number: 1, calledOff: true };
     await announce(resultsOf('over', [], { losers: [first] }));
-    expect(await sent()).toEqual(['ann', 'bob', 'cid'].map((name) => `${name}: The raffle was called off`));
+    expect(await sent()).toEqual(['ann', 'bob', 'cid'].map((name) => `${name}: The raffle was cancelled`));
   });
 
   it('gets no mail that is no longer true', async () => {
@@ -183,7 +183,7 @@ describe('an entrant without an order', () => {
     expect(await sent()).toEqual([`waits: ${notWon}`]);
     expect(await stored()).not.toContain('erased@buyers.example');
     await announce(resultsOf('over', ['won', 'out', 'lost']));
-    expect(await sent()).toEqual(['lost: The raffle is over']);
+    expect(await sent()).toEqual(['lost: Sorry, you didn’t win this time']);
   });
 
   it('is told later if the order service or the mail server is busy, but not after five days of attempts', async () => {

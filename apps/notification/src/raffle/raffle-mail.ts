@@ -43,10 +43,13 @@ export function raffleMailOf(
 /** It is the entrant's evidence from before the draw. A raffle of an earlier release names its round only at the closing. */
 function confirmationOf({ pseudonym, round }: RaffleUpdate, sale: StoredSale, reader: MessageSettingsView): Words {
   const t = raffleTexts(reader.language);
-  const sentences = [t.changeUntil(timeFor(sale.entriesCloseAtMs ?? sale.closesAtMs, reader))];
+  const sentences = [
+    sale.isPickup ? t.collectIfWon : t.resultFollows,
+    t.changeUntil(timeFor(sale.entriesCloseAtMs ?? sale.closesAtMs, reader)),
+  ];
   if (round) sentences.push(t.drawnBy(String(round.round), timeFor(Date.parse(round.at), reader)));
   if (round === null) sentences.push(t.drawnAtClosing);
-  sentences.push(sale.isPickup ? t.collectIfWon : t.resultFollows, t.keepMail);
+  sentences.push(t.keepMail);
   // In groups, so that it fits on a phone.
   const details: Words['details'] = pseudonym ? [[t.pseudonym, pseudonym.replaceAll(/.{8}(?=.)/g, '$& ')]] : [];
   return { heading: t.entered, sentences, details };
@@ -64,5 +67,5 @@ function resultOf(update: RaffleUpdate, sale: StoredSale, reader: MessageSetting
     return { heading: t.over, sentences: [t.notReached, ...standing, t.thanks, t.howToCheck], details };
   if (ahead !== null) details.unshift([t.ahead, count(ahead)]);
   const chance = t.stillPossible(timeFor(sale.closesAtMs, reader));
-  return { heading: t.notDrawn, sentences: [...standing, chance, t.howToCheck], details };
+  return { heading: t.notDrawn, sentences: [chance, ...standing, t.howToCheck], details };
 }

@@ -205,7 +205,7 @@ describe('a reminder', () => {
     await sale.request('ann');
     expect(await sent()).toEqual(['ann: The raffle opens soon']);
     const body = server.mails[0]!.text.replaceAll('=\r\n', '');
-    expect([body.includes('You can enter until'), body.includes('minutes early')]).toEqual([true, false]);
+    expect([body.includes('Enter any time before'), body.includes('minutes early')]).toEqual([true, false]);
   });
 
   it('that is too late is dropped and counted, and waits again if the sale is postponed', async () => {
@@ -262,7 +262,7 @@ describe('a sale that changes after the reminder', () => {
     await sale.change(week);
     await service.get(MovedSaleJob).run(neverStopping);
     expect(await query('SELECT account_id FROM buyer_message')).toEqual([{ account_id: 'in-line-2' }]);
-    expect(await sent()).toEqual(['in-line-1: New opening time', 'in-line-2: The sale opens at another time']);
+    expect(await sent()).toEqual(['in-line-1: New opening time', 'in-line-2: The opening time has changed']);
   });
 });
 

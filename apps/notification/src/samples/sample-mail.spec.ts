@@ -79,9 +79,9 @@ it('the confirmation of an order is complete as plain text', () => {
   const id = sampleOrder(potterySale, pottery).paid.rid;
   expect(mailOf('paid').text).toBe(`Order confirmed
 
-Thank you for your order. We have received €89.90.
+Thank you for your order! We’ve received your payment of €89.90.
 
-See my order:
+View order:
 https://sales.example/#/orders?id=${id}
 
 Order summary
@@ -97,14 +97,14 @@ Order: ${orderNumber(id)}
 Sale: Sample sale
 Ordered on: 29 November 2030
 
-Delivery address
+Shipping address
 Alex Example
 Musterweg 9
 10115 Berlin
 Germany
 
 Terms and right of withdrawal
-Our terms (version 2030-11) apply to your order. They state your right of withdrawal. You can withdraw from a paid order on its page. The full text is at the end of this email. Please keep it for your records.
+Our terms (version 2030-11) apply to your order. They explain your right of withdrawal. You can withdraw from a paid order on your order page. The full text is at the end of this email. Please keep it for your records.
 Terms: https://pottery.example/terms
 
 Questions? Reply to this email, or write to help@pottery.example.

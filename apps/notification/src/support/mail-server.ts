@@ -1,9 +1,14 @@
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { decodeWords } from 'postal-mime';
 import { SMTPServer } from 'smtp-server';
 import type { SmtpRefusal } from './smtp-refusals.js';
 
 const smtpError = (responseCode: number, text: string): Error => Object.assign(new Error(text), { responseCode });
+
+/** The decoded subject of a raw email, up to its first colon. */
+export const headingOf = (raw: string): string =>
+  decodeWords(/^Subject: (.*)/m.exec(raw.replaceAll(/\r\n[ \t]/g, ' '))![1]!).split(':')[0]!;
 
 /** A mail server for tests, on loopback. It accepts mail only from the user `floodgate` with the right password. */
 export class MailServer {

@@ -75,8 +75,8 @@ export class ChannelController {
       if (!(await this.channels.find(name, tx))) return false;
       await this.messages.addFor(tx, name, {
         occasion,
-        title: 'Floodgate: a test message',
-        lines: [`This channel is ${name}. Alerts and digests will look like this.`],
+        title: 'Floodgate test message',
+        lines: [`The channel ${name} is working. Alerts and sale summaries will look like this.`],
         link: null,
       });
       await this.channels.noteAct(tx, actor, { action: 'test-channel', subject: name });

@@ -249,7 +249,7 @@ describe('a channel', () => {
         ok: true,
         value: { name: 'on-call', outcome: 'sent', error: null },
       });
-      expect(robot.texts).toEqual([expect.stringContaining('Floodgate: a test message')]);
+      expect(robot.texts).toEqual([expect.stringContaining('Floodgate test message')]);
       expect(JSON.stringify(await channels())).not.toMatch(/the-key|SEC-/);
       await save({ hears: ['digests'] });
       expect(await the()).toMatchObject({ kind: 'wecom', signed: false, hears: ['digests'] });

@@ -17,20 +17,22 @@ export const chinese: MailTexts = {
           ? ['无需付款。']
           : isPickup
             ? []
-            : [`请在 ${payBy} 前付款 ${amount}，在此之前商品为您保留。`],
+            : [`订单已为您保留，请在 ${payBy} 前支付 ${amount}，逾期将自动取消。`],
     }),
-    paid: ({ amount, isFree }) => ({ sentences: [isFree ? '无需付款。' : `感谢您的购买，我们已收到 ${amount}。`] }),
+    paid: ({ amount, isFree }) => ({
+      sentences: [isFree ? '无需付款。' : `感谢您的购买！我们已收到您支付的 ${amount}。`],
+    }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) => ({
       sentences: [
         handedOver
           ? `感谢您的光临。${isFree ? '' : `您已付款 ${amount}。`}`
-          : '兑换码只在您的订单页面上显示，只有您能看到；即使他人读到这封邮件，也不会泄露。',
+          : '请在订单页面查看兑换码。为保障安全，兑换码不会通过邮件发送。',
       ],
     }),
     kept: () => ({
-      heading: '本场活动已取消',
+      heading: '活动已取消，您的订单仍保留',
       sentences: [
-        '您的订单在此之前已交付。您收到的商品仍归您所有，付款不会自动退还。',
+        '您的订单已在活动取消前交付，商品无需退回，款项不会自动退还。',
         '如果您购买的是无法如期举行的演出或活动，请联系我们退款。',
       ],
     }),
@@ -38,20 +40,20 @@ export const chinese: MailTexts = {
     shipped: () => ({ sentences: ['我们已将您的包裹交给快递公司。'] }),
     delivered: () => ({ sentences: ['您的包裹已送达。如未收到，请联系我们。'] }),
     replaced: ({ replacedBy }) => ({
-      heading: '您的付款虽晚，但仍然有效',
+      heading: '逾期付款已受理，购买成功',
       sentences: [
-        '您的付款已超过时限，但商品仍有剩余。',
-        replacedBy === null ? '已为您生成新订单。' : `已为您生成新订单：${replacedBy}`,
+        '您的付款虽已超时，但商品仍有库存。',
+        replacedBy === null ? '已为您生成新订单，无需再次付款。' : `已为您生成新订单（${replacedBy}），无需再次付款。`,
       ],
     }),
     returned: ({ returned }) => ({
-      heading: '您的付款将退还',
-      sentences: [`您的付款 ${returned} 超过时限或重复支付，正在退还给您。${untilItArrives}`],
+      heading: '超时或重复支付的款项将退回',
+      sentences: [`您支付的 ${returned} 属于超时或重复付款，将原路退回。${untilItArrives}`],
     }),
     'part-refunded': ({ partFor, returned, returnedInAll, at }) => ({
       sentences: [
         `我们已于 ${at} 退还 ${returned}，${parts[partFor]}${untilItArrives}`,
-        ...(returnedInAll === null ? [] : [`至此共退还 ${returnedInAll}。`]),
+        ...(returnedInAll === null ? [] : [`累计已退款 ${returnedInAll}。`]),
       ],
     }),
     closed: ({ isRefunded, returned, returnedInAll, at }) => ({
@@ -65,13 +67,17 @@ export const chinese: MailTexts = {
   },
   saleLetters: {
     moved: ({ opensAt, told }) => ({
-      heading: '活动开始时间有变',
-      sentences: [`活动将于 ${opensAt} 开始，而不是 ${told}。`, '您在队伍中的位置不变。'],
+      heading: '开售时间有变',
+      sentences: [`活动改为 ${opensAt} 开始，原定时间为 ${told}。`, '您的排位保持不变。'],
     }),
     'called-off': ({ told }) => ({
-      heading: '本场活动已取消',
-      sentences: [`原定于 ${told} 开始的活动不再举行，您无需进行任何操作。`],
+      heading: '活动已取消',
+      sentences: [`很抱歉，原定于 ${told} 开始的活动已取消，您无需进行任何操作。`],
     }),
+  },
+  deadlines: {
+    pay: (outcome, time) => `${outcome}！请在 ${time} 前付款`,
+    collect: (outcome, time) => `${outcome}！请在 ${time} 前取货`,
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
   names: { sale: '活动', order: '订单', orderedOn: '下单日期' },

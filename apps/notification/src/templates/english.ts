@@ -1,12 +1,12 @@
 import type { MailTexts } from './mail-texts.js';
 
-const untilItArrives = 'Depending on your bank, it takes up to 10 working days until you see it on your account.';
+const untilItArrives = 'Depending on your bank, it can take up to 10 business days to appear in your account.';
 const parts = {
-  amount: 'Your order stays as it is.',
-  items: 'It is for some of your items; the others stay yours.',
-  allItems: 'It is for your items, without the shipping fee.',
-  shipping: 'It is for the shipping fee. Your order stays as it is.',
-  itemsAndShipping: 'It is for some of your items and the shipping fee.',
+  amount: 'Your order is otherwise unchanged.',
+  items: 'This covers some of your items. The rest of your order is unchanged.',
+  allItems: 'This covers your items, but not shipping.',
+  shipping: 'This covers shipping. Your order is otherwise unchanged.',
+  itemsAndShipping: 'This covers shipping and some of your items.',
 };
 
 export const english: MailTexts = {
@@ -14,92 +14,104 @@ export const english: MailTexts = {
     created: ({ amount, payBy, isFree, isPickup }) => ({
       sentences:
         isFree || payBy === null
-          ? ['There is nothing to pay.']
+          ? ['No payment is needed.']
           : isPickup
             ? []
-            : [`Please pay ${amount} by ${payBy}. Until then, it is yours.`],
+            : [`Your order is reserved. Pay ${amount} by ${payBy} to keep it.`],
     }),
     paid: ({ amount, isFree }) => ({
-      sentences: [isFree ? 'There is nothing to pay.' : `Thank you for your order. We have received ${amount}.`],
+      sentences: [
+        isFree ? 'No payment is needed.' : `Thank you for your order! We’ve received your payment of ${amount}.`,
+      ],
     }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) => ({
       sentences: [
         handedOver
-          ? `Thank you for coming.${isFree ? '' : ` You have paid ${amount}.`}`
-          : 'Only you can see the codes, on the page of your order. So they are safe even if others read this mail.',
+          ? `Thanks for stopping by!${isFree ? '' : ` You paid ${amount}.`}`
+          : 'Your codes are on your order page. To keep them safe, we don’t send them by email.',
       ],
     }),
     kept: () => ({
-      heading: 'We have cancelled this sale',
+      heading: 'Sale cancelled, but you keep your order',
       sentences: [
-        'Your order had been handed over before. You keep what you have received, and your payment is not refunded automatically.',
-        'If it was for an event that does not take place, please contact us about a refund.',
+        'We cancelled this sale after your order was fulfilled. It’s yours to keep and won’t be refunded automatically.',
+        'If it was for an event that is no longer taking place, please contact us about a refund.',
       ],
     }),
     'address-missing': () => ({
-      sentences: ['Thank you for your order. Please enter your delivery address on its page.'],
+      sentences: ['Thank you for your order! Add your shipping address so we can send it to you.'],
     }),
     shipped: () => ({
-      sentences: ['We have handed your parcel over for delivery.'],
+      sentences: ['Your package is now with the carrier.'],
     }),
     delivered: () => ({
-      sentences: ['Your parcel was delivered. If you have not received it, please contact us.'],
+      sentences: ['Your package has been delivered. If you can’t find it, please contact us.'],
     }),
     replaced: ({ replacedBy }) => ({
-      heading: 'Your late payment was in time after all',
+      heading: 'You got it after all',
       sentences: [
-        'Your payment came after the time to pay, but there was still enough for you.',
-        replacedBy === null ? 'It has bought you a new order.' : `It has bought you a new order: ${replacedBy}`,
+        'Your payment arrived after the deadline, but your items were still in stock.',
+        replacedBy === null
+          ? 'We’ve placed a new order for you, and it’s already paid.'
+          : `We’ve placed a new order for you (${replacedBy}), and it’s already paid.`,
       ],
     }),
     returned: ({ returned }) => ({
-      heading: 'You get your payment back',
-      sentences: [`Your payment of ${returned} came too late or twice, so we are sending it back. ${untilItArrives}`],
+      heading: 'We’re refunding a late or duplicate payment',
+      sentences: [
+        `Your payment of ${returned} arrived after the deadline or was a duplicate, so we’re refunding it. ${untilItArrives}`,
+      ],
     }),
     'part-refunded': ({ partFor, returned, returnedInAll, at }) => ({
       sentences: [
-        `We sent ${returned} back on ${at}. ${parts[partFor]} ${untilItArrives}`,
-        ...(returnedInAll === null ? [] : [`With this, you have got ${returnedInAll} back.`]),
+        `We refunded ${returned} on ${at}. ${parts[partFor]} ${untilItArrives}`,
+        ...(returnedInAll === null ? [] : [`Your refunds now total ${returnedInAll}.`]),
       ],
     }),
     closed: ({ isRefunded, returned, returnedInAll, at }) => ({
       sentences: isRefunded
         ? [
-            `We sent ${returned} back on ${at}. ${untilItArrives}`,
-            ...(returnedInAll === null ? [] : [`With the earlier refunds, you have got all ${returnedInAll} back.`]),
+            `We refunded ${returned} on ${at}. ${untilItArrives}`,
+            ...(returnedInAll === null
+              ? []
+              : [`Including earlier refunds, we’ve now refunded the full ${returnedInAll}.`]),
           ]
         : [],
     }),
   },
   saleLetters: {
     moved: ({ opensAt, told }) => ({
-      heading: 'The sale opens at another time',
-      sentences: [`It opens on ${opensAt}, and not on ${told}.`, 'You keep your place in the line.'],
+      heading: 'The opening time has changed',
+      sentences: [`The sale now opens on ${opensAt}, instead of ${told}.`, 'You keep your position in the queue.'],
     }),
     'called-off': ({ told }) => ({
-      heading: 'We have cancelled this sale',
-      sentences: [`It will not open on ${told}. You do not have to do anything.`],
+      heading: 'Sale cancelled',
+      sentences: [`Sorry, the sale planned for ${told} won’t go ahead. There’s nothing you need to do.`],
     }),
+  },
+  deadlines: {
+    pay: (outcome, time) => `${outcome}! Pay by ${time}`,
+    collect: (outcome, time) => `${outcome}! Pick up by ${time}`,
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
   names: { sale: 'Sale', order: 'Order', orderedOn: 'Ordered on' },
   bill: {
     ordered: 'Order summary',
-    refund: 'What was refunded',
+    refund: 'Refund summary',
     subtotal: 'Subtotal',
     total: 'Total',
     refunded: 'Refunded',
-    refundedBefore: 'Refunded earlier',
+    refundedBefore: 'Previously refunded',
     each: (price) => `${price} each`,
     inclTax: 'Prices include VAT.',
   },
   buttons: {
     pay: 'Pay now',
-    address: 'Enter my address',
-    codes: 'Show my codes',
-    order: 'See my order',
+    address: 'Add shipping address',
+    codes: 'View codes',
+    order: 'View order',
     sale: 'Go to the sale',
   },
-  noLink: 'You find your order in the shop, under your orders.',
-  show: 'Show this when you collect your order:',
+  noLink: 'You can find this order in the shop, under your orders.',
+  show: 'Show this code at pickup:',
 };

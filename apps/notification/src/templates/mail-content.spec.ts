@@ -44,20 +44,20 @@ beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
 describe('the message to the winner of a raffle', () => {
   it('says what was won, until when to pay, and what happens after that', () => {
     expect(mail('created', { changes: { won: true, passesOn: true } })).toMatchObject({
-      subject: 'You won the raffle: 3 × Teapot',
-      sentences: [expect.stringMatching(/£12.34 by .*27 November at 10:32/), expect.stringContaining('next number')],
+      subject: 'You won the raffle! Pay by 27 Nov, 10:32 UTC – 3 × Teapot',
+      sentences: [expect.stringMatching(/£12.34 by .*27 November at 10:32/), expect.stringContaining('next person')],
       button: { label: 'Pay now' },
     });
   });
 
-  it('does not name the next number unless the unit would go to it', () => {
-    expect(text('created', { changes: { won: true } })).not.toContain('next number');
+  it('does not name the next person unless the unit would go to it', () => {
+    expect(text('created', { changes: { won: true } })).not.toContain('next person');
   });
 
   it('asks for no payment if the item is free', () => {
     expect(mail('created', { changes: { won: true, passesOn: true, amount: 0 } })).toMatchObject({
-      sentences: ['There is nothing to pay.'],
-      button: { label: 'See my order' },
+      sentences: ['No payment is needed.'],
+      button: { label: 'View order' },
     });
   });
 });
@@ -71,9 +71,9 @@ describe('the money in a message', () => {
 
   it("is what the buyer paid after a shop's discount", () => {
     const mail = text('paid', { changes: paidWith(1_900) });
-    expect(mail).toContain('We have received £19.00.');
+    expect(mail).toContain('received your payment of £19.00.');
     expect(mail).toContain('Subtotal: £20.00\nShipping: £4.90\nTotal: £24.90\nDiscount: −£5.90\nPaid: £19.00\n');
-    expect(text('fulfilled', { changes: { ...paidWith(1_900), handedOver: true } })).toContain('You have paid £19.00.');
+    expect(text('fulfilled', { changes: { ...paidWith(1_900), handedOver: true } })).toContain('You paid £19.00.');
   });
 
   it('names what the buyer paid too much', () => {
@@ -92,7 +92,7 @@ describe('the money in a message', () => {
       part: { id: 'r', amount: 500, items: [lamp] },
     };
     expect(mail('part-refunded', { changes, of }).subject).toMatch(/: 1 × Lamp$/);
-    expect(text('part-refunded', { changes, of })).toContain('What was refunded\n1 × Lamp\n\nRefunded: £5.00');
+    expect(text('part-refunded', { changes, of })).toContain('Refund summary\n1 × Lamp\n\nRefunded: £5.00');
     expect(text('part-refunded', { changes, of })).not.toContain('Teapot');
   });
 });
@@ -166,10 +166,10 @@ describe('a message about an order with shipping', () => {
 
   const line = { itemId: 'S1-1', kind: 'goods', ordered: 3, out: 3, dropped: 0, owed: 0 } as const;
   it.each([
-    [{ shipping: 390 }, 0, 'for the shipping fee'],
-    [{ shipping: 390, items: order.items }, 1, 'items and the shipping fee'],
-    [{ items: order.items }, 1, 'the others stay yours'],
-    [{ items: order.items }, 3, 'without the shipping fee'],
+    [{ shipping: 390 }, 0, 'This covers shipping.'],
+    [{ shipping: 390, items: order.items }, 1, 'shipping and some of your items'],
+    [{ items: order.items }, 1, 'The rest of your order is unchanged'],
+    [{ items: order.items }, 3, 'but not shipping'],
   ])('says what the refund %j is for', (named, refunded, words) => {
     const changes = { shipping: 390, part: { id: 'r', amount: 500, ...named }, lines: [{ ...line, refunded }] };
     expect(text('part-refunded', { changes })).toContain(words);
@@ -186,7 +186,7 @@ describe('a message to a buyer', () => {
   it('reads like this', () => {
     expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`You got it!
 
-Please pay £12.34 by Friday 27 November at 11:32 CET. Until then, it is yours.
+Your order is reserved. Pay £12.34 by Friday 27 November at 11:32 CET to keep it.
 
 Pay now:
 https://shop.example/#/orders?of=S1&id=S1.abc
@@ -213,7 +213,7 @@ Sale: Autumn`);
     const of = { ...sale(), goods: [...sale().goods, { itemId: 'S1-2', title: 'Mug', quota: 1 }] };
     const changes = { fromQueue: true, soldOut: [{ itemId: 'S1-2', quantity: 2 }] };
     expect(mail('created', { of, changes })).toMatchObject({
-      subject: 'You got it: 3 × Teapot',
+      subject: 'You got it! Pay by 27 Nov, 10:32 UTC – 3 × Teapot',
       sentences: [
         expect.stringContaining('Pay £12.34 by Friday 27 November at 10:32 UTC'),
         'Sold out, and not part of this order: 2 × Mug.',
@@ -227,9 +227,17 @@ Sale: Autumn`);
     const of = { ...sale(), isPickup: true };
     const made = mail('created', { of });
     expect(plainText(made)).toContain("Pick up by Friday 27 November at 10:32 UTC.\nYou'll pay £12.34 at pickup");
-    expect(plainText(made)).toContain('Show this when you collect your order:\n' + orderNumber(order.rid));
+    expect(plainText(made)).toContain('Show this code at pickup:\n' + orderNumber(order.rid));
     expect(plainText(made)).not.toContain('Pay now');
     expect(mail('paid', { of }).shown).toBeUndefined();
+  });
+
+  it('has a deadline in its subject only while the buyer has to act', () => {
+    expect(kinds.filter((kind) => mail(kind).subject.includes('10:32'))).toEqual(['created']);
+    expect(mail('created', { changes: { amount: 0 } }).subject).not.toContain('10:32');
+    expect(mail('created', { of: { ...sale(), isPickup: true }, timeZone: 'Europe/Berlin' }).subject).toBe(
+      'You got it! Pick up by 27 Nov, 11:32 CET – 3 × Teapot',
+    );
   });
 
   it('speaks of codes only if the order has some', () => {
@@ -242,15 +250,17 @@ Sale: Autumn`);
   it.each(['HUF 1990.00', 'JPY 199000', 'BHD 199.000'])('writes %s with the decimals of the currency', (expected) => {
     const [currency = '', amount = ''] = expected.split(' ');
     const got = text('paid', { changes: { amount: 199_000, currency } }).replaceAll(/[,¥\u00a0]/g, '');
-    expect(got).toMatch(new RegExp(`received (${currency})?${amount.replace('.', '[.]')}[.]`));
+    expect(got).toMatch(new RegExp(`payment of (${currency})?${amount.replace('.', '[.]')}[.]`));
   });
 
   it('asks for no money if there is nothing to pay', () => {
     for (const language of builtInLanguages) {
       const free = text('paid', { language, changes: { amount: 0 } });
-      expect(free).toMatch(/nothing to pay|无需付款/);
+      expect(free).toMatch(/No payment is needed|无需付款/);
       expect(free).not.toMatch(/0[.]00/);
-      expect(text('closed', { language, changes: { amount: 0, paidBack: true } })).not.toMatch(/0[.]00|sent|退还/);
+      expect(text('closed', { language, changes: { amount: 0, paidBack: true } })).not.toMatch(
+        /0[.]00|We refunded|退还/,
+      );
     }
   });
 
@@ -268,7 +278,7 @@ Sale: Autumn`);
           }),
         );
       expect(new Set(said).size).toBe(said.length);
-      const sentBack = /We sent £12.34 back on Friday 27 November at 09:00 UTC|11月27日.*退还 £12.34/;
+      const sentBack = /We refunded £12.34 on Friday 27 November at 09:00 UTC|11月27日.*退还 £12.34/;
       for (const changes of [{ refunded: true }, { paidBack: true }] as const)
         for (const reason of releaseReasons)
           expect(text('closed', { language, changes: { ...changes, reason } })).toMatch(sentBack);
@@ -280,10 +290,10 @@ Sale: Autumn`);
     'names the part of the money that was sent back, and the sum of all parts: %s',
     (language) => {
       const part = { id: 'pay-1~1', amount: 200 };
-      expect(text('part-refunded', { language, changes: { part, returned: 200 } })).toMatch(/(sent|退还) £2.00/);
+      expect(text('part-refunded', { language, changes: { part, returned: 200 } })).toMatch(/(We refunded|退还) £2.00/);
       expect(text('part-refunded', { language, changes: { part, returned: 500 } })).toMatch(/£2.00[^]*£5.00/);
       const rest = text('closed', { language, changes: { refunded: true, returnedBefore: 200 } });
-      expect(rest).toMatch(/(sent|退还) £10.34[^]*£12.34/);
+      expect(rest).toMatch(/(We refunded|退还) £10.34[^]*£12.34/);
     },
   );
 

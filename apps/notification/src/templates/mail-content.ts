@@ -7,7 +7,7 @@ import { chinese } from './chinese.js';
 import { english } from './english.js';
 import type { MailKind, MailTexts, OrderUpdate, SaleUpdate, Wording } from './mail-texts.js';
 import { billOf, describeUnits, itemsOf, type Bill } from './mail-bill.js';
-import { dayFor, moneyFor, oneLine, timeFor } from './mail-formats.js';
+import { dayFor, moneyFor, oneLine, shortTimeFor, timeFor } from './mail-formats.js';
 import { factsOf } from './order-facts.js';
 
 /**
@@ -77,9 +77,11 @@ export function mailOf(
   const isConfirmation = kind === 'paid' || (kind === 'created' && isToCollect);
   const terms = isConfirmation && (sale?.offer?.terms ?? order.terms);
   const orderedAtMs = isConfirmation && sale?.offer?.createdAtMs;
+  const deadline = kind === 'created' ? deadlineOf(order, isToCollect, reader) : null;
+  const lead = deadline === null ? `${heading}:` : `${deadline} –`;
   return {
     ...senderOf(order, sale),
-    subject: `${heading}: ${about}${goods.length > 1 ? ' …' : ''}`,
+    subject: `${lead} ${about}${goods.length > 1 ? ' …' : ''}`,
     heading,
     sentences: page === null ? [...sentences, texts.noLink] : sentences,
     goods,
@@ -93,6 +95,13 @@ export function mailOf(
     ...(terms && { terms }),
     ...(showsAddress(kind, sale) && { addressOf: order.rid }),
   };
+}
+
+/** The outcome and deadline of a new order, if the buyer has to act. They lead the subject because phones cut off its end. */
+function deadlineOf({ won, amount, payByMs }: OrderUpdate, isToCollect: boolean, reader: Reader): string | null {
+  if (payByMs === null || (amount === 0 && !isToCollect)) return null;
+  const outcome = (won ? raffleTexts : queueTexts)(reader.language).won;
+  return mailTexts(reader.language).deadlines[isToCollect ? 'collect' : 'pay'](outcome, shortTimeFor(payByMs, reader));
 }
 
 type Detail = MailContent['details'][number];

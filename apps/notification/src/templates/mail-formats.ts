@@ -53,6 +53,23 @@ const percentFormat = keptFormats(
 export const timeFor = (ms: number, { language, timeZone }: MessageSettingsView): string =>
   timeFormat(language, timeZone).format(ms);
 
+const shortTimeFormat = keptFormats(
+  (language, timeZone) =>
+    new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
+      timeZone,
+      day: 'numeric',
+      month: 'short',
+      hour: '2-digit',
+      minute: '2-digit',
+      hourCycle: 'h23',
+      timeZoneName: 'short',
+    }),
+);
+
+/** Short enough for a subject, for example `22 Dec, 19:32 CET`. */
+export const shortTimeFor = (ms: number, { language, timeZone }: MessageSettingsView): string =>
+  shortTimeFormat(language, timeZone).format(ms);
+
 /** For example `£12.34`, always with the currency's own number of decimals. */
 export const moneyFor = (amount: number, currency: string, language: MessageLanguage): string =>
   moneyFormat(language, currency).format(amount / 10 ** decimalsOf(currency));

@@ -69,6 +69,8 @@ export interface MailTexts {
   readonly saleLetters: Readonly<
     Record<SaleUpdate['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;
+  /** How the subject starts when the buyer must act in time to keep an order. */
+  readonly deadlines: Readonly<Record<'pay' | 'collect', (outcome: string, time: string) => string>>;
   readonly goods: (quantity: number, title: string) => string;
   readonly names: Readonly<Record<'sale' | 'order' | 'orderedOn', string>>;
   readonly bill: Readonly<

@@ -593,18 +593,17 @@ export const mailLogin = {
 export const loginMails = {
   heading: 'Ihr Anmeldecode',
   subject: (shop: string) => `Ihr Anmeldecode für ${shop}`,
-  enter:
-    'Geben Sie diesen Code auf der Seite ein, auf der Sie ihn angefordert haben. Er gilt einmal und 10 Minuten lang.',
+  enter: 'Geben Sie diesen Code auf der Anmeldeseite ein. Er ist 10 Minuten gültig und nur einmal verwendbar.',
   secret: 'Geben Sie ihn nicht weiter. Wir werden Sie nie danach fragen.',
   notAsked: 'Wenn Sie keinen Code angefordert haben, können Sie diese E-Mail ignorieren.',
-  orLink: 'Oder melden Sie sich mit dem Link unten an. Er gilt einmal und eine Stunde lang.',
+  orLink: 'Oder nutzen Sie den Link unten. Er ist eine Stunde gültig und nur einmal verwendbar.',
   doNotForward:
     'Geben Sie diese E-Mail nicht weiter: Mit ihr kann sich jeder in Ihrem Namen anmelden. Wir werden Sie nie danach fragen.',
   logIn: 'Anmelden',
   linkHeading: 'Ihr Anmeldelink',
   linkSubject: (shop: string) => `Ihr Anmeldelink für ${shop}`,
   linkOnly:
-    'Für Ihre Adresse wurden viele Codes angefordert. Deshalb enthält diese E-Mail nur einen Link. Er gilt einmal und eine Stunde lang.',
+    'Melden Sie sich über den Link unten an. Er ist eine Stunde gültig und nur einmal verwendbar. Da für Ihre Adresse zu viele Codes angefordert wurden, senden wir diesmal keinen mit.',
   console: (shop: string) => (shop === '' ? 'die Konsole' : `die Konsole von ${shop}`),
   forConsole: 'Diese Anmeldung gilt für die Konsole, in der Mitarbeitende und Händler Aktionen verwalten.',
 };
@@ -834,10 +833,10 @@ export const money = {
 
 const parts = {
   amount: 'Ihre Bestellung bleibt unverändert.',
-  items: 'Er gilt für einen Teil Ihrer Artikel; die übrigen behalten Sie.',
-  allItems: 'Er gilt für Ihre Artikel, ohne die Versandkosten.',
-  shipping: 'Er gilt für die Versandkosten. Ihre Bestellung bleibt unverändert.',
-  itemsAndShipping: 'Er gilt für einen Teil Ihrer Artikel und die Versandkosten.',
+  items: 'Die Erstattung betrifft einen Teil Ihrer Artikel. Der Rest der Bestellung bleibt unverändert.',
+  allItems: 'Die Erstattung betrifft Ihre Artikel ohne die Versandkosten.',
+  shipping: 'Die Erstattung betrifft die Versandkosten. Ihre Bestellung bleibt unverändert.',
+  itemsAndShipping: 'Die Erstattung betrifft einen Teil Ihrer Artikel und die Versandkosten.',
 };
 const nothingToPay = 'Es ist nichts zu bezahlen.';
 const untilItArrives = 'Je nach Bank kann es bis zu 10 Werktage dauern, bis der Betrag Ihrem Konto gutgeschrieben ist.';
@@ -868,13 +867,13 @@ export const mails = {
       sentences: [
         handedOver
           ? `Vielen Dank für Ihren Besuch.${isFree ? '' : ` Sie haben ${amount} bezahlt.`}`
-          : 'Die Codes sehen nur Sie, auf der Seite Ihrer Bestellung. So bleiben sie sicher, auch wenn andere diese E-Mail lesen.',
+          : 'Ihre Codes finden Sie auf der Bestellseite. Aus Sicherheitsgründen versenden wir sie nicht per E-Mail.',
       ],
     }),
     kept: () => ({
-      heading: 'Wir haben diese Aktion abgesagt',
+      heading: 'Aktion abgesagt, Ihre Bestellung bleibt bestehen',
       sentences: [
-        'Ihre Bestellung wurde bereits vorher übergeben. Sie behalten, was Sie erhalten haben; Ihre Zahlung wird nicht automatisch erstattet.',
+        'Wir haben die Aktion abgesagt, nachdem Ihre Bestellung ausgeliefert wurde. Sie können sie behalten; der Betrag wird nicht automatisch erstattet.',
         'Gilt die Bestellung für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an uns.',
       ],
     }),
@@ -886,14 +885,14 @@ export const mails = {
       sentences: ['Ihr Paket wurde zugestellt. Falls Sie es nicht erhalten haben, melden Sie sich bitte bei uns.'],
     }),
     replaced: ({ replacedBy }: { replacedBy: string | null }) => ({
-      heading: 'Ihre Zahlung kam doch noch rechtzeitig',
+      heading: 'Es hat doch noch geklappt',
       sentences: [
         'Ihre Zahlung ist nach Ablauf der Frist eingegangen, aber die Artikel waren noch verfügbar.',
-        `Wir haben dafür eine neue Bestellung angelegt${replacedBy === null ? '.' : `: ${replacedBy}`}`,
+        `Sie müssen nicht erneut bezahlen. Wir haben eine neue Bestellung für Sie angelegt${replacedBy === null ? '.' : `: ${replacedBy}`}`,
       ],
     }),
     returned: ({ returned }: Refund) => ({
-      heading: 'Sie erhalten Ihre Zahlung zurück',
+      heading: 'Wir erstatten eine verspätete oder doppelte Zahlung',
       sentences: [
         `Ihre Zahlung über ${returned} ist zu spät oder doppelt eingegangen. Wir erstatten sie Ihnen deshalb. ${untilItArrives}`,
       ],
@@ -915,21 +914,28 @@ export const mails = {
         : [],
     }),
   },
+  deadlines: {
+    pay: (outcome: string, time: string) => `${outcome}! Bitte bis ${time} bezahlen`,
+    collect: (outcome: string, time: string) => `${outcome}! Bitte bis ${time} abholen`,
+  },
   saleLetters: {
     moved: ({ opensAt, told }: { opensAt: string; told: string }) => ({
-      heading: 'Die Aktion beginnt zu einer anderen Zeit',
-      sentences: [`Sie beginnt am ${opensAt} statt am ${told}.`, 'Ihr Platz in der Warteschlange bleibt erhalten.'],
+      heading: 'Neue Startzeit',
+      sentences: [
+        `Die Aktion beginnt am ${opensAt} statt am ${told}.`,
+        'Ihr Platz in der Warteschlange bleibt erhalten.',
+      ],
     }),
     'called-off': ({ told }: { told: string }) => ({
-      heading: 'Wir haben diese Aktion abgesagt',
-      sentences: [`Die Aktion am ${told} findet nicht statt. Sie brauchen nichts weiter zu tun.`],
+      heading: 'Aktion abgesagt',
+      sentences: [`Die Aktion am ${told} findet leider nicht statt. Sie brauchen nichts weiter zu tun.`],
     }),
   },
   goods: (quantity: number, title: string) => `${quantity} × ${title}`,
   names: { sale: 'Aktion', order: 'Bestellung', orderedOn: 'Bestellt am' },
   bill: {
     ordered: 'Bestellübersicht',
-    refund: 'Das wurde erstattet',
+    refund: 'Ihre Erstattung',
     subtotal: 'Zwischensumme',
     total: 'Gesamt',
     refunded: 'Erstattet',
@@ -945,7 +951,7 @@ export const mails = {
     sale: 'Zur Aktion',
   },
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
-  show: 'Bitte zeigen Sie dies bei der Abholung vor:',
+  show: 'Bitte zeigen Sie diesen Code bei der Abholung vor:',
 };
 
 export const shopMails = {
@@ -957,7 +963,8 @@ export const shopMails = {
   terms: 'AGB und Widerrufsrecht',
   agreed: (version: string | null) =>
     `Für Ihre Bestellung gelten unsere AGB${version ? ` in der Fassung ${version}` : ''}.`,
-  withdraw: 'Dort ist Ihr Widerrufsrecht beschrieben. Eine bezahlte Bestellung können Sie auf ihrer Seite widerrufen.',
+  withdraw:
+    'Dort ist Ihr Widerrufsrecht beschrieben. Eine bezahlte Bestellung können Sie auf der Bestellseite widerrufen.',
   keep: 'Der vollständige Text steht am Ende dieser E-Mail. Bitte bewahren Sie sie auf.',
   fullText: 'Vertragsbedingungen',
   testMark: '[Test]',
@@ -975,10 +982,10 @@ export const queueMails = {
   confirmPrice:
     'Sie behalten Ihren Platz, aber wir bestellen erst für Sie, wenn Sie dem neuen Preis zustimmen. Bis dahin können andere vor Ihnen zum Zug kommen.',
   reviewPrice: 'Neuen Preis ansehen',
-  ended: 'Der Verkauf ist beendet',
-  noOrder: 'Leider hat es mit Ihrer Auswahl diesmal nicht geklappt.',
-  cancelled: 'Der Verkauf wurde abgesagt',
-  queueClosed: 'Leider mussten wir diesen Verkauf absagen. Die Warteschlange ist damit geschlossen.',
+  ended: 'Diesmal hat es leider nicht geklappt',
+  noOrder: 'Die Aktion ist zu Ende gegangen, bevor wir Ihre Auswahl reservieren konnten.',
+  cancelled: 'Die Aktion wurde abgesagt',
+  queueClosed: 'Leider mussten wir diese Aktion absagen. Die Warteschlange ist damit geschlossen.',
   notCharged: 'Für diese Anfrage entstehen Ihnen keine Kosten. Vielen Dank für Ihre Geduld.',
 };
 
@@ -987,31 +994,29 @@ export const raffleMails = {
   changeUntil: (time: string) =>
     `Teilnahmeschluss ist am ${time}. Bis dahin können Sie Ihre Teilnahme ändern oder zurückziehen.`,
   drawnBy: (round: string, time: string) =>
-    `Runde ${round} einer öffentlichen Zufallsquelle entscheidet die Ziehung. Sie erscheint am ${time}.`,
+    `Damit es fair zugeht, entscheidet eine öffentliche Zufallszahl (Runde ${round}). Sie wird am ${time} veröffentlicht.`,
   drawnAtClosing:
     'Die Ziehung folgt direkt nach dem Teilnahmeschluss. Sie nutzt keine öffentliche Zufallsquelle und lässt sich daher nicht beweisen.',
   resultFollows: 'Das Ergebnis erhalten Sie per E-Mail. Bisher sind Ihnen keine Kosten entstanden.',
   collectIfWon:
     'Nur Abholung: Bei einem Gewinn wird der Artikel für Sie bestellt, und Sie zahlen bei der Abholung. Das Ergebnis erhalten Sie per E-Mail.',
-  keepMail:
-    'Bewahren Sie diese E-Mail auf. Nach der Ziehung können Sie sie mit den Werten auf der Seite der Verlosung vergleichen.',
+  keepMail: 'Bewahren Sie diese E-Mail auf, wenn Sie die Ziehung später überprüfen möchten.',
   pseudonym: 'Ihr Eintrag in der Liste',
-  won: 'Sie haben bei der Verlosung gewonnen',
-  orNext: 'Nach Ablauf der Frist geht der Artikel an die nächste Nummer.',
+  won: 'Sie haben gewonnen',
+  orNext: 'Nach Ablauf der Frist rückt die nächste Person nach.',
   notDrawn: 'Noch nicht gewonnen',
-  yourPlace: (place: string, entries: string) =>
-    `Für diesen Artikel haben Sie Platz ${place} von ${entries}. Die ersten Plätze gewinnen.`,
-  number: 'Ihre Nummer unter allen Teilnahmen',
+  yourPlace: (place: string, entries: string) => `Bei diesem Artikel stehen Sie auf Platz ${place} von ${entries}.`,
+  number: 'Ihre Losnummer',
   numberOf: (own: string, entries: string) => `${own} von ${entries}`,
   stillPossible: (until: string) =>
-    `Sie haben noch eine Chance: Bis ${until} gehen nicht bezahlte Artikel an die nächsten Nummern. Wenn Sie nachrücken, erhalten Sie eine E-Mail.`,
-  over: 'Die Verlosung ist beendet',
-  notReached: 'Leider haben Sie diesmal nicht gewonnen.',
+    `Sie haben noch eine Chance: Bis ${until} vergeben wir nicht bezahlte Artikel weiter. Wenn Sie nachrücken, erhalten Sie eine E-Mail.`,
+  over: 'Leider nicht gewonnen',
+  notReached: 'Die Verlosung ist beendet, und Ihr Los war diesmal nicht dabei.',
   cancelled: 'Die Verlosung wurde abgesagt',
-  entryEnded: 'Es tut uns leid: Diese Verlosung wurde abgesagt, und Ihr Los kann nicht mehr gewinnen.',
+  entryEnded: 'Leider mussten wir diese Verlosung absagen. Ihre Teilnahme entfällt damit.',
   thanks: 'Ihnen entstehen keine Kosten. Vielen Dank für Ihre Teilnahme.',
   howToCheck:
-    'Sie können Ihre Nummer selbst nachrechnen: Öffnen Sie die Verlosung, melden Sie sich an und wählen Sie „Mein Ergebnis prüfen“.',
+    'Um die Ziehung zu überprüfen, melden Sie sich auf der Seite der Verlosung an und wählen Sie „Mein Ergebnis prüfen“.',
   goToRaffle: 'Zur Verlosung',
   ahead: 'Vor Ihnen bei diesem Artikel',
 };
