@@ -16,7 +16,11 @@ const types: Record<string, string> = {
   '.svg': 'image/svg+xml',
 };
 
-const noMails = { items: [], byMail: true };
+/** Default responses, by the last segment of the path. */
+const empty: Record<string, object> = {
+  mails: { items: [], byMail: true },
+  demand: { waiting: 0, atOldPrice: 0, askedToAccept: 0, items: [] },
+};
 
 /** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
 export function fakeGateway({
@@ -49,7 +53,7 @@ export function fakeGateway({
     const { pathname, searchParams: query } = new URL(request.url());
     if (!pathname.startsWith('/v1/')) return serveFile(route, pathname);
     const method = request.method();
-    const found = given[`${method} ${pathname}`] ?? (pathname.endsWith('/mails') ? noMails : undefined);
+    const found = given[`${method} ${pathname}`] ?? empty[path.basename(pathname)];
     const response = typeof found === 'function' ? found({ method, query, body: bodyOf(request) }) : found;
     if (response === noResponse) return route.abort('internetdisconnected');
     const stream = (response as { [streamed]?: object[] } | undefined)?.[streamed];

@@ -5,7 +5,7 @@ import { usePartsTexts } from './parts-texts.js';
 export function More({ onClick }: { onClick: () => void }): JSX.Element {
   const t = usePartsTexts();
   return (
-    <button class="more" onClick={onClick}>
+    <button type="button" class="more" onClick={onClick}>
       {t.more}
     </button>
   );

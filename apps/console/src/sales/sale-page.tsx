@@ -27,6 +27,7 @@ import { SaleRaffle } from './raffle/sale-raffle.js';
 import { isOver, needsCodes, useShortage } from './code-shortage.js';
 import { WithdrawalPreview } from './consequences/withdrawal-preview.js';
 import { CopySale } from './copy-sale.js';
+import { SaleDemand } from './demand/sale-demand.js';
 import { MissingCodes } from './sale-alerts.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
@@ -87,6 +88,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {isApprover && <Approval sale={sale} me={me} />}
       {!isOver(sale) && <Proposal sale={sale} me={me} />}
       <SaleResult sale={sale} me={me} />
+      <SaleDemand sale={sale} me={me} />
       {isRaffle(sale) && <SaleRaffle sale={sale} me={me} />}
       {isShareable(sale) && <ShareSale sale={sale} me={me} />}
       <SaleChecks me={me} sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />

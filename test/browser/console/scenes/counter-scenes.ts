@@ -1,7 +1,6 @@
 import type { Page } from 'playwright-core';
 import { inMinutes, noResponse, refused, type GivenResponse, type Scenes } from '../scene.js';
 import { orderOf, pageOf, sales } from './orders-scenes.js';
-import { ofSale } from './sales-scenes.js';
 
 const roles = ['merchant'];
 const at = '#/counter';
@@ -78,22 +77,6 @@ export const scenes: Scenes = {
       await page.locator('.scan').click();
     },
     shows: '.found.is-bad:has-text("KINO-7Q2K"):not(:has(.use))',
-  },
-  'add-units': {
-    roles,
-    at: '#/sales/autumn',
-    answers: {
-      ...ofSale({ state: 'PAUSED', pausedBy: 'operator' }),
-      'POST /v1/admin/sales/autumn/items/autumn-1/stock': refused(409, 'INSUFFICIENT_STOCK', { available: 12 }),
-    },
-    act: async (page) => {
-      await page.locator('.actions:has(.paused-by):not(:has(.resume)) .add-units').click();
-      await page.locator('[name=units]').fill('50');
-      await page.locator('[name=reason]').fill('Second delivery');
-      await page.keyboard.press('Enter');
-    },
-    shows: '.units-form small.fault:has-text("12")',
-    expectedErrors: /409/,
   },
   address: {
     roles,

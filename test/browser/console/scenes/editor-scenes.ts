@@ -76,23 +76,11 @@ export const scenes: Scenes = {
       expect(await sent(page)).toMatchObject({
         shipping,
         recipient: 'address',
-        returns: 'list',
+        returns: 'line',
         items: shoe.map(({ id: _id, ...one }) => ({ ...one, taxRate: 19 })),
       });
     },
     shows: '.sale-items h2 >> text=/ 1 · 4 /',
-  },
-  waitlist: {
-    ...newSale,
-    at: '#/sales/new/products',
-    act: async (page) => {
-      await addShoe(page);
-      await page.locator('[data-step=checkout]').click();
-      const box = page.locator('.sale-fields > fieldset .check:has(small) input');
-      await box.uncheck();
-      await box.check();
-    },
-    shows: '.sale-fields .check:has(small) input:checked',
   },
   details: { ...newSale, at: '#/sales/new/details', act: next, shows: '[name=title][aria-invalid]' },
   checkout: { ...newSale, at: '#/sales/new/checkout', shows: '.shipping-fields summary >> text=27' },

@@ -27,8 +27,6 @@ export const useConsequenceTexts = textsOf({
     asOfNow: 'These figures may change if orders are paid or shipped before you confirm.',
     left: (count: number) => `${counted(count, 'unit remains', 'units remain')} unsold.`,
     taken: (sold: number, held: number) => `${formatCount(sold)} sold, ${formatCount(held)} awaiting payment.`,
-    leftAfter: (before: number, after: number) =>
-      `Available stock will go from ${formatCount(before)} to ${formatCount(after)}.`,
     copyUnits: 'Stock for the new sale',
     choices: {
       left: (count: number) => `Remaining stock: ${counted(count, 'unit')}`,
@@ -61,7 +59,6 @@ export const useConsequenceTexts = textsOf({
     asOfNow: '确认前付款或发货的订单，将按其最新状态处理。',
     left: (count) => `剩余 ${formatCount(count)} 件未售出。`,
     taken: (sold, held) => `已售 ${formatCount(sold)} 件，待付款 ${formatCount(held)} 件。`,
-    leftAfter: (before, after) => `剩余件数将从 ${formatCount(before)} 变为 ${formatCount(after)}。`,
     copyUnits: '副本的库存',
     choices: {
       left: (count) => `剩余库存：${formatCount(count)} 件`,

@@ -18,11 +18,3 @@ export function UnitsLeft({ saleId }: { saleId: string }): JSX.Element {
     </p>
   );
 }
-
-/** The units that an item has left, before and after `delta` are added. */
-export function UnitsAfter({ saleId, itemId, delta }: { saleId: string; itemId: string; delta: number }): JSX.Element {
-  const t = useConsequenceTexts();
-  const { value, ...query } = useFreshQuery('getSaleUnits', { path: { id: saleId } });
-  const item = value?.items.find((one) => one.itemId === itemId);
-  return item ? <p class="units-left">{t.leftAfter(item.left, item.left + delta)}</p> : <Counting {...query} />;
-}

@@ -69,13 +69,7 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
       </div>
       <Steps shown={steps} current={step} page={page} linkOf={(one) => place.link(['new', one])} />
       {page === 'kind' || page === 'details' || page === 'checkout' ? (
-        <SaleFields
-          step={page}
-          proposed={sale.proposed}
-          values={form}
-          errors={wasTried ? creation.formErrors : {}}
-          onChange={sale.setForm}
-        />
+        <SaleFields step={page} values={form} errors={wasTried ? creation.formErrors : {}} onChange={sale.setForm} />
       ) : (
         <ProductsStep {...props} page={page} sale={sale} wasTried={wasTried} list={creation.list} />
       )}

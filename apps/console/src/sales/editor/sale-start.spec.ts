@@ -5,7 +5,7 @@ import { readTable } from '../../spreadsheet/text-file.js';
 import { withEarlierProduct } from '../products/used-again.js';
 import { fieldsOf, formErrors, itemTermsOf } from '../terms/sale-form.js';
 import { opened, rowsOf, type Assortment, type SaleItem } from './assortment.js';
-import { firstProducts, formFrom, proposedFor, rulesFrom } from './sale-start.js';
+import { firstProducts, formFrom, rulesFrom } from './sale-start.js';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const defaults: Schemas['SaleDefaults'] = {
@@ -50,14 +50,6 @@ describe('the products of a file', () => {
       { taxRate: 19, perAccount: 1 },
       { taxRate: 7, perAccount: 2 },
     ]);
-  });
-
-  it('get a waitlist if one of them has variants, unless the sale is a raffle', () => {
-    const returnsOf = (text: string, mode: Schemas['SaleMode'] = 'race') =>
-      fieldsOf(formFrom({ ...defaults, returns: 'line' }, { ...proposedFor(fileOf(text)), mode }, 'EUR')).returns;
-    const sizes = 'Name;Size;Price;Units\nCap;;5;2\nTee;S;10;4\nTee;M;10;4\n';
-    expect([returnsOf(sizes), returnsOf(sizes, 'lottery')]).toEqual(['list', 'line']);
-    expect(returnsOf('Name;Price;Units\nCap;5;2\nTee;10;4\n')).toBe('line');
   });
 
   it('do not get a currency that their prices rule out', () => {

@@ -1,22 +1,15 @@
 import type { Schemas } from '@floodgate/client';
 import { formOfDefaults } from '../../shop/defaults-form.js';
-import { optionFields } from '../../spreadsheet/products/product-columns.js';
-import { textOf, type ProductRow } from '../../spreadsheet/products/product-rows.js';
+import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
 import type { SaleKind } from '../terms/form-field.js';
 import type { FormValues } from '../terms/terms.js';
-import { currenciesOf, noAssortment, typedRows, type Assortment } from './assortment.js';
+import { currenciesOf, noAssortment, type Assortment } from './assortment.js';
 
 type SaleDefaults = Schemas['SaleDefaults'];
 
 /** Only shipped goods need an address. Staff at the counter need a name. */
 const recipients: Partial<Record<SaleKind, FormValues['recipient']>> = { pickup: 'contact', voucher: 'none' };
-
-/** What the products of a new sale need. Single sizes sell out early, so buyers are often still waiting for one when the sale closes. */
-export const proposedFor = (assortment: Assortment): Partial<FormValues> =>
-  typedRows(assortment).some(({ values }) => optionFields.some((field) => textOf(values[field]) !== ''))
-    ? { wishes: true }
-    : {};
 
 /** The form of a new sale: what was typed, and for all other fields the shop's defaults or what the kind of sale needs. */
 export function formFrom(defaults: SaleDefaults, typed: Partial<FormValues>, currency: string | null): FormValues {

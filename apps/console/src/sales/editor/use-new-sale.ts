@@ -4,9 +4,9 @@ import { useMemo } from 'preact/hooks';
 import type { Me } from '../../frame/page.js';
 import { keysOf } from '../../parts/keys-of.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
-import type { FieldName, FormValues } from '../terms/terms.js';
+import type { FormValues } from '../terms/terms.js';
 import type { Assortment, AssortmentChange } from './assortment.js';
-import { firstProducts, formFrom, newProductOf, proposedFor, rulesFrom } from './sale-start.js';
+import { firstProducts, formFrom, newProductOf, rulesFrom } from './sale-start.js';
 import { lastCurrency } from './use-creation.js';
 import { useNewest } from './use-newest.js';
 
@@ -20,8 +20,6 @@ const nothing: Typed = { form: {}, assortment: null };
 
 export interface NewSale {
   form: FormValues;
-  /** The fields for which the products suggest a value. */
-  proposed: FieldName[];
   assortment: Assortment;
   newProduct: ProductRow['values'];
   isTouched: boolean;
@@ -41,11 +39,9 @@ export function useNewSale(me: Me, defaults: Schemas['SaleDefaults']): NewSale {
     return { ...products, rules: rulesFrom(defaults, products) };
   };
   const assortment = useMemo(() => completed(typed.assortment), [typed.assortment, defaults]);
-  const proposed = useMemo(() => proposedFor(assortment), [assortment]);
-  const form = formFrom(defaults, { ...proposed, ...typed.form }, assortment.rules.currency);
+  const form = formFrom(defaults, typed.form, assortment.rules.currency);
   return {
     form,
-    proposed: keysOf(proposed),
     assortment,
     newProduct: newProductOf(defaults),
     isTouched: typed.assortment !== null || Object.keys(typed.form).length > 0,

@@ -7,8 +7,9 @@ import { Confirm } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { say } from '../../parts/toast.js';
 import { UnitsLeft } from '../consequences/units-left.js';
+import { Restock } from '../demand/restock.js';
 import { useRaffleTexts } from '../raffle/raffle-texts.js';
-import { AddUnits } from './add-units.js';
+import './steering.css';
 import { useSteeringTexts } from './steering-texts.js';
 
 interface Props {
@@ -38,7 +39,7 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
         </Confirm>
       )}
       {state === 'PAUSED' && maySteer && <Resume sale={sale} me={me} />}
-      {['ARMED', 'OPEN', 'PAUSED'].includes(state) && may(me, 'updateSale', sale) && <AddUnits saleId={id} />}
+      {['ARMED', 'OPEN', 'PAUSED'].includes(state) && may(me, 'restockSale', sale) && <Restock saleId={id} />}
       {['OPEN', 'PAUSED'].includes(state) && may(me, 'closeSale', sale) && (
         <Confirm
           title={t.endTitle(title)}

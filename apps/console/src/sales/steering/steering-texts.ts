@@ -1,4 +1,3 @@
-import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 
 export const useSteeringTexts = textsOf({
@@ -23,21 +22,6 @@ export const useSteeringTexts = textsOf({
     hold: 'Keep paused',
     holdTitle: (title: string) => `Keep ${title} paused?`,
     holdHint: 'The merchant paused this sale. If you keep it paused, only operators can resume it.',
-    add: 'Add stock',
-    product: 'Product',
-    units: 'Units to add',
-    unitsWrong: 'Enter a whole number from 1 to 1,000,000.',
-    reason: 'Reason',
-    reasonHint: 'For example, “second delivery”. Saved in the audit log.',
-    reasonMissing: 'Enter a reason.',
-    total: (before: number, after: number, price: string) =>
-      `Total stock will go from ${formatCount(before)} to ${formatCount(after)}, at ${price} each.`,
-    final: 'New stock goes on sale immediately. Only your platform team can remove it.',
-    needsCodes: 'Add codes first. Buyers who don’t get a code are refunded.',
-    added: (title: string, quota: number) => `${title} now has ${formatCount(quota)} units in this sale.`,
-    codesMissing: (count: number) => `Codes missing: ${formatCount(count)}. Add them now.`,
-    tooFew: (available: number) => `You only have enough inventory or codes to add ${formatCount(available)}.`,
-    cancel: 'Cancel',
   },
   'zh-CN': {
     recall: '撤回为草稿',
@@ -59,20 +43,5 @@ export const useSteeringTexts = textsOf({
     hold: '保持暂停',
     holdTitle: (title) => `让“${title}”保持暂停？`,
     holdHint: '此活动由商家暂停。保持暂停后，只有运营人员可以恢复。',
-    add: '增加库存',
-    product: '商品',
-    units: '增加数量',
-    unitsWrong: '请输入 1 到 1,000,000 之间的整数。',
-    reason: '原因',
-    reasonHint: '例如：第二批到货。将记入审计日志。',
-    reasonMissing: '请填写原因。',
-    total: (before, after, price) =>
-      `活动库存将从 ${formatCount(before)} 件变为 ${formatCount(after)} 件，单价 ${price}。`,
-    final: '买家可立即抢购。增加后只有平台可以减少。',
-    needsCodes: '每张券都需要券码。请先添加券码，否则买家会被退款。',
-    added: (title, quota) => `“${title}”的活动库存现为 ${formatCount(quota)} 件。`,
-    codesMissing: (count) => `还缺 ${formatCount(count)} 个券码，请立即添加。`,
-    tooFew: (available) => `最多可增加 ${formatCount(available)} 件：可用库存或券码不足。`,
-    cancel: '取消',
   },
 });

@@ -29,15 +29,14 @@ function zoneText(language: string): string {
   return [offset, Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll('_', ' ')].filter(Boolean).join(', ');
 }
 
-/** The fields of one step of the editor. The `proposed` ones are never behind "More settings". */
+/** The fields of one step of the editor. */
 export function SaleFields({
   step,
   isNew = true,
-  proposed = [],
   values,
   errors,
   onChange,
-}: Props & { step: FormStep; isNew?: boolean; proposed?: readonly FieldName[] }): JSX.Element {
+}: Props & { step: FormStep; isNew?: boolean }): JSX.Element {
   const t = useTermTexts();
   // Buyers know the times of an approved sale, so none of them moves by itself.
   const { isApproved } = useFixed();
@@ -47,9 +46,7 @@ export function SaleFields({
   const isHere = (name: FieldName): boolean => (name === 'mode' && !isNew ? 'details' : stepOf(name)) === step;
   const names = fieldNames.filter((name) => hasField(values, name) && isHere(name));
   // Only an audience protects a raffle from people with many accounts.
-  const rare = names.filter(
-    (name) => formFields[name].isRare && !proposed.includes(name) && !(name === 'audience' && isRaffle(values)),
-  );
+  const rare = names.filter((name) => formFields[name].isRare && !(name === 'audience' && isRaffle(values)));
   const usual = names.filter((name) => !rare.includes(name));
   return (
     <div class="card sale-fields">
