@@ -27,6 +27,7 @@ export { BacklogGauges } from './jobs/backlog-gauges.js';
 export { cronOptions, Job } from './jobs/job.decorator.js';
 export { Jobs } from './jobs/jobs.js';
 export { JobsModule } from './jobs/jobs.module.js';
+export { leaseSql } from './jobs/lease-sql.js';
 export { LeasedRows, neverSql } from './jobs/leased-rows.js';
 export { AmqpServerParts } from './messaging/consume/amqp-server.js';
 export { deadLinkMs } from './messaging/connection/amqp-connection.js';

@@ -1,5 +1,5 @@
 import type { SoldSale } from '@floodgate/contracts';
-import { Database, deleteRows } from '@floodgate/platform';
+import { Database, deleteRows, leaseSql } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 /** A sale to compare. */
@@ -52,9 +52,15 @@ export class SoldSaleStore {
   /** The sale whose comparison is due for the longest time. No other instance gets it for a minute, unless an order changes. */
   async takeDue(): Promise<Due | null> {
     const [row] = await this.database.query<Due>(
-      `UPDATE sold_sale SET compare_at = clock_timestamp() + interval '1 minute' WHERE sale_id = (
-         SELECT sale_id FROM sold_sale WHERE compare_at <= clock_timestamp() ORDER BY compare_at LIMIT 1 FOR UPDATE SKIP LOCKED)
-       RETURNING sale_id AS "saleId", compare_at::text AS until`,
+      leaseSql({
+        table: 'sold_sale',
+        key: ['sale_id'],
+        due: 'compare_at <= clock_timestamp()',
+        orderBy: 'compare_at',
+        limit: '1',
+        set: `compare_at = clock_timestamp() + interval '1 minute'`,
+        returning: 't.sale_id AS "saleId", compare_at::text AS until',
+      }),
     );
     return row ?? null;
   }

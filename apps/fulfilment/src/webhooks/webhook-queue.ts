@@ -1,4 +1,4 @@
-import { backOffDelay, BacklogGauges, Database, numbers, texts } from '@floodgate/platform';
+import { BacklogGauges, backOffDelay, Database, leaseSql, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { StoredEvent } from '../events/event.store.js';
 import type { Sealed } from './webhook-secrets.js';
@@ -58,11 +58,15 @@ export class WebhookQueue {
     await this.gauges.measure();
     return this.database.query<DueWebhook>({
       name: 'webhook-take-due',
-      text: `UPDATE webhook w SET leased_until = clock_timestamp() + interval '${leaseSeconds} seconds', due_at = 'infinity' FROM (
-          SELECT merchant_no, name FROM webhook WHERE coalesce(leased_until, due_at) <= clock_timestamp()
-          ORDER BY coalesce(leased_until, due_at) LIMIT $1 FOR UPDATE SKIP LOCKED) AS due
-        WHERE w.merchant_no = due.merchant_no AND w.name = due.name
-        RETURNING w.merchant_no AS "merchantNo", w.name, w.url, w.types, w.key_id AS "keyId", w.sealed, w.position, w.failures`,
+      text: leaseSql({
+        table: 'webhook',
+        key: ['merchant_no', 'name'],
+        due: 'coalesce(leased_until, due_at) <= clock_timestamp()',
+        orderBy: 'coalesce(leased_until, due_at)',
+        limit: '$1',
+        set: `leased_until = clock_timestamp() + interval '${leaseSeconds} seconds', due_at = 'infinity'`,
+        returning: 't.merchant_no AS "merchantNo", t.name, url, types, key_id AS "keyId", sealed, position, failures',
+      }),
       values: [limit],
     });
   }

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Actor, AdminAct, RequestOf } from '@floodgate/contracts';
-import { Database, Outbox, serverTime, type Transaction } from '@floodgate/platform';
+import { Database, leaseSql, Outbox, serverTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import type { Repository } from 'typeorm';
@@ -79,14 +79,16 @@ export class ChannelStore {
   }
 }
 
-const claimSql = `
-UPDATE channel SET claimed_until = clock_timestamp() + $1::int * interval '1 millisecond'
-WHERE name = (
-  SELECT name FROM channel WHERE next_at <= statement_timestamp() AND claimed_until <= statement_timestamp()
-    AND ($2::text IS NULL OR name = $2)
-    AND EXISTS (SELECT FROM team_message WHERE channel = name AND state = 'pending')
-  ORDER BY next_at, name LIMIT 1 FOR UPDATE SKIP LOCKED)
-RETURNING name, kind, url, secret, hears`;
+const claimSql = leaseSql({
+  table: 'channel',
+  key: ['name'],
+  due: `next_at <= statement_timestamp() AND claimed_until <= statement_timestamp() AND ($2::text IS NULL OR name = $2)
+    AND EXISTS (SELECT FROM team_message WHERE channel = name AND state = 'pending')`,
+  orderBy: 'next_at, name',
+  limit: '1',
+  set: `claimed_until = clock_timestamp() + $1::int * interval '1 millisecond'`,
+  returning: 't.name, kind, url, secret, hears',
+});
 
 // With a limit of n messages per period, the next message waits until the n-th newest is older than the period. If fewer than n were sent,
 // `times[n]` is null, which `max` ignores.

@@ -4,6 +4,7 @@ import type { Database, Transaction } from '../postgres/database.js';
 import { stateIs } from '../postgres/state-is.js';
 import { createLogger } from '../telemetry/logger.js';
 import { BacklogGauges, type BacklogNames } from './backlog-gauges.js';
+import { leaseSql } from './lease-sql.js';
 
 /** How long one instance works on a row before another may take it. The work takes less time, so this happens only after a crash. */
 const leaseSeconds = 30;
@@ -88,16 +89,18 @@ export class LeasedRows<Row extends { attempts: number }> {
 
   private take(from: Database | Transaction): Promise<Row[]> {
     const { name, table, columns, joins, batchMax } = this.options;
-    const isDue = this.keyColumns.map((column) => `t.${column} = due.${column}`).join(' AND ');
     return from.query<Row>({
       name: `${name}-take-due`,
-      text: `UPDATE ${table} t
-        SET attempts = t.attempts + 1,
-          next_attempt_at = clock_timestamp() + make_interval(secs => $2) ${this.touched} FROM (
-          SELECT ${this.keyColumns.join(', ')} FROM ${table}
-          WHERE ${this.waits} AND next_attempt_at <= statement_timestamp() ORDER BY next_attempt_at
-          LIMIT $1 FOR UPDATE SKIP LOCKED
-        ) AS due ${joins} WHERE ${isDue} RETURNING ${columns}, t.attempts`,
+      text: leaseSql({
+        table,
+        key: this.keyColumns,
+        due: `${this.waits} AND next_attempt_at <= statement_timestamp()`,
+        orderBy: 'next_attempt_at',
+        limit: '$1',
+        set: `attempts = t.attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2) ${this.touched}`,
+        joins,
+        returning: `${columns}, t.attempts`,
+      }),
       values: [batchMax, leaseSeconds],
     });
   }

@@ -1,4 +1,4 @@
-import { Database, texts } from '@floodgate/platform';
+import { Database, leaseSql, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 
@@ -14,6 +14,14 @@ const pollMaxSeconds = 600;
 /** Retry after the provider did not answer. It does not count as an attempt. */
 const putBackSeconds = 10;
 
+const payments = {
+  table: 'payment',
+  key: ['payment_id'],
+  orderBy: 'next_ask_at',
+  limit: '$2',
+  returning: 't.payment_id AS "paymentId", state',
+};
+
 /** Payments that the poller asks about. Each one is leased, so that two instances do not ask about the same one. */
 @Injectable()
 export class PolledPaymentStore {
@@ -23,12 +31,12 @@ export class PolledPaymentStore {
   async takeOpen(provider: string, limit: number): Promise<PolledPayment[]> {
     return this.database.query<PolledPayment>({
       name: 'unanswered-take-open',
-      text: `UPDATE payment p SET asks = p.asks + 1,
-          next_ask_at = clock_timestamp()
-          + make_interval(secs => least(${pollMaxSeconds}, ${firstPollSeconds} * 2 ^ least(p.asks, 10))) FROM (
-          SELECT payment_id FROM payment WHERE provider = $1 AND state = 'OPEN' AND next_ask_at <= statement_timestamp()
-          ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
-        ) AS due WHERE p.payment_id = due.payment_id RETURNING p.payment_id AS "paymentId", p.state`,
+      text: leaseSql({
+        ...payments,
+        due: `provider = $1 AND state = 'OPEN' AND next_ask_at <= statement_timestamp()`,
+        set: `asks = asks + 1,
+          next_ask_at = clock_timestamp() + make_interval(secs => least(${pollMaxSeconds}, ${firstPollSeconds} * 2 ^ least(asks, 10)))`,
+      }),
       values: [provider, limit],
     });
   }
@@ -41,14 +49,14 @@ export class PolledPaymentStore {
   async takeEnded(provider: string, limit: number): Promise<PolledPayment[]> {
     return this.database.query<PolledPayment>({
       name: 'unanswered-take-ended',
-      text: `UPDATE payment p SET next_ask_at = CASE WHEN p.updated_at > clock_timestamp() - interval '5 minutes'
-          THEN clock_timestamp() + interval '10 minutes'
-            WHEN p.updated_at > clock_timestamp() - interval '30 minutes' THEN clock_timestamp() + interval '1 hour'
-              ELSE 'infinity' END FROM (
-          SELECT payment_id FROM payment WHERE provider = $1 AND state IN ('DECLINED', 'EXPIRED', 'CLOSED')
-            AND next_ask_at <= statement_timestamp()
-          ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
-        ) AS due WHERE p.payment_id = due.payment_id RETURNING p.payment_id AS "paymentId", p.state`,
+      text: leaseSql({
+        ...payments,
+        due: `provider = $1 AND state IN ('DECLINED', 'EXPIRED', 'CLOSED') AND next_ask_at <= statement_timestamp()`,
+        set: `next_ask_at = CASE
+          WHEN updated_at > clock_timestamp() - interval '5 minutes' THEN clock_timestamp() + interval '10 minutes'
+          WHEN updated_at > clock_timestamp() - interval '30 minutes' THEN clock_timestamp() + interval '1 hour'
+          ELSE 'infinity' END`,
+      }),
       values: [provider, limit],
     });
   }

@@ -1,5 +1,5 @@
 import { isRehearsalSql, type PurgeHindrance, type SalePurgeView } from '@floodgate/contracts';
-import { Database, Outbox, type Transaction } from '@floodgate/platform';
+import { Database, leaseSql, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { purgeColumns, purgeViewOf, type PurgeRow } from '../../stock/sale/sale-purge.js';
 
@@ -62,10 +62,16 @@ export class PurgeStore {
   async takeDue(): Promise<string | null> {
     const [row] = await this.database.query<{ saleId: string }>({
       name: 'purge-take-due',
-      text: `UPDATE sale_purge SET next_attempt_at = clock_timestamp() + make_interval(secs => ${leaseSeconds}) WHERE sale_id = (
-          SELECT sale_id FROM sale_purge p WHERE done_at IS NULL AND next_attempt_at <= clock_timestamp()
-            AND NOT EXISTS (SELECT FROM sale_archive a WHERE a.sale_id = p.sale_id AND a.removed_at IS NULL)
-          ORDER BY next_attempt_at LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING sale_id AS "saleId"`,
+      text: leaseSql({
+        table: 'sale_purge',
+        key: ['sale_id'],
+        due: `done_at IS NULL AND next_attempt_at <= clock_timestamp()
+          AND NOT EXISTS (SELECT FROM sale_archive a WHERE a.sale_id = t.sale_id AND a.removed_at IS NULL)`,
+        orderBy: 'next_attempt_at',
+        limit: '1',
+        set: `next_attempt_at = clock_timestamp() + make_interval(secs => ${leaseSeconds})`,
+        returning: 't.sale_id AS "saleId"',
+      }),
       values: [],
     });
     return row?.saleId ?? null;

@@ -1,5 +1,5 @@
 import { isRehearsalSql } from '@floodgate/contracts';
-import { Database, Outbox } from '@floodgate/platform';
+import { Database, leaseSql, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { pendingGrantsSql } from './pending-grants-sql.js';
@@ -29,7 +29,7 @@ export interface LeavingSale {
 
 const rehearsal = isRehearsalSql('sale_id');
 /** The pause between two attempts to archive a sale. A comparison reads all reservations, so it must not run often. */
-const againAfter = `CASE WHEN ${rehearsal} THEN interval '5 seconds' ELSE interval '10 minutes' END`;
+const againAfter = `CASE WHEN ${isRehearsalSql('t.sale_id')} THEN interval '5 seconds' ELSE interval '10 minutes' END`;
 /**
  * The keys of an archived sale are deleted after this time. By then, all instances of seckill have read the list of
  * lanes again, and do not take the missing keys for lost data.
@@ -47,11 +47,17 @@ export class ArchiveStore {
   /** The next sale that has to leave Redis, `afterMs` after its end. No other instance gets it within the next minutes. */
   async takeDue(afterMs: number): Promise<EndedSale | null> {
     const [due] = await this.database.query<EndedSale>(
-      `UPDATE sale s SET archive_next_at = clock_timestamp() + ${againAfter}
-       WHERE sale_id = (SELECT sale_id FROM sale WHERE archived_at IS NULL AND ${leavesAtMs} <= ${nowMs}
-         AND archive_next_at <= clock_timestamp()
-           AND stock_freed AND (state <> 'WITHDRAWN' OR withdrawal_done) ORDER BY closes_at_ms LIMIT 1 FOR UPDATE SKIP LOCKED)
-       RETURNING sale_id AS "saleId", lanes, EXISTS (SELECT FROM lane l WHERE l.sale_id = s.sale_id AND l.loaded_epoch > 0) AS loaded`,
+      leaseSql({
+        table: 'sale',
+        key: ['sale_id'],
+        due: `archived_at IS NULL AND ${leavesAtMs} <= ${nowMs} AND archive_next_at <= clock_timestamp()
+          AND stock_freed AND (state <> 'WITHDRAWN' OR withdrawal_done)`,
+        orderBy: 'closes_at_ms',
+        limit: '1',
+        set: `archive_next_at = clock_timestamp() + ${againAfter}`,
+        returning: `t.sale_id AS "saleId", lanes,
+          EXISTS (SELECT FROM lane l WHERE l.sale_id = t.sale_id AND l.loaded_epoch > 0) AS loaded`,
+      }),
       [afterMs],
     );
     return due ?? null;

@@ -1,4 +1,4 @@
-import { Database, stateIs } from '@floodgate/platform';
+import { Database, leaseSql, stateIs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { blockedLanes } from '../../../stock/ledger/lane-lock.js';
 import type { ClosingOrder } from '../close/order-closer.js';
@@ -33,13 +33,15 @@ export class ClosingStore {
   async take(limit: number, leaseSeconds: number, without: readonly string[] = blockedLanes()): Promise<TakenOrder[]> {
     return this.database.query<TakenOrder>({
       name: 'closing-take',
-      text: `UPDATE orders o SET close_attempts = o.close_attempts + 1,
-          next_attempt_at = clock_timestamp() + make_interval(secs => $2) FROM (
-          SELECT sale_id, rid FROM orders WHERE state = 'CLOSING' AND next_attempt_at <= statement_timestamp()
-            AND sale_id || '/' || lane <> ALL($3::text[])
-          ORDER BY updated_at LIMIT $1 FOR UPDATE SKIP LOCKED
-        ) AS turn WHERE o.sale_id = turn.sale_id AND o.rid = turn.rid AND ${stateIs('o.state', 'CLOSING')}
-        RETURNING o.sale_id AS "saleId", o.rid, o.reason, o.close_attempts AS attempts`,
+      text: leaseSql({
+        table: 'orders',
+        key: ['sale_id', 'rid'],
+        due: `state = 'CLOSING' AND next_attempt_at <= statement_timestamp() AND sale_id || '/' || lane <> ALL($3::text[])`,
+        orderBy: 'updated_at',
+        limit: '$1',
+        set: 'close_attempts = close_attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2)',
+        returning: 't.sale_id AS "saleId", t.rid, reason, close_attempts AS attempts',
+      }),
       values: [limit, leaseSeconds, without],
     });
   }

@@ -1,5 +1,5 @@
 import type { ItemQuantity } from '@floodgate/contracts';
-import { Database, stateIs, texts, type Transaction } from '@floodgate/platform';
+import { Database, leaseSql, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 /** The codes that a paid order must get. */
@@ -30,10 +30,15 @@ export class CodeClaimStore {
   async takeDue(limit: number, leaseSeconds: number): Promise<CodeClaim[]> {
     return this.database.query<CodeClaim>({
       name: 'code-claim-take',
-      text: `UPDATE code_claim c SET attempts = c.attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2) FROM (
-          SELECT sale_id, rid FROM code_claim WHERE state = 'WAITING' AND next_attempt_at <= statement_timestamp()
-          ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED
-        ) AS due WHERE c.sale_id = due.sale_id AND c.rid = due.rid RETURNING c.sale_id AS "saleId", c.rid, c.items, c.attempts`,
+      text: leaseSql({
+        table: 'code_claim',
+        key: ['sale_id', 'rid'],
+        due: `state = 'WAITING' AND next_attempt_at <= statement_timestamp()`,
+        orderBy: 'next_attempt_at',
+        limit: '$1',
+        set: 'attempts = attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2)',
+        returning: 't.sale_id AS "saleId", t.rid, items, attempts',
+      }),
       values: [limit, leaseSeconds],
     });
   }
