@@ -24,20 +24,17 @@ async function start(server: Server, protocol: string): Promise<URL> {
   return new URL(`${protocol}://127.0.0.1:${(server.address() as AddressInfo).port}`);
 }
 
-/** Sends the requests one after another on one connection. */
-async function request(origin: URL, ...paths: string[]): Promise<[status: number, body: string][]> {
-  const connection = new LoadConnection(origin);
-  const responses: [number, string][] = [];
-  for (const name of paths)
-    responses.push(
-      await new Promise((resolve) => {
-        connection.send(`GET /${name} HTTP/1.1\r\nhost: here\r\n\r\n`, (status, response) =>
-          resolve([status, response.toString().split('\r\n\r\n')[1] ?? '']),
-        );
-      }),
+const get = (connection: LoadConnection, name: string): Promise<[status: number, body: string]> =>
+  new Promise((resolve) => {
+    connection.send(`GET /${name} HTTP/1.1\r\nhost: here\r\n\r\n`, (status, response) =>
+      resolve([status, response.toString().split('\r\n\r\n')[1] ?? '']),
     );
-  connection.close();
-  return responses;
+  });
+
+/** Pipelines the requests on one connection. */
+function request(origin: URL, ...paths: string[]): Promise<[status: number, body: string][]> {
+  const connection = new LoadConnection(origin);
+  return Promise.all(paths.map((name) => get(connection, name))).finally(() => connection.close());
 }
 
 /** Without a length, Node sends the body in chunks. */
@@ -53,6 +50,22 @@ describe('a connection of virtual buyers', () => {
       [200, '{"path":"/a"}'],
       [200, '{"path":"/b"}'],
     ]);
+  });
+
+  it('splits responses that share a packet, reports unanswered requests as lost, and reconnects', async () => {
+    const twoResponses = 'HTTP/1.1 202 X\r\nContent-Length: 1\r\n\r\naHTTP/1.1 204 X\r\n\r\n';
+    const server = createServer(({ url, socket }, response) => {
+      if (url === '/c') socket.end(twoResponses);
+      if (url === '/d') response.end('d');
+    });
+    const connection = new LoadConnection(await start(server, 'http'));
+    expect(await Promise.all(['a', 'b', 'c'].map((name) => get(connection, name)))).toEqual([
+      [202, 'a'],
+      [204, ''],
+      [0, ''],
+    ]);
+    expect(await get(connection, 'd')).toEqual([200, 'd']);
+    expect(connection.underWay).toBe(0);
   });
 
   it('speaks https, with servers whose certificate is trusted', async () => {

@@ -29,6 +29,7 @@ export { Jobs } from './jobs/jobs.js';
 export { JobsModule } from './jobs/jobs.module.js';
 export { leaseSql } from './jobs/lease-sql.js';
 export { LeasedRows, neverSql } from './jobs/leased-rows.js';
+export { LoadConnection } from './load/load-connection.js';
 export { AmqpServerParts } from './messaging/consume/amqp-server.js';
 export { deadLinkMs } from './messaging/connection/amqp-connection.js';
 export { Broker } from './messaging/connection/broker.js';

@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { LoadConnection } from '@floodgate/platform';
 
 /** More than a turn of the event loop serves, so that some requests wait, as in an opening. */
 const connections = 96;
@@ -10,47 +10,20 @@ export interface WarmUpRequest {
   readonly status: number;
 }
 
-/** Sends requests over a few connections, each after the response to the one before. */
-export class WarmUpClient {
-  private sent = 0;
-  private readonly untilMs: number;
-
-  constructor(
-    private readonly port: number,
-    maxMs: number,
-    private readonly request: (nth: number) => WarmUpRequest,
-  ) {
-    this.untilMs = performance.now() + maxMs;
-  }
-
-  /** @throws if a response has an unexpected status */
-  async run(): Promise<void> {
-    await Promise.all(Array.from({ length: connections }, () => this.send()));
-  }
-
-  private send(): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const socket: Socket = connect(this.port, '127.0.0.1');
-      let expected = '';
-      const next = (): void => {
-        if (this.sent >= requestsMax || performance.now() >= this.untilMs) {
-          socket.end(resolve);
-          return;
-        }
-        const { bytes, status } = this.request(this.sent++);
-        expected = `HTTP/1.1 ${status}`;
-        socket.write(bytes);
-      };
-      socket.setNoDelay(true);
-      socket.on('error', reject);
-      socket.on('connect', next);
-      socket.on('data', (response) => {
-        if (response.toString('latin1', 0, 12) === expected) next();
-        else {
-          socket.destroy();
-          reject(new Error(`the warm-up was answered: ${response.toString('latin1', 0, 500)}`));
-        }
-      });
-    });
-  }
+/** Sends requests over a few connections, one at a time on each. @throws if a response has an unexpected status */
+export async function sendWarmUp(port: number, maxMs: number, request: (nth: number) => WarmUpRequest): Promise<void> {
+  const untilMs = performance.now() + maxMs;
+  let sent = 0;
+  const sendOn = async (connection: LoadConnection): Promise<void> => {
+    while (sent < requestsMax && performance.now() < untilMs) {
+      const { bytes, status: expected } = request(sent++);
+      const [status, response] = await new Promise<[number, Buffer]>((resolve) =>
+        connection.send(bytes, (...answer) => resolve(answer)),
+      );
+      if (status !== expected)
+        throw new Error(`the warm-up was answered: ${response.toString('latin1', 0, 500) || 'connection lost'}`);
+    }
+  };
+  const all = Array.from({ length: connections }, () => new LoadConnection(new URL(`http://127.0.0.1:${port}`)));
+  await Promise.all(all.map((connection) => sendOn(connection).finally(() => connection.close())));
 }

@@ -14,7 +14,7 @@ import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { ResponseWriter } from '../direct/response-writer.js';
 import { RushListener } from '../server/rush-listener.js';
-import { WarmUpClient, type WarmUpRequest } from './warm-up-client.js';
+import { sendWarmUp, type WarmUpRequest } from './warm-up-client.js';
 
 /** Enough buyers to keep each account and address below its rate limit. */
 const buyers = 1_000;
@@ -56,7 +56,7 @@ export async function warmUpGateway(
     objects.get(RushListener).listen(http);
     // The HTTP server does not listen yet, and would end each connection after its first response.
     objects.get(ResponseWriter).server = port;
-    await new WarmUpClient((port.address() as AddressInfo).port, maxMs, requestsFor(sale, objects)).run();
+    await sendWarmUp((port.address() as AddressInfo).port, maxMs, requestsFor(sale, objects));
   } finally {
     port.close();
     restore();

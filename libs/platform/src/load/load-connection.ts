@@ -11,13 +11,13 @@ const nothing = Buffer.alloc(0);
 const headEnd = '\r\n\r\n';
 
 /**
- * A kept-alive connection for one request at a time. It must use little CPU time, because it may run on the machine that it
- * measures.
+ * A kept-alive HTTP/1.1 connection that pipelines its requests, and reconnects for the next one if it breaks. It must use little CPU time,
+ * because it may run on the machine that it measures.
  */
 export class LoadConnection {
   private socket: Socket | null = null;
-  private received: Buffer | null = null;
-  private waiting: OnResponse | null = null;
+  private received: Buffer = nothing;
+  private readonly waiting: OnResponse[] = [];
 
   /**
    * @param origin `http:` or `https:`
@@ -28,11 +28,21 @@ export class LoadConnection {
     private readonly localAddress?: string,
   ) {}
 
+  /** The number of unanswered requests. */
+  get underWay(): number {
+    return this.waiting.length;
+  }
+
   /** @param request the bytes, latin1 */
   send(request: string, onResponse: OnResponse): void {
-    this.socket ??= this.open();
-    this.waiting = onResponse;
-    this.socket.write(request, 'latin1');
+    const socket = (this.socket ??= this.open());
+    if (this.underWay > 0 && !socket.writableCorked) {
+      // Requests that are pipelined in the same tick share a packet.
+      socket.cork();
+      process.nextTick(() => socket.uncork());
+    }
+    this.waiting.push(onResponse);
+    socket.write(request, 'latin1');
   }
 
   /** Connects before the first request. Resolves when connected, or when that has failed. */
@@ -61,48 +71,53 @@ export class LoadConnection {
     socket.on('close', () => {
       if (this.socket !== socket) return;
       this.socket = null;
-      this.received = null;
-      this.settle(0, nothing);
+      this.received = nothing;
+      for (const onResponse of this.waiting.splice(0)) onResponse(0, nothing);
     });
     return socket;
   }
 
   private read(data: Buffer): void {
-    const text = this.received ? Buffer.concat([this.received, data]) : data;
-    const response = wholeResponse(text);
-    this.received = response ? null : text;
-    if (response) this.settle(Number(response.toString('latin1', 9, 12)), response);
-  }
-
-  private settle(status: number, response: Buffer): void {
-    const { waiting } = this;
-    this.waiting = null;
-    waiting?.(status, response);
+    this.received = this.received.length > 0 ? Buffer.concat([this.received, data]) : data;
+    while (this.received.length > 0) {
+      const parsed = firstResponse(this.received);
+      if (!parsed) return;
+      const { response, rest } = parsed;
+      this.received = rest;
+      this.waiting.shift()?.(Number(response.toString('latin1', 9, 12)), response);
+    }
   }
 }
 
-/** Returns the complete answer, or null while a part is missing. */
-function wholeResponse(text: Buffer): Buffer | null {
+interface Parsed {
+  response: Buffer;
+  rest: Buffer;
+}
+
+/** Splits off the first response. Null while a part of it is missing. */
+function firstResponse(text: Buffer): Parsed | null {
   const end = text.indexOf(headEnd);
   if (end < 0) return null;
   const head = text.toString('latin1', 0, end);
   const from = end + headEnd.length;
   const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1];
-  if (length !== undefined) return text.length < from + Number(length) ? null : text;
   // Floodgate sends a length; a proxy may not.
-  return /\r\ntransfer-encoding: *chunked/i.test(head) ? withoutChunks(text, from) : text;
+  if (length === undefined && /\r\ntransfer-encoding: *chunked/i.test(head)) return withoutChunks(text, from);
+  const size = from + Number(length ?? 0);
+  if (text.length === size) return { response: text, rest: nothing };
+  return text.length < size ? null : { response: text.subarray(0, size), rest: text.subarray(size) };
 }
 
 /** Joins the chunks of a body that begins at `from`. Null while one is missing. */
-function withoutChunks(text: Buffer, from: number): Buffer | null {
+function withoutChunks(text: Buffer, from: number): Parsed | null {
   const parts = [text.subarray(0, from)];
   for (let at = from; ;) {
     const start = text.indexOf('\r\n', at) + 2;
     if (start < 2) return null;
     const size = Number.parseInt(text.toString('latin1', at, start), 16);
-    if (text.length < start + size + 2) return null;
-    if (!(size > 0)) return Buffer.concat(parts);
-    parts.push(text.subarray(start, start + size));
     at = start + size + 2;
+    if (text.length < at) return null;
+    if (!(size > 0)) return { response: Buffer.concat(parts), rest: size === 0 ? text.subarray(at) : nothing };
+    parts.push(text.subarray(start, start + size));
   }
 }

@@ -1,4 +1,4 @@
-import { BotConnection } from './bot-connection.js';
+import { LoadConnection } from '@floodgate/platform/load';
 import { botKinds, BotRequests, type BotKind, type BotRequest, type BotScene } from './bot-requests.js';
 
 const tickMs = 5;
@@ -51,7 +51,8 @@ export class BotSender {
   /** Requests that the buyers have sent since the bots started. */
   honest = 0;
   private readonly requests: BotRequests;
-  private readonly connections: readonly BotConnection[];
+  private readonly origin: URL;
+  private readonly connections: readonly LoadConnection[];
   private readonly startedAtMs = performance.now();
   private readonly timer = setInterval(() => this.tick(), tickMs);
 
@@ -61,8 +62,8 @@ export class BotSender {
     private readonly onHoarder: (response: HoarderResponse) => void,
   ) {
     this.requests = new BotRequests(scene, this.entryTokens);
-    const { hostname, port } = new URL(scene.gatewayUrl);
-    this.connections = Array.from({ length: connectionCount }, () => new BotConnection(hostname, Number(port)));
+    this.origin = new URL(scene.gatewayUrl);
+    this.connections = Array.from({ length: connectionCount }, () => new LoadConnection(this.origin));
   }
 
   /** Stops sending. Resolves when all requests are answered, or after a time limit. */
@@ -83,18 +84,23 @@ export class BotSender {
     }
   }
 
-  private send(connection: BotConnection, request: BotRequest): void {
+  private send(connection: LoadConnection, request: BotRequest): void {
     this.counts.sent++;
     const sentAtMs = Date.now();
-    const headers: Record<string, string> = {
-      authorization: `Bearer ${request.token}`,
-      'x-forwarded-for': request.from,
-      'content-type': 'application/json',
-    };
-    if (request.key !== undefined) headers['idempotency-key'] = request.key;
-    connection.send(request.path, headers, JSON.stringify(request.body), (status, text) =>
-      this.responded(request, /"code":"(\w+)"/.exec(text)?.[1] ?? status, text, sentAtMs),
-    );
+    const body = Buffer.from(JSON.stringify(request.body));
+    const head = [
+      `POST ${request.path} HTTP/1.1`,
+      `host: ${this.origin.host}`,
+      `authorization: Bearer ${request.token}`,
+      `x-forwarded-for: ${request.from}`,
+      'content-type: application/json',
+      `content-length: ${body.length}`,
+    ];
+    if (request.key !== undefined) head.push(`idempotency-key: ${request.key}`);
+    connection.send(`${head.join('\r\n')}\r\n\r\n${body.toString('latin1')}`, (status, response) => {
+      const text = response.toString('latin1', response.indexOf('\r\n\r\n') + 4);
+      this.responded(request, /"code":"(\w+)"/.exec(text)?.[1] ?? String(status || 'LOST'), text, sentAtMs);
+    });
   }
 
   private responded({ kind, account, key = '' }: BotRequest, word: string, text: string, sentAtMs: number): void {
