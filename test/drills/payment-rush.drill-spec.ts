@@ -4,8 +4,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { createClient, getQueueEntry, joinQueue, pay, type Client, type Result } from '@floodgate/client';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { mapAtOnce } from '@floodgate/platform/load';
 import { inPostgres } from '../../tools/local-platform/src/infra/in-servers.js';
-import { mapAtOnce } from '../../tools/scenario/src/buyers/at-once.js';
 import { Api } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { StripeAccount } from '../support/payments/stripe-account.js';

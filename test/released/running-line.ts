@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import { mapAtOnce } from '../../tools/scenario/src/buyers/at-once.js';
+import { mapAtOnce } from '@floodgate/platform/load';
 import { drawnSale, patiently, setPace, type DrawnSale } from '../drills/waiting-line/drawn-sale.js';
 import { expectStatus, type Api, type ApiResponse, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';

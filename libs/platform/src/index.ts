@@ -4,6 +4,8 @@ export { Batchers, type LaneKey } from './batching/batchers.js';
 export { isolateFailures } from './batching/isolate-failures.js';
 export { pauseBetweenBatchesMs } from './batching/pause-between-batches.js';
 export { collectGarbage } from './collect-garbage.js';
+export { mapAtOnce } from './concurrency/at-once.js';
+export { Semaphore } from './concurrency/semaphore.js';
 export { ConfigModule, configToken } from './config/config.module.js';
 export * from './config/load-config.js';
 export { serviceOptions } from './config/service-options.js';

@@ -1,7 +1,6 @@
 import { expect } from '@jest/globals';
-import { LoadConnection, VirtualBuyer } from '@floodgate/platform/load';
+import { LoadConnection, mapAtOnce, VirtualBuyer } from '@floodgate/platform/load';
 import { addressOf, grabsInTurn, type Grab } from '../../../tools/bench/src/subjects/subject.js';
-import { mapAtOnce } from '../../../tools/scenario/src/buyers/at-once.js';
 import { HttpClient } from '../../../tools/scenario/src/buyers/http-client.js';
 import type { Api } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';

@@ -1,9 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from '@jest/globals';
 import { drawnNumber } from '@floodgate/contracts';
-import { VirtualBuyer } from '@floodgate/platform/load';
+import { mapAtOnce, VirtualBuyer } from '@floodgate/platform/load';
 import { addressOf } from '../../../tools/bench/src/subjects/subject.js';
-import { mapAtOnce } from '../../../tools/scenario/src/buyers/at-once.js';
 import { isUncertain, type Exchange } from '../../../tools/scenario/src/buyers/history.js';
 import { HttpClient, type Call, type HttpResult } from '../../../tools/scenario/src/buyers/http-client.js';
 import { Pauses } from '../../../tools/scenario/src/buyers/pauses.js';

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { createLogger, errorText, Job, Jobs, Shutdown } from '@floodgate/platform';
+import { createLogger, errorText, Job, Jobs, mapAtOnce, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { EventDocuments } from '../events/event-documents.js';
 import { WebhookQueue, type DueEvent, type DueWebhook } from './webhook-queue.js';
@@ -57,13 +57,8 @@ export class SendWebhooksJob {
 
   private async sendAll(webhook: DueWebhook, events: readonly DueEvent[]): Promise<Sent[]> {
     const views = await this.documents.of(events);
-    const sent: Sent[] = [];
-    let next = 0;
-    const sendSome = async (): Promise<void> => {
-      for (let at = next++; at < views.length; at = next++)
-        sent[at] = await this.sender.send(webhook, `evt_${webhook.merchantNo}_${views[at]!.number}`, views[at]!);
-    };
-    await Promise.all(Array.from({ length: eventsAtOnce }, sendSome));
-    return sent;
+    return mapAtOnce(views, eventsAtOnce, (view) =>
+      this.sender.send(webhook, `evt_${webhook.merchantNo}_${view.number}`, view),
+    );
   }
 }

@@ -1,10 +1,11 @@
 import { queues, type Allotment, type ResponseOf, type LaneLoad, type MessageBody } from '@floodgate/contracts';
 import {
-  deadLinkMs,
   crashPoint,
   createLogger,
+  deadLinkMs,
   errorText,
   InfrastructureError,
+  mapAtOnce,
   Publisher,
   RequestClient,
 } from '@floodgate/platform';
@@ -104,12 +105,7 @@ export class LaneLoader {
     newest: () => Promise<OrderedLane[]>,
   ): Promise<LaneToLoad[]> {
     const undecided = reason === 'rebuild' ? await this.drain() : 0;
-    const waiting = loading.values();
-    await Promise.all(
-      Array.from({ length: filledAtOnce }, async () => {
-        for (const each of waiting) await this.fill(each, each.token);
-      }),
-    );
+    await mapAtOnce(loading, filledAtOnce, (each) => this.fill(each, each.token));
     crashPoint('rebuild.after-fill');
     await this.loads.loadSellingScript(await this.loads.withoutSellingScript(loading.map(({ lane }) => lane)));
     const states = new Map((await newest()).map((ordered) => [`${ordered.saleId}:${ordered.lane}`, ordered]));

@@ -1,3 +1,5 @@
+export { mapAtOnce } from '../concurrency/at-once.js';
+export { Semaphore } from '../concurrency/semaphore.js';
 export { Crowd, entryRequest, type CrowdSale } from './crowd.js';
 export { LatencyRecorder, type Latency } from './latency-recorder.js';
 export { LoadConnection } from './load-connection.js';

@@ -6,12 +6,12 @@ import { Gateway } from '@floodgate/cli/gateway/gateway.client.js';
 import { fileBody } from '@floodgate/cli/gateway/upload.js';
 import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
-import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
 import { capture } from '@floodgate/scenario/buyers/capture.js';
 import { signedIn, type Caller } from '@floodgate/scenario/caller.js';
 import { armSale } from '@floodgate/scenario/make-sale.js';
 import { planOf } from '@floodgate/scenario/plan/plan.js';
 import { Stage } from '@floodgate/scenario/stage.js';
+import { mapAtOnce } from '@floodgate/platform/load';
 import { makeCodes } from './make-codes.js';
 
 export interface DrillPlan {

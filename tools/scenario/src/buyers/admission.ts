@@ -1,10 +1,10 @@
 import type { Challenge } from 'altcha-lib';
 
+import { mapAtOnce } from '@floodgate/platform/load';
 import { codeOf, type Responded } from './http-client.js';
 import { persist } from './persist.js';
 import { solveChallenge } from './solve-challenge.js';
 import type { StagedSale, Stage } from '../stage.js';
-import { mapAtOnce } from './at-once.js';
 
 /** How long to ask for a token; longer than a crash and a restart take. */
 const patienceMs = 30_000;

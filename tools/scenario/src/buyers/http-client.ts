@@ -1,5 +1,6 @@
 import type { Method } from '@floodgate/contracts/api';
 import { Pool, type Dispatcher } from 'undici';
+import { Semaphore } from '@floodgate/platform/load';
 
 /** The response to a request. `lost`: there was none; `reached`: whether the server may have carried it out. */
 export type HttpResult = Responded | Lost;
@@ -42,15 +43,14 @@ export class HttpClient {
   private readonly pool: Pool;
   /** Requests sent so far. */
   sent = 0;
-  private free: number;
-  private readonly queue: (() => void)[] = [];
+  private readonly slots: Semaphore;
 
   constructor(
     origin: string,
     connections: number,
     private readonly onResponse?: Listener,
   ) {
-    this.free = connections;
+    this.slots = new Semaphore(connections);
     this.pool = new Pool(origin, {
       connections,
       pipelining: 1,
@@ -62,8 +62,7 @@ export class HttpClient {
   }
 
   async call(call: Call): Promise<HttpResult> {
-    if (this.free === 0) await new Promise<void>((resolve) => this.queue.push(resolve));
-    else this.free--;
+    await this.slots.acquire();
     const sentAtMs = Date.now();
     try {
       if (call.notAfterMs !== undefined && sentAtMs > call.notAfterMs)
@@ -72,9 +71,7 @@ export class HttpClient {
       this.onResponse?.(call, response);
       return response;
     } finally {
-      const next = this.queue.shift();
-      if (next) next();
-      else this.free++;
+      this.slots.release();
     }
   }
 

@@ -1,7 +1,7 @@
 import { drawKey, raffleTicket, type ListedRaffleEntry } from '@floodgate/contracts';
 import type { OperationResponse } from '@floodgate/contracts/api';
 
-import { mapAtOnce } from '../buyers/at-once.js';
+import { mapAtOnce } from '@floodgate/platform/load';
 import { codeOf } from '../buyers/http-client.js';
 import { Purchases } from '../buyers/purchase.js';
 import { Caller } from '../caller.js';

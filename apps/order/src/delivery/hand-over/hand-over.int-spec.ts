@@ -9,13 +9,13 @@ import {
 } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { Semaphore } from '@floodgate/platform';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside-provider.js';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { noSuchOrder } from '../../purchase/order/order-row.js';
-import { turnsPerSale } from '../../purchase/staff/sale-turns.js';
-import { StaffOrders } from '../../purchase/staff/staff-orders.js';
+import { StaffOrders, turnsPerSale } from '../../purchase/staff/staff-orders.js';
 import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { accepted } from '../../support/accepted.js';
@@ -146,6 +146,13 @@ it('hand-overs and reports of money that wait for one sale leave connections to 
     await burst;
     locking.mockRestore();
   }
+});
+
+it('a request that fails gives its turn back, and one that gets no turn is refused', async () => {
+  const fail = () => at.service.get(StaffOrders).inTurn('none', () => Promise.reject(new Error('failed')));
+  for (let count = 0; count <= turnsPerSale; count++) await expect(fail()).rejects.toThrow('failed');
+  const acquire = jest.spyOn(Semaphore.prototype, 'acquire').mockResolvedValueOnce(false);
+  expect(await fail().finally(() => acquire.mockRestore())).toMatchObject({ code: 'OVERLOADED' });
 });
 
 describe('an order that is paid at pickup', () => {

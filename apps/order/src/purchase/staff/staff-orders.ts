@@ -1,13 +1,17 @@
 import { maySeeSale, refuse, saleOfReservation, type Actor, type Refusal } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { Database, Semaphore, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { SaleTurns } from './sale-turns.js';
 import { SupportLimit } from './support-limit.js';
+
+/** Less than half of the pool, which a burst would otherwise fill. More would mostly wait for the lock of the same lane. */
+export const turnsPerSale = 4;
+/** The gateway answers 503 after three seconds, so in a backlog only the newest requests can still be answered in time. */
+const patience = { waitMaxMs: 3_000, backlogMs: 1_000 };
 
 export interface FoundOrder {
   order: OrderRow;
@@ -17,7 +21,7 @@ export interface FoundOrder {
 /** Finds the orders that staff want to change. */
 @Injectable()
 export class StaffOrders {
-  private readonly turns = new SaleTurns();
+  private readonly turns = new Semaphore(turnsPerSale, patience);
 
   constructor(
     private readonly database: Database,
@@ -31,8 +35,10 @@ export class StaffOrders {
   }
 
   /** A transaction for a request that a shop's servers or tills may send for many orders at once. Refusal: OVERLOADED. */
-  inTurn<T>(rid: string, work: (tx: Transaction) => Promise<T>): Promise<T | Refusal> {
-    return this.turns.take(saleOfReservation(rid) ?? '', () => this.database.transaction(work));
+  async inTurn<T>(rid: string, work: (tx: Transaction) => Promise<T>): Promise<T | Refusal> {
+    const saleId = saleOfReservation(rid) ?? '';
+    if (!(await this.turns.acquire(saleId))) return refuse('OVERLOADED', 'too-many-requests');
+    return this.database.transaction(work).finally(() => this.turns.release(saleId));
   }
 
   /** Locks the order's lane, so that its sale is not purged meanwhile. Another merchant's order is NOT_FOUND. */
