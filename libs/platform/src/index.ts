@@ -32,7 +32,6 @@ export { JobsModule } from './jobs/jobs.module.js';
 export { leaseSql } from './jobs/lease-sql.js';
 export { LeasedRows, neverSql } from './jobs/leased-rows.js';
 export { LoadConnection } from './load/load-connection.js';
-export { AmqpServerParts } from './messaging/consume/amqp-server.js';
 export { deadLinkMs } from './messaging/connection/amqp-connection.js';
 export { Broker } from './messaging/connection/broker.js';
 export { BrokerNames } from './messaging/connection/topology-declaration.js';

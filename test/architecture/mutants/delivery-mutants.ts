@@ -57,7 +57,7 @@ export const deliveryMutants: readonly Mutant[] = [
   {
     name: 'refunded-code-is-valid',
     guard: 'a code of a refunded order cannot be redeemed',
-    file: 'apps/order/src/delivery/codes/manage-codes.ts',
+    file: 'apps/order/src/delivery/codes/code-redeemer.ts',
     find: 'if (await this.owners.isPaidBack(tx, order))',
     replace: 'if (order.version < 0)',
     test: {

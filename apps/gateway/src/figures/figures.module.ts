@@ -5,14 +5,13 @@ import { SwitchesModule } from '../switches/switches.module.js';
 import { AttemptCounts } from './attempt-counts.js';
 import { AttemptReporter } from './attempt-reporter.js';
 import { AttemptTallies } from './attempt-tallies.js';
-import { LiveFigures } from './live-figures.js';
 import { OrderTotals } from './order-totals.js';
 import { SaleCourses } from './sale-courses.js';
 
 /** Counts attempts and orders for the live page and for the results of a sale. */
 @Module({
   imports: [SaleCacheModule, ServicesModule, SwitchesModule],
-  providers: [AttemptCounts, AttemptReporter, AttemptTallies, LiveFigures, OrderTotals, SaleCourses],
-  exports: [AttemptCounts, LiveFigures],
+  providers: [AttemptCounts, AttemptReporter, AttemptTallies, OrderTotals, SaleCourses],
+  exports: [AttemptCounts, OrderTotals, SaleCourses],
 })
 export class FiguresModule {}

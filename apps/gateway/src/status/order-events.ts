@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { MessageBody } from '@floodgate/contracts';
-import { LiveFigures } from '../figures/live-figures.js';
+import { OrderTotals } from '../figures/order-totals.js';
+import { SaleCourses } from '../figures/sale-courses.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { OrderProgress } from './order-progress.js';
 import { OrderWatchers } from './order-watchers.js';
@@ -12,13 +13,15 @@ export class OrderEvents {
     private readonly watchers: OrderWatchers,
     private readonly progress: OrderProgress,
     private readonly addresses: MailAddresses,
-    private readonly figures: LiveFigures,
+    private readonly courses: SaleCourses,
+    private readonly totals: OrderTotals,
   ) {}
 
   receive(event: MessageBody<'order.created'>): void {
     this.watchers.hear(event);
     this.progress.hear(event);
     this.addresses.haveOrdered(event.orders.map(({ accountId }) => accountId));
-    this.figures.hear(event);
+    this.courses.hear(event);
+    this.totals.hear(event);
   }
 }

@@ -6,13 +6,13 @@ import type { Config } from '../config.js';
 import { CodeFinder } from './codes/code-finder.js';
 import { CodePolicy } from './codes/code-policy.js';
 import { CodeRedeemer } from './codes/code-redeemer.js';
-import { ManageCodes, OrderCodes } from './codes/manage-codes.js';
+import { ManageCodes } from './codes/manage-codes.js';
 import { RedeemAtTillController } from './codes/redeem-at-till.controller.js';
 import { HandOverOrder } from './hand-over/hand-over-order.js';
 import { HandOverController } from './hand-over/hand-over.controller.js';
 import { UncollectedOrdersJob } from './hand-over/uncollected-orders.job.js';
 import { CodeIssuer } from './issue/code-issuer.js';
-import { CodeStores, IssueCodes } from './issue/issue-codes.js';
+import { IssueCodes } from './issue/issue-codes.js';
 import { PartnerController } from './partner/account/partner.controller.js';
 import { PartnerSecrets } from './partner/account/partner-secrets.js';
 import { PartnerEntity } from './partner/account/partner.entity.js';
@@ -50,11 +50,9 @@ export type DeliveryConfig = Pick<Config, 'CODE_KEYS'> & Partial<Pick<Config, 'N
   providers: [
     CodeFinder,
     CodeRedeemer,
-    OrderCodes,
     HandOverOrder,
     UncollectedOrdersJob,
     CodeIssuer,
-    CodeStores,
     IssueCodes,
     PartnerStore,
     TokenStore,

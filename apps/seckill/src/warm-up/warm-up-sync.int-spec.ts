@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { AmqpServerParts } from '@floodgate/platform';
+import { Broker, Publisher } from '@floodgate/platform';
 import { borrowNamespace, MessagingHarness, testUrl, type BorrowedNamespace } from '@floodgate/platform/testing';
 import type { INestApplicationContext } from '@nestjs/common';
 import { Redis } from 'ioredis';
@@ -25,7 +25,8 @@ it('the warm-up calls the script for decisions, and Redis stores nothing', async
   const stock = new StockStore(redis);
   const sync = jest.spyOn(stock, 'sync');
   const objects = new Map<unknown, unknown>([
-    [AmqpServerParts, service.app.get(AmqpServerParts)],
+    [Broker, service.app.get(Broker)],
+    [Publisher, service.app.get(Publisher)],
     [Redis, redis],
     [StockStore, stock],
   ]);

@@ -7,7 +7,7 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { ServiceModule } from '../shutdown/service.module.js';
-import { AmqpServerParts } from './consume/amqp-server.js';
+import { AmqpServer } from './consume/amqp-server.js';
 import { Broker, type MessagingOptions } from './connection/broker.js';
 import { ConsumerProbes } from './consume/consumer-probes.js';
 import { Publisher } from './publish/publisher.js';
@@ -66,19 +66,10 @@ export class PlatformMessagingModule {
         QueueInspector,
         RetryQueues,
         ConsumerProbes,
-        AmqpServerParts,
+        AmqpServer,
         BrokerLifecycle,
       ],
-      exports: [
-        Broker,
-        Fallback,
-        Publisher,
-        RequestClient,
-        QueueInspector,
-        RetryQueues,
-        ConsumerProbes,
-        AmqpServerParts,
-      ],
+      exports: [Broker, Fallback, Publisher, RequestClient, QueueInspector, RetryQueues, ConsumerProbes, AmqpServer],
     };
     modules.set(key, module);
     return module;

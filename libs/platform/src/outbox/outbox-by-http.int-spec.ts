@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
-import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp-server.js';
+import { AmqpServer } from '../messaging/consume/amqp-server.js';
 import { Consume, type DeliveryOf } from '../messaging/consume/handler-decorators.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { Database } from '../postgres/database.js';
@@ -92,7 +92,7 @@ beforeAll(async () => {
     controllers: [Listener],
   }).compile();
   app = module.createNestApplication<NestFastifyApplication>(new FastifyAdapter(), { logger: false });
-  server = new AmqpServer(app.get(AmqpServerParts));
+  server = app.get(AmqpServer);
   app.connectMicroservice({ strategy: server });
   await app.init();
   await app.startAllMicroservices();

@@ -2,7 +2,7 @@ import { Controller, Module } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
-import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp-server.js';
+import { AmqpServer } from '../messaging/consume/amqp-server.js';
 import { Consume, type DeliveryOf } from '../messaging/consume/handler-decorators.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { Publisher } from '../messaging/publish/publisher.js';
@@ -66,7 +66,7 @@ describe('the outbox', () => {
     app = (
       await Test.createTestingModule({ imports: [TestModule] }).compile()
     ).createNestApplication<NestFastifyApplication>(new FastifyAdapter(), { logger: false });
-    server = new AmqpServer(app.get(AmqpServerParts));
+    server = app.get(AmqpServer);
     app.connectMicroservice({ strategy: server });
     await app.init();
     await app.startAllMicroservices();

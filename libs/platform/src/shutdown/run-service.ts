@@ -7,7 +7,7 @@ import { readCrashConfig } from '../config/crash-config.js';
 import { configOrExit } from '../config/load-config.js';
 import { armCrashPoints } from '../crash-points.js';
 import { errorText } from '../errors.js';
-import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp-server.js';
+import { AmqpServer } from '../messaging/consume/amqp-server.js';
 import type { MessagingOptions } from '../messaging/connection/broker.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { NestLogger, createLogger, setLogLevel } from '../telemetry/logger.js';
@@ -110,7 +110,7 @@ export async function bootService(AppModule: Type | DynamicModule, options: Serv
         return payload;
       });
     await options.http?.configure?.(app);
-    const server = options.messaging ? new AmqpServer(app.get(AmqpServerParts, { strict: false })) : undefined;
+    const server = options.messaging ? app.get(AmqpServer, { strict: false }) : undefined;
     if (server) app.connectMicroservice({ strategy: server });
     await app.init();
     const { warmUpWith } = options;

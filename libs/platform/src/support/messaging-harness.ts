@@ -4,7 +4,7 @@ import { ConsoleLogger, type ModuleMetadata } from '@nestjs/common';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test, type TestingModuleBuilder } from '@nestjs/testing';
 import amqp, { type ChannelModel } from 'amqplib';
-import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp-server.js';
+import { AmqpServer } from '../messaging/consume/amqp-server.js';
 import { Broker, type MessagingOptions } from '../messaging/connection/broker.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { Publisher } from '../messaging/publish/publisher.js';
@@ -58,7 +58,7 @@ export class MessagingHarness {
     const builder = Test.createTestingModule({ imports: [ServiceModule, messaging, ...imports], controllers });
     const module = await configure(builder.setLogger(logger)).compile();
     const app = module.createNestApplication<NestFastifyApplication>(new FastifyAdapter());
-    const server = new AmqpServer(app.get(AmqpServerParts));
+    const server = app.get(AmqpServer);
     app.connectMicroservice({ strategy: server });
     await app.init();
     await app.startAllMicroservices();

@@ -2,10 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { queues, type MessageBody, type MessageName, type QueueName } from '@floodgate/contracts';
 import type { INestApplicationContext } from '@nestjs/common';
-import { AmqpServerParts } from '../messaging/consume/amqp-server.js';
+import { Broker } from '../messaging/connection/broker.js';
 import { PromiseRunner } from '../messaging/consume/promise-runner.js';
 import { QueueConsumer } from '../messaging/consume/queue.consumer.js';
 import { encodeBody, messageProperties } from '../messaging/message-codec.js';
+import { Publisher } from '../messaging/publish/publisher.js';
 
 const count = 600;
 const atOnce = 16;
@@ -21,7 +22,8 @@ export async function exchangeMessages<N extends MessageName>(
   app: INestApplicationContext,
   { name, body, maxMs }: { name: N; body: MessageBody<N>; maxMs: number },
 ): Promise<void> {
-  const { broker, publisher } = app.get(AmqpServerParts, { strict: false });
+  const broker = app.get(Broker, { strict: false });
+  const publisher = app.get(Publisher, { strict: false });
   const [queue] = Object.entries(queues).find(([, { binds }]) => (binds as readonly string[]).includes(name))!;
   const runner = new PromiseRunner(queue as QueueName, broker.names, publisher.confirmed, () => Promise.resolve());
   const consumer = new QueueConsumer(broker.consume, {

@@ -9,13 +9,15 @@ import {
   type SaleSecond,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
+import { AttemptCounts } from '../../figures/attempt-counts.js';
+import { OrderTotals } from '../../figures/order-totals.js';
+import { SaleCourses } from '../../figures/sale-courses.js';
 import { nextUnits } from '../../sale-cache/next-units.js';
 import { publicState } from '../../sale-cache/sale-window.js';
 import { Sales } from '../../sale-cache/sales.js';
 import { demandOf, WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { stockOf } from '../../sale/public-sale.js';
 import { Switches } from '../../switches/switches.js';
-import { LiveFigures } from '../../figures/live-figures.js';
 import { conditionOf } from './sale-condition.js';
 
 /** The time over which refusals are counted. */
@@ -28,7 +30,9 @@ export class LiveSales {
     private readonly sales: Sales,
     private readonly waitingLines: WaitingLines,
     private readonly switches: Switches,
-    readonly figures: LiveFigures,
+    private readonly attempts: AttemptCounts,
+    private readonly courses: SaleCourses,
+    private readonly totals: OrderTotals,
   ) {}
 
   get(saleId: string): SaleDocument | undefined {
@@ -47,7 +51,7 @@ export class LiveSales {
       return { id: item.itemId, title: item.title, left: remaining, unpaid, quota: item.quota };
     });
     const units = unitsOf(items);
-    const { attempts, refused } = this.figures.attempts.of(saleId);
+    const { attempts, refused } = this.attempts.of(saleId);
     const line = this.lineOf(document, nowMs);
     const undecidedMs = Math.max(0, ...lanes.map(({ undecidedSinceMs }) => nowMs - (undecidedSinceMs ?? nowMs)));
     const condition = conditionOf({
@@ -80,8 +84,8 @@ export class LiveSales {
       condition,
       units,
       items,
-      orders: ordersOf(this.figures.totals.of(saleId), document.currency),
-      perSecond: { attempts, ...this.figures.courses.lastSecond(saleId) },
+      orders: ordersOf(this.totals.of(saleId), document.currency),
+      perSecond: { attempts, ...this.courses.lastSecond(saleId) },
       refusals: refusalsOf(refused),
       undecidedMs,
       line,
@@ -90,11 +94,11 @@ export class LiveSales {
 
   /** The seconds before the last one. */
   earlier(saleId: string): SaleSecond[] {
-    return this.figures.courses.of(saleId).slice(0, -1);
+    return this.courses.of(saleId).slice(0, -1);
   }
 
   private reservationsOf(saleId: string): number {
-    const seconds = this.figures.courses.of(saleId).slice(-refusalSeconds);
+    const seconds = this.courses.of(saleId).slice(-refusalSeconds);
     return seconds.reduce((sum, { reservations }) => sum + reservations, 0);
   }
 

@@ -11,6 +11,8 @@ import {
 } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { AttemptCounts } from '../../figures/attempt-counts.js';
+import { OrderTotals } from '../../figures/order-totals.js';
 import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
 import { EventStream } from '../../http/event-stream.js';
 import { Callers } from '../../identity/callers.js';
@@ -19,7 +21,7 @@ import { operationOf } from '../../openapi/openapi-document.js';
 import type { Call } from '../../openapi/operation.decorator.js';
 import { isRefusal } from '../../services.js';
 import { LiveSales } from './live-sales.js';
-import { sampleMs } from '../../figures/sale-courses.js';
+import { SaleCourses, sampleMs } from '../../figures/sale-courses.js';
 
 /** Pages that one gateway serves at once. */
 const streamsMax = 200;
@@ -51,6 +53,9 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly catalogue: SaleCatalogue,
     private readonly shutdown: Shutdown,
     private readonly callers: Callers,
+    private readonly attempts: AttemptCounts,
+    private readonly courses: SaleCourses,
+    private readonly totals: OrderTotals,
   ) {}
 
   onApplicationBootstrap(): void {
@@ -75,7 +80,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
     this.open++;
     const stream = new LiveStream(() => this.hasLostAccess(request, document));
     stream.onEnd = () => this.forget(document.saleId, stream);
-    await Promise.race([this.sales.figures.totals.ready(document.saleId), wait(countedWithinMs, null, { ref: false })]);
+    await Promise.race([this.totals.ready(document.saleId), wait(countedWithinMs, null, { ref: false })]);
     if (this.stopped) {
       stream.end();
       return refuse('UNAVAILABLE', 'gateway-stopping');
@@ -91,11 +96,10 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
 
   /** Takes the samples of this half second, and sends them to the pages. */
   step(): void {
-    const { attempts, courses, totals } = this.sales.figures;
-    courses.sample(performance.now());
-    totals.forgetUnread();
+    this.courses.sample(performance.now());
+    this.totals.forgetUnread();
     for (const [saleId, watched] of this.watched) {
-      attempts.watch(saleId);
+      this.attempts.watch(saleId);
       const document = this.catalogue.get(saleId);
       if (!document) {
         for (const stream of watched.streams) stream.end();

@@ -3,10 +3,12 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
+import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { openOf, unrefundedOf } from '../../purchase/order/buyer-withdrawal.js';
 import { readOrderLines } from '../../purchase/order/order-lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import type { OrderRow } from '../../purchase/order/order-row.js';
+import { publicState } from '../../purchase/order/order-transitions.js';
 import { quantityOf } from '../../purchase/order/refunded-units.js';
 
 /** An unused code of a locked order. */
@@ -20,9 +22,37 @@ export interface PickedCode {
 export class CodeRedeemer {
   constructor(
     private readonly owners: CodeOwnerStore,
+    private readonly reader: CodeReader,
     private readonly acts: AdminActs,
     private readonly announcer: OrderAnnouncer,
   ) {}
+
+  /** Finds the order's codes with these texts. All must be valid; a repeated code counts once. */
+  async pick(
+    tx: Transaction,
+    order: OrderRow,
+    codes: readonly string[],
+  ): Promise<{ picked: OwnedCode[]; owned: OwnedCode[] } | Refusal> {
+    if (order.state !== 'FULFILLED')
+      return refuse('INVALID_TRANSITION', 'order-has-no-codes', {
+        state: publicState(order.state, order.payBy),
+      });
+    // After a refund at the provider, the payment shows the refund earlier than the order.
+    if (await this.owners.isPaidBack(tx, order))
+      return refuse('INVALID_TRANSITION', 'order-codes-refunded', {
+        state: publicState(order.state, order.payBy),
+      });
+    const owned = await this.owners.ofOwners(tx, [order.rid], true);
+    const picked = codes.map((code) => this.reader.match(owned, code));
+    if (picked.includes(undefined)) return refuse('NOT_FOUND', 'code-not-in-order');
+    const known = [...new Set(picked as OwnedCode[])];
+    const spent = known.find(({ state }) => state !== 'ISSUED');
+    return spent
+      ? refuse('INVALID_TRANSITION', 'codes-spent', {
+          state: spent.state,
+        })
+      : { picked: known, owned };
+  }
 
   /** Redeems all codes, or none. A repeated code counts once. `index`: the code that is refused. */
   async redeem(

@@ -10,57 +10,17 @@ import {
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
-import { Controller, Injectable } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { orRefusal, Refused } from '../../common/refused.js';
-import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
+import { CodeOwnerStore } from '../../purchase/codes/code-owner.store.js';
 import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
 import { noSuchOrder, type OrderRow } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { publicState } from '../../purchase/order/order-transitions.js';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { CodeRedeemer } from './code-redeemer.js';
-
-/** Finds the codes of an order, and records their use. */
-@Injectable()
-export class OrderCodes {
-  constructor(
-    readonly owners: CodeOwnerStore,
-    readonly reader: CodeReader,
-    readonly sales: SaleStore,
-    readonly acts: AdminActs,
-    readonly redeemer: CodeRedeemer,
-  ) {}
-
-  /** Finds the order's codes with these texts. All must be valid; a repeated code counts once. */
-  async pick(
-    tx: Transaction,
-    order: OrderRow,
-    codes: readonly string[],
-  ): Promise<{ picked: OwnedCode[]; owned: OwnedCode[] } | Refusal> {
-    if (order.state !== 'FULFILLED')
-      return refuse('INVALID_TRANSITION', 'order-has-no-codes', {
-        state: publicState(order.state, order.payBy),
-      });
-    // After a refund at the provider, the payment shows the refund earlier than the order.
-    if (await this.owners.isPaidBack(tx, order))
-      return refuse('INVALID_TRANSITION', 'order-codes-refunded', {
-        state: publicState(order.state, order.payBy),
-      });
-    const owned = await this.owners.ofOwners(tx, [order.rid], true);
-    const picked = codes.map((code) => this.reader.match(owned, code));
-    if (picked.includes(undefined)) return refuse('NOT_FOUND', 'code-not-in-order');
-    const known = [...new Set(picked as OwnedCode[])];
-    const spent = known.find(({ state }) => state !== 'ISSUED');
-    return spent
-      ? refuse('INVALID_TRANSITION', 'codes-spent', {
-          state: spent.state,
-        })
-      : { picked: known, owned };
-  }
-}
 
 /**
  * Redeems and replaces the codes of an order. Locks the order's row first, so that concurrent requests for one order
@@ -72,7 +32,11 @@ export class ManageCodes {
     private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly keys: IdempotencyKeyStore,
-    private readonly codes: OrderCodes,
+    private readonly owners: CodeOwnerStore,
+    private readonly reader: CodeReader,
+    private readonly redeemer: CodeRedeemer,
+    private readonly sales: SaleStore,
+    private readonly acts: AdminActs,
     private readonly missing: MissingCodesStore,
   ) {}
 
@@ -88,11 +52,11 @@ export class ManageCodes {
     despiteWithdrawal,
   }: RequestOf<'redeem-codes'>): Promise<ResponseOf<'redeem-codes'>> {
     return this.withOrder(rid, async (tx, order) => {
-      const sale = await this.codes.sales.read(tx, order.saleId);
+      const sale = await this.sales.read(tx, order.saleId);
       if (sale?.merchantId !== merchantOf(actor)) return noSuchOrder();
-      const found = await this.codes.pick(tx, order, codes);
+      const found = await this.redeemer.pick(tx, order, codes);
       if ('ok' in found) return found;
-      const refused = await this.codes.redeemer.redeem(
+      const refused = await this.redeemer.redeem(
         tx,
         actor,
         found.picked.map((code) => ({ order, code })),
@@ -133,7 +97,7 @@ export class ManageCodes {
         reissued: {
           orderId: rid,
           replaced,
-          codes: (await this.codes.reader.codesOf(rid, tx)).map(({ code }) => code),
+          codes: (await this.reader.codesOf(rid, tx)).map(({ code }) => code),
         },
       });
     });
@@ -144,21 +108,21 @@ export class ManageCodes {
     order: OrderRow,
     { actor, codes, reason }: { actor: string; codes: readonly string[]; reason: string },
   ): Promise<number | Refusal> {
-    const found = await this.codes.pick(tx, order, codes);
+    const found = await this.redeemer.pick(tx, order, codes);
     if ('ok' in found) return found;
     const taken: number[] = [];
     for (const [poolId, old] of Map.groupBy(found.picked, (code) => code.poolId)) {
-      const fresh = await this.codes.owners.takeFree(tx, poolId, old.length, order.rid);
+      const fresh = await this.owners.takeFree(tx, poolId, old.length, order.rid);
       if (fresh === 'short') throw new Refused(refuse('INSUFFICIENT_STOCK', 'free-codes-short'));
       if ((await this.missing.shortage(tx, order.saleId, old[0]!.itemId)) > 0)
         throw new Refused(refuse('INSUFFICIENT_STOCK', 'free-codes-needed'));
       taken.push(...fresh);
     }
     const old = found.picked.map(({ codeId }) => codeId);
-    await this.codes.owners.burn(tx, old);
-    await this.codes.owners.record(tx, 'reissued', { actor, owner: order.rid, reason, codeIds: [...old, ...taken] });
+    await this.owners.burn(tx, old);
+    await this.owners.record(tx, 'reissued', { actor, owner: order.rid, reason, codeIds: [...old, ...taken] });
     const after = { replaced: old.length };
-    await this.codes.acts.note(tx, { accountId: actor, action: 'reissue-codes', subject: order.rid, reason, after });
+    await this.acts.note(tx, { accountId: actor, action: 'reissue-codes', subject: order.rid, reason, after });
     return old.length;
   }
 

@@ -11,13 +11,15 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { CodeOwnerStore } from '../../purchase/codes/code-owner.store.js';
+import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
 import type { OrderRow } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { itemOf, readOffer, readOffers } from '../../stock/offer/read-offers.js';
+import { SaleStore } from '../../stock/sale/sale.store.js';
 import { CodeFinder } from './code-finder.js';
-import type { PickedCode } from './code-redeemer.js';
-import { OrderCodes } from './manage-codes.js';
+import { CodeRedeemer, type PickedCode } from './code-redeemer.js';
 
 /** Looks up and redeems codes for a till, which has the codes but not their orders. */
 @Controller()
@@ -25,7 +27,10 @@ export class RedeemAtTillController {
   constructor(
     private readonly database: Database,
     private readonly orders: OrderStore,
-    private readonly codes: OrderCodes,
+    private readonly owners: CodeOwnerStore,
+    private readonly reader: CodeReader,
+    private readonly redeemer: CodeRedeemer,
+    private readonly sales: SaleStore,
     private readonly finder: CodeFinder,
     private readonly keys: IdempotencyKeyStore,
   ) {}
@@ -45,7 +50,7 @@ export class RedeemAtTillController {
       if (bound) return accept(bound.body as View.TillRedemptionView);
       const picked = await this.pick(tx, codes, owners, orders);
       if ('ok' in picked) return picked;
-      const refused = await this.codes.redeemer.redeem(tx, actor, picked, request.despiteWithdrawal);
+      const refused = await this.redeemer.redeem(tx, actor, picked, request.despiteWithdrawal);
       if (refused) return refusalAt(refused.index, refused.refusal);
       const view = await this.view(tx, picked);
       if (scope) await this.keys.bind(tx, scope, { fingerprint: '', status: 200, body: view });
@@ -56,7 +61,6 @@ export class RedeemAtTillController {
   /** Says what `redeem` would do with a code. Refusals: NOT_FOUND, and INVALID_TRANSITION if the records of its sale are deleted. */
   @Answers('look-up-code')
   async lookUp({ actor, code: typed, fuzzy }: RequestOf<'look-up-code'>): Promise<ResponseOf<'look-up-code'>> {
-    const { owners, reader, redeemer } = this.codes;
     return this.database.transaction(async (tx) => {
       const [exact] = await this.finder.owners(tx, merchantOf(actor), [typed]);
       const similar = !exact && fuzzy ? await this.finder.onlySimilar(tx, merchantOf(actor), typed) : null;
@@ -65,7 +69,7 @@ export class RedeemAtTillController {
       const text = similar?.code ?? typed;
       const order = await this.orders.lock(tx, rid);
       if (!order) return spent;
-      const code = reader.match(await owners.ofOwners(tx, [rid], true), text);
+      const code = this.reader.match(await this.owners.ofOwners(tx, [rid], true), text);
       if (!code) return unknown;
       const { skuId, title } = itemOf(await readOffer(tx, order), code.itemId);
       const facts = {
@@ -76,11 +80,11 @@ export class RedeemAtTillController {
         ...(similar && { code: similar.code }),
       };
       if (code.state === 'REDEEMED') {
-        const redeemedAt = (await owners.redeemedAt(tx, code.codeId))?.toISOString();
+        const redeemedAt = (await this.owners.redeemedAt(tx, code.codeId))?.toISOString();
         return accept({ ...facts, state: 'redeemed', redeemedAt });
       }
-      const isRefused = 'ok' in (await this.codes.pick(tx, order, [text]));
-      const { spare, withdrawn } = await redeemer.check(tx, [order], [{ order, code }]);
+      const isRefused = 'ok' in (await this.redeemer.pick(tx, order, [text]));
+      const { spare, withdrawn } = await this.redeemer.check(tx, [order], [{ order, code }]);
       if (isRefused || spare) return accept({ ...facts, state: 'invalid' });
       return accept(withdrawn ? { ...facts, state: 'invalid', withdrawn: true } : { ...facts, state: 'valid' });
     });
@@ -98,7 +102,7 @@ export class RedeemAtTillController {
       // The records of its sale were deleted, so nobody can say what the code was for.
       const isGone = owners[at] !== null && !order;
       if (!order) return isGone ? refusalAt(at, spent) : refusalAt(at, unknown);
-      const found = await this.codes.pick(tx, order, [text]);
+      const found = await this.redeemer.pick(tx, order, [text]);
       if ('ok' in found) return refusalAt(at, found);
       picked.push({ order, code: found.picked[0]! });
     }
@@ -118,7 +122,7 @@ export class RedeemAtTillController {
   private async view(tx: Transaction, picked: readonly PickedCode[]): Promise<View.TillRedemptionView> {
     const orders = picked.map(({ order }) => order);
     const offers = await readOffers(tx, orders);
-    const sale = await this.codes.sales.read(tx, orders[0]!.saleId);
+    const sale = await this.sales.read(tx, orders[0]!.saleId);
     return {
       redeemedAt: isoTime(sale!.readAtMs),
       codes: picked.map(({ order, code: { itemId } }) => {

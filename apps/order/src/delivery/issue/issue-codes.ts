@@ -18,16 +18,6 @@ import { CodePoolStore } from '../../stock/codes/pool/code-pool.store.js';
  */
 export type ClaimOutcome = 'issued' | 'short' | 'void' | 'owned' | 'behind' | 'later';
 
-/** The stores that issuing writes to. */
-@Injectable()
-export class CodeStores {
-  constructor(
-    readonly pools: CodePoolStore,
-    readonly claims: CodeClaimStore,
-    readonly owners: CodeOwnerStore,
-  ) {}
-}
-
 /** Commits which order owns which codes, together with its state FULFILLED. Codes are shown only after that. */
 @Injectable()
 export class IssueCodes {
@@ -37,7 +27,9 @@ export class IssueCodes {
     private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
-    private readonly stores: CodeStores,
+    private readonly pools: CodePoolStore,
+    private readonly claims: CodeClaimStore,
+    private readonly owners: CodeOwnerStore,
     private readonly ending: OrderEnding,
   ) {}
 
@@ -55,7 +47,7 @@ export class IssueCodes {
         const itemId = dispensed.short.get(rid);
         const needed = items.find((item) => item.itemId === itemId)?.quantity;
         if (itemId === undefined || needed === undefined) continue;
-        const free = await this.stores.pools.countFree(tx, saleId, itemId, needed);
+        const free = await this.pools.countFree(tx, saleId, itemId, needed);
         found.set(rid, free < needed ? 'short' : 'behind');
       }
       const withoutCodes = open.filter(({ rid }) => found.get(rid) === 'short');
@@ -78,11 +70,11 @@ export class IssueCodes {
   ): Promise<void> {
     const idsOf = (rid: string) => (issued.get(rid) ?? []).flatMap(({ codeIds }) => codeIds);
     const wanted = claims.flatMap(({ rid }) => idsOf(rid).map((codeId) => ({ codeId, owner: rid })));
-    const given = Map.groupBy(await this.stores.owners.give(tx, wanted), ({ owner }) => owner);
+    const given = Map.groupBy(await this.owners.give(tx, wanted), ({ owner }) => owner);
     for (const { rid } of claims) {
       const got = (given.get(rid) ?? []).map(({ codeId }) => codeId);
       const isComplete = got.length === idsOf(rid).length;
-      if (!isComplete) await this.stores.owners.free(tx, got);
+      if (!isComplete) await this.owners.free(tx, got);
       found.set(rid, isComplete ? 'issued' : 'owned');
     }
   }
@@ -98,9 +90,9 @@ export class IssueCodes {
     const fulfilled = await this.orders.fulfil(tx, saleId, those('issued'));
     await this.announcer.sync(tx, fulfilled);
     await this.announcer.notify(tx, fulfilled);
-    await this.stores.claims.end(tx, saleId, those('issued'), 'ISSUED');
-    await this.stores.claims.end(tx, saleId, those('short'), 'SHORT');
-    await this.stores.claims.end(tx, saleId, those('void'), 'VOID');
+    await this.claims.end(tx, saleId, those('issued'), 'ISSUED');
+    await this.claims.end(tx, saleId, those('short'), 'SHORT');
+    await this.claims.end(tx, saleId, those('void'), 'VOID');
   }
 }
 

@@ -8,7 +8,7 @@ import {
   type RequestName,
   type RequestQueueName,
 } from '@floodgate/contracts';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Server, type CustomTransportStrategy, type MessageHandler } from '@nestjs/microservices';
 import { isObservable, lastValueFrom } from 'rxjs';
 import { Readiness } from '../../shutdown/readiness.js';
@@ -32,20 +32,8 @@ import { declareExchanges, declareOwnQueue, declareQueue } from '../connection/t
 const drainMs = 7_000;
 const hintsKeptMax = { instance: 10_000, board: 256 };
 
-@Injectable()
-export class AmqpServerParts {
-  @Inject(FallbackServer) readonly http!: FallbackServer;
-
-  constructor(
-    readonly broker: Broker,
-    readonly publisher: Publisher,
-    readonly inspector: QueueInspector,
-    readonly probes: ConsumerProbes,
-    readonly readiness: Readiness,
-  ) {}
-}
-
 /** Nest's transport for the handlers marked @Consume, @ConsumeInstance, @ConsumeStockUpdates, @ConsumeDeadLetters and @Answers. */
+@Injectable()
 export class AmqpServer extends Server implements CustomTransportStrategy {
   private readonly consumers: QueueConsumer[] = [];
   private readonly promises: QueueConsumer[] = [];
@@ -57,7 +45,14 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   private gauge: QueueGauge | undefined;
   private draining: Promise<void> | undefined;
 
-  constructor(private readonly parts: AmqpServerParts) {
+  constructor(
+    private readonly broker: Broker,
+    private readonly publisher: Publisher,
+    private readonly inspector: QueueInspector,
+    private readonly probes: ConsumerProbes,
+    private readonly readiness: Readiness,
+    private readonly http: FallbackServer,
+  ) {
     super();
   }
 
@@ -80,7 +75,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
         const extras = handler.extras as HandlerKind;
         if (extras.kind === 'answer') {
           const queue = requests[extras.request].to;
-          this.parts.http.respond(extras.request, caller(handler));
+          this.http.respond(extras.request, caller(handler));
           const handlers = responses.get(queue) ?? new Map<RequestName, RequestHandler>();
           responses.set(queue, handlers.set(extras.request, caller(handler)));
         } else {
@@ -88,7 +83,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
         }
       }
       for (const [queue, handlers] of responses)
-        this.responders.push(new RequestResponder(this.parts.broker, queue, handlers, this.replies));
+        this.responders.push(new RequestResponder(this.broker, queue, handlers, this.replies));
       this.watch();
       callback();
     } catch (error) {
@@ -123,16 +118,16 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   private async drain(): Promise<void> {
     this.watchdog?.stop();
     this.gauge?.stop();
-    await Promise.all([...this.consumers, ...this.responders, this.parts.http].map((each) => each.stop(drainMs)));
+    await Promise.all([...this.consumers, ...this.responders, this.http].map((each) => each.stop(drainMs)));
     await this.keptReplies?.close();
   }
 
   private get replies(): KeptChannel {
-    return (this.keptReplies ??= new KeptChannel(this.parts.broker.request, 'plain', { name: 'answers' }));
+    return (this.keptReplies ??= new KeptChannel(this.broker.request, 'plain', { name: 'answers' }));
   }
 
   private consumeAs(kind: Exclude<HandlerKind, { kind: 'answer' }>, handler: RequestHandler): void {
-    const { broker, publisher, probes } = this.parts;
+    const { broker, publisher, probes } = this;
     const { names } = broker;
     if (kind.kind === 'consume') {
       const row: Queue = queues[kind.queue];
@@ -143,7 +138,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
       );
       if (byLane) runner.divideByLane(byLane);
       this.runners.push(runner);
-      this.parts.http.consume(kind.queue, kind.options, handler);
+      this.http.consume(kind.queue, kind.options, handler);
       const consumer = this.add({
         name: kind.queue,
         declare: async (channel) => {
@@ -160,7 +155,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
         // Retries and dead letters need the publisher.
         probe: async () => publisher.state === 'up' && (await probes.back(kind.queue)),
       });
-      this.parts.inspector.track(kind.queue, consumer);
+      this.inspector.track(kind.queue, consumer);
       this.promises.push(consumer);
     } else if (kind.kind === 'instance') {
       const row: { binds: readonly MessageName[]; prefetch: number } = instanceQueues[kind.queue];
@@ -181,7 +176,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   }
 
   private addDeadLetters(queue: QueueName, handler: RequestHandler): void {
-    const { broker, publisher, probes } = this.parts;
+    const { broker, publisher, probes } = this;
     const { names } = broker;
     this.add({
       name: `${queue} dead letters`,
@@ -204,7 +199,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     row: { prefetch: number; lengthMax: number; binds: readonly string[]; exchange: 'messages' | 'board' },
     run: ConsumerSpec['run'],
   ): void {
-    const { names } = this.parts.broker;
+    const { names } = this.broker;
     this.add({
       name,
       declare: async (channel) => {
@@ -223,13 +218,13 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   }
 
   private add(spec: ConsumerSpec): QueueConsumer {
-    const consumer = new QueueConsumer(this.parts.broker.consume, spec);
+    const consumer = new QueueConsumer(this.broker.consume, spec);
     this.consumers.push(consumer);
     return consumer;
   }
 
   private watch(): void {
-    const { readiness, inspector, publisher, broker, http } = this.parts;
+    const { readiness, inspector, publisher, broker, http } = this;
     this.gauge = new QueueGauge(
       new Map(this.promises.map((consumer) => [consumer.spec.name as QueueName, consumer])),
       broker.names,
