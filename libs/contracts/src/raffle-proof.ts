@@ -16,8 +16,6 @@ export const drawTermsSchema = z.object({
 });
 export type DrawTerms = z.infer<typeof drawTermsSchema>;
 
-export const namedRoundSchema = z.object({ chain: z.string(), round: z.int().min(1), atMs: z.int() });
-
 const roundAfter = ({ chain, delaySeconds }: DrawTerms, entriesCloseAtMs: number): NamedRound => ({
   chain: chain.hash,
   ...roundFrom(chain, entriesCloseAtMs + delaySeconds * 1_000),

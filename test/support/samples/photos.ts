@@ -1,7 +1,4 @@
-import { hash } from 'node:crypto';
 import sharp from 'sharp';
-import { picturePath, pictureSizes } from '@floodgate/contracts';
-import { decodePicture } from '../../../apps/promotion/src/picture/decode/decode-picture.js';
 
 interface PhotoOptions {
   /** Of the shoe. */
@@ -37,24 +34,4 @@ export async function photo({
     .composite([{ input: await sharp(grain).png({ compressionLevel: 0 }).toBuffer(), tile: true, blend: 'hard-light' }])
     .jpeg({ quality: 92 })
     .toBuffer();
-}
-
-export interface ServedPicture {
-  url: string;
-  /** By their paths. */
-  files: Map<string, { type: string; content: Buffer }>;
-}
-
-/** What a gateway serves after the upload of this JPEG, for a fake gateway. */
-export async function servedPicture(file: Buffer): Promise<ServedPicture> {
-  const decoded = await decodePicture(file);
-  if (decoded.result !== 'decoded') throw new Error(`the picture is ${decoded.result}`);
-  const url = picturePath(`${hash('sha256', file, 'hex')}.jpg`);
-  const widest = Object.entries(decoded.sizes).findLast(([size]) => size.endsWith('.webp'))![1];
-  const files: ServedPicture['files'] = new Map([[url, { type: 'image/jpeg', content: decoded.full }]]);
-  for (const size of pictureSizes()) {
-    const type = `image/${size.split('.')[1]!.replace('jpg', 'jpeg')}`;
-    files.set(`${url}/${size}`, { type, content: decoded.sizes[size] ?? widest });
-  }
-  return { url, files };
 }

@@ -22,7 +22,6 @@ export interface DeadLetterView extends Always<'DeadLetter'> {
   body: unknown;
 }
 
-export type QueueView = Schema<'Queue'>;
 /** Waiting dead letters of one queue with the same cause. */
 export type DeadLetterGroupView = Schema<'DeadLetterGroup'>;
 export type DeadLetterRunView = Schema<'DeadLetterRun'>;
@@ -49,8 +48,6 @@ export const channelTopics = ['alerts', 'digests'] as const;
 
 /** A channel of the team. Its URL and secret are never returned: `leadsTo` is the host, or the domain of a mailbox. */
 export type ChannelView = Schema<'Channel'>;
-/** `waiting`: the channel refused the message with `error`, or must not be sent to yet (null). It is tried again. */
-export type ChannelTestView = Schema<'ChannelTest'>;
 
 /**
  * Whether an alert would reach the team now. `no-channel`: no channel gets alerts. `channels-fail`: each of them has refused its last

@@ -24,12 +24,6 @@ export type BuyerWithdrawalsView = Schema<'BuyerWithdrawals'>;
 export type OrderPaymentView = Schema<'OrderPayment'>;
 export type OrderRefundDocumentView = Schema<'OrderRefundEntry'>;
 export type RecipientView = Schema<'OrderRecipient'>;
-/** How many units of each item were sold. `open`: of these, those that are still to be shipped. `refunded` do not count as sold. */
-export type SoldItemsView = Schema<'SoldItems'>;
-
-export interface HandedOverView extends Schema<'HandedOver'> {
-  state: 'FULFILLED';
-}
 
 /** A parcel of an order. Times are null until the step is done. */
 export type ParcelView = Schema<'Parcel'>;

@@ -39,8 +39,6 @@ export interface EventPageView extends Schema<'EventPage'> {
 export interface WebhookView extends Schema<'Webhook'> {
   types: EventType[] | null;
 }
-export type WebhookSecretView = Schema<'WebhookSecret'>;
-export type WebhookTestView = Schema<'WebhookTest'>;
 /** An event that was refused at least once. `SKIPPED`: it is not tried any more. */
 export type WebhookFailureView = Schema<'WebhookFailureList'>['items'][number];
 
@@ -49,7 +47,6 @@ export type ApiKeyView = Schema<'ApiKey'>;
 export type NewApiKeyView = Schema<'NewApiKey'>;
 
 export type PartnerView = Always<'Partner', 'storeId' | 'warning'>;
-export type PartnerSecretView = Schema<'PartnerSecret'>;
 export type PartnerOrderView = Schema<'PartnerOrder'>;
 /** Why a partner's order gets no vouchers. */
 export type PartnerReason = NonNullable<PartnerOrderView['reason']>;
