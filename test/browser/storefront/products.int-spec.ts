@@ -222,7 +222,8 @@ describe('products in the storefront', () => {
     const made = scene({ itemCount: 1, endsIn: 25.5 * 60 });
     made.sale.description =
       'See https://hearth.example/care?a=1. Or (http://hearth.example/b), not javascript:alert(1) <b>';
-    made.sale.items[0]!.quota = made.stock.items[0]!.remaining = 1;
+    made.sale.items[0]!.quota = 2;
+    made.stock.items[0]!.remaining = 1;
     const page = await open(made);
     expect(await page.locator('.stock .bar span').getAttribute('style')).toBe('width: 5%;');
     await eventually(async () =>
