@@ -19,7 +19,10 @@ const copyAssets = {
   name: 'copy-assets',
   async writeBundle() {
     mkdirSync(dir, { recursive: true });
-    for (const file of globSync(`${root}/src/**/*.{lua,sql,html}`)) cpSync(file, path.join(dir, path.basename(file)));
+    for (const file of globSync(`${root}/src/**/*.{lua,sql,html}`)) {
+      const folder = path.basename(path.dirname(file)) === 'includes' ? 'includes' : '';
+      cpSync(file, path.join(dir, folder, path.basename(file)));
+    }
     if (app === 'gateway') {
       const { joinDocument } = await import(pathToFileURL(`${root}/src/openapi/openapi-files.ts`).href);
       writeFileSync(path.join(dir, 'openapi.json'), JSON.stringify(joinDocument()));

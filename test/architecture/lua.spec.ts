@@ -3,10 +3,10 @@ import path from 'node:path';
 import { files, findAll, isTest, type SourceFile } from './source.js';
 
 const luaFiles = files('apps/**/*.lua');
-/** A file that a script includes is no script itself. */
-const scripts = luaFiles.filter(
-  (file) => !luaFiles.some(({ text }) => text.includes(`\n-- include ${path.basename(file.path)}\n`)),
-);
+const includes = luaFiles.filter((file) => file.path.includes('/includes/'));
+const scripts = luaFiles.filter((file) => !includes.includes(file));
+const includesOf = ({ text }: SourceFile): SourceFile[] =>
+  includes.filter((file) => text.includes(`\n-- include includes/${path.basename(file.path)}\n`));
 const production = files('apps/*/src/**/*.ts').filter((file) => !isTest(file));
 
 describe.each(scripts.map((script) => [script.path, script] as const))('%s', (name, script) => {
@@ -15,7 +15,7 @@ describe.each(scripts.map((script) => [script.path, script] as const))('%s', (na
   });
 
   it('returns exactly the results in its header', () => {
-    expect(wordErrors(script.text)).toEqual([]);
+    expect(wordErrors([script, ...includesOf(script)].map(({ text }) => text).join('\n'))).toEqual([]);
   });
 
   it('is loaded once, in its folder, by a class that handles exactly its results', () => {
@@ -27,6 +27,10 @@ describe.each(scripts.map((script) => [script.path, script] as const))('%s', (na
     const wrappers = production.filter((file) => file.text.includes(`scripts.${loaders[0]?.found}.`));
     expect(unionErrors(script.text, wrappers, scripts)).toEqual([]);
   });
+});
+
+it('every include is used by a script', () => {
+  expect(new Set(scripts.flatMap(includesOf))).toEqual(new Set(includes));
 });
 
 /** The comment lines before the first line of code. */

@@ -121,7 +121,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'replay-before-confirm',
     guard: 'a replay waits for the confirm if the first request got none',
-    file: 'apps/seckill/src/stock/reserve.lua',
+    file: 'apps/seckill/src/stock/includes/reservations.lua',
     find: "local unconfirmed = version == '0' and",
     replace: "local unconfirmed = version == 'never' and",
     test: { path: 'apps/seckill/src/reserve/lane-reserver.int-spec.ts', name: 'answers neither reserved nor replayed' },

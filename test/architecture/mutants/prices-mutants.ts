@@ -93,9 +93,9 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'redis-forgets-total',
     guard: 'a reservation that is published again has its total',
-    file: 'apps/seckill/src/stock/reserve.lua',
-    find: 'setAll(maxTotalsKey, maxTotals)',
-    replace: 'setAll(maxTotalsKey, {})',
+    file: 'apps/seckill/src/stock/includes/commit.lua',
+    find: 'setAll(keys.maxTotals, maxTotals)',
+    replace: 'setAll(keys.maxTotals, {})',
     test: { path: 'apps/seckill/src/reserve/lane-reserver.int-spec.ts', name: 'is published by the relay' },
   },
   {

@@ -66,7 +66,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     name: 'spellings-pass-limits',
     guard: 'a buyer with two spellings of a mail address has one limit',
     file: 'apps/seckill/src/stock/reserve.lua',
-    find: 'personKey(personRule, accountId)',
+    find: 'personKey(lane.personRule, accountId)',
     replace: 'accountId',
     test: {
       path: 'apps/seckill/src/stock/reserve-limits.int-spec.ts',
@@ -76,8 +76,8 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
   {
     name: 'basket-of-sizes-passes-limit',
     guard: 'Redis adds up the variants in one basket',
-    file: 'apps/seckill/src/stock/reserve.lua',
-    find: '(list.ofProduct[product] or 0) + quantity',
+    file: 'apps/seckill/src/stock/includes/basket.lua',
+    find: '(basket.unitsByProduct[item.product] or 0) + quantity',
     replace: 'quantity',
     test: {
       path: 'apps/seckill/src/stock/reserve-limits.int-spec.ts',
@@ -87,9 +87,9 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
   {
     name: 'batch-of-sizes-passes-limit',
     guard: 'Redis counts the variants that earlier attempts of the batch have got',
-    file: 'apps/seckill/src/stock/reserve.lua',
-    find: 'readProductUnits(product, person) + quantity end',
-    replace: 'readProductUnits(product, person) end',
+    file: 'apps/seckill/src/stock/includes/limits.lua',
+    find: 'productUnitsOf(item.product, person) + quantity end',
+    replace: 'productUnitsOf(item.product, person) end',
     test: {
       path: 'apps/seckill/src/stock/reserve-limits.int-spec.ts',
       name: 'counts all variants together: in one basket, in one batch and in later ones',
@@ -98,7 +98,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
   {
     name: 'held-sizes-pass-limit',
     guard: 'Redis counts the variants that a person has already',
-    file: 'apps/seckill/src/stock/reserve.lua',
+    file: 'apps/seckill/src/stock/includes/limits.lua',
     find: 'total = total + tonumber(units)',
     replace: 'total = 0',
     test: {

@@ -17,7 +17,7 @@ local perAccount, perIp, seq = sale[3] ~= '', sale[4] ~= '', tonumber(sale[5] or
 local limitsUnpaid = sale[6] and sale[6] ~= ''
 local personRule = sale[7]
 
--- include person-key.lua
+-- include includes/person-key.lua
 
 local function take(settled, accountId, ipHash, items)
   local total = 0

@@ -8,7 +8,7 @@ local resvKey, buyerKey, admittedKey, saleKey = KEYS[1], KEYS[2], KEYS[3], KEYS[
 local name = ARGV[1]
 local RECORD = '^(%d+|[01]|[01]|%d+|%d+|[^|]*|[^|]*|)([^|]*)|[^|]*|(.*)$'
 
--- include person-key.lua
+-- include includes/person-key.lua
 
 if redis.call('EXISTS', resvKey) == 0 then return 'no-lane' end
 local personRule = redis.call('HGET', saleKey, 'personRule')

@@ -36,7 +36,7 @@ local judgedNumber, judgedAtMs = tonumber(sale[7] or '0'), nil
 local applied, adopted, behind, restocked = 0, 0, 0, 0
 local stockChanged = false
 
--- include person-key.lua
+-- include includes/person-key.lua
 
 -- Changes the counters by the units of one reservation: sign 1 takes them, -1 returns them.
 local function move(sign, settled, accountId, ipHash, items)

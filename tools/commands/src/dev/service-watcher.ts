@@ -104,7 +104,7 @@ export class ServiceWatcher {
   private buildHash(name: WatchedName): string {
     const hash = createHash('sha1');
     const cwd = path.join(this.options.root, 'dist', name);
-    for (const file of globSync('*.{js,lua,sql,html,json}', { cwd }).sort())
+    for (const file of globSync(['*.{js,lua,sql,html,json}', 'includes/*.lua'], { cwd }).sort())
       hash.update(readFileSync(path.join(cwd, file)));
     return hash.digest('hex');
   }

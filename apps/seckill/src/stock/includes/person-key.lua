@@ -1,5 +1,5 @@
 -- Defines the key under which a lane counts a person: `personKeyInSale` of libs/contracts/src/person.ts, for an account as `holderOf`
--- writes it. This is no script: the line `-- include person-key.lua` of a script stands for this text.
+-- writes it.
 local function mailboxKey(holder)
   local small = string.lower(holder)
   -- Most addresses are their own key, and these searches cost a third of the pattern below.
