@@ -72,7 +72,6 @@ export type { MailCheck } from './requests/mail-check-requests.js';
 export * from './requests/code-requests.js';
 export { authorOf, merchantOf, webhooksMax, readsMax } from './requests/fields.js';
 export type { ForwardedName, UntypedCall } from './requests/forwarded-requests.js';
-export * from './requests/released-requests.js';
 export * from './requests/rights.js';
 export { merchantFor } from './requests/merchant-scope.js';
 export type { Actor } from './requests/fields.js';

@@ -1,4 +1,4 @@
-import { noAnswer, type Refusal, type Schemas } from '@floodgate/client';
+import { type Refusal, type Schemas } from '@floodgate/client';
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import { Shared } from '../parts/shared.js';
 import { call } from './api.js';
@@ -24,8 +24,6 @@ export function useMe(): { me: Me | 'nobody' | null; error: Refusal | null; load
     setError(null);
     setMe((known) => (known === 'nobody' ? null : known));
     const response = await call('getMe', {});
-    // During an update, a gateway of an earlier release may answer. It does not say what the person may do.
-    if (response.ok && !response.value.operations) return setError(noAnswer('The gateway is being updated.'));
     if (response.ok) show(response.value);
     else if (response.status === 401) logins.set(null);
     else setError(response);
@@ -40,7 +38,7 @@ export function useMe(): { me: Me | 'nobody' | null; error: Refusal | null; load
       const token = logins.current?.token;
       if (!token || document.visibilityState !== 'visible') return;
       const response = await call('getMe', {});
-      if (response.ok && response.value.operations && logins.current?.token === token) show(response.value);
+      if (response.ok && logins.current?.token === token) show(response.value);
     };
     const timer = setInterval(() => void refresh(), refreshMs);
     const unsubscribe = rightsChanged.subscribe(() => void refresh());

@@ -2,8 +2,6 @@
 export interface Picture {
   readonly type: string;
   readonly content: Buffer;
-  /** False for an uploaded file that stands in for a size. Nothing may keep it. */
-  readonly isFinal: boolean;
   /** When promotion was last asked whether the picture exists, by `performance.now()`. */
   checkedAtMs: number;
 }

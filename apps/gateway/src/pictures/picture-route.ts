@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { isPictureName, isPictureSize, picturePath, type ServedPictureSize } from '@floodgate/contracts';
-import { cachedForever, neverCached } from '../http/caching.js';
+import { cachedForever } from '../http/caching.js';
 import { hasCopy, PreparedResponse } from '../http/prepared-response.js';
 import { sendProblem } from '../http/problem.js';
 import type { Picture } from './picture-memory.js';
@@ -12,7 +12,7 @@ const forAllOrigins = { 'access-control-allow-origin': '*', 'cross-origin-resour
  * The name of a picture is the hash of its file, so it never changes. All origins get the same response, so a cache needs
  * only one copy.
  */
-const finalHeaders = { ...forAllOrigins, ...cachedForever, vary: null };
+const headers = { ...forAllOrigins, ...cachedForever, vary: null };
 
 type Route = { Params: { name: string; size?: string } };
 
@@ -60,8 +60,7 @@ const responses = new WeakMap<Picture, PreparedResponse>();
 function responseOf(picture: Picture, etag: string): PreparedResponse {
   let response = responses.get(picture);
   if (!response) {
-    const headers = picture.isFinal ? finalHeaders : { ...forAllOrigins, ...neverCached };
-    const body = { coding: 'identity', bytes: picture.content, ...(picture.isFinal && { etag }) };
+    const body = { coding: 'identity', bytes: picture.content, etag };
     response = new PreparedResponse({ ...headers, 'content-type': picture.type }, [body]);
     responses.set(picture, response);
   }

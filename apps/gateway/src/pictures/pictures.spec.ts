@@ -68,15 +68,6 @@ describe('an uploaded picture', () => {
     expect(client.bodies('read-picture-size')).toMatchObject([{ size: '800.webp' }]);
   });
 
-  it('is served during an update by a promotion that knows no sizes, and nothing keeps that file', async () => {
-    const file = jpeg('update');
-    client.on('find-pictures', ({ names }) => ({ pictures: names.map((name) => ({ name, bytes: file.length })) }));
-    client.on('read-picture', () => accept(file.toString('base64')));
-    const served = { rawPayload: file, headers: { 'cache-control': 'private, no-store' } };
-    expect([await get(file), await get(file)]).toMatchObject([served, served]);
-    expect(client.count('read-picture')).toBe(2);
-  });
-
   it('is offline at once at the gateway that removes it', async () => {
     const file = store(jpeg('removed here'));
     await get(file);

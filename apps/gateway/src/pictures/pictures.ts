@@ -8,7 +8,6 @@ import {
   pictureSizes,
   refuse,
   type Outcome,
-  type PicturePart,
   type Refusal,
   type ServedPictureSize,
 } from '@floodgate/contracts';
@@ -31,9 +30,7 @@ const checkAfterMs = 25_000;
 
 interface Found {
   name: string;
-  bytes: number;
-  /** Absent if an instance of the previous release has answered, during an update. */
-  hasSizes?: boolean | undefined;
+  hasSizes: boolean;
 }
 
 interface PictureFile extends Found {
@@ -110,9 +107,9 @@ export class Pictures {
   private async load(key: string, name: string, size: ServedPictureSize): Promise<Outcome<Picture>> {
     const found = await this.finds.request(name);
     if (!found.ok) return found;
-    const reads = found.value.hasSizes === false ? this.slowReads : this.reads;
+    const reads = found.value.hasSizes ? this.reads : this.slowReads;
     const picture = await reads.request({ ...found.value, size });
-    if (picture.ok && picture.value.isFinal) this.memory.add(key, picture.value);
+    if (picture.ok) this.memory.add(key, picture.value);
     return picture;
   }
 
@@ -127,10 +124,10 @@ export class Pictures {
     return new Batcher((files) => Promise.all(files.map((one) => this.read(one))), { sizeMax: 1, batchesInFlightMax });
   }
 
-  private async read(file: PictureFile): Promise<Outcome<Picture>> {
+  private async read({ name, size }: PictureFile): Promise<Outcome<Picture>> {
     let content: Buffer | undefined;
     for (let offset = 0; !content || offset < content.length;) {
-      const part = await this.readPart(file, offset);
+      const part = await this.services.request('read-picture-size', { name, size, offset });
       if (!part.ok) return part;
       content ??= Buffer.alloc(part.value.bytes);
       if (content.length !== part.value.bytes) return refuse('UNAVAILABLE', 'picture-replaced');
@@ -138,15 +135,7 @@ export class Pictures {
     }
     const format = pictureFormatOf(content.subarray(0, pictureBytesMax));
     if (!format.ok) return noSuchPicture();
-    const isFinal = file.hasSizes !== undefined;
-    return accept({ type: format.value.type, content, isFinal, checkedAtMs: performance.now() });
-  }
-
-  /** The previous release has only the uploaded file, which then stands in for each size. */
-  private async readPart({ name, size, bytes, hasSizes }: PictureFile, offset: number): Promise<Outcome<PicturePart>> {
-    if (hasSizes !== undefined) return this.services.request('read-picture-size', { name, size, offset });
-    const part = await this.services.request('read-picture', { name, offset });
-    return part.ok ? accept({ content: part.value, bytes }) : part;
+    return accept({ type: format.value.type, content, checkedAtMs: performance.now() });
   }
 }
 

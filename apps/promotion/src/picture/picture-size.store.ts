@@ -3,7 +3,7 @@ import type { PicturePart, ServedPictureSize } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 
 /** Gateways read a picture in parts of this size, so that many gateways that start together need little memory here. */
-export const partBytes = 524_288;
+const partBytes = 524_288;
 
 /** The files of a picture by their sizes. Null stands for the content of the picture's own row. */
 export type StoredSizes = Record<string, Buffer | null>;

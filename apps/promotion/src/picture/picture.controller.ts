@@ -72,12 +72,6 @@ export class PictureController {
     }
     return part?.content ? accept(part) : notFound();
   }
-
-  @Answers('read-picture')
-  async read({ name, offset }: RequestOf<'read-picture'>): Promise<ResponseOf<'read-picture'>> {
-    const part = await this.pictures.readPart(name, offset);
-    return part?.length ? accept(part.toString('base64')) : notFound();
-  }
 }
 
 const notFound = () => refuse('NOT_FOUND', 'picture-not-found');

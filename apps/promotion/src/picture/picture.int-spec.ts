@@ -70,13 +70,12 @@ describe('an upload', () => {
     expect((await list(actor)).usedBytes).toBeGreaterThan(bytes);
   });
 
-  it('is read back in parts, also by a gateway of the previous release', async () => {
+  it('is read back in parts', async () => {
     const file = newJpeg(megabyte);
     const name = nameOf(await upload(newMerchant(), file));
     const offset = megabyte - 300;
     const content = file.toString('base64', offset);
     expect(valueOf(await read(name, 'full', offset))).toEqual({ content, bytes: megabyte });
-    expect(valueOf(await promotion.client.request('read-picture', { name, offset }))).toBe(content);
   });
 
   it('of the same file counts once for each merchant, who sees only their own pictures', async () => {

@@ -16,7 +16,7 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { SwitchStore } from '../switches/switch.store.js';
 import type { PictureFiles } from './decode/picture-decoder.js';
-import { bytesOf, partBytes, PictureSizeStore } from './picture-size.store.js';
+import { bytesOf, PictureSizeStore } from './picture-size.store.js';
 
 const shown = 'name, number, type, bytes, uploaded_at AS "uploadedAt"';
 interface Row {
@@ -123,16 +123,6 @@ export class PictureStore {
        ORDER BY name, sizes_bytes IS NULL, merchant_id`,
       [names],
     );
-  }
-
-  /** A part of the row that {@link find} has chosen. Null if there is no such picture. */
-  async readPart(name: string, offset: number): Promise<Buffer | null> {
-    const [row] = await this.database.query<{ part: Buffer }>(
-      `SELECT substring(content FROM $2::integer FOR ${partBytes}) AS part FROM picture WHERE name = $1
-       ORDER BY sizes_bytes IS NULL, merchant_id LIMIT 1`,
-      [name, offset + 1],
-    );
-    return row?.part ?? null;
   }
 
   private async knownOrFull(

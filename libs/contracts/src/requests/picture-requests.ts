@@ -29,10 +29,9 @@ export const pictureRequests = {
   'remove-picture': toPromotion({ actor, name: z.string() }).outcome<null>(),
   /** For the gateways: those of these pictures that exist. `hasSizes` false: the first read must wait until they are made. */
   'find-pictures': toPromotion({ names: listOf(name, pictureFindsMax) }).checkedResponse({
-    pictures: z.array(z.object({ name, bytes: z.int(), hasSizes: z.boolean().optional() })),
+    // Gateways of 1.1 still require `bytes`.
+    pictures: z.array(z.object({ name, bytes: z.int(), hasSizes: z.boolean() })),
   }),
   /** For the gateways: a part of one size of a picture, from `offset` on. Refuses with `NOT_FOUND` or `OVERLOADED`. */
   'read-picture-size': toPromotion({ name, size, offset }).outcome<PicturePart>(),
-  /** While instances of the previous release run, which know no sizes: a part of the file that `find-pictures` has measured. */
-  'read-picture': toPromotion({ name, offset }).outcome<string>(),
 };

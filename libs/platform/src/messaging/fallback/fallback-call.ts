@@ -65,6 +65,3 @@ export class CallCipher {
 
 /** A call ends with its authentication tag, which no other call has. */
 const replyTo = (call: Buffer): string => `reply ${call.subarray(-16).toString('hex')}`;
-
-/** The error for a request that the service has no handler for. Released services send the same text. */
-export const unknownRequest = 'this service does not answer it';

@@ -16,9 +16,9 @@ import { currentSpan, resumed } from '../../telemetry/trace.js';
 import type { ConsumeOptions, OfLane, Verdict } from '../consume/handler-decorators.js';
 import { QueueInspector } from '../consume/queue-inspector.js';
 import { issuesOf, originOf, parseJson, type Delivery } from '../message-codec.js';
-import { execute, requestNameOf, type RequestHandler } from '../request/request-responder.js';
+import { execute, type RequestHandler } from '../request/request-responder.js';
 import { parseBy } from '../schema-check.js';
-import { callBytesMax, fallbackPath, unknownRequest, type Call, type CallCipher, type Reply } from './fallback-call.js';
+import { callBytesMax, fallbackPath, type Call, type CallCipher, type Reply } from './fallback-call.js';
 import { Fallback } from './fallback.js';
 
 /** Per queue, or per sale if the queue is divided by lane. Their senders give up within seconds, so more would wait in vain. */
@@ -107,11 +107,11 @@ export class FallbackServer {
   }
 
   private async execute({ name: sentName, json }: Call & { kind: 'request' }): Promise<unknown> {
-    const name = requestNameOf(sentName);
+    const name = sentName as RequestName;
     const handler = this.responses.get(name);
-    if (!handler) throw new Error(unknownRequest);
+    if (!handler) throw new Error('this service does not answer it');
     try {
-      const value = await execute(sentName, handler, Buffer.from(json));
+      const value = await execute(name, handler, Buffer.from(json));
       requestsHandled.inc({ request: name, outcome: 'answered' });
       return value;
     } catch (error) {

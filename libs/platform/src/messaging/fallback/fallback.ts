@@ -3,12 +3,10 @@ import {
   fallbackQueues,
   queues,
   requests,
-  toReleasedRequest,
   type MessageName,
   type Queue,
   type QueueName,
   type RequestName,
-  type WireRequest,
 } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import { errorText, PublishError, RequestError } from '../../errors.js';
@@ -17,7 +15,7 @@ import { workHeaders } from '../../telemetry/work.js';
 import type { Broker, MessagingOptions } from '../connection/broker.js';
 import type { Envelope } from '../message-codec.js';
 import { BrokerWatch } from './broker-watch.js';
-import { CallCipher, unknownRequest } from './fallback-call.js';
+import { CallCipher } from './fallback-call.js';
 import { FallbackClient } from './fallback.client.js';
 
 const transports = ['broker', 'http', 'none'] as const;
@@ -103,14 +101,8 @@ export class Fallback {
 
   /** Sends a request that {@link takes} allows. @throws RequestError */
   async request(name: RequestName, json: string, timeoutMs: number): Promise<unknown> {
-    const untilMs = performance.now() + timeoutMs;
-    const send = (request: WireRequest, withinMs: number) =>
-      this.client!.send(serviceOf(requests[name].to), { kind: 'request', ...request, origin: workHeaders() }, withinMs);
-    let reply = await send({ name, json }, timeoutMs);
-    // An instance of an earlier release has done nothing. Instances of both releases understand the released request.
-    const released =
-      'error' in reply && reply.error.endsWith(unknownRequest) ? toReleasedRequest({ name, json }) : null;
-    if (released) reply = await send(released, Math.max(1, Math.ceil(untilMs - performance.now())));
+    const call = { kind: 'request', name, json, origin: workHeaders() } as const;
+    const reply = await this.client!.send(serviceOf(requests[name].to), call, timeoutMs);
     if ('error' in reply) throw new RequestError('FAILED', `${name}: ${reply.error}`);
     return reply.value;
   }

@@ -1,7 +1,6 @@
 /**
- * The types of responses. `gone`: the instance is stopping, and its queue will be deleted. `takesBundles` is in the reply to a call for
- * instances; an instance of an earlier release does not say it, and gets each request alone. Without
- * `takesCalls`, it gets forwarded operations as released requests.
+ * The types of responses. `gone`: the instance is stopping, and its queue will be deleted.
+ * Only 1.1 reads `takesBundles` and `takesCalls`: without them, it would send requests singly, and under names that no longer exist.
  */
 export type ReplyBody =
   | { value: unknown; takesBundles?: true; takesCalls?: true }

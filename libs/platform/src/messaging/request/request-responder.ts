@@ -1,11 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import {
-  callOfReleased,
-  operationOfReleased,
-  requests,
-  type RequestName,
-  type RequestQueueName,
-} from '@floodgate/contracts';
+import { requests, type RequestName, type RequestQueueName } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConsumeMessage, MessagePropertyHeaders } from 'amqplib';
 import type { z } from 'zod';
@@ -119,9 +113,9 @@ export class RequestResponder {
 
   private receive(message: ConsumeMessage): void {
     const { properties, content } = message;
-    const sentName = String(properties.type);
+    const name = String(properties.type) as RequestName;
     const begin = (headers: MessagePropertyHeaders | undefined, body: Buffer, send: (reply: ReplyBody) => void): void =>
-      void resumed(originOf(headers), `answer ${sentName}`, responding, () => this.respond(sentName, body, send));
+      void resumed(originOf(headers), `answer ${name}`, responding, () => this.respond(name, body, send));
     if (properties.contentType !== bundleType)
       return begin(properties.headers, content, (reply) => this.send(requesterOf(message), encode(reply)));
     const replyTo = String(properties.replyTo);
@@ -131,11 +125,10 @@ export class RequestResponder {
       );
   }
 
-  private async respond(sentName: string, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
-    const name = requestNameOf(sentName);
+  private async respond(name: RequestName, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
     this.running++;
     try {
-      send({ value: await this.execute(sentName, content) });
+      send({ value: await this.execute(name, content) });
       requestsHandled.inc({ request: name, outcome: 'answered' });
     } catch (error) {
       currentSpan()?.fail(error);
@@ -146,10 +139,10 @@ export class RequestResponder {
     if (--this.running === 0) this.idle?.();
   }
 
-  private async execute(sentName: string, content: Buffer): Promise<unknown> {
-    const handler = this.handlers.get(requestNameOf(sentName));
+  private async execute(name: RequestName, content: Buffer): Promise<unknown> {
+    const handler = this.handlers.get(name);
     if (!handler) throw new Error(`${this.queue} does not answer this`);
-    return execute(sentName, handler, content);
+    return execute(name, handler, content);
   }
 
   private send({ contentType, ...to }: Requester & { contentType?: string }, body: Buffer): void {
@@ -157,15 +150,9 @@ export class RequestResponder {
   }
 }
 
-/** A gateway of an earlier release has other names for the forwarded operations. */
-export const requestNameOf = (sentName: string): RequestName =>
-  operationOfReleased(sentName) ?? (sentName as RequestName);
-
 /** Calls the handler of a request, and checks the request and the response against their schemas. */
-export async function execute(sentName: string, handler: RequestHandler, content: Buffer): Promise<unknown> {
-  const name = requestNameOf(sentName);
-  const sent = parseJson(content);
-  const request = parseBy<z.ZodType>(requests[name].request, name === sentName ? sent : callOfReleased(sentName, sent));
+export async function execute(name: RequestName, handler: RequestHandler, content: Buffer): Promise<unknown> {
+  const request = parseBy<z.ZodType>(requests[name].request, parseJson(content));
   if (!request.success) throw new Error(`the ask does not fit its schema: ${issuesOf(request.error)}`);
   const response = parseBy<z.ZodType>(requests[name].response, await handler(request.data));
   if (!response.success) throw new Error(`the answer does not fit its schema: ${issuesOf(response.error)}`);

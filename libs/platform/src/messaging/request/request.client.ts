@@ -1,7 +1,6 @@
 import {
   requestQueues,
   requests,
-  toReleasedRequest,
   type ResponseOf,
   type RequestOf,
   type RequestName,
@@ -221,14 +220,10 @@ export class RequestClient {
   /** Sends the request to the next instance. If none is known, it is sent when one is found. */
   private post(pending: Pending): void {
     const { name, json, options } = pending;
-    const instance = this.responders.get(requests[name].to)!.next(pending);
-    pending.sent = instance !== undefined;
-    if (!instance) return;
-    const { queue, takesBundles, takesCalls } = instance;
-    const released = takesCalls ? null : toReleasedRequest(pending);
-    if (released) this.publish('', queue, released.json, { ...options, type: released.name });
-    else if (pending.isBundled && takesBundles)
-      this.bundles.add(`${queue} ${name} ${options.expiration}`, { queue, pending });
+    const queue = this.responders.get(requests[name].to)!.next(pending);
+    pending.sent = queue !== undefined;
+    if (!queue) return;
+    if (pending.isBundled) this.bundles.add(`${queue} ${name} ${options.expiration}`, { queue, pending });
     else this.publish('', queue, json, options);
   }
 
@@ -309,12 +304,7 @@ export class RequestClient {
   private onPresence(called: Responders<Pending>, reply: ReplyBody): void {
     if ('gone' in reply) called.gone(reply.gone);
     if (!('value' in reply)) return;
-    const instance = {
-      queue: String(reply.value),
-      takesBundles: reply.takesBundles === true,
-      takesCalls: reply.takesCalls === true,
-    };
-    for (const pending of called.replied(instance)) this.post(pending);
+    for (const pending of called.replied(String(reply.value))) this.post(pending);
   }
 
   private fail(id: string, code: RequestErrorCode, detail: string): void {

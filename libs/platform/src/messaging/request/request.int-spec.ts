@@ -258,10 +258,7 @@ describe.each([
   });
 });
 
-it.each([
-  ['in few messages to an instance that takes bundles', { takesBundles: true } as const, 3],
-  ['one by one to an instance of an earlier release', {}, 300],
-])('sends many requests %s', async (_name, abilities, messages) => {
+it('sends many requests in few messages', async () => {
   const borrowed = await borrowNamespace();
   const requesting = await (await MessagingHarness.start({ namespace: borrowed.name })).ready();
   const connection = await connect(testUrl('TEST_AMQP_URL'));
@@ -270,14 +267,14 @@ it.each([
   const received: number[] = [];
   await channel.consume(queue, (message) => {
     const { properties, content } = message!;
-    if (properties.type === presence) sendReply(channel, properties, encode({ value: queue, ...abilities }));
+    if (properties.type === presence) sendReply(channel, properties, encode({ value: queue }));
     else received.push(properties.contentType === bundleType ? partsOf(content).length : 1);
   });
   const requested = Array.from({ length: 300 }, () =>
     requesting.client.request('count-unjudged', {}, { isBundled: true, timeoutMs: 30_000 }).catch(() => null),
   );
   await eventually(() => expect(received.reduce((sum, count) => sum + count, 0)).toBe(requested.length));
-  expect(received).toHaveLength(messages);
+  expect(received).toHaveLength(3);
   await connection.close();
   await requesting.close();
   await borrowed.giveBack();

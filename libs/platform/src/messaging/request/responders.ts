@@ -1,21 +1,15 @@
 /** How often the instances are looked up. A new instance soon gets requests, a hung instance soon gets none, and the cost is negligible. */
 const callEveryMs = 1_000;
 
-export interface Instance {
-  readonly queue: string;
-  readonly takesBundles: boolean;
-  readonly takesCalls: boolean;
-}
-
 /**
  * Distributes requests of one kind among the instances that answer them. Each instance has its own queue: a shared queue would be on one
  * node of the broker, and no request could be answered while that node is down. A broadcast call finds them, and each instance replies with
  * the name of its queue.
  */
 export class Responders<Waiting> {
-  private known: Instance[] = [];
+  private known: string[] = [];
   /** Instances that have replied to the latest call. */
-  private present = new Map<string, Instance>();
+  private present = new Set<string>();
   private waiting: Waiting[] = [];
   private turn = 0;
   private calledAtMs = -Infinity;
@@ -30,28 +24,28 @@ export class Responders<Waiting> {
     private readonly isOpen: (request: Waiting) => boolean,
   ) {}
 
-  /** The instance for the next request. Undefined while none is known: then the request waits for {@link replied}. */
-  next(request: Waiting): Instance | undefined {
+  /** The queue for the next request. Undefined while none is known: then the request waits for {@link replied}. */
+  next(request: Waiting): string | undefined {
     if (performance.now() - this.calledAtMs > callEveryMs) this.renew();
-    const instance = this.known[this.turn++ % this.known.length];
-    if (instance === undefined) {
+    const queue = this.known[this.turn++ % this.known.length];
+    if (queue === undefined) {
       this.waiting.push(request);
       this.callAgain();
     }
-    return instance;
+    return queue;
   }
 
   /** An instance has replied. @returns the requests that waited for one */
-  replied(instance: Instance): Waiting[] {
-    this.present.set(instance.queue, instance);
-    if (!this.known.some(({ queue }) => queue === instance.queue)) this.known.push(instance);
+  replied(queue: string): Waiting[] {
+    this.present.add(queue);
+    if (!this.known.includes(queue)) this.known.push(queue);
     return this.release();
   }
 
   /** Call this when an instance's queue is deleted, or soon will be. */
   gone(queue: string): void {
     this.present.delete(queue);
-    this.known = this.known.filter((one) => one.queue !== queue);
+    this.known = this.known.filter((one) => one !== queue);
     if (this.known.length === 0) this.renew();
   }
 
@@ -64,8 +58,8 @@ export class Responders<Waiting> {
   /** Drops instances that have not replied since the last call, unless none has. */
   private renew(): void {
     this.calledAtMs = performance.now();
-    if (this.present.size > 0) this.known = [...this.present.values()];
-    this.present = new Map();
+    if (this.present.size > 0) this.known = [...this.present];
+    this.present = new Set();
     this.call();
   }
 
