@@ -1,8 +1,14 @@
 import { releaseReasons, reservationStates, storedSaleStates } from '@floodgate/contracts';
 import type { Client } from 'pg';
 
-/** Tables that may be empty: no service writes the inbox, and a start empties the others within moments. */
-const mayBeEmpty = new Set(['orders.inbox', 'orders.settlement_entry', 'orders.payment_pause', 'fulfilment.new_event']);
+/** Tables that may be empty: no service writes the inbox or the inventory, and a start empties the others within moments. */
+const mayBeEmpty = new Set([
+  'orders.inbox',
+  'orders.inventory',
+  'orders.settlement_entry',
+  'orders.payment_pause',
+  'fulfilment.new_event',
+]);
 
 interface Column {
   name: string;

@@ -47,7 +47,7 @@ export async function questions(
     })),
     ...(
       await column(
-        'SELECT sku_id AS value FROM orders.inventory WHERE sku_id NOT IN (SELECT sku_id FROM orders.sale_item WHERE sale_id = $1) ORDER BY 1',
+        'SELECT sku_id AS value FROM orders.sale_item EXCEPT SELECT sku_id FROM orders.sale_item WHERE sale_id = $1 ORDER BY 1',
       )
     ).flatMap((sku) => staff('operator', `/inventory/${encodeURIComponent(sku)}`)),
     ...(await column('SELECT account_id AS value FROM promotion.block_list')).flatMap((id) =>

@@ -8,7 +8,7 @@ const records = `
   UNION ALL SELECT 'ledger', operation_id || item_id, entry FROM orders.ledger WHERE sale_id <> ALL ($1)
   UNION ALL SELECT 'payment', payment_id, state FROM orders.payment WHERE sale_id <> ALL ($1)
   UNION ALL SELECT 'refund', payment_id, amount::text FROM orders.refund WHERE sale_id <> ALL ($1)
-  UNION ALL SELECT 'inventory', sku_id, concat_ws('/', units, taken) FROM orders.inventory WHERE sku_id <> ALL ($2)
+  UNION ALL SELECT 'inventory', sku_id, concat_ws('/', units, gone_before) FROM orders.stock_count WHERE sku_id <> ALL ($2)
   UNION ALL SELECT 'sale', id, state || version FROM promotion.sale WHERE id <> ALL ($1)
   ORDER BY 1, 2, 3`;
 
@@ -27,7 +27,7 @@ export class UntouchedRecords {
       (await database.query<{ id: string }>(query)).rows.map(({ id }) => id);
     return new UntouchedRecords(database, [
       await idsOf('SELECT id FROM promotion.sale'),
-      await idsOf('SELECT DISTINCT sku_id AS id FROM orders.inventory'),
+      await idsOf('SELECT sku_id AS id FROM orders.stock_count UNION SELECT sku_id FROM orders.sale_item'),
     ]);
   }
 

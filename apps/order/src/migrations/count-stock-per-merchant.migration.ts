@@ -25,7 +25,7 @@ const takeOverSql = `
  * The real stock of a SKU, for each merchant. Only the last count is stored; what is on the shelf now follows from it and
  * from the counters of the merchant's sales. So orders need not write a shared row.
  *
- * The table `inventory` stays for instances of the previous release (previous-release.ts).
+ * The table `inventory` is no longer read. It can be dropped once 1.1, which still writes to it, is not the previous release.
  */
 export const countStockPerMerchant: Migration = {
   name: 'CountStockPerMerchant1766600018001',

@@ -22,7 +22,6 @@ import { StockGaugeStore } from './gauges/stock-gauge.store.js';
 import { StockGauges } from './gauges/stock-gauges.js';
 import { InventoryController } from './inventory/inventory.controller.js';
 import { InventoryStore } from './inventory/inventory.store.js';
-import { PreviousRelease } from './inventory/previous-release.js';
 import { StockPositionStore } from './inventory/stock-position.store.js';
 import { LedgerStore } from './ledger/ledger.store.js';
 import { NoteOfferConsumer } from './offer/note-offer.consumer.js';
@@ -87,7 +86,6 @@ const exported = [
     UnsoldCodeStore,
     OfferVersionStore,
     StockGauges,
-    PreviousRelease,
     AddWavesJob,
     ChangeStock,
     PassOnUnitsJob,

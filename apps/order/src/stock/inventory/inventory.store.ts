@@ -4,7 +4,6 @@ import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import type { SaleCopy } from '../sale/sale.store.js';
 import { Warehouse, type SkuUnits } from '../warehouse/warehouse.js';
-import { PreviousRelease } from './previous-release.js';
 import { StockPositionStore, unknownMerchant, type StockPosition } from './stock-position.store.js';
 
 /** Thrown if sales would set aside more units than there are. */
@@ -31,7 +30,6 @@ export class InventoryStore {
     private readonly positions: StockPositionStore,
     private readonly warehouse: Warehouse,
     private readonly acts: AdminActs,
-    private readonly previousRelease: PreviousRelease,
   ) {}
 
   /**
@@ -45,7 +43,6 @@ export class InventoryStore {
     const short = (await this.balance(tx, merchantId, skuIds)).filter(({ counted, free }) => counted && free < 0);
     if (short.length > 0 && !this.warehouse.delivers)
       throw new StockShortError(short.map(({ skuId, free }) => ({ skuId, missing: -free })));
-    await this.previousRelease.armed(tx, skuIds);
   }
 
   /**
