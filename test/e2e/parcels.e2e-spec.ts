@@ -74,7 +74,7 @@ describe('promise: of a parcel and a refund, only one wins, and the buyer is tol
     expect(shipped.errors).toEqual(
       expect.arrayContaining([
         { line: 5, message: expect.stringMatching(/refunded/), reason: expect.stringMatching(/^parcel-order-re/) },
-        { line: 6, message: expect.stringMatching(/no paid order/), reason: 'parcel-order-unknown' },
+        { line: 6, message: expect.stringMatching(/not one of your paid orders/), reason: 'parcel-order-unknown' },
         {
           line: 7,
           message: expect.stringMatching(/spreadsheet has changed/),

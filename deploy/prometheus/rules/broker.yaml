@@ -24,7 +24,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: 'the broker is away, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail'
+          summary: 'the broker is down, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail'
           runbook: docs/runbooks/fallback-fails.md
       # `for` is longer than the window: a few slow seconds stay in a quantile for the whole window if little follows them, as after an opening.
       - alert: ConfirmSlow
@@ -66,21 +66,21 @@ groups:
         for: 2m
         labels: { severity: warn, role: effect }
         annotations:
-          summary: 'messages of {{ $labels.queue }} are {{ $value | humanizeDuration }} old when they are taken up (p99)'
+          summary: 'messages of {{ $labels.queue }} are {{ $value | humanizeDuration }} old when consumed (p99)'
           runbook: docs/runbooks/messages-old.md
       - alert: MessagesFail
         expr: |
           sum by (queue, error) (floodgate_repeated_failures) > 0
         labels: { severity: page }
         annotations:
-          summary: 'messages of {{ $labels.queue }} fail again and again: {{ $labels.error }}'
+          summary: 'messages of {{ $labels.queue }} keep failing: {{ $labels.error }}'
           runbook: docs/runbooks/messages-fail.md
       - alert: DeadLetterWaiting
         expr: |
           max(floodgate_dead_letters_waiting) > 0
         labels: { severity: page }
         annotations:
-          summary: '{{ $value }} dead letters wait for a decision'
+          summary: '{{ $value }} dead letters need a decision'
           runbook: docs/runbooks/dead-letter-waiting.md
       - alert: OutboxStuck
         expr: |

@@ -40,7 +40,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: 'the mail server takes no {{ $labels.stream }} mails'
+          summary: 'the mail server is not accepting {{ $labels.stream }} emails'
           runbook: docs/runbooks/mail-server-down.md
       # The delay gives the mails of an outage time to leave.
       - alert: MailsWait
@@ -49,7 +49,7 @@ groups:
         for: 5m
         labels: { severity: warn, role: effect }
         annotations:
-          summary: 'a mail about an order has waited {{ $value | humanizeDuration }}'
+          summary: 'an order email has waited {{ $value | humanizeDuration }}'
           runbook: docs/runbooks/mails-wait.md
       - alert: RemindersDropped
         expr: |
@@ -57,7 +57,7 @@ groups:
         for: 1m
         labels: { severity: ticket, role: effect }
         annotations:
-          summary: 'reminders that did not leave before their sale opened: {{ $value }}'
+          summary: 'reminders not sent before their sale opened: {{ $value }}'
           runbook: docs/runbooks/reminders-dropped.md
       - alert: PartnerWaits
         expr: |

@@ -16,7 +16,7 @@ groups:
         for: 30s
         labels: { severity: page, role: effect }
         annotations:
-          summary: '{{ $value }} lanes are closed: Redis may have forgotten'
+          summary: '{{ $value }} lanes are closed: Redis may have lost data'
           runbook: docs/runbooks/fence-active.md
       - alert: RedisMemoryHigh
         expr: |

@@ -52,7 +52,7 @@ groups:
           count(up{job="floodgate"}) > 0
         labels: { severity: ticket }
         annotations:
-          summary: 'always fires: as long as it is heard, alerts arrive'
+          summary: 'always fires, to confirm that alerts are delivered'
           runbook: docs/runbooks/watchdog.md
       # Notification counts the watchdog alerts that it could have sent on. Alertmanager sends this alert to the chat itself.
       - alert: AlertsUndelivered
@@ -77,7 +77,7 @@ groups:
         for: 30s
         labels: { severity: warn, role: effect }
         annotations:
-          summary: '{{ $labels.class }} are at {{ $value | humanizePercentage }} of what may be under way'
+          summary: '{{ $labels.class }} are at {{ $value | humanizePercentage }} of their concurrency limit'
           runbook: docs/runbooks/nearly-full.md
       - alert: LineStandsStill
         expr: |
@@ -93,7 +93,7 @@ groups:
         for: 30s
         labels: { severity: warn, role: effect }
         annotations:
-          summary: 'a gateway does not know how the sales stand'
+          summary: 'a gateway has no current sale status'
           runbook: docs/runbooks/board-stale.md
       - alert: ClockSkew
         expr: |
@@ -109,7 +109,7 @@ groups:
         for: 2m
         labels: { severity: ticket }
         annotations:
-          summary: '{{ $value }} requests a second are refused because of their sender'
+          summary: '{{ $value }} requests per second are refused because of their sender'
           runbook: docs/runbooks/bot-wave.md
       # From the metrics of cert-manager, which renews a certificate when a third of its time is left.
       - alert: CertificateExpires

@@ -15,7 +15,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: '{{ $value }} units of sale {{ $labels.sale }} have no fate'
+          summary: '{{ $value }} units of sale {{ $labels.sale }} are unaccounted for'
           runbook: docs/runbooks/stock-unaccounted.md
       - alert: RedisOffersTooMuch
         expr: |

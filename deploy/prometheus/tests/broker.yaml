@@ -37,7 +37,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'to': 'seckill', 'severity': 'page' }
             exp_annotations:
-              summary: 'the broker is away, and 100% of the calls to seckill by HTTP fail'
+              summary: 'the broker is down, and 100% of the calls to seckill by HTTP fail'
               runbook: docs/runbooks/fallback-fails.md
   - interval: 30s
     input_series:
@@ -193,7 +193,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'role': 'effect', 'severity': 'warn', 'queue': 'order.place-order' }
             exp_annotations:
-              summary: 'messages of order.place-order are 59.5s old when they are taken up (p99)'
+              summary: 'messages of order.place-order are 59.5s old when consumed (p99)'
               runbook: docs/runbooks/messages-old.md
   - interval: 30s
     input_series:
@@ -217,7 +217,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
-              summary: '2 dead letters wait for a decision'
+              summary: '2 dead letters need a decision'
               runbook: docs/runbooks/dead-letter-waiting.md
   - interval: 30s
     input_series:
@@ -279,7 +279,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'severity': 'page', 'queue': 'order.place-order', 'error': 'error: not on the list' }
             exp_annotations:
-              summary: 'messages of order.place-order fail again and again: error: not on the list'
+              summary: 'messages of order.place-order keep failing: error: not on the list'
               runbook: docs/runbooks/messages-fail.md
   - interval: 30s
     input_series:

@@ -77,7 +77,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, stream: transactional }
             exp_annotations:
-              summary: 'the mail server takes no transactional mails'
+              summary: 'the mail server is not accepting transactional emails'
               runbook: docs/runbooks/mail-server-down.md
       - { alertname: MailServerDown, eval_time: 21m, exp_alerts: [] }
       - { alertname: MailsWait, eval_time: 20m30s, exp_alerts: [] }
@@ -101,7 +101,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, role: effect }
             exp_annotations:
-              summary: 'a mail about an order has waited 21m 0s'
+              summary: 'an order email has waited 21m 0s'
               runbook: docs/runbooks/mails-wait.md
       - { alertname: RemindersDropped, eval_time: 9m, exp_alerts: [] }
       - alertname: RemindersDropped
@@ -109,7 +109,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, role: effect }
             exp_annotations:
-              summary: 'reminders that did not leave before their sale opened: 420'
+              summary: 'reminders not sent before their sale opened: 420'
               runbook: docs/runbooks/reminders-dropped.md
 
   # A callback and an export do not progress.

@@ -33,7 +33,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
-              summary: '2 lanes are closed: Redis may have forgotten'
+              summary: '2 lanes are closed: Redis may have lost data'
               runbook: docs/runbooks/fence-active.md
   - interval: 30s
     input_series:

@@ -69,7 +69,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
-              summary: 'always fires: as long as it is heard, alerts arrive'
+              summary: 'always fires, to confirm that alerts are delivered'
               runbook: docs/runbooks/watchdog.md
   - interval: 30s
     input_series:
@@ -111,7 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'role': 'effect', 'severity': 'warn', 'class': 'reads' }
             exp_annotations:
-              summary: 'reads are at 90% of what may be under way'
+              summary: 'reads are at 90% of their concurrency limit'
               runbook: docs/runbooks/nearly-full.md
   - interval: 30s
     input_series:
@@ -135,7 +135,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'role': 'effect', 'severity': 'warn' }
             exp_annotations:
-              summary: 'a gateway does not know how the sales stand'
+              summary: 'a gateway has no current sale status'
               runbook: docs/runbooks/board-stale.md
   - interval: 30s
     input_series:
@@ -179,7 +179,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
-              summary: '100 requests a second are refused because of their sender'
+              summary: '100 requests per second are refused because of their sender'
               runbook: docs/runbooks/bot-wave.md
   - interval: 30s
     input_series:

@@ -34,7 +34,7 @@ tests:
           - exp_labels:
               { 'severity': 'page', 'queue': 'order.place-order', 'error': 'error: account is not on the list' }
             exp_annotations:
-              summary: 'messages of order.place-order fail again and again: error: account is not on the list'
+              summary: 'messages of order.place-order keep failing: error: account is not on the list'
               runbook: docs/runbooks/messages-fail.md
 
   # The rule was removed, and the refused orders were made 30 s late.

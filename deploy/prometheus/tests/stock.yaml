@@ -33,7 +33,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'severity': 'page', 'sale': 's1', 'service': 'order' }
             exp_annotations:
-              summary: '-2 units of sale s1 have no fate'
+              summary: '-2 units of sale s1 are unaccounted for'
               runbook: docs/runbooks/stock-unaccounted.md
   - interval: 30s
     input_series:

@@ -29,7 +29,7 @@ spec:
             namespace: floodgate
             severity: page
           annotations:
-            summary: the broker is away, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail
+            summary: the broker is down, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail
             runbook: docs/runbooks/fallback-fails.md
         - alert: ConfirmSlow
           expr: |
@@ -82,7 +82,7 @@ spec:
             severity: warn
             role: effect
           annotations:
-            summary: messages of {{ $labels.queue }} are {{ $value | humanizeDuration }} old when they are taken up (p99)
+            summary: messages of {{ $labels.queue }} are {{ $value | humanizeDuration }} old when consumed (p99)
             runbook: docs/runbooks/messages-old.md
         - alert: MessagesFail
           expr: |
@@ -91,7 +91,7 @@ spec:
             namespace: floodgate
             severity: page
           annotations:
-            summary: "messages of {{ $labels.queue }} fail again and again: {{ $labels.error }}"
+            summary: "messages of {{ $labels.queue }} keep failing: {{ $labels.error }}"
             runbook: docs/runbooks/messages-fail.md
         - alert: DeadLetterWaiting
           expr: |
@@ -100,7 +100,7 @@ spec:
             namespace: floodgate
             severity: page
           annotations:
-            summary: "{{ $value }} dead letters wait for a decision"
+            summary: "{{ $value }} dead letters need a decision"
             runbook: docs/runbooks/dead-letter-waiting.md
         - alert: OutboxStuck
           expr: |
@@ -319,7 +319,7 @@ spec:
             namespace: floodgate
             severity: page
           annotations:
-            summary: the mail server takes no {{ $labels.stream }} mails
+            summary: the mail server is not accepting {{ $labels.stream }} emails
             runbook: docs/runbooks/mail-server-down.md
         - alert: MailsWait
           expr: |
@@ -330,7 +330,7 @@ spec:
             severity: warn
             role: effect
           annotations:
-            summary: a mail about an order has waited {{ $value | humanizeDuration }}
+            summary: an order email has waited {{ $value | humanizeDuration }}
             runbook: docs/runbooks/mails-wait.md
         - alert: RemindersDropped
           expr: |
@@ -341,7 +341,7 @@ spec:
             severity: ticket
             role: effect
           annotations:
-            summary: "reminders that did not leave before their sale opened: {{ $value }}"
+            summary: "reminders not sent before their sale opened: {{ $value }}"
             runbook: docs/runbooks/reminders-dropped.md
         - alert: PartnerWaits
           expr: |
@@ -396,7 +396,7 @@ spec:
             severity: page
             role: effect
           annotations:
-            summary: "{{ $value }} lanes are closed: Redis may have forgotten"
+            summary: "{{ $value }} lanes are closed: Redis may have lost data"
             runbook: docs/runbooks/fence-active.md
         - alert: RedisMemoryHigh
           expr: |
@@ -490,7 +490,7 @@ spec:
             namespace: floodgate
             severity: ticket
           annotations:
-            summary: "always fires: as long as it is heard, alerts arrive"
+            summary: "always fires, to confirm that alerts are delivered"
             runbook: docs/runbooks/watchdog.md
         - alert: AlertsUndelivered
           expr: |
@@ -521,7 +521,7 @@ spec:
             severity: warn
             role: effect
           annotations:
-            summary: "{{ $labels.class }} are at {{ $value | humanizePercentage }} of what may be under way"
+            summary: "{{ $labels.class }} are at {{ $value | humanizePercentage }} of their concurrency limit"
             runbook: docs/runbooks/nearly-full.md
         - alert: LineStandsStill
           expr: |
@@ -543,7 +543,7 @@ spec:
             severity: warn
             role: effect
           annotations:
-            summary: a gateway does not know how the sales stand
+            summary: a gateway has no current sale status
             runbook: docs/runbooks/board-stale.md
         - alert: ClockSkew
           expr: |
@@ -563,7 +563,7 @@ spec:
             namespace: floodgate
             severity: ticket
           annotations:
-            summary: "{{ $value }} requests a second are refused because of their sender"
+            summary: "{{ $value }} requests per second are refused because of their sender"
             runbook: docs/runbooks/bot-wave.md
         - alert: CertificateExpires
           expr: |
@@ -613,7 +613,7 @@ spec:
             namespace: floodgate
             severity: page
           annotations:
-            summary: "{{ $value }} units of sale {{ $labels.sale }} have no fate"
+            summary: "{{ $value }} units of sale {{ $labels.sale }} are unaccounted for"
             runbook: docs/runbooks/stock-unaccounted.md
         - alert: RedisOffersTooMuch
           expr: |

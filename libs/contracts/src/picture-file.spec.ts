@@ -19,9 +19,9 @@ it.each([
   ['an SVG', '<?xml version="1.0"?>\n<svg viewBox="0 0 1 1">', 'is an SVG'],
   ['a form', '--x\r\nContent-Disposition: form-data\r\n\r\n\xff\xd8\xff', 'Send only the file'],
   ['an empty file', '', 'is empty'],
-  ['a video with a brand after its first box', '\0\0\0\x14ftypisom\0\0\0\0mp41avif', 'no JPEG'],
-  ['a sound', 'RIFF\0\0\0\0WAVEfmt ', 'no JPEG'],
-  ['a page', '<!doctype html>\xff\xd8\xff', 'no JPEG'],
+  ['a video with a brand after its first box', '\0\0\0\x14ftypisom\0\0\0\0mp41avif', 'not a JPEG'],
+  ['a sound', 'RIFF\0\0\0\0WAVEfmt ', 'not a JPEG'],
+  ['a page', '<!doctype html>\xff\xd8\xff', 'not a JPEG'],
 ])('refuses %s, and says why', (_what, head, detail) => {
   expect(formatOf(head)).toMatchObject({ code: 'UNSUPPORTED_MEDIA_TYPE', detail: expect.stringContaining(detail) });
 });

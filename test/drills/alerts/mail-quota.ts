@@ -35,7 +35,7 @@ export async function expectPageAboutQuota(watched: WatchedPlatform): Promise<vo
       watched.untilHeard(['FIRING page: MailServerDown'], { timeoutMs: alertWithinMs }),
     ]);
     confirmations.push(...late);
-    await watched.untilHeard(['the mail server takes no transactional mails']);
+    await watched.untilHeard(['the mail server is not accepting transactional emails']);
     expect((await requestCode()).body).toMatchObject({ code: 'UNAVAILABLE' });
     expect(missing()).toEqual(expect.arrayContaining(late));
     expect(reminded().length).toBeLessThan(reminders);

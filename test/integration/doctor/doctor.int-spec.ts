@@ -33,7 +33,7 @@ const pay = (state: 'unpaid' | 'paid' | 'refunded', hasWebhook: boolean): string
 /** The compiler demands a row for each check. */
 const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
   services: [
-    ['a silent service', 'missing: fulfilment.', () => at.client.fail('examine-fulfilment', 'TIMEOUT')],
+    ['a silent service', 'skipped: fulfilment.', () => at.client.fail('examine-fulfilment', 'TIMEOUT')],
     ['a gateway that is down', 'No other check could run', () => ['--url', 'http://127.0.0.1:2']],
   ],
   postgres: [['an old version', 'Update it to 15', () => (at.servers.versions.postgres = '9.6.24')]],

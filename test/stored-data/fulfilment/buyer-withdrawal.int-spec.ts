@@ -230,7 +230,7 @@ describe("a buyer's withdrawal", () => {
       expect.stringContaining('Only 2 of'),
       expect.stringContaining('has no item'),
       expect.stringContaining('listed twice'),
-      expect.stringContaining('refunded already'),
+      expect.stringContaining('already been refunded'),
     ]);
     expect(await statesOf(order)).toBeUndefined();
   });

@@ -24,7 +24,7 @@ export function mailCases(
     'mails send-again': async () => {
       const { ended } = stage();
       expect((await ended(0, `mails send-again ${id} paid`, support)).out).toContain('is queued to be resent');
-      expect((await ended(1, `mails send-again ${id} closed`, support)).err).toContain('no such mail');
+      expect((await ended(1, `mails send-again ${id} closed`, support)).err).toContain('no such email');
     },
     'mails preview': async () => {
       const { ended } = stage();
@@ -35,7 +35,7 @@ export function mailCases(
     'mails test': async () => {
       const { ended } = stage();
       expect((await ended(1, 'mails test paid me@shop.example')).out).toContain('not sent (no-server)');
-      expect((await ended(1, 'mails test paid me')).err).toContain('one mail address');
+      expect((await ended(1, 'mails test paid me')).err).toContain('a single email address');
     },
   };
 }

@@ -13,7 +13,7 @@ export function staffCases(
     // This platform has no mail server. test/browser/staff-login.int-spec.ts logs in and out.
     login: async () => {
       const { err } = await stage().ended(1, `login ${email}`, { env: { XDG_CONFIG_HOME: stage().dir } });
-      expect(err).toContain('STAFF_OPERATORS switches it on');
+      expect(err).toContain('Set STAFF_OPERATORS');
     },
     logout: async () => {
       expect((await stage().ended(2, 'logout')).err).toContain('you are not logged in');

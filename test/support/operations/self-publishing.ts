@@ -73,7 +73,9 @@ export function selfPublishingCases(
     'staff forbid-publishing': async () => {
       const { api, ended } = stage();
       await ended(0, `staff forbid-publishing ${merchantId}`);
-      expect((await ended(1, `sale publish ${await draft(api)}`, asMerchant())).err).toContain('publish alone');
+      expect((await ended(1, `sale publish ${await draft(api)}`, asMerchant())).err).toContain(
+        'publish without approval',
+      );
     },
   };
 }

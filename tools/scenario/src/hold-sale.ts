@@ -55,7 +55,7 @@ export async function holdSale(
   const isRaffle = rule.rule === 'enter-raffle';
   if (visitors) {
     const page = (id: string): string => `${stage.run.gatewayUrl}/sale/${id}`;
-    note(`${isRaffle ? 'enter it, and check your result' : 'watch it, and buy in it'}: ${page(sale.id)}`);
+    note(`${isRaffle ? 'enter it, and check your result' : 'watch it live, or buy something'}: ${page(sale.id)}`);
     if (!isRaffle) note(`a shoe in eight sizes: ${page(await makeShoeSale(stage, scenario, staff))}`);
   }
   const progress = new Progress(stage.tally, process.stdout, note);
@@ -67,7 +67,7 @@ export async function holdSale(
     const draw = isRaffle ? await playRaffle({ stage, sale, staff, hasBeacon: rule.beacon }, progress) : undefined;
     if (!line && !draw) await playRush({ stage, sale, entry }, progress);
     await siege?.end();
-    progress.phase = 'all buyers have finished; waiting until no messages are under way';
+    progress.phase = 'all buyers have finished; waiting for the remaining messages';
     if (visitors) await visitorsHaveFinished(stage, sale);
     const records = await readRecords(stage, sale, staff.auditor);
     const { attempts, purchases } = stage;

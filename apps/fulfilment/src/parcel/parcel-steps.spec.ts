@@ -76,7 +76,7 @@ describe('the parcels of an order', () => {
     ['no number is left out', ['has no parcel 2 yet, so it cannot have a parcel 3'], ['A', { parcel: 3 }]],
     [
       'there are at most 20',
-      ['has 20 parcels, which is the most'],
+      ['already has the maximum of 20 parcels'],
       Array.from({ length: 21 }, (_, at) => further(`${at}`)),
     ],
     ['two numbers in a cell are two parcels', ['A 1 shipped', 'B shipped'], ['A 1; B']],

@@ -55,10 +55,10 @@ function findingsIn(responses: Record<string, { findings: Finding[] } | Refusal>
   const silent = Object.keys(responses).filter((name) => isRefusal(responses[name]!));
   const services =
     silent.length === 0
-      ? ok('All services answer.')
+      ? ok('All services are responding.')
       : failed(
-          `These services do not answer, so their checks are missing: ${silent.join(', ')}.`,
-          'Their logs say why; if none answers, look at RabbitMQ first. See docs/runbooks/service-down.md.',
+          `These services are not responding, so their checks were skipped: ${silent.join(', ')}.`,
+          'Check their logs. If none is responding, check RabbitMQ first. See docs/runbooks/service-down.md.',
         );
   return [services, ...Object.values(responses).flatMap((response) => (isRefusal(response) ? [] : response.findings))];
 }

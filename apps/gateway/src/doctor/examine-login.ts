@@ -23,7 +23,9 @@ export async function examineLogin(config: GatewayConfig): Promise<Finding[]> {
     ...(LOGIN_ISSUER === undefined ? [] : [examineIssuer(LOGIN_ISSUER, config)]),
   ]);
   const findings = [...requested, ...riskySettings(config)];
-  return findings.length > 0 ? findings : [ok('No identity provider is set up. People log in by mail or with tokens.')];
+  return findings.length > 0
+    ? findings
+    : [ok('No identity provider is configured. Users log in by email or with tokens.')];
 }
 
 function riskySettings({ DEV_LOGIN, JWKS_URL, JWT_AUDIENCE }: GatewayConfig): Finding[] {
@@ -38,12 +40,15 @@ async function examineKeys(url: string): Promise<Finding> {
   const keySet = await readJson(url, keySetSchema);
   if (keySet instanceof Error)
     return failed(
-      `The gateway gets no keys from JWKS_URL (${keySet.message}).`,
+      `The gateway cannot load keys from JWKS_URL (${keySet.message}).`,
       "Set JWKS_URL to the provider's `jwks_uri`, and let the gateway's network reach it.",
     );
   return keySet.keys.some(isUsableKey)
     ? ok("The gateway can read the identity provider's keys.")
-    : failed('JWKS_URL has no key that the gateway can use.', 'Let the provider sign with RS256, ES256 or EdDSA.');
+    : failed(
+        'JWKS_URL has no key that the gateway can use.',
+        'Configure the provider to sign with RS256, ES256 or EdDSA.',
+      );
 }
 
 async function examineIssuer(issuer: string, { JWT_ISSUER, JWKS_URL }: GatewayConfig): Promise<Finding> {
@@ -58,7 +63,7 @@ async function examineIssuer(issuer: string, { JWT_ISSUER, JWKS_URL }: GatewayCo
     .map(([name]) => name);
   if (wrong.length > 0)
     return failed(
-      `The provider calls itself ${found.issuer}, so logins are refused.`,
+      `The provider reports its issuer as ${found.issuer}, so logins are refused.`,
       `Set ${wrong.join(' and ')} to exactly this text.`,
     );
   // Microsoft Entra supports PKCE without listing it.
@@ -78,8 +83,8 @@ async function readJson<T>(url: string, schema: z.ZodType<T>): Promise<T | Error
   try {
     const { status, body } = await client.request(url, { headers: { accept: 'application/json' } });
     if (status !== 200) return new Error(`status ${status}`);
-    return schema.safeParse(JSON.parse(body.toString())).data ?? new Error('the answer is another document');
+    return schema.safeParse(JSON.parse(body.toString())).data ?? new Error('the response has an unexpected format');
   } catch (error) {
-    return new Error(error instanceof SyntaxError ? 'the answer is no JSON' : errorText(error));
+    return new Error(error instanceof SyntaxError ? 'the response is not JSON' : errorText(error));
   }
 }

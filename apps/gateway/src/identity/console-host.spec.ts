@@ -44,7 +44,7 @@ describe('the console and the operations for staff', () => {
     expect(await request('/v1/admin/switches', 'staff.example', '198.51.100.7, 203.0.113.9', 'operator')).toMatchObject(
       {
         code: 'FORBIDDEN',
-        detail: expect.stringContaining('203.0.113.9 is in none of the networks'),
+        detail: expect.stringContaining('203.0.113.9 is outside the staff networks'),
       },
     );
     expect(await request('/v1/admin/switches', 'staff.example', '198.51.100.7', 'merchant')).toMatchObject({
@@ -58,7 +58,7 @@ describe('the console and the operations for staff', () => {
     expect(await statusOf('/console/', 'merchants.example')).toBe(200);
     expect(await there('/v1/admin/switches')).toMatchObject({
       code: 'FORBIDDEN',
-      detail: expect.stringContaining('only at the host for staff'),
+      detail: expect.stringContaining('only apply on the staff host'),
     });
     expect(await there('/v1/me')).toEqual(await request('/v1/me', 'staff.example', '198.51.100.7', 'merchant'));
   });

@@ -89,7 +89,7 @@ describe('the recipient of an order', () => {
   it.each(['EU', 'UN', 'ZZ', 'SU', 'DD', 'de', 'constructor'])('is refused with the country %s', async (country) => {
     const { json } = await put(orderIn('address'), { ...address, country }, 'shop', 'merchant');
     expect(json.errors).toEqual([
-      { path: '/country', message: expect.stringContaining('code of a country'), reason: 'country-invalid' },
+      { path: '/country', message: expect.stringContaining('country code'), reason: 'country-invalid' },
     ]);
     expect(client.count('set-recipient')).toBe(0);
   });

@@ -42,5 +42,5 @@ function examine(check: DoctorCheck, servers: readonly string[], error: string |
   });
   if (error !== null)
     failures.push(failed(error, 'Make sure that the server runs, with the settings in docs/operate/servers.md.'));
-  return failures.length > 0 ? failures : [ok(`${servers.join(', ') || 'The server'} answers.`)];
+  return failures.length > 0 ? failures : [ok(`${servers.join(', ') || 'The server'} is responding.`)];
 }

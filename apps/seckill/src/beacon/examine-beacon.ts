@@ -10,7 +10,7 @@ export async function examineBeacon(beacon: BeaconClient, nowMs: number): Promis
   if (!beacon.isOn) return warning('No beacon is set up, so no draw can be proven.', 'For raffles, set BEACON_URLS.');
   const servers = await beacon.tryEach(roundFrom(beacon.chain, nowMs - roundAgeMs).round);
   const errors = servers.flatMap(({ host, error }) => (error === null ? [] : [`${host} (${error})`]));
-  if (errors.length === 0) return ok('Each server of the beacon has a recent round with the right signature.');
+  if (errors.length === 0) return ok('Every beacon server returned a recent, correctly signed round.');
   const found = errors.length < servers.length ? warning : failed;
   return found(
     `No valid round came from ${errors.join(', ')}.`,

@@ -18,7 +18,7 @@ export function providerText({ provider, result, problems, checkedAt }: Provider
 
 const unprovable = {
   'drawn-without-beacon':
-    'The raffle has no beacon (BEACON_URLS), so it is drawn at the closing, and cannot be proven.',
+    'No randomness beacon is configured (BEACON_URLS), so the raffle is drawn when entries close and cannot be proven.',
   'no-beacon': 'No beacon is configured (BEACON_URLS), so the draw will wait for an operator, and cannot be proven.',
   'no-witness': 'No witness is configured (WITNESS_URLS), so the draw cannot be proven.',
 };
@@ -29,9 +29,9 @@ export const raffleText = (doubts: RaffleDoubts): string =>
   sentences(
     doubts.unprovable && unprovable[doubts.unprovable],
     doubts.endsEarly &&
-      'The sale closes before the first winners must pay, so unpaid units cannot go to the next numbers.',
+      'The sale closes before the first winners must pay, so unpaid units cannot be offered to other entrants.',
     doubts.collectsLate === true &&
-      '`collectBy` is not before the closing, so uncollected units cannot go to the next numbers.',
+      '`collectBy` is not before the closing time, so uncollected units cannot be offered to other entrants.',
   );
 
 /**
@@ -55,7 +55,7 @@ export const taxText = ({ shared, unused }: TaxDoubts): string =>
       return `The rate of ${rate}% applies to deliveries to ${where}.`;
     }),
     shared.length > 0 && 'If a country needs another rate, add it to `shipping.countryTaxRates`.',
-    ...unused.map((rate) => `A country has a rate instead of ${rate}%, but no goods have ${rate}%.`),
+    ...unused.map((rate) => `A country overrides the ${rate}% rate, but no goods are taxed at ${rate}%.`),
   );
 
 /** Null for a kind of mails that can all leave in time. */
@@ -63,8 +63,8 @@ export type MailRoom = Record<'reminders' | 'results', { room: number; needed: n
 
 export const mailRoomText = ({ reminders, results }: MailRoom): string =>
   sentences(
-    reminders && `Only ${reminders.room} of ${reminders.needed} reminders can leave before the opening.`,
-    results && `Only ${results.room} of ${results.needed} entrants who will not win at once can hear it in time.`,
+    reminders && `Only ${reminders.room} of ${reminders.needed} reminders can be sent before the opening.`,
+    results && `Only ${results.room} of ${results.needed} entrants who miss the first draw can be notified in time.`,
     'Operators can raise REMINDERS_PER_SECOND, BULK_MAILS_PER_HOUR or BULK_MAILS_PER_DAY, if the mail server allows it.',
   );
 

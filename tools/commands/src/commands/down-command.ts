@@ -39,7 +39,7 @@ async function stopPlatform(note: (line: string) => void): Promise<void> {
   const deadline = Date.now() + stopWithinMs;
   while (isRunning(supervisor)) {
     if (Date.now() > deadline) {
-      note('it does not stop; ending it by force');
+      note('it did not stop in time; killing it');
       killIfRunning(supervisor);
       await delay(pollMs);
       ownership.clearStale();
@@ -48,5 +48,5 @@ async function stopPlatform(note: (line: string) => void): Promise<void> {
     await delay(pollMs);
   }
   rmSync(runFilePath(), { force: true });
-  note('everything is stopped; the data stays');
+  note('everything is stopped; your data is kept');
 }

@@ -46,7 +46,7 @@ function describe(run: RunFile, note: (line: string) => void): void {
     `storefront ${run.gatewayUrl}/ · console ${run.gatewayUrl}/console/ · API ${run.gatewayUrl}/docs · sandbox payment provider ${run.sandboxPayment.url}`,
   );
   if (run.secondSandboxPayment) note(`a second payment provider, sandbox-2, is at ${run.secondSandboxPayment.url}`);
-  if (run.mailbox) note(`mailbox ${run.mailbox.url}/ has the login codes, and the mails about orders`);
+  if (run.mailbox) note(`mailbox ${run.mailbox.url}/ shows login codes and order emails`);
   note(`everything else is in ${path.relative(process.cwd(), runFilePath()) || runFilePath()}`);
 }
 
@@ -132,7 +132,7 @@ async function detach({ note, stop }: CommandContext, { observe, wallets, reach 
   stop.addEventListener('abort', () => child.kill('SIGTERM'), { once: true });
 
   return await new Promise<number>((resolve, reject) => {
-    let failure = `the supervisor ended while it started; see ${logFile}`;
+    let failure = `the supervisor exited during startup; see ${logFile}`;
     child.on('message', (message: Message) => {
       if ('note' in message) note(message.note);
       else if ('failed' in message) failure = message.failed;
@@ -140,7 +140,7 @@ async function detach({ note, stop }: CommandContext, { observe, wallets, reach 
         child.removeAllListeners('exit');
         child.disconnect();
         child.unref();
-        note(`detached: ${callOf('down')} stops it, ${path.relative(process.cwd(), logFile)} is its log`);
+        note(`detached: stop it with ${callOf('down')}; logs are in ${path.relative(process.cwd(), logFile)}`);
         resolve(0);
       }
     });

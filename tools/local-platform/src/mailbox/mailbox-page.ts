@@ -22,8 +22,8 @@ pre { font: inherit; white-space: pre-wrap; }
 </style>
 <main>
 <h1>Mailbox</h1>
-<p>The mails of this platform, the newest first. None of them leaves this machine. <a href="">Refresh</a></p>
-${mails.length === 0 ? '<p>No mails yet. In the storefront, choose “Log in by email”.</p>' : mails.map(articleOf).join('\n')}
+<p>Emails sent by this platform, newest first. They never leave this machine. <a href="">Refresh</a></p>
+${mails.length === 0 ? '<p>No emails yet. In the storefront, choose “Log in by email”.</p>' : mails.map(articleOf).join('\n')}
 </main>
 </html>
 `;

@@ -83,7 +83,7 @@ export class Mailbox {
     if (requested?.pathname === '/') return send(200, 'text/html', mailboxPage(mails));
     if (requested?.pathname === '/mails') return send(200, 'application/json', JSON.stringify(mails));
     const html = mails.find(({ id }) => requested?.pathname === `/mails/${id}`)?.html;
-    return html ? send(200, 'text/html', html) : send(404, 'text/plain', 'There is no such mail.');
+    return html ? send(200, 'text/html', html) : send(404, 'text/plain', 'There is no such email.');
   }
 }
 

@@ -25,13 +25,13 @@ describe('the reach of a development platform', () => {
   });
 
   it.each(['10.9.9.9', 'phone', '', '192.168.1.20:8080'])('is refused if --host is %j', (host) => {
-    expect(() => readReach(host, [], own)).toThrow(/no address of this machine; it has 0\.0\.0\.0 \(all\), 192/);
+    expect(() => readReach(host, [], own)).toThrow(/not an address of this machine; it has 0\.0\.0\.0 \(all\), 192/);
   });
 
   it.each(['shop.example', 'http://shop.example/', 'http://shop.example/page', '*', 'ftp://shop.example', 'null'])(
     'is refused if --cors is %j',
     (origin) => {
-      expect(() => readReach('0.0.0.0', [origin], own)).toThrow(/is no origin: write scheme, host and port only/);
+      expect(() => readReach('0.0.0.0', [origin], own)).toThrow(/is not an origin: use scheme, host and port only/);
     },
   );
 });

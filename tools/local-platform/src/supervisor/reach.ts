@@ -25,10 +25,12 @@ export function readReach(
   own: readonly string[] = ownAddresses(),
 ): Reach {
   if (isIP(host) === 0 || !(everywhere.includes(host) || isLoopback(host) || own.includes(host)))
-    throw new Error(`--host ${host} is no address of this machine; it has ${['0.0.0.0 (all)', ...own].join(', ')}`);
+    throw new Error(`--host ${host} is not an address of this machine; it has ${['0.0.0.0 (all)', ...own].join(', ')}`);
   for (const origin of origins)
     if (!URL.canParse(origin) || new URL(origin).origin !== origin || !/^https?:/.test(origin))
-      throw new Error(`--cors ${origin} is no origin: write scheme, host and port only, such as http://localhost:3000`);
+      throw new Error(
+        `--cors ${origin} is not an origin: use scheme, host and port only, such as http://localhost:3000`,
+      );
   return { host, origins };
 }
 

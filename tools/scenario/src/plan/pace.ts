@@ -29,7 +29,7 @@ export function fitToMachine(plan: Plan, ordersPerSecond: number, cores: number)
   return {
     plan: { ...plan, presses: presses.map((press) => ({ ...press, atMs: Math.round(press.atMs * slower) })) },
     sentence:
-      `this machine: ${rounded(ordersPerSecond)} orders a second; playing at up to ${rounded(peak / slower)} attempts a second ` +
+      `this machine: ${rounded(ordersPerSecond)} orders per second; playing at up to ${rounded(peak / slower)} attempts per second ` +
       `for ${Math.round(seconds * slower)} s, which is ${percent} % of that with their payments`,
   };
 }

@@ -5,7 +5,7 @@ import { waitingLineRows } from './waiting-line-report.js';
 import type { Report, SiegeReport } from './report.js';
 
 const meaning = {
-  clean: 'every unit has a named fate, and all four records agree',
+  clean: 'every unit is accounted for, and all four records agree',
   broken: 'the records do not agree; see the findings',
   unknown: 'something could not be read or had not ended; this is not a clean run',
 } as const;
@@ -24,7 +24,7 @@ export function reportLines(report: Report): string[] {
     ['unknown', `${number(report.unknown.seen)} seen, ${number(report.unknown.resolved)} resolved`],
     [
       'latency',
-      `p50 ${report.latencyMs.p50} ms, p99 ${report.latencyMs.p99} ms, from the moment a request was due to its lasting answer`,
+      `p50 ${report.latencyMs.p50} ms, p99 ${report.latencyMs.p99} ms, from the moment a request was due to its final response`,
     ],
     ['orders', `${number(orders.paid)} paid, ${number(orders.released)} released, ${number(orders.open)} open`],
     ['released', released],

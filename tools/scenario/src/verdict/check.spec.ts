@@ -73,7 +73,7 @@ describe('the checker accepts', () => {
     expect(findViolations(sale)).toEqual([]);
     expect(evaluate(sale, sale)).toMatchObject({
       verdict: 'unknown',
-      findings: ['unknown: 2 keys never had a lasting answer'],
+      findings: ['unknown: 2 keys never got a final response'],
     });
   });
 

@@ -36,9 +36,9 @@ export function doubtsOf(
   const unresolved = [...attempts.values()].filter((attempt) => outcomeOf(attempt).word === 'unknown').length;
   const open = orders?.filter((order) => order.state === 'QUEUED' || order.state === 'ORDERED').length ?? 0;
   return [
-    ...(unresolved > 0 ? [`unknown: ${unresolved} keys never had a lasting answer`] : []),
+    ...(unresolved > 0 ? [`unknown: ${unresolved} keys never got a final response`] : []),
     ...(open > 0 ? [`unknown: ${open} orders had not ended`] : []),
-    ...(line && !drawIn(line) ? ['unknown: the draw of the waiting line was not seen'] : []),
+    ...(line && !drawIn(line) ? ['unknown: the queue draw was not observed'] : []),
     ...(orders === null ? ['unknown: the orders could not be read'] : []),
     ...(audit === null ? ['unknown: the audit could not be read'] : []),
     ...(audit && audit.settling > 0 ? [`unknown: ${audit.settling} messages were still under way`] : []),

@@ -31,7 +31,11 @@ describe('a file with an audience', () => {
       duplicates: 0,
       invalid: 1,
       errors: [
-        { line: 2, message: 'is no account id: 1 to 255 printable ASCII characters', reason: 'account-invalid' },
+        {
+          line: 2,
+          message: 'is not a valid account id: use 1 to 255 printable ASCII characters',
+          reason: 'account-invalid',
+        },
       ],
       ignored: ['Name'],
     });

@@ -67,8 +67,8 @@ describe('an import of codes', () => {
           reason: 'row-unreadable',
           params: { problem: 'has a quote that is not closed' },
         },
-        { line: 8, message: 'is no code: 1 to 200 printable characters', reason: 'code-invalid' },
-        { line: 9, message: 'is no code: 1 to 200 printable characters', reason: 'code-invalid' },
+        { line: 8, message: 'is not a valid code: use 1 to 200 printable characters', reason: 'code-invalid' },
+        { line: 9, message: 'is not a valid code: use 1 to 200 printable characters', reason: 'code-invalid' },
       ],
     });
     expect([...pool]).toEqual(['a', 'b', 'e']);

@@ -37,8 +37,8 @@ describe("a courier's file", () => {
     expect(await ship('Referenz;AWB\n#1001;A1\n2026/7;A2\n#9;A3')).toMatchObject({
       rows: [{ line: 2, orderId: one, result: 'moved' }],
       errors: [
-        { line: 3, message: expect.stringMatching('2026/7 fits several orders') },
-        { line: 4, message: 'the order #9 is no paid order of yours' },
+        { line: 3, message: expect.stringMatching('2026/7 matches several orders') },
+        { line: 4, message: 'the order #9 is not one of your paid orders' },
       ],
     });
   });

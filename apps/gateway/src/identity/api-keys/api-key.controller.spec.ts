@@ -70,7 +70,7 @@ it.each([...keyRights, 'of-a-later-release'])(
       if (authentication !== 'required' || rights.includes(right)) continue;
       const { status, json } = await callOperation(gateway.app, id, key);
       expect([id, status, json.rights]).toEqual([id, 403, rights]);
-      expect(json.detail).toContain(rights.length > 0 ? rights.join(' or ') : 'No key');
+      expect(json.detail).toContain(rights.length > 0 ? rights.join(' or ') : 'not an API key');
     }
   },
 );

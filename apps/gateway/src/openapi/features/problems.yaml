@@ -467,7 +467,7 @@ components:
         type: urn:floodgate:problem:OUTCOME_UNKNOWN
         title: Outcome unknown
         status: 503
-        detail: It may have been held.
+        detail: The reservation may have succeeded.
         code: OUTCOME_UNKNOWN
         requestId: req-7c1e09
         retryAfterMs: 1350

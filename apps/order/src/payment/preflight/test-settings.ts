@@ -8,7 +8,7 @@ export class TestSettings {
   constructor(config: Partial<ProviderConfig>) {
     this.findings = Array.from(testSettings(config), (name) =>
       findingsOf('payments').warning(
-        `${name} is for tests, so anybody can buy without money.`,
+        `${name} is for tests, so anyone can buy without paying.`,
         `Before a real sale, replace or remove ${name}, and set TEST_PAYMENTS=false.`,
       ),
     );

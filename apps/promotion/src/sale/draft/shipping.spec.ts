@@ -65,7 +65,7 @@ describe('the terms of shipping', () => {
     [['GB', 'IE'], [irish], ''],
     [['GB', 'IE', 'FR'], [irish], 'The rate of 20% applies to deliveries to GB, FR.'],
     [null, [], 'The rate of 20% applies to deliveries to all countries.'],
-    [['IE'], [{ ...irish, insteadOf: 2 }], 'A country has a rate instead of 2%, but no goods have 2%.'],
+    [['IE'], [{ ...irish, insteadOf: 2 }], 'A country overrides the 2% rate, but no goods are taxed at 2%.'],
   ])('to %j with the rates %j cause the warning "%s"', (countries, countryTaxRates, warning) => {
     const items = draftSale().items.map((item) => ({ ...item, taxRate: 20 }));
     const sale = draftSale({ items, shipping: { fee: gbp(390), freeFrom: null, countries, countryTaxRates } });

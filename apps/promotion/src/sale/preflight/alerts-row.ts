@@ -12,6 +12,6 @@ const warnings: Record<Exclude<AlertDelivery, 'works'>, PlainReason> = {
  * @param delivery null if the notification service does not answer
  */
 export function alertsRow(delivery: AlertDelivery | null): Row {
-  if (delivery === 'works') return passedRow('alerts', 'Alerts reach a channel of the team.');
+  if (delivery === 'works') return passedRow('alerts', 'Alerts are delivered to a team channel.');
   return passedRow('alerts', null, delivery ? warnings[delivery] : 'alerts-unchecked');
 }

@@ -41,7 +41,7 @@ export function limitWarning(sale: Sale): Cause | null {
 
 export function enforcedLimits(sale: Sale): string {
   const { perAccount, perIp, attemptsPerMinute } = sale.limits;
-  const ofSale = `Per account ${perAccount ?? 'without limit'}, per address ${perIp ?? 'without limit'}; ${attemptsPerMinute ?? 'any number of'} attempts a minute.`;
+  const ofSale = `Per account ${perAccount ?? 'without limit'}, per address ${perIp ?? 'without limit'}; ${attemptsPerMinute ?? 'any number of'} attempts per minute.`;
   const products = limitsOfProducts(sale).length;
   return products === 0 ? ofSale : `${ofSale} Products with a limit over all their variants: ${products}.`;
 }

@@ -23,7 +23,7 @@ it('lists that just fit get no warning', () => {
 });
 
 it.each([
-  [{ isDown: true }, 'mail', 'takes no mails'],
+  [{ isDown: true }, 'mail', 'Emails are delayed'],
   [{ lists: { ...lists, reminders: 101 } }, 'bulk-mail', 'Only 100 of 101 reminders'],
   [{ entries: units + 51 }, 'bulk-mail', 'Only 50 of 51 entrants'],
 ])('%j is a warning', (changes, check, text) => {
@@ -34,5 +34,5 @@ it('a platform without mail is a warning only for a shop with terms', () => {
   const noMail = { sendsMail: false, lists: null };
   const withTerms = { ...sale, shop: { termsUrl: 'https://shop.example/terms' } } as Sale;
   expect(warningsOf(noMail)).toStrictEqual({});
-  expect(warningsOf(noMail, withTerms)).toEqual({ mail: expect.stringContaining('no confirmation') });
+  expect(warningsOf(noMail, withTerms)).toEqual({ mail: expect.stringContaining('are not confirmed') });
 });

@@ -14,7 +14,7 @@ export interface MailFacts extends MailCheck {
 export function mailRows(sale: Sale, mail: MailFacts | null): Row[] {
   if (!mail) return [];
   if (!mail.sendsMail) return sale.shop?.termsUrl ? [passedRow('mail', null, 'terms-without-mail')] : [];
-  const rows = [mail.isDown ? passedRow('mail', null, 'mails-wait') : passedRow('mail', 'Buyers get mails.')];
+  const rows = [mail.isDown ? passedRow('mail', null, 'mails-wait') : passedRow('mail', 'Buyer emails are enabled.')];
   return mail.lists ? [...rows, listsRow(sale, mail.lists, mail.entries)] : rows;
 }
 
@@ -26,7 +26,7 @@ function listsRow(sale: Sale, lists: NonNullable<MailCheck['lists']>, entries: n
     results: roomForResults !== null && losers > roomForResults ? { room: roomForResults, needed: losers } : null,
   };
   if (short.reminders || short.results) return passedRow('bulk-mail', null, because('bulk-mail-too-slow', short));
-  const results = roomForResults === null ? '' : ` ${roomForResults} results of the raffle can leave in time.`;
+  const results = roomForResults === null ? '' : ` ${roomForResults} raffle results can be sent in time.`;
   const detail = `Reminders: ${reminders} waiting, room for ${roomForReminders}.${results}`;
   return passedRow('bulk-mail', detail);
 }

@@ -127,7 +127,7 @@ export const checks: readonly Check[] = [
     check: 'audience',
     when: 'before',
     error: (_sale, { audienceEmpty }) => (audienceEmpty ? 'audience-empty' : null),
-    fine: ({ audience }) => (audience ? 'Somebody is in the audience, or can come by a code.' : 'For everybody.'),
+    fine: ({ audience }) => (audience ? 'The audience has accounts or presale codes.' : 'Open to everyone.'),
   },
   {
     check: 'inventory',
@@ -140,7 +140,7 @@ export const checks: readonly Check[] = [
     when: 'before',
     about: 'platform',
     error: (_sale, { brokerErrors }) => serverError(brokerError(brokerErrors)),
-    fine: () => 'Every queue stands as declared.',
+    fine: () => 'All RabbitMQ queues are set up correctly.',
   },
   {
     check: 'redis',
@@ -164,7 +164,7 @@ export const checks: readonly Check[] = [
     when: 'loaded',
     error: loadedError,
     fine: (_sale, { lanes }) =>
-      lanes?.length ? 'Redis has what Postgres allotted.' : 'Compared as soon as the sale is loaded.',
+      lanes?.length ? 'Stock in Redis matches Postgres.' : 'Compared as soon as the sale is loaded.',
   },
 ];
 
@@ -245,7 +245,7 @@ export const serverErrors = ({ brokerErrors, redis, clocks }: ServerFacts) => ({
 });
 
 function brokerError(errors: Facts['brokerErrors']): string | null {
-  return errors === null ? 'The broker does not answer.' : errors.slice(0, 3).join(' ') || null;
+  return errors === null ? 'The broker is not responding.' : errors.slice(0, 3).join(' ') || null;
 }
 
 function clockError(clocks: Facts['clocks']): string | null {
@@ -289,7 +289,7 @@ function ownClockNote(redis: ClockReading | null): string {
   const own = { atMs: Date.now(), sentMs: nowMs, receivedMs: nowMs };
   const apartMs = skewMs({ redis, postgres: own }) ?? 0;
   return apartMs > skewMaxMs
-    ? `; this service's own clock is ${Math.round(apartMs)} ms off, which decides nothing`
+    ? `; this service's own clock is ${Math.round(apartMs)} ms off, which does not affect the sale`
     : '';
 }
 

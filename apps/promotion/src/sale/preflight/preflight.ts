@@ -81,5 +81,5 @@ function armingNote(sale: Sale, nowMs: number): string {
   const armsAtMs = sale.opensAtMs - armLeadMs;
   return armsAtMs > nowMs
     ? `Will be armed at ${isoTime(armsAtMs)}, once approved.`
-    : 'Will be armed at once when approved.';
+    : 'Will be armed as soon as it is approved.';
 }

@@ -24,7 +24,7 @@ const drawTimeOf = (terms: DrawTerms | undefined, entriesCloseAtMs: number): num
   (terms && roundOfRaffle(terms, entriesCloseAtMs)?.atMs) ?? entriesCloseAtMs;
 
 export const modeNote = (sale: Sale): string =>
-  isRaffle(sale) ? `A raffle that takes entries until ${isoTime(sale.entriesCloseAtMs!)}.` : 'A race.';
+  isRaffle(sale) ? `A raffle that takes entries until ${isoTime(sale.entriesCloseAtMs!)}.` : 'A standard sale.';
 
 export function raffleWarning(sale: Sale, { redis, draw }: Facts): Why | null {
   if (!isRaffle(sale)) return null;

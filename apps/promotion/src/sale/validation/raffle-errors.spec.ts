@@ -66,7 +66,7 @@ describe('the preflight of a raffle', () => {
 
   it('warns without a beacon, and if no time is left for the next numbers', () => {
     expect(rowOf(raffle(), false)).toMatchObject({ ok: true, warning: expect.stringContaining('BEACON_URLS') });
-    expect(rowOf(raffle({ paymentWindowSeconds: 40 * 60 }), true)?.warning).toMatch(/next numbers/);
+    expect(rowOf(raffle({ paymentWindowSeconds: 40 * 60 }), true)?.warning).toMatch(/other entrants/);
     expect([rowOf(raffle(), true)?.warning, rowOf(draftSale(), false)?.warning]).toEqual([undefined, undefined]);
   });
 
@@ -81,7 +81,7 @@ describe('the preflight of a raffle', () => {
         ({ check }) => check === 'features',
       );
     expect(rowWith(soundDrawTerms, false)?.warning).toContain('WITNESS_URLS');
-    expect(rowWith({ ...soundDrawTerms, delaySeconds: 0 }, true)?.warning).toContain('drawn at the closing');
+    expect(rowWith({ ...soundDrawTerms, delaySeconds: 0 }, true)?.warning).toContain('drawn when entries close');
     expect(rowWith({ ...soundDrawTerms, delaySeconds: 3_600 }, true)?.ok).toBe(false);
   });
 

@@ -31,7 +31,7 @@ export const checkReasons = {
     (named) =>
       itemSentence(
         named,
-        'dearer than the list price',
+        'priced above the list price',
         ({ price, listPrice }) => `${moneyText(price)} instead of ${moneyText(listPrice)}`,
       ),
   ),
@@ -40,7 +40,7 @@ export const checkReasons = {
     itemSentence(named, 'with less real stock than units for sale', ({ has, needs }) => `${has} of ${needs}`),
   ),
   'stock-not-loaded': withParams(sampleItems({}), (named) =>
-    itemSentence(named, 'of which Redis has not loaded what was allotted'),
+    itemSentence(named, 'whose stock in Redis differs from the allocation'),
   ),
   'item-limits-not-enforced': withParams(sampleItems({}), (named) =>
     itemSentence(named, 'with another limit than would be enforced'),
@@ -89,7 +89,7 @@ export const checkReasons = {
     mailRoomText,
   ),
   'no-purchase-limit': 'Neither the sale nor any item has a limit, so one buyer can buy all units.',
-  'check-unanswered': withParams({ service: 'order' }, ({ service }) => `The ${service} service does not answer.`),
+  'check-unanswered': withParams({ service: 'order' }, ({ service }) => `The ${service} service is not responding.`),
   'server-not-ready': withParams({ problem: 'Redis: it is still loading its data.' }, ({ problem }) => problem),
   'arming-failed': withParams(
     { problem: 'Preflight: quotas: There is nothing to sell: every quota is 0.' },
@@ -110,7 +110,7 @@ export const checkReasons = {
   'codes-removed': withParams(
     { skuId: 'GIFT-10', row: 2, codes: 50 },
     ({ skuId, row, codes }) =>
-      `${skuId} (row ${row}) is removed, with ${codes} imported codes. If you add this SKU again, it has them again.`,
+      `${skuId} (row ${row}) is removed, with ${codes} imported codes. Add this SKU again to restore them.`,
   ),
   'opening-far-ahead': withParams(
     { days: 366, opensAt: sampleTime },
@@ -138,17 +138,17 @@ export const checkReasons = {
   'sale-limits-not-enforced': 'The limits of the sale are not those that would be enforced.',
   'product-limits-not-enforced': 'The limits of the products are not those that would be enforced.',
   'alerts-have-no-channel': 'Alerts reach no channel: operators have not added one.',
-  'alert-channels-fail': 'Alerts reach no channel: each has refused its last message.',
+  'alert-channels-fail': 'Alerts reach no channel: the last delivery failed on each one.',
   'alertmanager-silent': 'Alerts reach no channel: nothing arrives from Alertmanager.',
   'alerts-unchecked': 'Alerts may reach no channel: the notification service does not answer.',
   'doctor-never-ran': 'The installation has not been checked. Run `floodgate doctor`.',
   'doctor-failed': withParams(
     { checks: 'spf, backup' },
-    ({ checks }) => `The last \`floodgate doctor\` has failed: ${checks}. Repair that, and run it again.`,
+    ({ checks }) => `The last \`floodgate doctor\` failed: ${checks}. Fix the problems and run it again.`,
   ),
   'terms-without-mail':
-    'The shop has terms, but this platform sends no mail to buyers: they get no confirmation of an order or of a withdrawal. Operators set SMTP_URL and BUYER_MAIL.',
-  'mails-wait': 'A mail server takes no mails at the moment, so mails wait.',
+    'The shop has terms, but buyer emails are off, so orders and withdrawals are not confirmed. Ask an operator to set SMTP_URL and BUYER_MAIL.',
+  'mails-wait': 'Emails are delayed because a mail server is not accepting them.',
   'window-closed': withParams({ closesAt: sampleTime }, ({ closesAt }) => `The window closed at ${closesAt}.`),
   'no-units': 'There is nothing to sell: every quota is 0.',
   'audience-empty': 'Nobody may buy: the audience has no accounts and no codes.',

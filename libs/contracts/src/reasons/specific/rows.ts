@@ -2,7 +2,7 @@ import { sampleId, withParams, type Catalogue } from '../entry.js';
 
 /** What is wrong with a row of an uploaded file, or with a parcel. */
 export const rowReasons = {
-  'code-invalid': 'is no code: 1 to 200 printable characters',
+  'code-invalid': 'is not a valid code: use 1 to 200 printable characters',
   'row-unreadable': withParams({ problem: 'the code is missing' }, ({ problem }) => problem),
   'values-unlike-others': withParams(
     { column: 'code', lines: '3, 17' },
@@ -19,8 +19,8 @@ export const rowReasons = {
     ({ column, digits }) =>
       `Every long number in the column \`${column}\` ends in zeros after its first ${digits} digits. Has a spreadsheet rounded them? Then format the column as text, and enter the values again.`,
   ),
-  'account-invalid': 'is no account id: 1 to 255 printable ASCII characters',
-  'invitation-code-invalid': 'is no entry code: 8 to 100 printable characters',
+  'account-invalid': 'is not a valid account id: use 1 to 255 printable ASCII characters',
+  'invitation-code-invalid': 'is not a valid entry code: use 8 to 100 printable characters',
   'uses-out-of-range': withParams({ max: 1_000_000 }, ({ max }) => `must have 1 to ${max} uses`),
   'pin-column-ignored': withParams(
     { column: 'PIN' },
@@ -38,7 +38,7 @@ export const rowReasons = {
     ({ column }) =>
       `The column \`${column}\` was ignored, but it contains unique codes. Check whether buyers need them.`,
   ),
-  'too-many-parcels': withParams({ max: 20 }, ({ max }) => `has ${max} parcels, which is the most`),
+  'too-many-parcels': withParams({ max: 20 }, ({ max }) => `already has the maximum of ${max} parcels`),
   'parcel-number-skipped': withParams(
     { next: 2, parcel: 3 },
     ({ next, parcel }) => `has no parcel ${next} yet, so it cannot have a parcel ${parcel}`,
@@ -63,15 +63,15 @@ export const rowReasons = {
     'has no tracking number, but other rows have one: to ship it without, use the option `untracked`',
   'parcel-buyer-withdrew': 'has an open withdrawal of its buyer',
   'parcel-held-back': `has an open withdrawal of its buyer: settle it, or ship the order with the option \`despiteWithdrawal\``,
-  'parcel-order-unknown': 'is no paid order of yours',
+  'parcel-order-unknown': 'is not one of your paid orders',
   'parcel-order-unpaid': 'is not paid',
-  'order-name-ambiguous': 'fits several orders: name the one by its id',
+  'order-name-ambiguous': 'matches several orders: use the order id',
   'tracking-column-ignored': withParams(
     { column: 'Tracking' },
     ({ column }) =>
       `No tracking numbers were read. If the column \`${column}\` has them, send the file again with the option \`tracking\`.`,
   ),
-  'order-name-invalid': 'is no number of an order',
+  'order-name-invalid': 'is not an order number',
   'parcel-text-invalid': withParams(
     { field: 'carrier', max: 100 },
     ({ field, max }) => `the ${field} must have at most ${max} printable characters`,

@@ -4,7 +4,7 @@ import { sampleId, sampleTime, withParams, type Catalogue } from '../entry.js';
 /** Why a sale, its stock or its codes cannot be changed. */
 export const saleReasons = {
   'codes-move-too-early': 'The codes of a sale can be moved when it is over.',
-  'stock-not-changeable': 'Stock is changed from the arming to the end of a sale.',
+  'stock-not-changeable': 'Stock can only be changed after a sale is armed and before it ends.',
   'free-codes-short': 'There are not enough free codes.',
   'free-codes-needed': 'This sale needs its free codes for its units. Import more first.',
   'sale-over': 'The sale is over.',
@@ -12,14 +12,14 @@ export const saleReasons = {
     `must be at most ${max}`,
     'more units than can be counted',
   ]),
-  'units-were-not-free': 'Not so many units were free.',
-  'units-not-free': 'Not so many units are free.',
+  'units-were-not-free': 'Not enough units were available.',
+  'units-not-free': 'Not enough units are available.',
   'quota-too-large': withParams({ max: 2_147_483_647 }, ({ max }) => [
     `may bring the quota to ${max} at most`,
     'more units than can be counted',
   ]),
   'sale-to-copy-not-found': withParams({ saleId: sampleId }, ({ saleId }) => [
-    'is no sale of this merchant',
+    'is not a sale of this merchant',
     `There is no sale ${saleId} of this merchant.`,
   ]),
   'session-changed': 'A session has changed since you read this activity.',
@@ -32,14 +32,14 @@ export const saleReasons = {
     ({ action }) => `No session of this activity can be changed by ${action}.`,
   ),
   'rehearsal-ended': 'The rehearsal has ended.',
-  'change-needs-approver': 'To approve a change takes the role approver.',
+  'change-needs-approver': 'Approving a change requires the role approver.',
   'own-change': 'You proposed this change, so another person must approve it.',
-  'needs-second-person': 'A merchant may do this only if an operator lets it publish alone.',
+  'needs-second-person': 'A merchant can only do this if allowed to publish without approval.',
   'other-change-proposed': withParams(
     { at: sampleTime },
     ({ at }) => `Another change was proposed at ${at}. Look at it first.`,
   ),
-  'no-change-proposed': 'No change of this sale waits for approval.',
+  'no-change-proposed': 'This sale has no change awaiting approval.',
   'state-forbids-edit': withParams({ state: 'ENDED' }, ({ state }) => `A sale that is ${state} does not allow this.`),
   'sale-has-errors': withParams({ problem: '/closesAt: must be after opensAt' }, ({ problem }) => `${problem}.`),
   'own-sale': withParams(
@@ -54,9 +54,9 @@ export const saleReasons = {
   'window-passed': 'The window of this sale has passed.',
   'paused-by-operator': 'An operator has paused this sale, so only an operator can resume it.',
   'only-operator-removes-units': 'Only an operator can remove units from a sale.',
-  'item-is-no-voucher': ['is no voucher', 'The item is no voucher.'],
+  'item-is-no-voucher': ['is not a voucher', 'The item is not a voucher.'],
   'item-sale-withdrawn': ['belongs to a sale that is WITHDRAWN', 'The item belongs to a sale that is WITHDRAWN.'],
-  'target-is-no-voucher': ['is no voucher', 'The item to move the codes to is no voucher.'],
+  'target-is-no-voucher': ['is not a voucher', 'The destination item is not a voucher.'],
   'target-sale-over': withParams({ state: 'ENDED' }, ({ state }) => [
     `belongs to a sale that is ${state}`,
     `The item to move the codes to belongs to a sale that is ${state}.`,

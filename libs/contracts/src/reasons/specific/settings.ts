@@ -4,15 +4,18 @@ import { withParams, type Catalogue } from '../entry.js';
 /** Why pictures, staff, keys, partners or mails are refused. */
 export const settingReasons = {
   'too-many-webhooks': withParams({ max: 10 }, ({ max }) => [
-    'is one too many',
+    'exceeds the limit',
     `A merchant can have at most ${max} webhooks. Remove one first.`,
   ]),
   'network-not-allowed': withParams(
     { address: '203.0.113.7' },
-    ({ address }) => `Your address ${address} is in none of the networks of staff (CONSOLE_NETWORKS).`,
+    ({ address }) => `Your address ${address} is outside the staff networks (CONSOLE_NETWORKS).`,
   ),
-  'staff-address-malformed': ['must be a mail address, such as ann@shop.example', 'This is not a mail address.'],
-  'test-address-malformed': ['must be one mail address', 'A test goes to one mail address.'],
+  'staff-address-malformed': [
+    'must be an email address, such as ann@shop.example',
+    'This is not a valid email address.',
+  ],
+  'test-address-malformed': ['must be a single email address', 'Send the test to a single email address.'],
   'partner-name-taken': ['belongs to another merchant', 'This name is taken. Choose another one.'],
   'dialect-has-no-stores': withParams({ dialect: 'floodgate' }, ({ dialect }) => [
     'must be left out',
@@ -32,7 +35,7 @@ export const settingReasons = {
     'An active key has this name. Choose another name, or revoke that key.',
   ],
   'too-many-keys': withParams({ max: 20 }, ({ max }) => [
-    `is one too many: a merchant can have ${max} active keys`,
+    `exceeds the limit: a merchant can have ${max} active keys`,
     `A merchant can have at most ${max} active keys. Revoke one first.`,
   ]),
   'picture-damaged': 'The picture is damaged or incomplete. Export it again.',
@@ -49,22 +52,22 @@ export const settingReasons = {
   'merchant-needs-role': ['needs the role merchant', 'Only a person with the role merchant works for a merchant.'],
   'staff-host-needed': withParams(
     { roles: ['operator'] as readonly string[] },
-    ({ roles }) => `This needs the role ${roles.join(' or ')}. Roles of staff count only at the host for staff.`,
+    ({ roles }) => `This needs the role ${roles.join(' or ')}. Staff roles only apply on the staff host.`,
   ),
-  'too-many-test-mails': withParams({ max: 20 }, ({ max }) => `At most ${max} test mails in 24 hours.`),
+  'too-many-test-mails': withParams({ max: 20 }, ({ max }) => `You can send up to ${max} test emails in 24 hours.`),
   'too-many-test-addresses': withParams(
     { max: 5 },
-    ({ max }) => `Test mails go to at most ${max} addresses in 24 hours.`,
+    ({ max }) => `You can send test emails to up to ${max} addresses in 24 hours.`,
   ),
   'channel-secret-needed': [
     'is needed: what is sent is signed with it',
     'secret: is needed: what is sent is signed with it',
   ],
   'channel-mailbox-invalid': ['must be mailto: with one mailbox', 'url: must be mailto: with one mailbox'],
-  'mail-channel-has-secret': ['mail is not signed', 'secret: mail is not signed'],
+  'mail-channel-has-secret': ['emails are not signed', 'secret: emails are not signed'],
   'channel-needs-mail-server': ['no mail server is configured', 'kind: no mail server is configured'],
   'too-many-partners': withParams({ max: 10 }, ({ max }) => [
-    'is one too many',
+    'exceeds the limit',
     `A merchant can have at most ${max} partners. Remove one first.`,
   ]),
   'dialect-needs-field': withParams({ dialect: 'douyin', field: 'secret' }, ({ dialect, field }) => [
@@ -96,7 +99,7 @@ export const settingReasons = {
   'picture-is-gif': 'The file is a GIF. Save it as PNG, or as WebP to keep its animation.',
   'picture-is-form': 'The body is a form. Send only the file, as curl --data-binary does.',
   'picture-is-svg': 'The file is an SVG, which can contain scripts. Export it as PNG.',
-  'picture-format-unknown': 'The file is no JPEG, PNG, WebP or AVIF picture.',
+  'picture-format-unknown': 'The file is not a JPEG, PNG, WebP or AVIF image.',
   'url-refused': withParams({ problem: 'must be https', field: 'url' }, ({ problem, field }) => [
     problem,
     `${field}: ${problem}`,
