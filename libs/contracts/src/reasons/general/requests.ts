@@ -33,7 +33,7 @@ export const requestReasons = {
   'login-link-spent': 'The link has expired or was used. Request a new one.',
   'mail-kind-unknown': withParams({ kinds: ['paid', 'shipped'] }, ({ kinds }) => [
     'is not known',
-    `The email types are ${kinds.join(', ')}.`,
+    `The email kinds are ${kinds.join(', ')}.`,
   ]),
   'mail-language-unknown': withParams({ languages: ['en', 'zh-CN'] }, ({ languages }) => [
     'is not known',
