@@ -10,7 +10,7 @@ import { StillLoading } from '../sale/outdated-banner.js';
 import { useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
-import { linkTo, useRoute } from './route.js';
+import { linkTo, useRoute, type Route } from './route.js';
 import { SaleListPage } from './sale-list-page.js';
 import type { ShownActivity } from './session-links.js';
 import { ActivityPage } from './sessions.js';
@@ -65,8 +65,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const [owner, setOwner] = useState<Owner>();
   const shop = owner?.shop;
   const [activity, setActivity] = useState<ShownActivity | null>(null);
-  const needsSecond = route.page === 'orders' || route.page === 'missing';
-  const second = useSecondScript(needsSecond);
+  const second = useSecondScript(!!activity);
   const shownSale = route.page === 'sale' ? route.saleId : null;
   const sales = useOpenSales(logins.client, shownSale, account);
   const isLoading = !owner && route.page === 'sale';
@@ -105,28 +104,38 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
             'onfloodgate-shown': showSale,
           }),
         )}
-        {route.page === 'sales' && (
-          <SaleListPage
-            key={place}
-            client={logins.client}
-            merchantId={merchantId ?? route.merchantId}
-            onOwner={setOwner}
-          />
+        {route.page !== 'sale' && (
+          <OtherPage route={route} logins={logins} merchantId={merchantId} onOwner={setOwner} />
         )}
-        {route.page === 'activity' && <ActivityPage client={logins.client} activityId={route.activityId} />}
-        {needsSecond && !second && <StillLoading />}
-        {route.page === 'orders' && second && (
-          <second.OrdersPage
-            orderId={route.orderId}
-            logins={logins}
-            isLoggedIn={logins.isLoggedIn}
-            merchantId={merchantId}
-            onOwner={setOwner}
-          />
-        )}
-        {route.page === 'missing' && second && <second.MissingPage />}
       </main>
       <Footer shop={shop} />
     </>
+  );
+}
+
+interface OtherPageProps extends StorefrontProps {
+  route: Exclude<Route, { page: 'sale' }>;
+  onOwner: (owner: Owner) => void;
+}
+
+/** Every page except that of a sale. */
+function OtherPage({ route, logins, merchantId, onOwner }: OtherPageProps): JSX.Element {
+  const { client, isLoggedIn } = logins;
+  const second = useSecondScript(route.page === 'orders' || route.page === 'missing');
+  if (route.page === 'sales') {
+    const listed = merchantId ?? route.merchantId;
+    return <SaleListPage key={listed} client={client} merchantId={listed} onOwner={onOwner} />;
+  }
+  if (route.page === 'activity') return <ActivityPage client={client} activityId={route.activityId} />;
+  if (!second) return <StillLoading />;
+  if (route.page === 'missing') return <second.MissingPage />;
+  return (
+    <second.OrdersPage
+      orderId={route.orderId}
+      logins={logins}
+      isLoggedIn={isLoggedIn}
+      merchantId={merchantId}
+      onOwner={onOwner}
+    />
   );
 }

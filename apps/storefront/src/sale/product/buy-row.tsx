@@ -9,7 +9,7 @@ import type { Purchase } from '../request/use-purchase.js';
 import { cartOf, isCartAttempt, setInCart } from '../request/cart.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsLinks } from '../../terms/terms-links.js';
-import { useWords } from '../../texts/words.js';
+import { useWords, type Words } from '../../texts/words.js';
 import { mainButton, type ButtonFacts, type MainButton } from './main-button.js';
 
 /** The sale, and what this buyer can do in it. */
@@ -72,11 +72,7 @@ export function BuyRow(props: Props): JSX.Element {
             if (chosen) setInCart(purchase, id, Number(currentTarget.value));
           }}
         >
-          {Array.from({ length: left }, (_, index) => (
-            <option key={index} value={index + 1}>
-              {t.pieces(index + 1)}
-            </option>
-          ))}
+          {quantityOptions(left, words)}
         </select>
       )}
       {/* One element in all states, and never `disabled`: it would lose the keyboard's focus, and buyers wait on it for the opening. */}
@@ -108,6 +104,13 @@ export function BuyRow(props: Props): JSX.Element {
     </div>
   );
 }
+
+const quantityOptions = (max: number, { t }: Words): JSX.Element[] =>
+  Array.from({ length: max }, (_, index) => (
+    <option key={index} value={index + 1}>
+      {t.pieces(index + 1)}
+    </option>
+  ));
 
 /** Why the last press on this button has failed, unless the buyer's state says it in another place. */
 function refusalBelow({ purchase: { state }, hasOthers }: Props): Refusal | null {
