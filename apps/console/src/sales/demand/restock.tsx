@@ -32,6 +32,11 @@ export function Restock({ saleId }: { saleId: string }): JSX.Element {
   );
 }
 
+/** On a phone, the final button appears where "Review" was, so a double click would skip the preview. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1) event.preventDefault();
+}
+
 function Steps({ sale, onClose }: { sale: Schemas['Sale']; onClose: () => void }): JSX.Element {
   const t = useDemandTexts();
   const path = { id: sale.id };
@@ -68,7 +73,7 @@ function Steps({ sale, onClose }: { sale: Schemas['Sale']; onClose: () => void }
     onClose();
   };
   return (
-    <Form class="consequence" onSend={add}>
+    <Form class="consequence" onSend={add} onClick={ignoreSecondClick}>
       <RestockPreview sale={sale} dryRun={dryRun}>
         <OldPriceNotice saleId={sale.id} buyers={demand?.atOldPrice ?? 0} onAsked={() => void review(body)} />
       </RestockPreview>
