@@ -13,6 +13,7 @@ import { mailOperations } from './mail-operations.js';
 import { orderOperations } from './order-operations.js';
 import { partnerOperations } from './partner-operations.js';
 import { raffleOperations } from './raffle-operations.js';
+import { stockOperations } from './stock-operations.js';
 import { webhookOperations } from './webhook-operations.js';
 
 const account: Record<AdminOperation['role'], string> = { merchant: 'm-test', approver: 'a-test', operator: 'o-test' };
@@ -67,50 +68,7 @@ export const adminOperations: Record<string, AdminOperation> = {
     },
     entry: { action: 'end-rehearsal', before: null, after: { reservationsPerSecond: 1_000 } },
   },
-  changeStock: {
-    role: 'operator',
-    act: async ({ api, saleId }) => {
-      const response = await api.call('POST', `/v1/admin/sales/${saleId}/items/${saleId}-1/stock`, {
-        token: api.as('o-test', 'operator'),
-        key: randomUUID(),
-        body: { delta: 2, reason: 'found two more' },
-      });
-      expectStatus(200, response);
-      return saleId;
-    },
-    entry: {
-      action: 'change-stock',
-      reason: 'found two more',
-      before: { stock: some({ quota: 5 }) },
-      after: { stock: some({ quota: 7 }) },
-    },
-  },
-  restockSale: {
-    role: 'merchant',
-    act: async ({ api, saleId }) => {
-      const response = await api.call('POST', `/v1/admin/sales/${saleId}/restock`, {
-        token: api.as('m-test', 'merchant'),
-        key: randomUUID(),
-        body: { items: [{ itemId: `${saleId}-1`, quantity: 1 }], reason: 'second delivery' },
-      });
-      expectStatus(200, response);
-      return saleId;
-    },
-    entry: {
-      action: 'change-stock',
-      reason: 'second delivery',
-      before: { stock: some({ quota: 7 }) },
-      after: { stock: some({ quota: 8 }) },
-    },
-  },
-  repriceWaitlist: {
-    role: 'merchant',
-    act: async ({ api, saleId }) => {
-      expectStatus(200, await api.admin('merchant', 'POST', `/sales/${saleId}/reprice-waitlist`));
-      return saleId;
-    },
-    entry: { action: 'reprice-waitlist', before: null, after: { asked: 0 } },
-  },
+  ...stockOperations,
   importCodes: {
     role: 'merchant',
     act: async (stage) => {
