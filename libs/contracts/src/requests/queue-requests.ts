@@ -62,6 +62,8 @@ export const queueRequests = {
   'find-queue-places': toOrder({ saleId, pseudonyms: listOf(pseudonym, 1_000), withEntries: z.boolean() }).outcome<{
     pseudonyms: string[] | null;
   }>(),
+  /** Unlike the broadcasts, this includes an entry that was made a moment ago. */
+  'count-queue-entries': toOrder({ saleId }).response<{ waiting: number }>(),
   /** The queues that are not over, for a gateway that has missed their broadcasts. */
   'list-sale-queues': toOrder({}).checkedResponse({ lines: z.array(waitingLineSchema) }),
   /** Sets how many entry-token clients are called per second, unless an operator has set a pace. */

@@ -15,15 +15,14 @@ const upcoming = { opensAt: fromNow(600 * minuteMs), closesAt: fromNow(660 * min
 const pickup = { payment: 'at-pickup', collectBy: fromNow(700 * minuteMs) };
 
 /** Responds in place of the order service. */
-function setWaiting(saleId: string, waiting: number): void {
+function setWaiting(waiting: number): void {
   jest.restoreAllMocks();
   const client = at.service.get(RequestClient);
   const request = client.request.bind(client);
-  const queues = { lines: [{ saleId, queue: { waiting } }] };
   jest
     .spyOn(client, 'request')
     .mockImplementation((name, ...rest) =>
-      name === 'list-sale-queues' ? Promise.resolve(queues as never) : request(name, ...rest),
+      name === 'count-queue-entries' ? Promise.resolve({ waiting } as never) : request(name, ...rest),
     );
 }
 
@@ -35,9 +34,9 @@ it('a sale cannot switch to pickup while buyers wait, even if that was proposed 
   const nowMs = Date.now();
   const approval = { actor: approver, saleId, approves: { proposedAtMs: nowMs }, nowMs };
   expect(await update(saleId, pickup)).toMatchObject({ code: 'UNAVAILABLE' });
-  setWaiting(saleId, 0);
+  setWaiting(0);
   expect(await update(saleId, pickup, nowMs)).toMatchObject({ ok: true });
-  setWaiting(saleId, 1);
+  setWaiting(1);
   const refusal = { code: 'INVALID_TRANSITION', detail: expect.stringContaining('in the queue') };
   expect(await update(saleId, pickup)).toMatchObject(refusal);
   expect(await at.client.request('judge-proposal', approval)).toMatchObject(refusal);
@@ -52,7 +51,7 @@ it.each([
   'with returns: %s, a price change of %i for %i waiting buyers warns of %j',
   async (returns, by, waiting, reasons) => {
     const { id } = await at.approved({ ...upcoming, returns });
-    setWaiting(id, waiting);
+    setWaiting(waiting);
     const items = saleInput().items.map((item) => ({
       ...item,
       price: { ...item.price, amount: item.price.amount + by },

@@ -31,7 +31,7 @@ export class WaitingBuyers {
   }
 
   private async count(sale: Sale): Promise<number | null> {
-    const queues = await unlessSilent(this.client.request('list-sale-queues', {}));
-    return queues ? (queues.lines.find(({ saleId }) => saleId === sale.id)?.queue?.waiting ?? 0) : null;
+    const counted = await unlessSilent(this.client.request('count-queue-entries', { saleId: sale.id }));
+    return counted ? counted.waiting : null;
   }
 }

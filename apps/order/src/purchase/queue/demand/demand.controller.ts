@@ -3,7 +3,7 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Restock } from '../../../stock/stock-change/restock.js';
 import { QueueSales, type QueueSale } from '../state/queue-sales.js';
-import { readDemand } from './read-demand.js';
+import { countWaiting, readDemand } from './read-demand.js';
 import { RepriceWaitlist } from './reprice-waitlist.js';
 import { RestockPreview } from './restock-preview.js';
 
@@ -22,6 +22,11 @@ export class DemandController {
   async get({ actor, path }: RequestOf<'getSaleDemand'>): Promise<ResponseOf<'getSaleDemand'>> {
     const sale = await this.findSale(path.id, actor);
     return sale ? accept(await readDemand(this.database, sale)) : notFound();
+  }
+
+  @Answers('count-queue-entries')
+  async count({ saleId }: RequestOf<'count-queue-entries'>): Promise<ResponseOf<'count-queue-entries'>> {
+    return { waiting: (await countWaiting(this.database, saleId)).waiting };
   }
 
   @Answers('restockSale')

@@ -66,6 +66,7 @@ describe('the demand', () => {
     };
     publish({ saleId: 'Early', merchantId: 'merchant', version: 1, state: 'APPROVED', items, ...terms });
     await queues.put('Early', 'ann');
+    expect(await at.get(DemandController).count({ saleId: 'Early' })).toEqual({ waiting: 1 });
     expect(accepted(await demand('Early')).items).toEqual([{ itemId: 'Early-1', waiting: 1 }]);
     expect(await restock('Early', [1])).toMatchObject({ code: 'INVALID_TRANSITION' });
   });

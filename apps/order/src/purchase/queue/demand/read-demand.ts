@@ -7,13 +7,22 @@ type Group = Wish & { keepsPrice: boolean; entries: number };
 
 /** The queue's own counters, and how many entries a price change has affected. */
 export async function readDemand(database: Database, sale: QueueSale): Promise<View.Schema<'SaleDemand'>> {
-  const counters = await database.query<{ itemId: string; waiting: number }>(countersSql, [sale.saleId]);
   const groups = await database.query<Group>(groupsSql, [sale.saleId]);
   const wishes = groups.filter(({ keepsPrice }) => keepsPrice);
   return {
-    waiting: counters.find(({ itemId }) => itemId === '')?.waiting ?? 0,
+    ...(await countWaiting(database, sale.saleId)),
     atOldPrice: entriesOf(await atOldPrices(database, sale, wishes)),
     askedToAccept: entriesOf(groups) - entriesOf(wishes),
+  };
+}
+
+export async function countWaiting(
+  database: Database,
+  saleId: string,
+): Promise<Pick<View.Schema<'SaleDemand'>, 'waiting' | 'items'>> {
+  const counters = await database.query<{ itemId: string; waiting: number }>(countersSql, [saleId]);
+  return {
+    waiting: counters.find(({ itemId }) => itemId === '')?.waiting ?? 0,
     items: counters.filter(({ itemId }) => itemId !== ''),
   };
 }
