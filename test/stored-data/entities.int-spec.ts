@@ -4,12 +4,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { EntityMetadata } from 'typeorm';
 import { Database } from '@floodgate/platform';
 import { createDatabase } from '@floodgate/platform/testing';
-import { postgres as fulfilment } from '../../apps/fulfilment/src/app.module.js';
-import { postgres as notification } from '../../apps/notification/src/app.module.js';
-import { postgres as order } from '../../apps/order/src/app.module.js';
-import { postgres as promotion } from '../../apps/promotion/src/app.module.js';
+import { services } from '../support/generators/schema-files.js';
 
-const services = { fulfilment, notification, order, promotion };
 const apps = path.resolve(import.meta.dirname, '../../apps');
 
 /** The classes with `@Entity` in the source of all apps. */

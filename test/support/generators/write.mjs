@@ -42,6 +42,8 @@ if (Object.entries(generatedCode).filter(([name, text]) => write(name, text)).le
 } else {
   const { generatedPages } = await import('./generated-pages.ts');
   for (const [name, render] of Object.entries(generatedPages)) write(name, render());
+  const { schemaFiles, withSchemas } = await import('./schema-files.ts');
+  for (const [name, text] of await withSchemas(schemaFiles)) write(name, text);
   console.log('exploring the model');
   const { modelPage } = await import('./model-page.ts');
   write('docs/reference/model.md', modelPage());

@@ -241,7 +241,7 @@ const building = {
   docs: {
     call: 'npm run docs',
     about:
-      "Writes the generated pages, the dashboards, the chart's schema and the types of the API, and names each file that it changes. A test fails when one of them is outdated.",
+      "Writes the generated pages, the services' schema files, the dashboards, the chart's schema and the types of the API, and names each file that it changes. A test fails when one of them is outdated.",
   },
   package: {
     call: 'npm run package',
