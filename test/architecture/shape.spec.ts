@@ -8,7 +8,7 @@ const code = files('{apps,libs,tools,test}/**/*.{ts,tsx,mjs}').filter(
 );
 // Files that a compiler writes next to the source if it runs without the project's settings.
 const strays = files('{apps,libs,tools,test}/**/*.{js,d.ts,map}');
-const scripts = files('apps/**/*.{lua,sql}');
+const scripts = files('apps/*/src/**/*.{lua,sql}');
 const apps = new Set(code.flatMap((file) => /^apps\/([^/]+)\//.exec(file.path)?.[1] ?? []));
 const linesOf = (text: string): number => text.split('\n').length - 1;
 /** A statement, or a call that runs one. */

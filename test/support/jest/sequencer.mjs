@@ -10,6 +10,7 @@ const secondsOf = {
   'scenes.int': 60,
   'choice.int': 60,
   'reacquire.int': 30,
+  'sql.int': 50,
   'play.int': 40,
 
   'rush.int': 35,
