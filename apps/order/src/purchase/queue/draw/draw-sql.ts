@@ -4,7 +4,7 @@ import type { Transaction } from '@floodgate/platform';
 /** Long enough for the largest queue. */
 export const wholeListMs = 300_000;
 /** Entries that get their rank in one transaction, during which nobody can join. */
-const entriesAtOnce = 5_000;
+const entriesAtOnce = 1_000;
 
 /** The same result as `joinedDigest`, without loading the list into this process. */
 export async function digestOfList(tx: Transaction, saleId: string): Promise<string> {
