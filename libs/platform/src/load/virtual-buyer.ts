@@ -103,14 +103,22 @@ export const isFailure = (status: number): boolean => status === 0 || status ===
 
 const retryMs = 1_000;
 
-/** Retries after failures, rate limits and early requests, like a page. Once `signal` aborts, it returns the last response. */
-export function retrying(transport: Transport, signal?: AbortSignal): Transport {
+/**
+ * Retries after failures, rate limits and early requests, like a page. Once `signal` aborts, it returns the last response.
+ * @param backOffMs the shortest pause after this many earlier retries
+ */
+export function retrying(
+  transport: Transport,
+  signal?: AbortSignal,
+  backOffMs: (retries: number) => number = () => 0,
+): Transport {
   return async (request) => {
-    for (;;) {
+    for (let retries = 0; ; retries++) {
       const response = await transport(request);
       const { status, body, retryAfterMs } = response;
       if (!isFailure(status) && status !== 425 && status !== 429) return response;
-      const waitMs = Number(body['retryAfterMs'] ?? retryAfterMs ?? retryMs) * (1 + Math.random() / 2);
+      const askedMs = Number(body['retryAfterMs'] ?? retryAfterMs ?? retryMs);
+      const waitMs = Math.max(askedMs, backOffMs(retries)) * (1 + Math.random() / 2);
       await pause(waitMs, undefined, { signal }).catch(() => undefined);
       if (signal?.aborted) return response;
     }

@@ -27,13 +27,15 @@ interface Received extends BuyerResponse {
 
 /** The client's own time limit for a request. */
 const timeoutMs = 10_000;
+/** The client's pause after a failed read. */
+const backOffMs = (retries: number): number => Math.min(400 * 2 ** retries, 30_000);
 const noBody = {};
 
 /** One visitor's connection and HTTP cache. */
 export class Browser {
   apiRequests = 0;
   /** Retries temporary failures. After `close`, it never resolves. */
-  readonly send: Transport = retrying((request) => this.sendOnce(request));
+  readonly send: Transport = retrying((request) => this.sendOnce(request), undefined, backOffMs);
   private readonly cache = new Map<string, Received>();
   private connection: Http2Connection | undefined;
   private isClosed = false;
