@@ -30,9 +30,10 @@ const repeatableImports = {
 
 const raffleCalls = path.resolve(import.meta.dirname, '../../libs/client/src/raffle/raffle.ts');
 const puzzle = path.resolve(import.meta.dirname, '../../libs/client/src/entry/puzzle.ts');
+const estimate = path.resolve(import.meta.dirname, '../../libs/client/src/queue/estimate.ts');
 const scripts = path.resolve(import.meta.dirname, 'src/scripts/scripts.ts');
 
-/** Puts two small parts of the client into the first and second script. They would otherwise be scripts of their own. */
+/** Puts three small parts of the client into the first and second script. They would otherwise be scripts of their own. */
 const smallParts = {
   name: 'small-parts',
   transform(code, id) {
@@ -40,10 +41,13 @@ const smallParts = {
     if (id === raffleCalls) return { code, map: null, moduleSideEffects: 'no-treeshake' };
     if (id.endsWith('/scripts/scripts.ts'))
       return { code: `${code}\nimport ${JSON.stringify(raffleCalls)};`, map: null };
-    // The client loads the solver of puzzles when it needs it, which can be at the buyer's turn.
+    // The client loads the puzzle solver and the estimate of a position on demand, which would be at the busiest moment.
     if (id.endsWith('/pages/second-script.ts'))
-      return { code: `${code}\nexport { solvePuzzle } from ${JSON.stringify(puzzle)};`, map: null };
-    const [call] = /\bimport\(["'][\w./]+\/puzzle\.js["']\)/.exec(code) ?? [];
+      return {
+        code: `${code}\nexport { solvePuzzle } from ${JSON.stringify(puzzle)};\nexport * from ${JSON.stringify(estimate)};`,
+        map: null,
+      };
+    const [call] = /\bimport\(["'][\w./]+\/(?:puzzle|estimate)\.js["']\)/.exec(code) ?? [];
     const loader = `import { loadSecondScript } from ${JSON.stringify(scripts)};`;
     return call ? { code: `${code.replace(call, 'loadSecondScript()')}\n${loader}`, map: null } : null;
   },

@@ -7,6 +7,7 @@ const checkout = process.argv[2];
 if (!checkout) throw new Error('pass the folder of a version of Floodgate');
 
 const source = [
+  'queue/estimate.ts',
   'queue/next-check.ts',
   'queue/progress.ts',
   'waiting-line/pace.ts',

@@ -108,19 +108,24 @@ export class SaleParts {
       ...saleStockOf(document, lanes, nowMs, itemIds),
       drawAt: this.drawAt(document, nowMs),
       revision: this.describe(document).revision,
-      queue: this.queueProgress(document.saleId, itemIds),
+      queue: this.queueProgress(document, itemIds),
       newcomersWaitMs: 0,
       lookAgainMs: this.pace.pauseMs,
     };
   }
 
-  private queueProgress(saleId: string, itemIds: ReadonlySet<string> | null): Schema<'QueueProgress'> | undefined {
-    const waitingLine = this.waitingLines.of(saleId);
+  private queueProgress(
+    document: SaleDocument,
+    itemIds: ReadonlySet<string> | null,
+  ): Schema<'QueueProgress'> | undefined {
+    const waitingLine = this.waitingLines.of(document.saleId);
     if (!waitingLine?.queue) return undefined;
     const { isDrawn, waiting, items } = waitingLine.queue;
+    const draw = isDrawn && this.waitingLines.drawOf(document, waitingLine);
     return {
       drawAt: isoTime(waitingLine.drawAtMs),
       isDrawn,
+      ...(draw && { draw: { key: draw.key, joined: draw.joined } }),
       waiting,
       items: itemIds ? items.filter(({ itemId }) => itemIds.has(itemId)) : items,
     };

@@ -4,7 +4,8 @@ import { getReservation } from '../orders.js';
 import { isSame } from '../reserve/attempt.js';
 import type { QueueEntry, QueueExit, Reservation, ReservationItem, Sale } from '../types.js';
 import { spread } from '../waiting-line/pace.js';
-import { mayHaveWon, nextCheck, type Check, type Waiting } from './next-check.js';
+import type { Estimate } from './estimate.js';
+import { mayHaveWon, nextCheck, shouldEstimate, type Check, type Waiting } from './next-check.js';
 import { progressOf } from './progress.js';
 import { getQueueEntry, isPending, joinQueue, lacksQueue, leaveQueue, type QueueOptions } from './queue-entry.js';
 
@@ -24,6 +25,7 @@ export class MyEntry {
   readonly listeners = new Set<() => void>();
   #account: string | null = null;
   #progress = '';
+  readonly #estimates = new WeakMap<QueueEntry, Estimate | undefined>();
   /** Whether the last read knew of the queue. */
   #hadQueue = false;
   /** Counts requests, so that a slow read cannot overwrite a newer result. */
@@ -65,15 +67,22 @@ export class MyEntry {
   /** Takes the latest stock, and reads the entry if it may have changed. */
   see(sale: Sale): void {
     const { entry } = this;
-    const before = this.#waiting();
+    if (entry && !this.#estimates.has(entry) && shouldEstimate(entry, sale)) return void this.#estimate(entry, sale);
+    const estimate = this.estimateAt(sale);
+    const before = this.#waiting(estimate);
     if (sale.state !== this.sale?.state) this.#tries = 0;
     this.sale = sale;
     const hasNews = isPending(entry)
-      ? progressOf(entry, sale) !== this.#progress || (before && mayHaveWon(before, sale))
+      ? progressOf(entry, sale, !!estimate) !== this.#progress || (before && mayHaveWon(before, sale))
       : this.#hadQueue !== this.hasQueue;
     if (hasNews && entry !== undefined) return void this.read();
     this.schedule();
     this.#notify();
+  }
+
+  /** The entry with an estimated position, while it is too far behind in a large crowd to be worth reading. */
+  estimateAt(sale: Sale | null): QueueEntry | undefined {
+    return this.entry && sale ? this.#estimates.get(this.entry)?.(sale) : undefined;
   }
 
   /** Plans the next check. A read that is under way does so when it ends. */
@@ -82,7 +91,7 @@ export class MyEntry {
     const { failure } = this;
     if (this.listeners.size === 0 || this.#answered !== this.#requests || !(this.#hasFailed || isPending(this.entry)))
       return;
-    const waiting = !this.#hasFailed && this.#waiting();
+    const waiting = !this.#hasFailed && this.#waiting(this.estimateAt(this.sale));
     const againMs = Math.max(Math.min(retryMs.first * 2 ** this.#tries, retryMs.max), failure?.retryAfterMs ?? 0);
     const { inMs, reads }: Check = waiting
       ? nextCheck(waiting)
@@ -175,6 +184,15 @@ export class MyEntry {
       void this.readStock();
   }
 
+  /** If the module does not arrive, the entry is read instead. */
+  async #estimate(entry: QueueEntry, sale: Sale): Promise<void> {
+    this.sale = sale;
+    const loading = import('./estimate.js').then(({ estimatorOf }) => estimatorOf(entry, sale.queue!.draw!));
+    this.#estimates.set(entry, await loading.catch(() => undefined));
+    if (this.estimateAt(this.sale)) this.see(this.sale);
+    else if (this.entry === entry) await this.read();
+  }
+
   async #check(reads: Check['reads']): Promise<void> {
     this.#tries++;
     await Promise.all([reads !== 'entry' && this.readStock(), reads !== 'stock' && this.read()]);
@@ -182,8 +200,8 @@ export class MyEntry {
   }
 
   /** Null if the entry is not waiting, or the sale or the platform's time is still unknown. */
-  #waiting(): Waiting | null {
-    const { entry, sale } = this;
+  #waiting(entry = this.entry): Waiting | null {
+    const { sale } = this;
     const { clock } = this.client;
     if (!isPending(entry) || !sale || !clock.isKnown) return null;
     const nowMs = clock.now();

@@ -24,16 +24,18 @@ function page(rank: number | null, waiting: number, nowMs: number, random = 0.5)
 const checksOf = (crowd: number) =>
   Array.from({ length: crowd }, (_, nth) => {
     const [rank, random] = [1 + ((nth * 7_919) % crowd), (nth * 0.618_034) % 1];
-    const rankAtMs = nextCheck(page(null, nth, -90_000, random)).inMs - 90_000;
+    const first = nextCheck(page(null, nth, -90_000, random));
+    const rankAtMs = first.inMs - 90_000;
     const hasWon = rank <= units;
+    if (rankAtMs > 0) return { hasWon, rankAtMs, resultAtMs: rankAtMs, reads: first.reads };
     const { inMs, reads } = nextCheck(page(rank, nth, rankAtMs, random));
     return { hasWon, rankAtMs, resultAtMs: rankAtMs + inMs, reads };
   });
 
 it.each([
   [1_000, 3_500, 4_500],
-  [40_000, 50_000, 110_000],
-  [100_000, 50_000, 110_000],
+  [40_000, 80_000, 110_000],
+  [100_000, 80_000, 110_000],
 ])('in a crowd of %d, winners check within %d ms, and the others read the stock within %d', (crowd, ...limits) => {
   const checks = checksOf(crowd);
   expect(checks.find(({ hasWon, resultAtMs }) => resultAtMs > limits[hasWon ? 0 : 1])).toBeUndefined();
@@ -45,6 +47,16 @@ it('40,000 pages read at most 550 ranks per second', () => {
   for (const second of checksOf(40_000).map(({ rankAtMs }) => Math.floor(rankAtMs / 1_000)))
     perSecond.set(second, (perSecond.get(second) ?? 0) + 1);
   expect(Math.max(...perSecond.values())).toBeLessThanOrEqual(550);
+});
+
+it('only the first 3,000 of them do so while others are still joining', () => {
+  expect(checksOf(40_000).findLastIndex(({ rankAtMs }) => rankAtMs < 0)).toBe(3_000);
+});
+
+it('a large crowd checks sooner if the payment window is short', () => {
+  const waiting = page(null, 40_000, 0, 1);
+  waiting.sale.paymentWindowSeconds = 60;
+  expect(nextCheck(waiting).inMs).toBe(18_500);
 });
 
 it("the rank is not read before the beacon's round", () => {

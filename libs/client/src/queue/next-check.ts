@@ -28,6 +28,8 @@ export interface Check {
 const silenceMaxMs = 300_000;
 /** This many pages can all check within a few seconds. */
 const smallCrowd = 1_000;
+/** In a larger crowd, pages leave the last minute before the opening to those who are still joining (ADR 0100). */
+const largeCrowd = 3_000;
 /** By then after an opening, the cached stock shows what the first round has allocated. */
 const stockSettlesMs = 3_500;
 /** The last page checks this long after the opening, which leaves time for a retry within two minutes. */
@@ -37,19 +39,22 @@ const front = 5;
 
 /**
  * When a waiting page sends its next request. Normally it sends two: one for its rank after the draw, and one for its result after the
- * opening, likely winners first. The schedule has no effect on who wins.
+ * opening, likely winners first. In a large crowd, it gets both after the opening. The schedule has no effect on who wins.
  */
 export function nextCheck(waiting: Waiting): Check {
   const { entry, sale } = waiting;
   if (entry.state === 'ALLOCATED') return { reads: 'entry', inMs: backOff(waiting, 400, 1.5) };
   if (sale.state === 'ENDED' || sale.state === 'WITHDRAWN')
     return { reads: 'entry', inMs: backOff(waiting, 400, 2, silenceOf(waiting)) };
-  // An entry that joins during the draw gets its rank at once, but its position only afterwards.
-  if (entry.items.some(({ ahead }) => ahead === null)) return rankCheck(waiting);
+  if (lacksPosition(entry)) return rankCheck(waiting);
   return isFromBeforeOpening(sale) || waiting.nowMs < Date.parse(sale.opensAt)
     ? resultCheck(waiting)
     : laterCheck(waiting);
 }
+
+/** Whether the page should estimate the entry's position from the draw in this stock, before it reads the entry. */
+export const shouldEstimate = (entry: Waiting['entry'], { queue }: Waiting['sale']): boolean =>
+  lacksPosition(entry) && (queue?.draw?.joined ?? 0) > largeCrowd;
 
 /**
  * Whether a newer stock has too few units for an entry that was about to win. The units can disappear a moment before the stock says
@@ -60,21 +65,25 @@ export function mayHaveWon(before: Waiting, sale: Waiting['sale']): boolean {
   return !wasPassed && standingOf(before).demand < 1 && standingOf({ ...before, sale }).demand >= 1;
 }
 
-/** Spread between the draw and the opening. A large crowd, which may still be arriving, gets up to 45 s more. */
+/** Spread between the draw and the opening. A large crowd reads the cached stock after the opening instead. */
 function rankCheck(waiting: Waiting): Check {
   const { entry, sale, nowMs, entryAtMs, random } = waiting;
   const ranksAtMs = Date.parse(entry.ranksAt ?? entry.drawAt);
   if (ranksAtMs - nowMs > silenceMaxMs) return safetyCheck(waiting);
   const opensAtMs = Date.parse(sale.opensAt);
   const crowd = crowdOf(waiting);
-  // Ranking a large crowd takes seconds, and a page that came early has seen only a part of it.
-  const fromMs = ranksAtMs + clamp((opensAtMs - ranksAtMs) / 6, 1_000, 10_000);
-  const extraMs = clamp(3 * (crowd - smallCrowd), 0, 40_000);
-  const slotMs = fromMs + random * clamp(opensAtMs - 1_000 + extraMs - fromMs, 0, 200 * crowd);
-  // The first seconds of the sale are left to the winners' orders.
-  const atMs = slotMs + (slotMs > opensAtMs - 1_000 ? Math.min(extraMs, 6_000) : 0);
-  if (entryAtMs < atMs) return { reads: 'entry', inMs: Math.max(0, atMs - nowMs) };
-  return { reads: 'both', inMs: backOff(waiting, Math.max(1_000, 2 * crowd), 1.1, 60_000) };
+  if (crowd > largeCrowd) {
+    // Any of these pages may have won, so the spread takes no more than a quarter of the time to pay.
+    const spreadMs = Math.min(10 * crowd, 75_000, (sale.paymentWindowSeconds ?? Infinity) * 250);
+    const inMs = opensAtMs + stockSettlesMs + random * spreadMs - nowMs;
+    if (inMs > 0) return { reads: 'stock', inMs };
+  } else {
+    // Ranking a large crowd takes seconds, and a page that came early has seen only a part of it.
+    const fromMs = ranksAtMs + clamp((opensAtMs - ranksAtMs) / 6, 1_000, 10_000);
+    const atMs = fromMs + random * clamp(opensAtMs - 1_000 - fromMs, 0, 200 * crowd);
+    if (entryAtMs < atMs) return { reads: 'entry', inMs: Math.max(0, atMs - nowMs) };
+  }
+  return { reads: 'both', inMs: backOff(waiting, Math.max(1_000, 2 * crowd), 1.1) };
 }
 
 function resultCheck(waiting: Waiting): Check {
@@ -145,6 +154,10 @@ function standingOf({ entry, sale }: Waiting): {
     mayInherit: items.some(({ ahead, unpaid }) => ahead < unpaid),
   };
 }
+
+/** An entry that joins during the draw gets its rank at once, but its position only afterwards. */
+const lacksPosition = ({ state, items }: Waiting['entry']): boolean =>
+  state === 'WAITING' && items.some(({ ahead }) => ahead === null);
 
 const isFromBeforeOpening = ({ state }: Waiting['sale']): boolean => state === 'APPROVED' || state === 'ARMED';
 

@@ -8,13 +8,14 @@ const itemOf = (sale: Sale, itemId: string): SaleItem | undefined => sale.items.
 const hasEnded = ({ state }: Sale): boolean => state === 'ENDED' || state === 'WITHDRAWN';
 
 /** The parts of the cached stock that can mean news for this entry. While they stay the same, there is no need to read it. */
-export function progressOf({ items, rank }: QueueEntry, sale: Sale): string {
+export function progressOf({ items, rank }: QueueEntry, sale: Sale, hasEstimate: boolean = false): string {
   const ofItems = items.map(({ itemId }) => {
     const progress = sale.queue?.items.find((one) => one.itemId === itemId);
     // After a change of size or price, an entry can win below `servedUpToRank`. Only `waiting` shows that.
     return progress && progress.servedUpToRank >= (rank ?? Infinity) ? progress : null;
   });
-  return JSON.stringify([ofItems, rank ?? [!!sale.queue?.isDrawn, sale.opensAt], totalOf(sale, items), hasEnded(sale)]);
+  const needsRank = !hasEstimate && !!sale.queue?.isDrawn;
+  return JSON.stringify([ofItems, rank ?? [needsRank, sale.opensAt], totalOf(sale, items), hasEnded(sale)]);
 }
 
 /** The position for the most contested item. Buyers who have not said what they want count too, because they may want it. */

@@ -370,7 +370,7 @@ class Session implements SaleSession {
     const canReserve = sale && canReserveIn(phase, sale, isPending(entry));
     if (!sale || !isPending(entry)) return { entry, canReserve, place: null, ...(this.view.place && { wanted: null }) };
     const wanted = entry.items.map(({ itemId, quantity }) => ({ itemId, quantity }));
-    return { entry, canReserve, place: placeOfEntry(entry, sale, phase), wanted };
+    return { entry, canReserve, place: placeOfEntry(this.#mine.estimateAt(sale) ?? entry, sale, phase), wanted };
   }
 
   /** Prepares for the opening, once for each login and each change of the times. */

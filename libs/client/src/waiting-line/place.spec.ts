@@ -3,7 +3,8 @@ import { drawnNumber } from '@floodgate/contracts';
 import { placeText } from '../index.js';
 import { draw, key, lineAt } from '../testing/waiting-line-sample.js';
 import type { SaleLine } from '../types.js';
-import { numberOf, placeOf, placeOfNewcomer, type PlaceState } from './place.js';
+import { numberOf } from './drawn-number.js';
+import { placeOf, placeOfNewcomer, type PlaceState } from './place.js';
 
 it.each<[PlaceState, Partial<SaleLine>, number | null]>([
   ['draw', { state: 'joining', draw: null }, null],

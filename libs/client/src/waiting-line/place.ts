@@ -1,4 +1,4 @@
-import type { LinePlace, SaleLine } from '../types.js';
+import type { SaleLine } from '../types.js';
 
 /**
  * Where the buyer is in the waiting line.
@@ -96,17 +96,3 @@ export const oddsOf = (share: number): Odds => (share < 0.7 ? 'likely' : share <
 /** Most buyers pay, so getting a returned unit is never `likely`. */
 const returnOdds = (wantedBefore: number, unitsUnpaid: number): Odds =>
   wantedBefore <= unitsUnpaid / 2 ? 'possible' : 'unlikely';
-
-/**
- * The buyer's number. After the draw, the page computes it, so that the gateway does not get a request from every buyer at once.
- * @returns null before the draw, and on pages without https, which have no web cryptography
- */
-export async function numberOf({ number, pseudonym }: LinePlace, { draw }: SaleLine): Promise<number | null> {
-  const subtle = globalThis.crypto?.subtle;
-  if (number !== null || !draw || !subtle) return number;
-  const bytes = Uint8Array.from(draw.key.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
-  const key = await subtle.importKey('raw', bytes, { name: 'HMAC', hash: 'SHA-256' }, false, ['sign']);
-  const part = new Uint8Array(await subtle.sign('HMAC', key, new TextEncoder().encode(pseudonym)));
-  const fraction = part.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
-  return 1 + Number((BigInt(draw.joined) * fraction) >> 256n);
-}

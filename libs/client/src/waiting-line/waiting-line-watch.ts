@@ -5,7 +5,8 @@ import { isTemporary, pause } from '../http/retry.js';
 import { perClient } from '../per-client.js';
 import type { SaleLine } from '../types.js';
 import { nextLineLookMs, spread } from './pace.js';
-import { numberOf, placeOf, placeOfNewcomer, type Place } from './place.js';
+import { numberOf } from './drawn-number.js';
+import { placeOf, placeOfNewcomer, type Place } from './place.js';
 
 /** The pause between requests while the platform does not answer. */
 const retryMs = 5_000;

@@ -585,6 +585,8 @@ export interface Schemas {
         total: Schemas["Money"];
         /** @description Unique within the sale, starting at 1. Null before the draw. */
         rank: number | null;
+        /** @description The buyer's name in the draw. Only while `rank` is null. */
+        pseudonym?: string;
         drawAt: Schemas["Timestamp"];
         /** @description When ranking starts, if the draw has to wait for a public beacon. Otherwise it starts at `drawAt`. */
         ranksAt?: Schemas["Timestamp"];
@@ -616,6 +618,11 @@ export interface Schemas {
         drawAt: Schemas["Timestamp"];
         /** @description Whether every entry has its rank. */
         isDrawn: boolean;
+        /** @description Once the ranks are drawn. With an entry's `pseudonym`, a page can compute its drawn number, which is close to its rank. */
+        draw?: {
+            key: string;
+            joined: number;
+        };
         /** @description Waiting entries for all items. */
         waiting: number;
         items: Schemas["QueueDemand"];

@@ -16,9 +16,13 @@ interface Waiting {
   random: number;
 }
 
-/** From the client's queue/next-check.ts and queue/progress.ts. */
+type Estimate = (sale: Sale) => Entry | undefined;
+
+/** From the client's folder `queue`. */
 export interface QueueSchedule extends StockSchedule {
   nextCheck(waiting: Waiting): { inMs: number; reads: 'entry' | 'stock' | 'both' };
+  shouldEstimate(entry: Entry, sale: Sale): boolean;
+  estimatorOf(entry: Entry, draw: object): Promise<Estimate>;
   progressOf(entry: Entry, sale: Sale): string;
   mayHaveWon(before: Waiting, sale: Sale): boolean;
 }
@@ -31,6 +35,7 @@ export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<
   await (page.stock.queue ? buyer.readEntry() : browser.send({ method: 'GET', path: '/v1/time' }));
   let entry = bodyOf('putQueueEntry', await buyer.enter({ allowPartial: true }));
   let entryAtMs = Date.now();
+  let estimate: Estimate | undefined;
   let tries = 0;
   const situation = (): string => `${entry.rank} ${entry.state} ${page.stock.state}`;
   for (;;) {
@@ -42,7 +47,12 @@ export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<
     const { inMs, reads } = schedule.nextCheck(waiting);
     await page.sleep(inMs);
     if (reads !== 'entry') await page.readStock();
-    if (reads !== 'stock' || hasNews(schedule, waiting, saleOf(page))) {
+    const sale = saleOf(page);
+    if (schedule.shouldEstimate(entry, sale)) estimate = await schedule.estimatorOf(entry, sale.queue!.draw!);
+    const estimated = estimate?.(sale);
+    if (reads === 'stock' && estimated) entry = estimated;
+    else if (reads !== 'stock' || estimate || hasNews(schedule, waiting, sale)) {
+      estimate = undefined;
       entry = bodyOf('getQueueEntry', await buyer.readEntry());
       entryAtMs = Date.now();
     }

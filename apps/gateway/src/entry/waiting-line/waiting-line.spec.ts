@@ -261,10 +261,12 @@ describe('the broadcast of a queue', () => {
 
   it('shows buyers its progress in the cacheable stock, and staff everyone who waits', async () => {
     const { app } = fixture.gateway;
-    const drawAt = new Date(show({ counter: 1_000, queue: queueOf() }).drawAtMs).toISOString();
+    const draw = { joined: 7, digest: 'ab'.repeat(32), beacon: null };
+    const drawAt = new Date(show({ counter: 1_000, draw, queue: queueOf() }).drawAtMs).toISOString();
     const { items } = queueOf();
     const stock = await callOperation(app, 'getSaleStock', { path: { saleId: sale.saleId } });
-    expect(stock.json.queue).toEqual({ drawAt, isDrawn: true, waiting: 3, items });
+    const { key, joined } = (await callOperation(app, 'getSaleLine', { path: { saleId: sale.saleId } })).json.draw;
+    expect(stock.json.queue).toEqual({ drawAt, isDrawn: true, draw: { key, joined }, waiting: 3, items });
     expect(stock.headers['cache-control']).toContain('public');
     const { json } = await callOperation(app, 'listLines', { headers: bearer('me', 'operator') });
     expect(json.items).toContainEqual(expect.objectContaining({ saleId: sale.saleId, waiting: 7, items }));

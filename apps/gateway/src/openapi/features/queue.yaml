@@ -158,6 +158,9 @@ components:
           $ref: 'common.yaml#/components/schemas/Money'
           description: What all of the requested items would cost now, including shipping and fees.
         rank: { type: [integer, 'null'], description: 'Unique within the sale, starting at 1. Null before the draw.' }
+        pseudonym:
+          type: string
+          description: The buyer's name in the draw. Only while `rank` is null.
         drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         ranksAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'
@@ -195,6 +198,13 @@ components:
       properties:
         drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         isDrawn: { type: boolean, description: Whether every entry has its rank. }
+        draw:
+          type: object
+          required: [key, joined]
+          properties:
+            key: { type: string }
+            joined: { type: integer, minimum: 0 }
+          description: Once the ranks are drawn. With an entry's `pseudonym`, a page can compute its drawn number, which is close to its rank.
         waiting: { type: integer, minimum: 0, description: Waiting entries for all items. }
         items: { $ref: '#/components/schemas/QueueDemand' }
       description: Present once the sale has a queue. From then on, buyers should join it instead of reserving directly.

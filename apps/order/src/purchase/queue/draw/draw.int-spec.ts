@@ -48,7 +48,8 @@ it('moves an undrawn draw with the opening', async () => {
   await queue.change(sale, { opensAtMs });
   await queue.draw(sale);
   const drawAt = new Date(opensAtMs - 60_000).toISOString();
-  expect(await queue.entry(sale, 'ann')).toMatchObject({ rank: null, drawAt });
+  const pseudonym = pseudonymOf((await queue.sale(sale)).ridSecret, 'ann');
+  expect(await queue.entry(sale, 'ann')).toMatchObject({ rank: null, drawAt, pseudonym });
 });
 
 describe('with a public beacon', () => {

@@ -37,6 +37,7 @@ export async function viewsOf(
       maxTotal: maxTotal === null ? null : { amount: maxTotal, currency },
       total: { amount: total, currency },
       rank,
+      ...(rank === null && entry.pseudonym && { pseudonym: entry.pseudonym }),
       drawAt: isoTime(queue?.drawAtMs ?? sale.opensAtMs),
       ...(typeof queue?.beaconRound === 'object' && { ranksAt: isoTime(queue.beaconRound.atMs) }),
       undeclaredAhead: placed.has(entry) ? silent.filter((other) => other < rank!).length : 0,
