@@ -28,7 +28,7 @@ const expected: Record<keyof typeof dropScenes, [band: RegExp, mainActions: stri
   deciding: [/Getting your result.*still in line/, []],
   'first-loser': [/Size 42 is sold out.*first on the waitlist.*have a chance.*11 other sizes/, another],
   'far-behind': [/^(?!.*Open now).*Size 42 is sold out.*behind 477 people.*chances are low.*11 other sizes/, another],
-  unranked: [/Size 42 is sold out\. You're still in line, and we're checking your position\. 11 other/, another],
+  unranked: [/^(?!.*sold out).*Getting your result/, []],
   'all-paid': [/Size 42 is sold out.*behind 3 people.*cancellation or a restock\.$/, []],
   missed: [/didn't get it this time/, []],
 };

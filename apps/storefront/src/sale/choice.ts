@@ -8,9 +8,11 @@ export function laterIn({ phase, canReserve }: SaleView): Later {
   return canReserve === 'at-turn' ? 'turn' : null;
 }
 
-/** Whether the sale has opened for a buyer in the queue, while the page still has the stock from before. */
+/** Whether the sale has opened for a buyer in the queue, while the page still lacks the new stock or the buyer's rank. */
 export const awaitsResult = ({ phase, place, sale }: SaleView): boolean =>
-  phase === 'open' && !!place && sale?.state !== 'OPEN';
+  (phase === 'open' || phase === 'sold-out') &&
+  !!place &&
+  (sale?.state === 'ARMED' || sale?.state === 'APPROVED' || place.number === null);
 
 /** The most items of one order. */
 const itemsMax = 20;

@@ -141,7 +141,9 @@ function ofRequest(known: Known): Situation | null {
   const { choice, refusal, wish, phase, place, isLoggedIn, entry } = known;
   // With `returns: 'list'`, entries are served for a day after the end.
   if (phase === 'ended' && !isPending(entry)) return null;
-  const item = entry?.state === 'ALLOCATED' ? undefined : shortItem(known);
+  // Until the page knows the entry's rank, the missing units may well have gone to this buyer.
+  const mayHaveWon = entry?.state === 'ALLOCATED' || (isPending(entry) && place?.number === null);
+  const item = mayHaveWon ? undefined : shortItem(known);
   if (choice?.isAsked && place?.state !== 'over') {
     if (!isLoggedIn) return { name: 'login-needed' };
     return item ? { name: 'size-gone', item, isKept: item.remaining === 0 } : { name: 'will-reserve' };

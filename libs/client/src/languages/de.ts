@@ -441,7 +441,6 @@ export const outlook = {
   first: 'Sie stehen ganz oben auf der Warteliste.',
   behind: (count: number) => `Sie stehen hinter ${people(count)} auf der Warteliste.`,
   behindAbout: (count: number) => `Sie stehen hinter etwa ${people(count)} auf der Warteliste.`,
-  unranked: 'Sie stehen weiter an. Wir rufen Ihre Position ab.',
   chances: {
     some: 'Wenn andere nicht bezahlen, haben Sie eine Chance.',
     low: 'Ihre Chancen sind gering.',

@@ -180,14 +180,20 @@ describe('a waiting page', () => {
       for (const part of [drop.sale, drop.stock]) Object.assign(part, { revision: 'r1' });
       servedUpToRank = 0;
       const session = await joinEarly();
-      sent = [];
+      [sent, shown] = [[], new Set()];
+      session.subscribe(() => shown.add(buyerState(session.view, { nowMs: 0 }).name));
       await seconds(237);
+      if (number === 1) {
+        [drop.stock.state, queue.ahead] = ['OPEN', 0];
+        queue.progress(drop);
+      }
       [drop.stock.state, servedUpToRank] = ['OPEN', 50];
       sellOut();
       await seconds(80);
       return session;
     }
     let servedUpToRank: number;
+    let shown: Set<string>;
     afterEach(() => void jest.restoreAllMocks());
 
     it('learns from the cached stock alone that it is far behind, and reads its entry once it may have won', async () => {
@@ -197,6 +203,11 @@ describe('a waiting page', () => {
       [drop.stock.items[0]!.remaining, queue.ahead, servedUpToRank] = [1, 0, 19_700];
       await seconds(300);
       expect(session.view.toPay?.id).toBe('R1');
+    });
+
+    it('never tells a winner that the size is gone', async () => {
+      await untilResult(1);
+      expect([shown.has('to-pay'), shown.has('size-gone')]).toEqual([true, false]);
     });
 
     it('reads its exact position if it is near the front', async () => {

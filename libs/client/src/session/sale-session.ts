@@ -347,7 +347,7 @@ class Session implements SaleSession {
     const { entry, order, failure } = this.#mine;
     const { entry: before, place, busy, refusal } = this.view;
     this.#report('entry', failure);
-    if (entry === before) return;
+    if (entry === before && !this.#mine.estimateAt(this.view.sale)) return;
     const isRemoved = place && entry === null && !busy;
     // A refused change is no longer news once the entry has changed in another way.
     const isUnchanged =

@@ -1,6 +1,6 @@
 import { offerFor, variantName, type Offer, type SaleItem } from '@floodgate/client';
 import type { Words } from '../../texts/words.js';
-import { laterIn } from '../choice.js';
+import { awaitsResult, laterIn } from '../choice.js';
 import { setInCart } from '../request/cart.js';
 import type { Purchase } from '../request/use-purchase.js';
 import { sentencePlaces } from '../state/sentence-places.js';
@@ -49,7 +49,7 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
     'choose-another': { text: another, press: askForAnother },
     sending: { text: waits ? t.wishing : t.buying, reserves: true },
     requested: {
-      text: state.account ? (item.soldOut ? t.waitlisted : t.requested) : t.selected,
+      text: state.account ? (item.soldOut && !awaitsResult(view) ? t.waitlisted : t.requested) : t.selected,
       reserves: true,
       isDone: !item.soldOut,
     },

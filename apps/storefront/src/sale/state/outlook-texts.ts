@@ -7,7 +7,6 @@ export const outlookTexts = textTable('outlook', {
     behind: (count: number) =>
       `You're on the waitlist behind ${count === 1 ? '1 person' : `${formatCount(count)} people`}.`,
     behindAbout: (count: number) => `You're on the waitlist behind about ${formatCount(count)} people.`,
-    unranked: "You're still in line, and we're checking your position.",
     chances: {
       some: 'You have a chance if orders go unpaid.',
       low: 'Your chances are low.',
@@ -29,7 +28,6 @@ export const outlookTexts = textTable('outlook', {
     first: '您排在候补第一位。',
     behind: (count) => `您已进入候补，前面还有 ${formatCount(count)} 人。`,
     behindAbout: (count) => `您已进入候补，前面约有 ${formatCount(count)} 人。`,
-    unranked: '您仍在队列中，正在查询您的位置。',
     chances: { some: '如有人未付款，您还有机会。', low: '候补成功的机会较小。', restock: '只能等待退单或补货。' },
     moreAt: (time) => `下一批 ${time} 开售。`,
     otherSizes: (count) => `另有 ${count} 个尺码有货。`,

@@ -39,12 +39,12 @@ function sentencesOf(state: PurchaseState, view: SaleView, { language, time }: W
   }
 }
 
-/** In a large crowd, the page has no rank at first, and then an estimate. */
+/** In a large crowd, a position far back is an estimate. */
 function positionOf({ entry, place }: PurchaseState, t: Texts): Sentence {
   if (!entry || !place) return false;
   const isExact = entry.items.every(({ ahead }) => ahead !== null);
   if (isExact) return place.ahead === 0 ? t.first : t.behind(place.ahead);
-  return place.number !== null && place.ahead > 1 ? t.behindAbout(place.ahead) : t.unranked;
+  return place.ahead > 1 && t.behindAbout(place.ahead);
 }
 
 function chanceOf({ entry, place }: PurchaseState, { unpaid = 0 }: SaleItem, t: Texts): Sentence {

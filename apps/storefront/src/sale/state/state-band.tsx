@@ -49,7 +49,7 @@ export function StateBand({ sale, view, state, clock, hasDock }: Props): JSX.Ele
   return (
     <SaleBand
       sale={sale}
-      state={isSoldOut ? null : chip}
+      state={isSoldOut || isDeciding ? null : chip}
       isLive={(phase === 'upcoming' || phase === 'open') && !isGone}
       update={isDeciding ? t.deciding : hasSentence ? sentence : null}
       hint={deadline ?? (isInBand(state) && second ? second.outlookOf(state, view, words) : null)}
