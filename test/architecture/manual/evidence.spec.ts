@@ -42,7 +42,7 @@ describe('npm run bench -- --evidence', () => {
     expect(page).toContain('| a whole purchase | 77 (77–77) | 77 (77–77) |  |  |');
     expect(page).toContain('| gateway | 40 | 40 | 40 | 40 |');
     expect(read('docs/operate/capacity.md')).toContain('keep 1.6 cores busy. The gateways need 0.8 of them');
-    expect(read('docs/operate/capacity.md')).toContain('| 40,000 for each core |');
+    expect(read('docs/operate/capacity.md')).toContain('| 40,000 per core |');
     expect(read('docs/understand/cpu-time.svg')).toContain('CPU time of a whole purchase');
   });
 

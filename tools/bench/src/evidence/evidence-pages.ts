@@ -58,7 +58,7 @@ function figures(evidence: Evidence): string[] {
     '',
     ...table(['CPU time, µs', ...subjects], rows),
     '',
-    `At full load, Floodgate stored ${withRange(ordersPerSecond)} orders a second. The p99 from the reservation to the committed order was ${withRange(rowP99Ms)} ms.`,
+    `At full load, Floodgate stored ${withRange(ordersPerSecond)} orders per second. The p99 from the reservation to the committed order was ${withRange(rowP99Ms)} ms.`,
   ];
 }
 
@@ -78,7 +78,7 @@ function cores({ costs }: Evidence): string[] {
   const all = coresOf((operation) => costs[operation]!.usBySubject['floodgate']!.median);
   const gateway = coresOf((operation) => costs[operation]!.usByProcess['gateway']!);
   return [
-    `For example, ${rounded(ordersPerSecond)} orders and ${rounded(refusalsPerSecond)} refusals a second keep ${all} cores busy. The gateways need ${gateway} of them.`,
+    `For example, ${rounded(ordersPerSecond)} orders and ${rounded(refusalsPerSecond)} refusals per second keep ${all} cores busy. The gateways need ${gateway} of them.`,
   ];
 }
 
@@ -86,11 +86,11 @@ function serial({ costs }: Evidence): string[] {
   const rateOf = (name: string): string =>
     rounded(Number((usPerSecond / costs.accepted!.usByProcess[name]!).toPrecision(2)));
   return table(
-    ['part', 'serves', 'orders a second, calculated'],
+    ['part', 'serves', 'orders per second, calculated'],
     [
       ['an order instance: one Node process', 'its share of all lanes', rateOf('order')],
       ['a Redis master: one script at a time', 'its lanes', rateOf('redis')],
-      ['the primary of Postgres: one machine', 'all sales', `${rateOf('postgres')} for each core`],
+      ['the Postgres primary: one machine', 'all sales', `${rateOf('postgres')} per core`],
     ],
   );
 }
