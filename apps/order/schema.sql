@@ -269,7 +269,6 @@ CREATE VIEW ledger (
   free_after integer,
   at timestamptz
 );
-CREATE TRIGGER ledger_entry_is_kept INSTEAD OF INSERT ON ledger FOR EACH ROW EXECUTE FUNCTION keep_entry();
 
 -- Ledger entries that were written together, packed into one row.
 CREATE TABLE ledger_batch (
@@ -325,7 +324,6 @@ CREATE VIEW ledger_seal (
   seq bigint,
   hash text
 );
-CREATE TRIGGER ledger_seal_is_kept INSTEAD OF INSERT ON ledger_seal FOR EACH ROW EXECUTE FUNCTION keep_seal();
 
 -- How far each lane's ledger has been sealed.
 CREATE TABLE ledger_sealed (
@@ -422,7 +420,6 @@ CREATE TABLE move (
 CREATE INDEX move_of_refund ON move (sale_id) WHERE cause = 'refund';
 CREATE INDEX move_to_replacement ON move (cause_id) WHERE cause = 'missing' AND cause_id IS NOT NULL;
 CREATE UNIQUE INDEX move_undone_once ON move (sale_id, rid, undoes, item_id) WHERE undoes IS NOT NULL;
-CREATE TRIGGER move_counts_refund AFTER INSERT ON move FOR EACH ROW WHEN (new.cause = 'refund' AND current_setting('floodgate.withdrawals', true) IS DISTINCT FROM 'recorded') EXECUTE FUNCTION count_refund();
 CREATE TRIGGER move_is_kept BEFORE TRUNCATE ON move FOR EACH STATEMENT EXECUTE FUNCTION reject_change();
 CREATE TRIGGER move_loses_only_receipt BEFORE UPDATE ON move FOR EACH ROW WHEN (old.cause <> 'receipt' OR new.cause_id IS NOT NULL OR (to_jsonb(new.*) - 'cause_id') <> (to_jsonb(old.*) - 'cause_id')) EXECUTE FUNCTION reject_change();
 CREATE TRIGGER move_stays AFTER DELETE ON move REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION keep_unless_purged('FG010');
@@ -1188,13 +1185,6 @@ CREATE UNLOGGED TABLE settlement_entry (
   refunded bigint NOT NULL,
   PRIMARY KEY (settlement_id, payment_id)
 );
-
--- Shipped orders, in the format that earlier versions read and write.
-CREATE VIEW shipment (
-  sale_id text COLLATE "C",
-  rid text COLLATE "C"
-);
-CREATE TRIGGER shipment_is_move INSTEAD OF INSERT OR DELETE ON shipment FOR EACH ROW EXECUTE FUNCTION move_shipment();
 
 -- A copy of each shop's current terms.
 CREATE TABLE shop_terms (

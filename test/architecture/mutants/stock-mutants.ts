@@ -48,7 +48,7 @@ export const stockMutants: readonly Mutant[] = [
     replace: '< 0',
     test: {
       path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
-      name: 'cannot be freed by an instance of the previous release',
+      name: 'cannot be freed by closing the order directly in Postgres',
     },
   },
   {

@@ -29,7 +29,7 @@ export async function parcelSeeds(scene: Scene): Promise<void> {
 
   const undone = await shop.parcel(await shop.buy('shipping-undone'), 'shipped', 'T-8');
   await shop.parcel(undone, 'undo');
-  await scene.untilFound('SELECT FROM orders.shipment WHERE rid = $1 HAVING count(*) = 0', [undone.id]);
+  await scene.untilFound("SELECT FROM orders.move WHERE rid = $1 AND kind = 'undone'", [undone.id]);
   // The order service has not heard of this undo yet.
   const doubted = await shop.parcel(await shop.buy('shipping-undone-in-doubt'), 'shipped', 'T-9');
   await holdNew(scene, 'fulfilment.shipment_doubt', 'check_at');

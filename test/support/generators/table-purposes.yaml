@@ -78,7 +78,6 @@ order:
   settlement: Comparisons of a provider's records for one day with ours.
   settlement_difference: The payments on which a settlement found a difference.
   settlement_entry: The provider's records, staged during a settlement.
-  shipment: Shipped orders, in the format that earlier versions read and write.
   shop_terms: A copy of each shop's current terms.
   stock_change: Requested changes to a sale's stock, recorded before Redis is asked.
   stock_count: A merchant's last count of a SKU. Current stock follows from it and the sales' counters.

@@ -86,6 +86,7 @@ import { correctOutsideRefunds } from './correct-outside-refunds.migration.js';
 import { indexLateOrders } from './index-late-orders.migration.js';
 import { addReturnedSurplus } from './add-returned-surplus.migration.js';
 import { indexRefundMoves } from './index-refund-moves.migration.js';
+import { dropPreviewShims } from './drop-preview-shims.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -177,4 +178,5 @@ export const migrations: readonly Migration[] = [
   omitWebhookBodies,
   addQueue,
   addPaymentWaits,
+  ...dropPreviewShims,
 ];

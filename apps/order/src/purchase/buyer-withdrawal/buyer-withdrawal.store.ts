@@ -7,7 +7,7 @@ const foundMax = 10_000;
 
 interface NewWithdrawal {
   number: number;
-  items: readonly (ItemQuantity & { upTo: number })[];
+  items: readonly ItemQuantity[];
   reason: string | null;
 }
 

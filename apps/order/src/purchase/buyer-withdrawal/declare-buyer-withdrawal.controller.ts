@@ -15,7 +15,7 @@ import { Controller } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { IdempotencyKeyStore, type KeyScope } from '../idempotency/idempotency-key.store.js';
-import { buyerWithdrawalsOf, unitsGone, withdrawableOf } from '../order/buyer-withdrawal.js';
+import { buyerWithdrawalsOf, withdrawableOf } from '../order/buyer-withdrawal.js';
 import { isLive } from '../order/order-lines.js';
 import { readOrderLinesOf } from '../order/order-lines.store.js';
 import { OrderAnnouncer } from '../order/order-announcer.js';
@@ -86,9 +86,7 @@ export class DeclareBuyerWithdrawalController {
     const refusal = errorOfOrder(order, left) ?? errorOfItems(order, items, left);
     if (refusal) return refusal;
     const number = facts.declared.length + 1;
-    // Instances of earlier releases need `upTo`: the units of the item that are refunded or withdrawn, including these.
-    const stored = items.map((item) => ({ ...item, upTo: unitsGone(facts, item.itemId) + item.quantity }));
-    const declaredAtMs = await addWithdrawal(tx, order, { number, items: stored, reason });
+    const declaredAtMs = await addWithdrawal(tx, order, { number, items, reason });
     await this.keys.bind(tx, scope, { fingerprint, status: 200, body: { number } });
     await this.announcer.buyerWithdrew(tx, order, { number, items, reason, declaredAtMs });
     return null;

@@ -134,18 +134,9 @@ describe('units that have left', () => {
     expect(await ship(order)).toEqual(['HANDED_OVER']);
   });
 
-  it('cannot be freed by an instance of the previous release', async () => {
+  it('cannot be freed by closing the order directly in Postgres', async () => {
     const order = await buy({ mugs: 1 });
-    const shipAsBefore = () =>
-      sql(
-        'INSERT INTO shipment (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 ON CONFLICT DO NOTHING',
-        order,
-      );
-    await shipAsBefore();
-    await sql('DELETE FROM shipment WHERE sale_id = $1', order);
-    expect(await fates(order)).toEqual([[0, 0, 1]]);
-    await shipAsBefore();
-    await shipAsBefore();
+    await ship(order);
     expect(await fates(order)).toEqual([[1, 0, 0]]);
     const close = vouchers.at.database.transaction(async (tx) => {
       await vouchers.at.orders.startRefunding(tx, order.saleId, [order.rid], 'cancelled-by-buyer');

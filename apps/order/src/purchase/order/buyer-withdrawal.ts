@@ -43,7 +43,7 @@ export function withdrawableOf(order: OrderRow, facts: Facts): ItemQuantity[] {
 }
 
 /** The units of an item that are refunded or withdrawn. */
-export const unitsGone = ({ lines, declared }: Facts, itemId: string): number =>
+const unitsGone = ({ lines, declared }: Facts, itemId: string): number =>
   (lines.find((line) => line.itemId === itemId)?.refunded ?? 0) + quantityOf(declared.flatMap(unrefundedOf), itemId);
 
 /**

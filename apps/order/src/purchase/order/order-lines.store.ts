@@ -81,8 +81,6 @@ export const readOrderLinesOf = async (from: Transaction | Database, order: Orde
 export async function addMoves(tx: Transaction, saleId: string, moves: readonly NewMove[]): Promise<void> {
   const acts = moves.filter(({ items }) => items.length > 0);
   if (acts.length === 0) return;
-  // Without the setting, a trigger credits refunds to withdrawals by counting, as earlier releases need it.
-  if (acts.some(({ cause }) => cause === 'refund')) await tx.query(`SET LOCAL floodgate.withdrawals = 'recorded'`);
   await tx.query({
     name: 'moves-add',
     text: `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause, cause_id, undoes)

@@ -225,23 +225,6 @@ describe('the chain of a sale', () => {
     expect([await unsealed(sale), await seals.sealNext(sale), await unsealed(sale)]).toEqual([2, 2, 0]);
   });
 
-  it('can be continued by the previous release, which writes and reads one row per seal', async () => {
-    const sale = await at.sale();
-    await at.place(sale, [at.reservation(sale)]);
-    expect(await seals.sealNext(sale)).toBe(2);
-    const [head] = await at.database.query(
-      'SELECT number, hash FROM ledger_seal WHERE sale_id = $1 ORDER BY number DESC LIMIT 1',
-      [sale],
-    );
-    expect(head).toEqual(await at.tx((tx) => seals.head(tx, sale)));
-    const next = sha256('next');
-    await at.database.query(
-      'INSERT INTO ledger_seal (sale_id, number, seq, hash) SELECT $1, * FROM unnest($2::int[], $3::bigint[], $4::text[])',
-      [sale, [3, 4], [11, 12], [sha256('between'), next]],
-    );
-    expect(await at.tx((tx) => seals.head(tx, sale))).toEqual({ number: 4, hash: next });
-  });
-
   it('is preserved by the migration from the schema of the previous release', async () => {
     const sale = await at.sale();
     for (let seal = 1; seal <= 2; seal++) {

@@ -119,13 +119,13 @@ describe('the ledger', () => {
     ]);
   });
 
-  it('includes entries that an instance of the previous release writes, in the right order', async () => {
+  it('lists single rows and batches in the order they were written', async () => {
     const sale = await at.sale();
     const before = at.reservation(sale);
     const after = at.reservation(sale);
     await at.place(sale, [before]);
     await at.database.query(
-      `INSERT INTO ledger (sale_id, lane, operation_id, item_id, entry, quantity, free_after, at)
+      `INSERT INTO ledger_row (sale_id, lane, operation_id, item_id, entry, quantity, free_after, at)
        SELECT $1, n.*, now() FROM unnest($2::int[], $3::text[], $4::text[], $5::text[], $6::int[], $7::int[]) AS n`,
       [sale, [0], ['old'], [`${sale}-1`], ['HOLD'], [1], [8]],
     );
