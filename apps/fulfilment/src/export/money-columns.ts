@@ -13,11 +13,11 @@ type Column = (row: { order: OrderDocumentView; isFirst: boolean }) => Cell;
 
 export const moneyCell = (value: Money): Cell => ({ digits: amountText(value), decimals: decimalsOf(value.currency) });
 
-/** Only the first row of an order has its sums. The cell is empty if an older order service does not send the sum. */
+/** Only the first row of an order has its sums. */
 const sumColumn =
-  (sumOf: (money: Partial<OrderDocumentView['money']>, order: OrderDocumentView) => Money | undefined): Column =>
+  (sumOf: (money: OrderDocumentView['money']) => Money | undefined): Column =>
   ({ order, isFirst }) => {
-    const sum = isFirst ? sumOf(order.money, order) : undefined;
+    const sum = isFirst ? sumOf(order.money) : undefined;
     return sum ? moneyCell(sum) : null;
   };
 
@@ -25,10 +25,7 @@ export const figureColumn = (figure: Exclude<keyof OrderDocumentView['money'], '
   sumColumn((money) => money[figure]);
 
 export const chargeColumn = (kind: ChargeKind): Column =>
-  sumColumn(({ charges }, order) => {
-    if (charges) return charges.find((charge) => charge.kind === kind)?.amount;
-    return kind === 'shipping' ? order.shipping : undefined;
-  });
+  sumColumn(({ charges }) => charges.find((charge) => charge.kind === kind)?.amount);
 
 /** A column for each charge. If a table has one of these names already, the column keeps its place there. */
 export const chargeColumns = Object.fromEntries(chargeKinds.map((kind) => [chargeName(kind), chargeColumn(kind)]));

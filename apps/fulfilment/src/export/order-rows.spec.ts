@@ -63,7 +63,7 @@ it.each([
     payments: [],
     refunds: [],
     ...more,
-    money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
+    money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0), charges: [] },
     items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
     lines: [{ itemId: 'S-1', kind: 'goods', ordered: 3, out: 0, dropped: 0, owed: 0, ...line }],
   } as unknown as OrderDocumentView;
@@ -84,8 +84,9 @@ it('has the address as its country writes it', () => {
     amount: eur(1),
     payments: [],
     refunds: [],
-    money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
+    money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0), charges: [] },
     items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
+    lines: [],
     recipient: { name: 'Ann', lines: ['1 Loop'], city: 'Cupertino', region: 'CA', postalCode: '95014', country: 'US' },
   } as unknown as OrderDocumentView;
   const at = columnNames.indexOf('full address');

@@ -88,8 +88,7 @@ export const rowsOf = (order: OrderDocumentView): Cell[][] =>
   order.items.map((item, at) => valuesOf.map((valueOf) => valueOf({ order, item, isFirst: at === 0 })));
 
 function ofLine({ order, item }: Row, unitsOf: (line: OrderLineView) => number): Cell {
-  // An older order service sends no lines.
-  const line = order.lines?.find(({ itemId }) => itemId === item.itemId);
+  const line = order.lines.find(({ itemId }) => itemId === item.itemId);
   return line ? count(unitsOf(line)) : null;
 }
 

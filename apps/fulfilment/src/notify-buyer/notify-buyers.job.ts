@@ -73,8 +73,7 @@ const parcelEventOf = (
 
 /** The goods that have left, without refunded units. All items if the parcel has only printed vouchers. */
 function sentItems({ items, lines }: OrderDocumentView): ShippedEvent['items'] {
-  // An older order service sends no lines.
-  const goods = lines?.filter(({ kind, out }) => kind === 'goods' && out > 0) ?? [];
+  const goods = lines.filter(({ kind, out }) => kind === 'goods' && out > 0);
   return goods.length > 0
     ? goods.map(({ itemId, out }) => ({ itemId, quantity: out }))
     : items.map(({ itemId, quantity }) => ({ itemId, quantity }));

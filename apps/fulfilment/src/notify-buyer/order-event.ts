@@ -18,6 +18,5 @@ export const eventOf = (order: OrderDocumentView): OrderEvent => ({
   reference: order.reference,
 });
 
-/** An older order service sends no charges. */
-const chargesOf = ({ charges }: Partial<OrderDocumentView['money']> = {}): Pick<OrderEvent, 'charges'> =>
-  charges?.length ? { charges: charges.map(({ kind, amount }) => ({ kind, amount: amount.amount })) } : {};
+const chargesOf = ({ charges }: OrderDocumentView['money']): Pick<OrderEvent, 'charges'> =>
+  charges.length > 0 ? { charges: charges.map(({ kind, amount }) => ({ kind, amount: amount.amount })) } : {};

@@ -67,8 +67,7 @@ export class ShipmentDoubts {
     if (rids.length === 0) return states;
     const described = await this.client.request('describe-orders', { rids, actor: null });
     for (const { id, handedOverAt, lines } of described.orders) {
-      // An older order service sends no lines.
-      const goods = lines?.filter(({ kind }) => kind === 'goods') ?? [];
+      const goods = lines.filter(({ kind }) => kind === 'goods');
       if (handedOverAt) states.set(id, 'HANDED_OVER');
       else if (goods.length > 0 && goods.every(({ ordered, dropped }) => ordered === dropped))
         states.set(id, 'NOTHING_OWED');
