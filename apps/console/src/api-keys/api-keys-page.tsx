@@ -3,10 +3,11 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { Confirm } from '../parts/confirm.js';
+import { Secret } from '../parts/secret.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { useApiKeyTexts } from './api-keys-texts.js';
-import { NewKey, Secret } from './new-key.js';
+import { NewKey } from './new-key.js';
 import './api-keys.css';
 
 type Key = Schemas['ApiKey'];
@@ -26,7 +27,17 @@ export default function ApiKeysPage({ place }: PageProps): JSX.Element {
         </button>
       </div>
       <p class="key-about">{t.about}</p>
-      {created && <Secret key={created.id} of={created} onDone={() => setCreated(null)} />}
+      {created && (
+        <Secret
+          key={created.id}
+          title={t.created(created.name)}
+          secret={created.secret}
+          texts={t}
+          onDone={() => setCreated(null)}
+        >
+          {t.once}
+        </Secret>
+      )}
       <div class="api-keys">
         <ListSection
           title={t.title}

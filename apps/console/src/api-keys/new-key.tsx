@@ -1,12 +1,11 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { keysOf } from '../parts/keys-of.js';
-import { copy } from '../parts/toast.js';
 import { usePartsTexts } from '../parts/parts-texts.js';
 import { useApiKeyTexts } from './api-keys-texts.js';
 
@@ -74,25 +73,5 @@ function Rights({ isInvalid }: { isInvalid: boolean }): JSX.Element {
         </small>
       )}
     </fieldset>
-  );
-}
-
-/** Shows a new key. It is no dialog, because a click beside a dialog would close it, and the key would be lost. */
-export function Secret({ of: { name, secret }, onDone }: { of: Created; onDone: () => void }): JSX.Element {
-  const t = useApiKeyTexts();
-  const button = useRef<HTMLButtonElement>(null);
-  useEffect(() => button.current?.focus(), []);
-  return (
-    <div class="card key-secret" role="status">
-      <h2>{t.created(name)}</h2>
-      <p>{t.once}</p>
-      <code>{secret}</code>
-      <div class="row end">
-        <button onClick={onDone}>{t.done}</button>
-        <button ref={button} class="primary" onClick={() => copy(secret, t.copied)}>
-          {t.copy}
-        </button>
-      </div>
-    </div>
   );
 }

@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { Empty } from '../parts/empty.js';
-import { copy } from '../parts/toast.js';
+import { Secret } from '../parts/secret.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { Filters } from '../sections/filters.js';
 import { connectionsMax, type NewSecret } from './connection.js';
@@ -45,6 +45,7 @@ interface Props<Row> extends PageProps {
 export function ConnectionList<Row extends { name: string; merchantId: string }>(props: Props<Row>): JSX.Element {
   const { me, place, rows, texts, card: Card, form: Form, children } = props;
   const t = useConnectionTexts();
+  const language = useLanguage();
   const [open, setOpen] = useState<Pick<FormProps<Row>, 'merchantId' | 'saved'> | null>(null);
   const [secrets, setSecrets] = useState<readonly NewSecret[]>([]);
   const merchantId = merchantIn(props);
@@ -60,7 +61,15 @@ export function ConnectionList<Row extends { name: string; merchantId: string }>
       {!may(me, 'createSale') && <Filters rows={[{ name: 'merchantId', label: t.merchant }]} place={place} />}
       {children}
       {secrets.map((one) => (
-        <Secret key={one.secret} of={one} onDone={() => setSecrets(secrets.filter((other) => other !== one))} />
+        <Secret
+          key={one.secret}
+          title={t.secretOf(one.name)}
+          secret={one.secret}
+          texts={t}
+          onDone={() => setSecrets(secrets.filter((other) => other !== one))}
+        >
+          {t.once} {one.untilAt && t.oldUntil(timeText(one.untilAt, language))}
+        </Secret>
       ))}
       {rows?.length === 0 && <Empty next={texts.noneNext}>{texts.none}</Empty>}
       {rows?.map((row) => (
@@ -81,28 +90,5 @@ export function ConnectionList<Row extends { name: string; merchantId: string }>
         <Form {...open} taken={rows?.map(({ name }) => name) ?? []} onSecret={onSecret} onClose={() => setOpen(null)} />
       )}
     </>
-  );
-}
-
-/** It is no dialog, because a click beside a dialog would close it, and the secret would be lost. */
-function Secret({ of: { name, secret, untilAt }, onDone }: { of: NewSecret; onDone: () => void }): JSX.Element {
-  const t = useConnectionTexts();
-  const language = useLanguage();
-  const button = useRef<HTMLButtonElement>(null);
-  useEffect(() => button.current?.focus(), []);
-  return (
-    <div class="card shown-once" role="status">
-      <h2>{t.secretOf(name)}</h2>
-      <p>
-        {t.once} {untilAt && t.oldUntil(timeText(untilAt, language))}
-      </p>
-      <code>{secret}</code>
-      <div class="row end">
-        <button onClick={onDone}>{t.done}</button>
-        <button ref={button} class="primary" onClick={() => copy(secret, t.copied)}>
-          {t.copy}
-        </button>
-      </div>
-    </div>
   );
 }

@@ -55,6 +55,6 @@ export const scenes: Scenes = {
           : refused(400, 'INVALID_REQUEST'),
     },
     act: (page) => create(page, ['hand-over']),
-    shows: '.key-secret >> text=fgk_5d07',
+    shows: '.shown-once >> text=fgk_5d07',
   },
 };
