@@ -3,7 +3,6 @@ export { Batcher, type BatcherOptions } from './batching/batcher.js';
 export { Batchers, type LaneKey } from './batching/batchers.js';
 export { isolateFailures } from './batching/isolate-failures.js';
 export { pauseBetweenBatchesMs } from './batching/pause-between-batches.js';
-export { collectGarbage } from './collect-garbage.js';
 export { mapAtOnce } from './concurrency/at-once.js';
 export { Semaphore } from './concurrency/semaphore.js';
 export { ConfigModule, configToken } from './config/config.module.js';

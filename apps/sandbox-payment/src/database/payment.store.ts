@@ -188,12 +188,6 @@ export class PaymentStore {
     return this.database.all<MadeRefund>(sql, paymentId, refundId)[0] ?? null;
   }
 
-  /** The refund with this id, of any payment. WeChat Pay finds refunds by their own id alone. */
-  findRefund(refundId: string): MadeRefund | null {
-    const sql = 'SELECT amount, made_at_ms AS madeAtMs FROM refund WHERE refund_id = ?';
-    return this.database.all<MadeRefund>(sql, refundId)[0] ?? null;
-  }
-
   private lastRefund({ paymentId, refundId }: Payment): { id: string; amount: number } | null {
     const found = refundId === null ? null : this.refundOf(paymentId, refundId);
     return found && { id: refundId!, amount: found.amount };

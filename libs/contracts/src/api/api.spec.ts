@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { mayCall, requestOf } from './api.js';
+import { requestOf } from './api.js';
 
 describe('the request of an operation', () => {
   it('encodes the parameters of the path', () => {
@@ -25,16 +25,5 @@ describe('the request of an operation', () => {
     // @ts-expect-error the list has no such filter
     requestOf('listSoldOrders', { query: { colour: 'red' } });
     expect(requestOf('getMe', {}).url).toBe('/v1/me');
-  });
-});
-
-describe('mayCall', () => {
-  it('needs one of the roles of the operation', () => {
-    expect(mayCall(['merchant', 'operator'], 'purgeSale')).toBe(true);
-    expect(mayCall(['merchant'], 'purgeSale')).toBe(false);
-  });
-
-  it('needs no role for a public operation', () => {
-    expect(mayCall([], 'getTime')).toBe(true);
   });
 });

@@ -1,6 +1,6 @@
 // The operations of the HTTP API by name. Browsers import this file, so it imports neither zod nor modules of Node.
 import type { ExactResponses } from './exact-responses.js';
-import { operationRoles, operationRoutes } from './operations.generated.js';
+import { operationRoutes } from './operations.generated.js';
 import type { Operations } from './types.generated.js';
 
 export { forwardedOperations, operationRights, operationRoles, operationRoutes } from './operations.generated.js';
@@ -58,9 +58,3 @@ export function requestOf(name: OperationName, { path = {}, query = {} }: UrlPar
 type UrlParts = Partial<Record<'path' | 'query', Record<string, unknown>>>;
 
 const encoded = (value: unknown): string => [value].flat().map(String).map(encodeURIComponent).join(',');
-
-/** Whether a person with these roles may call the operation. The service still checks whose sale or order it is. */
-export function mayCall(roles: readonly string[], name: OperationName): boolean {
-  const table: Partial<Record<OperationName, readonly string[]>> = operationRoles;
-  return table[name]?.some((role) => roles.includes(role)) ?? true;
-}
