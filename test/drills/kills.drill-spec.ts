@@ -9,19 +9,10 @@ import path from 'node:path';
 import pg from 'pg';
 import { loadScenario } from '../../tools/scenario/src/plan/scenario-file.js';
 import { play } from '../../tools/scenario/src/play.js';
+import { appNames } from '../deploy/environment.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
-/** The processes of the platform itself, without servers such as Redis. */
-const processes = [
-  'gateway',
-  'promotion',
-  'seckill',
-  'order',
-  'fulfilment',
-  'notification',
-  'sandbox-payment',
-] as const;
 /** Longer than in the scenario, so that every process is killed during the rush, and has recovered before the next one is killed. */
 const rushSeconds = 30;
 const testTimeoutMs = 300_000;
@@ -110,7 +101,7 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
     'first-week ends clean although every process was killed once in the middle, one after the other',
     async () => {
       // On a slow machine the restarts last longer than one rush. The other processes are then killed in the next sale.
-      for (let waiting: readonly string[] = processes; waiting.length > 0;) {
+      for (let waiting: readonly string[] = appNames; waiting.length > 0;) {
         const left = await sellWithKills(waiting);
         expect(left.length).toBeLessThan(waiting.length);
         waiting = left;

@@ -1,10 +1,7 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { TurnQueue } from './turn-queue.js';
 
-const nextTurn = () =>
-  new Promise((resolve) => {
-    setImmediate(resolve);
-  });
 const limits = {
   perTurn: 3,
   perTurnWhileConnecting: 1,

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { hash32, type AttemptResult, type SaleDocument } from '@floodgate/contracts';
 import { metrics } from '@floodgate/platform';
@@ -285,10 +286,7 @@ describe('requests in flight', () => {
       )
       .on('payment-notice', () => ({ ok: true, value: {} }));
     const first = orders('a');
-    while (client.count('list-orders') === 0)
-      await new Promise((resolve) => {
-        setImmediate(resolve);
-      });
+    while (client.count('list-orders') === 0) await nextTurn();
     expect(codeOf(await orders('b'))).toEqual([503, 'OVERLOADED']);
     expect(
       codeOf(await callOperation(gateway.app, 'receivePaymentCallback', { path: { provider: 'sandbox' }, body: {} })),
@@ -296,10 +294,7 @@ describe('requests in flight', () => {
     respond();
     expect(codeOf(await first)).toEqual([200]);
     client.on('list-orders', () => ({ ok: true, value: { items: [], nextCursor: null } }));
-    while (codeOf(await orders('b'))[0] !== 200)
-      await new Promise((resolve) => {
-        setImmediate(resolve);
-      });
+    while (codeOf(await orders('b'))[0] !== 200) await nextTurn();
   });
 });
 

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
 import { RequestError, type RequestClient } from '@floodgate/platform';
@@ -124,9 +125,7 @@ describe('the catalogue', () => {
     expect(lists).toHaveLength(1);
     lists[0]?.();
     await running;
-    await new Promise((resolve) => {
-      setImmediate(resolve);
-    });
+    await nextTurn();
     expect(lists).toHaveLength(2);
     lists[1]?.();
     expect(await Promise.all(later)).toEqual([true, true]);

@@ -1,27 +1,19 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOperation, errorsOf, type Given, type Got } from '../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
-import { FakeClient } from '../testing/fake.client.js';
+import { aSale, bearer } from '../testing/gateway-fixture.js';
+import { ReservationFixture } from '../testing/reservation-fixture.js';
 
-let gateway: Gateway;
-let client: FakeClient;
+let test: ReservationFixture;
 const sale = aSale();
 
 beforeAll(async () => {
-  client = new FakeClient();
-  gateway = await startGateway(client);
-  gateway.catalogue.approved(sale);
-  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.saleCache.gapCount);
+  test = await ReservationFixture.start();
+  test.publish(sale);
 });
-afterAll(() => gateway.close());
+afterAll(() => test.gateway.close());
 
 const item = { itemId: `${sale.saleId}-1`, quantity: 1 };
-const reserve = (given: Given): Promise<Got> =>
-  callOperation(gateway.app, 'createReservation', {
-    path: { saleId: sale.saleId },
-    ...given,
-    headers: { ...bearer('buyer-1', 'buyer'), 'idempotency-key': 'key-1', ...given.headers },
-  });
+const reserve = (given: Given): Promise<Got> => test.reserve(sale, given);
 const withItem = (changes: object): object => ({ entryToken: 'x', items: [{ ...item, ...changes }] });
 
 describe('a body', () => {
@@ -88,7 +80,7 @@ describe('a body', () => {
       'INVALID_REQUEST',
       ...paths.toSorted((a, b) => (a < b ? -1 : 1)),
     ]);
-    expect(client.count('reserve')).toBe(0);
+    expect(test.client.count('reserve')).toBe(0);
   });
 
   it.each([
@@ -123,7 +115,7 @@ describe('a body', () => {
   });
 
   it('that is missing is refused together with the errors of the headers', async () => {
-    expect(errorsOf(await reserve({ headers: { 'idempotency-key': 'x'.repeat(65) } }))).toEqual([
+    expect(errorsOf(await reserve({ body: undefined, headers: { 'idempotency-key': 'x'.repeat(65) } }))).toEqual([
       'INVALID_REQUEST',
       '/headers/idempotency-key',
       '',
@@ -160,14 +152,14 @@ describe('a body', () => {
     expect((await reserve({ body: filled(65_536) })).status).toBe(400);
     expect((await reserve({ body: filled(65_537) })).json.code).toBe('PAYLOAD_TOO_LARGE');
     const create = (body: string) =>
-      callOperation(gateway.app, 'createSale', { headers: bearer('m', 'merchant'), body });
+      callOperation(test.gateway.app, 'createSale', { headers: bearer('m', 'merchant'), body });
     expect((await create(filled(4_194_304))).status).toBe(400);
     expect((await create(filled(4_194_305))).status).toBe(413);
   });
 
   it('is optional or forbidden for some operations', async () => {
     const submit = (given: Given) =>
-      callOperation(gateway.app, 'submitSale', {
+      callOperation(test.gateway.app, 'submitSale', {
         path: { id: 'x' },
         ...given,
         headers: { ...bearer('m', 'merchant'), ...given.headers },
@@ -189,7 +181,7 @@ describe('a body', () => {
       { skuId: 'a', title: 'a', kind: 'goods', price: price('GBP'), listPrice: price('EUR'), quota: 1 },
       { skuId: 'b', title: 'b', kind: 'goods', price: price('USD'), quota: 1 },
     ];
-    const got = await callOperation(gateway.app, 'updateSale', {
+    const got = await callOperation(test.gateway.app, 'updateSale', {
       path: { id: 'x' },
       headers: bearer('m', 'merchant'),
       body: { items },
@@ -198,7 +190,7 @@ describe('a body', () => {
   });
 
   const patchTime = (opensAt: string) =>
-    callOperation(gateway.app, 'updateSale', {
+    callOperation(test.gateway.app, 'updateSale', {
       path: { id: 'x' },
       headers: bearer('m', 'merchant'),
       body: { opensAt },
@@ -212,7 +204,7 @@ describe('a body', () => {
     '2026-11-27 10:00:00z',
   ])('of a sale may have times in any zone: %s', async (time) => {
     await patchTime(time);
-    expect(client.bodies('update-sale').at(-1)?.patch).toEqual({ opensAt: '2026-11-27T10:00:00.000Z' });
+    expect(test.client.bodies('update-sale').at(-1)?.patch).toEqual({ opensAt: '2026-11-27T10:00:00.000Z' });
   });
 
   it.each(['2026-11-27T10:00:00', '27.11.2026 10:00', '2026-02-30T10:00:00Z', '2026-11-27'])(
@@ -229,7 +221,7 @@ describe('a body', () => {
   );
 
   it('of a sale with an invalid audience gets the path of the error', async () => {
-    const got = await callOperation(gateway.app, 'updateSale', {
+    const got = await callOperation(test.gateway.app, 'updateSale', {
       path: { id: 'x' },
       headers: bearer('m', 'merchant'),
       body: { audience: { accounts: 'all' } },

@@ -1,27 +1,20 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOperation, expectContract, errorsOf, type Given, type Got } from '../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
+import { aSale, bearer, startGateway, testConfig } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
+import { ReservationFixture } from '../testing/reservation-fixture.js';
 
-let gateway: Gateway;
-let client: FakeClient;
+let test: ReservationFixture;
 const sale = aSale();
 
 beforeAll(async () => {
-  client = new FakeClient();
-  gateway = await startGateway(client);
-  gateway.catalogue.approved(sale);
-  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.saleCache.gapCount);
+  test = await ReservationFixture.start();
+  test.publish(sale);
 });
-afterAll(() => gateway.close());
+afterAll(() => test.gateway.close());
 
 const item = { itemId: `${sale.saleId}-1`, quantity: 1 };
-const reserve = (given: Given): Promise<Got> =>
-  callOperation(gateway.app, 'createReservation', {
-    path: { saleId: sale.saleId },
-    ...given,
-    headers: { ...bearer('buyer-1', 'buyer'), 'idempotency-key': 'key-1', ...given.headers },
-  });
+const reserve = (given: Given): Promise<Got> => test.reserve(sale, given);
 const withItem = (changes: object): object => ({ entryToken: 'x', items: [{ ...item, ...changes }] });
 
 describe('a header', () => {
@@ -39,11 +32,11 @@ describe('a header', () => {
 
   it('Idempotency-Key that is missing or given twice is refused', async () => {
     const post = { method: 'POST' as const, url: `/v1/sales/${sale.saleId}/reservations`, payload: withItem({}) };
-    const missing = await gateway.app.inject({ ...post, headers: bearer('buyer-1', 'buyer') });
+    const missing = await test.gateway.app.inject({ ...post, headers: bearer('buyer-1', 'buyer') });
     expect(missing.json().errors).toEqual([
       { path: '/headers/idempotency-key', message: 'is missing', reason: 'required' },
     ]);
-    const twice = await gateway.app.inject({
+    const twice = await test.gateway.app.inject({
       ...post,
       headers: { ...bearer('buyer-1', 'buyer'), 'idempotency-key': ['a', 'b'] as never },
     });
@@ -54,7 +47,9 @@ describe('a header', () => {
 
   it('x-request-id is kept if it is valid, otherwise replaced', async () => {
     const idOf = async (id: string) =>
-      (await callOperation(gateway.app, 'getLiveness', { headers: { 'x-request-id': id } })).headers['x-request-id'];
+      (await callOperation(test.gateway.app, 'getLiveness', { headers: { 'x-request-id': id } })).headers[
+        'x-request-id'
+      ];
     expect(await idOf('req-7c1e09')).toBe('req-7c1e09');
     for (const id of ['', 'a b', 'x'.repeat(65), 'a\u00e4', '<script>'])
       expect(await idOf(id)).toMatch(/^[0-9a-f-]{36}$/);
@@ -62,7 +57,7 @@ describe('a header', () => {
 
   it('X-HTTP-Method-Override has no effect', async () => {
     expect(
-      (await gateway.app.inject({ method: 'GET', url: '/livez', headers: { 'x-http-method-override': 'DELETE' } }))
+      (await test.gateway.app.inject({ method: 'GET', url: '/livez', headers: { 'x-http-method-override': 'DELETE' } }))
         .statusCode,
     ).toBe(200);
   });
@@ -90,7 +85,7 @@ describe('a path', () => {
     ['PUT', '/v1/sales/x/reservations', 405, 'METHOD_NOT_ALLOWED'],
     ['GET', '/v1/sales/x/entry-token?a=b', 405, 'METHOD_NOT_ALLOWED'],
   ])('%s %s is %i %s', async (method, url, status, code) => {
-    const response = await gateway.app.inject({ method: method as 'GET', url });
+    const response = await test.gateway.app.inject({ method: method as 'GET', url });
     expect([response.statusCode, response.headers['x-request-id']]).toEqual([status, expect.any(String)]);
     if (method !== 'HEAD')
       expect([response.json().code, response.headers['content-type']]).toEqual([code, 'application/problem+json']);
@@ -98,7 +93,7 @@ describe('a path', () => {
   });
 
   it('with several methods lists all of them in Allow', async () => {
-    const { headers } = await gateway.app.inject({ method: 'PUT', url: '/v1/admin/sales/x' });
+    const { headers } = await test.gateway.app.inject({ method: 'PUT', url: '/v1/admin/sales/x' });
     expect(headers.allow?.toString().split(', ').sort()).toEqual(['DELETE', 'GET', 'HEAD', 'PATCH']);
   });
 
@@ -110,8 +105,8 @@ describe('a path', () => {
     '/v1/me/orders',
     '/docs/scalar.js',
   ])('answers HEAD as GET, without the body: %s', async (url) => {
-    const head = await gateway.app.inject({ method: 'HEAD', url });
-    const get = await gateway.app.inject({ method: 'GET', url });
+    const head = await test.gateway.app.inject({ method: 'HEAD', url });
+    const get = await test.gateway.app.inject({ method: 'GET', url });
     const lasting = ({ headers }: typeof get) => {
       // The server of this test does not listen, so responses that bypass Fastify close their connection.
       const { date: _date, connection: _connection, 'x-request-id': _id, ...others } = headers;
@@ -123,7 +118,7 @@ describe('a path', () => {
 
 describe('a list for staff', () => {
   const list = (id: string, query: string) =>
-    callOperation(gateway.app, id, { path: { id: 'x' }, query, headers: bearer('me', 'auditor') });
+    callOperation(test.gateway.app, id, { path: { id: 'x' }, query, headers: bearer('me', 'auditor') });
 
   it('refuses a filter that it does not know, and names those that it knows', async () => {
     expect((await list('listSaleOrders', '?sku=x&limit=5')).json.errors).toMatchObject([
@@ -150,7 +145,7 @@ describe('a query', () => {
     'limit=1&limit=2',
     'limit=1',
   ])('with %s is accepted only if the limit is an integer from 1 to 100', async (query) => {
-    const got = await callOperation(gateway.app, 'listMyOrders', {
+    const got = await callOperation(test.gateway.app, 'listMyOrders', {
       headers: bearer('buyer-1', 'buyer'),
       query: `?${query}`,
     });
@@ -158,13 +153,13 @@ describe('a query', () => {
   });
 
   it('is converted to the types of the document', async () => {
-    client.on('list-reservations', () => ({ ok: true, value: { items: [], nextCursor: null } }));
-    await callOperation(gateway.app, 'listMyReservations', {
+    test.client.on('list-reservations', () => ({ ok: true, value: { items: [], nextCursor: null } }));
+    await callOperation(test.gateway.app, 'listMyReservations', {
       headers: bearer('buyer-1', 'buyer'),
       query: '?limit=7&cursor=abc&saleId=Sale000001&utm=x',
     });
-    await callOperation(gateway.app, 'listMyReservations', { headers: bearer('buyer-1', 'buyer') });
-    expect(client.bodies('list-reservations')).toEqual([
+    await callOperation(test.gateway.app, 'listMyReservations', { headers: bearer('buyer-1', 'buyer') });
+    expect(test.client.bodies('list-reservations')).toEqual([
       { accountId: 'buyer-1', saleId: 'Sale000001', limit: 7, cursor: 'abc' },
       { accountId: 'buyer-1', saleId: null, limit: 20, cursor: null },
     ]);
@@ -172,7 +167,7 @@ describe('a query', () => {
 
   it('with a null character in its cursor is refused; other cursors are passed on to the service', async () => {
     for (const query of ['?cursor=%00', '?cursor=!!']) {
-      const got = await callOperation(gateway.app, 'listMyOrders', { headers: bearer('buyer-1', 'buyer'), query });
+      const got = await callOperation(test.gateway.app, 'listMyOrders', { headers: bearer('buyer-1', 'buyer'), query });
       expect(got.json.code).toBe(query === '?cursor=%00' ? 'INVALID_REQUEST' : 'UNAVAILABLE');
     }
   });
@@ -180,10 +175,10 @@ describe('a query', () => {
 
 describe('a failure', () => {
   it('inside the gateway gets 500, and the response does not reveal the cause', async () => {
-    client.on('get-order', () => {
+    test.client.on('get-order', () => {
       throw new Error('secret of the inside');
     });
-    const got = await callOperation(gateway.app, 'getOrder', {
+    const got = await callOperation(test.gateway.app, 'getOrder', {
       path: { id: `${sale.saleId}.${'r'.repeat(22)}` },
       headers: bearer('buyer-1', 'buyer'),
     });
@@ -192,15 +187,15 @@ describe('a failure', () => {
   });
 
   it('that a service finds in the request has a path in the response, even if the service gives none', async () => {
-    client.on('list-orders', () => ({ ok: false, code: 'INVALID_REQUEST', detail: 'is no cursor' }));
-    const got = await callOperation(gateway.app, 'listMyOrders', { headers: bearer('buyer-1', 'buyer') });
+    test.client.on('list-orders', () => ({ ok: false, code: 'INVALID_REQUEST', detail: 'is no cursor' }));
+    const got = await callOperation(test.gateway.app, 'listMyOrders', { headers: bearer('buyer-1', 'buyer') });
     expect(got.json.errors).toEqual([{ path: '', message: 'is no cursor' }]);
   });
 
   it('of a service gets 503 with a random time until the retry', async () => {
     const waits = new Set<number>();
     for (let n = 0; n < 20; n++) {
-      const got = await callOperation(gateway.app, 'getInventory', {
+      const got = await callOperation(test.gateway.app, 'getInventory', {
         path: { skuId: 'a' },
         headers: bearer('o', 'operator'),
       });
@@ -214,22 +209,24 @@ describe('a failure', () => {
 
 describe('the development login', () => {
   it('issues a valid token', async () => {
-    const got = await callOperation(gateway.app, 'loginDeveloper', { body: { accountId: 'me', roles: ['operator'] } });
+    const got = await callOperation(test.gateway.app, 'loginDeveloper', {
+      body: { accountId: 'me', roles: ['operator'] },
+    });
     expect(got.status).toBe(200);
-    client.on('getInventory', () => ({
+    test.client.on('getInventory', () => ({
       ok: true,
       value: { skuId: 'a', merchantId: 'm', units: 3, taken: 1, short: 0, onShelf: 3, setAside: 1, free: 2 },
     }));
     expect(
       (
-        await callOperation(gateway.app, 'getInventory', {
+        await callOperation(test.gateway.app, 'getInventory', {
           path: { skuId: 'a' },
           headers: { authorization: `bearer ${got.json.token}` },
         })
       ).json,
     ).toMatchObject({ skuId: 'a', units: 3, taken: 1, short: 0 });
     expect(
-      errorsOf(await callOperation(gateway.app, 'loginDeveloper', { body: { accountId: 'ä', roles: ['king'] } })),
+      errorsOf(await callOperation(test.gateway.app, 'loginDeveloper', { body: { accountId: 'ä', roles: ['king'] } })),
     ).toEqual(['INVALID_REQUEST', '/accountId', '/roles/0']);
   });
 

@@ -5,7 +5,8 @@ import { Answers, Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
-import { Channel, type BuyerMessage } from '../channels/channel.js';
+import { Channel } from '../channels/channel.js';
+import { KeptChannel } from '../support/kept-channel.js';
 
 const hourMs = 3_600_000;
 const opensAtMs = Date.UTC(2099, 11, 24, 18);
@@ -27,14 +28,6 @@ class FakePromotion {
 
 @Module({ controllers: [FakePromotion] })
 class WithPromotion {}
-
-class KeptChannel extends Channel {
-  override readonly isInstant = false;
-  readonly delivered: BuyerMessage[] = [];
-  override async deliver(message: BuyerMessage): Promise<void> {
-    this.delivered.push(message);
-  }
-}
 
 const channel = new KeptChannel();
 let service: RunningService;

@@ -2,17 +2,9 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Database, Jobs } from '@floodgate/platform';
 import { neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
-import { Channel, type BuyerMessage } from '../channels/channel.js';
+import { Channel } from '../channels/channel.js';
 import { DeliverJob } from './deliver.job.js';
-
-/** Remembers the messages. */
-class KeptChannel extends Channel {
-  override readonly isInstant = false;
-  readonly delivered: BuyerMessage[] = [];
-  override async deliver(message: BuyerMessage): Promise<void> {
-    this.delivered.push(message);
-  }
-}
+import { KeptChannel } from '../support/kept-channel.js';
 
 const channel = new KeptChannel();
 let service: RunningService;

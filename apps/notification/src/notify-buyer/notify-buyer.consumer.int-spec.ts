@@ -12,18 +12,10 @@ import { callOf, eventually, startService, type RunningService } from '@floodgat
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { Channel, type BuyerMessage } from '../channels/channel.js';
+import { Channel } from '../channels/channel.js';
 import { FakeOrders } from '../support/fake-orders.js';
 import { DeliverJob } from './deliver.job.js';
-
-/** Records the messages that it delivers. */
-class KeptChannel extends Channel {
-  isInstant = false;
-  readonly delivered: BuyerMessage[] = [];
-  override async deliver(message: BuyerMessage): Promise<void> {
-    this.delivered.push(message);
-  }
-}
+import { KeptChannel } from '../support/kept-channel.js';
 
 /** Promotion, which knows the items of every sale. */
 let deliveryNote = 'Ships on Monday';

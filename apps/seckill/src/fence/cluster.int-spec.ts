@@ -31,12 +31,7 @@ afterAll(async () => {
 
 const portOf = (lane: LaneFixture): number => Number(servers.of(lane.keys.sale)?.options.port);
 const request = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]> => {
-  const { results } = await harness.client.request('reserve', {
-    saleId: lane.saleId,
-    lane: 0,
-    deadlineAtMs: Date.now() + 60_000,
-    attempts,
-  });
+  const { results } = await harness.reserve(lane.saleId, attempts);
   return results.map(({ word }) => word);
 };
 const selling = (lane: LaneFixture, epoch: number): Promise<void> =>

@@ -36,12 +36,7 @@ const armed = async (change = {}): Promise<LaneFixture> => {
   return lane;
 };
 const request = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]> => {
-  const { results } = await harness.client.request('reserve', {
-    saleId: lane.saleId,
-    lane: 0,
-    deadlineAtMs: Date.now() + 60_000,
-    attempts,
-  });
+  const { results } = await harness.reserve(lane.saleId, attempts);
   return results.map(({ word }) => word);
 };
 /** The last message to the gateways about a lane. */

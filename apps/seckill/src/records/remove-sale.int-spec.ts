@@ -25,8 +25,7 @@ it('after a sale is archived, the process forgets its lanes, deletes its keys, a
   const known = () => harness.get(LaneRegistry).ofSale(saleId).length;
   await eventually(() => expect(harness.get(LaneRegistry).get(saleId, 0)?.open).toBe(true));
   const attempts = [lane.attempt('ada', 'k')];
-  const reserve = async () =>
-    (await harness.client.request('reserve', { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts })).results;
+  const reserve = async () => (await harness.reserve(saleId, attempts)).results;
   expect(await reserve()).toMatchObject([{ word: 'reserved' }]);
   const item = lane.item(1);
   await harness.client.request('load-codes', {

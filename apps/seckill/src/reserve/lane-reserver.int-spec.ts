@@ -67,14 +67,7 @@ describe('a request with several attempts', () => {
       lane.attempt('bob', 'k', [[9, 1]]),
       lane.attempt('cat', 'k', [[2, 9]]),
     ];
-    expect(
-      await harness.client.request('reserve', {
-        saleId: lane.saleId,
-        lane: 0,
-        deadlineAtMs: Date.now() + 60_000,
-        attempts,
-      }),
-    ).toEqual({
+    expect(await harness.reserve(lane.saleId, attempts)).toEqual({
       results: [
         { word: 'reserved', number: 1, reservedAtMs: expect.any(Number) },
         { word: 'item-not-found', itemId: lane.item(9) },

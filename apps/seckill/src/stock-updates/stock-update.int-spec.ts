@@ -24,8 +24,7 @@ afterAll(async () => {
 /** All messages to the gateways about the lane. */
 const sent = (): LaneUpdate[] =>
   harness.stockUpdates.flatMap(({ lanes }) => lanes).filter(({ saleId }) => saleId === lane.saleId);
-const request = (...attempts: Attempt[]) =>
-  harness.client.request('reserve', { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
+const request = (...attempts: Attempt[]) => harness.reserve(lane.saleId, attempts);
 
 it('the stock update is sent again and again with the time by the clock of Redis, even if there are no lanes', async () => {
   await eventually(() => expect(harness.stockUpdates.length).toBeGreaterThan(2));

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { StockUpdate, LaneLoad } from '@floodgate/contracts';
+import type { Attempt, StockUpdate, LaneLoad, ResponseOf } from '@floodgate/contracts';
 import { ConsumeStockUpdates, Publisher, RequestClient } from '@floodgate/platform';
 import {
   borrowNamespace,
@@ -108,6 +108,11 @@ export class SeckillHarness {
         throw new Error(`${saleId} is not loaded`);
     });
     return saleId;
+  }
+
+  /** Sends attempts to the sale's first lane, as a gateway would. */
+  reserve(saleId: string, attempts: Attempt[]): Promise<ResponseOf<'reserve'>> {
+    return this.client.request('reserve', { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
   }
 
   async close(): Promise<void> {

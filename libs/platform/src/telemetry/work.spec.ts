@@ -1,10 +1,6 @@
+import { setImmediate as turn } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { aside, currentWork, partOf, wholeOf, workFields, workFor } from './work.js';
-
-const turn = () =>
-  new Promise((resolve) => {
-    setImmediate(resolve);
-  });
 
 describe('the work for a request', () => {
   it('keeps its request id across awaits, even while other requests are served', async () => {

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { Readable } from 'node:stream';
 import type { ImportedCode, SaleView } from '@floodgate/contracts';
@@ -227,9 +228,7 @@ describe('a long import', () => {
     const done = importing().run(lines());
     let most = 0;
     while (pool.size < 10_000) {
-      await new Promise((resolve) => {
-        setImmediate(resolve);
-      });
+      await nextTurn();
       most = Math.max(most, waiting.length);
       if (most === 2) expect(read - pool.size).toBeLessThanOrEqual(3_000);
       if (waiting.length === 2 || read === 10_000) waiting.shift()?.();

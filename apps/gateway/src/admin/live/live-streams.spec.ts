@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { LiveSaleView, OrderEvent, SaleDocument } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
@@ -45,9 +46,7 @@ async function open(role = 'operator', account = 'me') {
     stream.on('close', resolve);
   });
   const events = async (): Promise<LiveSaleView[]> => {
-    await new Promise((resolve) => {
-      setImmediate(resolve);
-    });
+    await nextTurn();
     expectContract('streamLiveSale', { status: 200, headers: response.headers, text, json: undefined });
     return [...text.matchAll(/^data: (.+)$/gm)].map(([, data]) => JSON.parse(data!) as LiveSaleView);
   };
