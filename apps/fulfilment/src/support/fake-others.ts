@@ -36,7 +36,7 @@ class FakeOthers {
   @Answers('describe-orders')
   describe({ rids }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
     const known = rids.filter((rid) => !others.purged.has(saleOfReservation(rid)!));
-    return { orders: known.map((id) => ({ id }) as OrderDocumentView), purged: [] };
+    return { orders: known.map((id) => ({ id, lines: [] }) as unknown as OrderDocumentView), purged: [] };
   }
 
   @Answers('list-published')
