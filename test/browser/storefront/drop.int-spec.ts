@@ -50,6 +50,22 @@ it.each(Object.keys(expected) as (keyof typeof expected)[])(
   },
 );
 
+it('a page far back in a large crowd estimates its position from the stock alone', async () => {
+  const made = dropScenes.unranked();
+  const queue = made.queue!;
+  const [entry, progress] = [queue.entry(made)!, queue.progress(made)];
+  queue.entry = () => ({ ...entry, pseudonym: 'ann' });
+  queue.progress = () => ({ ...progress, waiting: 40_000 });
+  const page = await open(made);
+  await expectText(page, '.band', /Getting your result/);
+
+  await page.route('**/queue-entry', () => {});
+  const items = [{ itemId: 'S1-42', waiting: 4_000, servedUpToRank: 40 }];
+  queue.progress = () => ({ ...progress, waiting: 40_000, items, isDrawn: true, draw: { key: '00', joined: 40_000 } });
+  await page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
+  await expectText(page, '.band', /Size 42 is sold out.*behind about 1,900 people.*chances are low/);
+});
+
 it('a guest still sees the deadline while logging in', async () => {
   const page = await open(dropScenes.guest());
   await pick(page, '42');

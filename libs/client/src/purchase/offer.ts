@@ -28,7 +28,7 @@ export function offerFor(view: Known, items: readonly SaleItem[], addsToRequest 
     if (name === 'price-changed') return name;
     if (addsToRequest) return 'requested';
     if (!account) return 'log-in';
-    return isGone && phase === 'open' ? 'choose-another' : 'requested';
+    return isGone && phase === 'open' && name !== 'will-reserve' ? 'choose-another' : 'requested';
   }
   if (request && !addsToRequest) return 'change-request';
   if (isGone) return 'join-waitlist';

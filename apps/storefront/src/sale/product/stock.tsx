@@ -17,7 +17,8 @@ export function Stock({ item, view }: { item: SaleItem | undefined; view: SaleVi
   const { t } = useWords();
   if (!item) return <p class="stock">{t.unavailable}</p>;
   const { remaining, quota, unpaid, nextUnitsAt } = item;
-  const hasCounts = showsCounts(view.sale) && !awaitsResult(view);
+  if (awaitsResult(view)) return <p class="stock" />;
+  const hasCounts = showsCounts(view.sale);
   if (remaining === 0) return <p class="stock">{hasCounts && unpaid ? t.unpaid(unpaid) : t.soldOut}</p>;
   if (!hasCounts) return <p class="stock" />;
   // An item is only running out once some have sold and no more are planned.
