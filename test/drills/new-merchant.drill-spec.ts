@@ -139,7 +139,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await look('3-sale');
     await press(page, 'Continue');
     await page.getByLabel('Title').fill('Trail Runner launch');
-    await page.getByLabel('Opens').fill(localTime(Date.now() + 1_800_000));
+    await page.getByRole('textbox', { name: 'Opens' }).fill(localTime(Date.now() + 1_800_000));
     await press(page, 'Continue');
     await page.getByLabel('nothing').check();
     await press(page, 'Create draft');
@@ -171,7 +171,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
       await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill(String(count));
     await look('6-edit');
     await page.locator('[data-step=details]').click();
-    await page.getByLabel('Opens').fill(localTime(Date.now() + 20_000));
+    await page.getByRole('textbox', { name: 'Opens' }).fill(localTime(Date.now() + 20_000));
     await press(page, 'Save');
     await untilDraft();
     const { items } = await asMerchant(`/sales/${saleId}`);
