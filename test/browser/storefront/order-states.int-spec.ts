@@ -164,7 +164,7 @@ describe('the pages of an order', () => {
 
     await page.evaluate("navigator.clipboard.writeText = () => Promise.reject(new Error('denied')), null");
     await page.keyboard.press('Enter');
-    await page.getByText('The code is selected.').waitFor();
+    await page.getByText('The code is selected and ready to copy.').waitFor();
     expect(await page.evaluate('String(getSelection())')).toBe(code);
   });
 

@@ -149,7 +149,9 @@ describe("a raffle's page", () => {
       { ...sale, id: 'S2', state: 'OPEN', soldOut: true, entriesCloseAt: inMinutes(-5) },
     ];
     const page = await open(made, looks[0], '/#/');
-    await says(page, 'Entries close in 2 days', '.sales');
+    // The text for screen readers comes before the visible countdown.
+    await says(page, 'Entries close in 52 hours', '.sales');
+    await says(page, '2 days', '.sales [role=timer] b');
     expect(await page.locator('.sales .chip').allTextContents()).toEqual(['Raffle open', 'Entries closed']);
   });
 });
