@@ -7,7 +7,6 @@ const sources = [...files('apps/*/src/**/*.{ts,tsx}'), ...files('libs/*/src/**/*
 
 /** The only files that may touch a list of roles, each with its reason. */
 const mayTouchRoles: Record<string, string> = {
-  'libs/contracts/src/api/api.ts': 'compares them with the roles of an operation',
   'libs/contracts/src/requests/rights.ts': 'turns roles into rights',
   'libs/contracts/src/reasons/general/requests.ts': 'names the missing roles in a refusal',
   'libs/contracts/src/reasons/specific/settings.ts': 'names the missing roles in a refusal',
