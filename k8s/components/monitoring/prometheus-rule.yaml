@@ -490,7 +490,7 @@ spec:
             namespace: floodgate
             severity: ticket
           annotations:
-            summary: "always fires, to confirm that alerts are delivered"
+            summary: always fires, to confirm that alerts are delivered
             runbook: docs/runbooks/watchdog.md
         - alert: AlertsUndelivered
           expr: |
