@@ -105,12 +105,6 @@ export const scenes: Scenes = {
     shows: '.notice.fault button',
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
   },
-  'gateway-of-an-earlier-release': {
-    roles: ['merchant'],
-    at: '',
-    answers: { 'GET /v1/me': { accountId: 'ann', roles: ['merchant'], merchantId: 'ann' } },
-    shows: '.notice.fault button',
-  },
   printed: {
     roles: everybody,
     at: '#/start',

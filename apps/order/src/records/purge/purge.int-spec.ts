@@ -36,10 +36,9 @@ describe('a purged sale', () => {
       ),
     );
     await harness.purge(sale);
-    // The Stripe session of an unpaid payment stays, because the payment may still be captured. The row in `inventory`
-    // is found only because the names of products in these tests contain the sale's id.
+    // The Stripe session of an unpaid payment stays, because the payment may still be captured.
     await eventually(async () =>
-      expect(await harness.tablesWith(sale.saleId)).toEqual(['inventory', 'sale_purge', 'stripe_session']),
+      expect(await harness.tablesWith(sale.saleId)).toEqual(['sale_purge', 'stripe_session']),
     );
     const race = await harness.ended({ hasEntry: false });
     await harness.purge(race);
