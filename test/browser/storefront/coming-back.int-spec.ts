@@ -77,7 +77,7 @@ describe('a winner', () => {
     // The sale opens by the clock, so the page has never listed the reservations.
     made.sale.opensAt = new Date(Date.now() + 2_000).toISOString();
     await wake(page);
-    await page.getByText('Open now').waitFor();
+    await page.getByText('Getting your result').waitFor();
     made.stock.state = 'OPEN';
     await payButton(page).waitFor();
     made.offline = () => true;

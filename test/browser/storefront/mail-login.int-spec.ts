@@ -121,7 +121,7 @@ describe('the login by mail', () => {
 
   it('is offered before the opening, and still waits for the code in a new tab', async () => {
     const page = await tabs.open(withMailLogin(scenes['before']!(), 'openid-connect'), '/#/sale/S1', looks[2]);
-    await shows(page, '提前登录');
+    await shows(page, '登录后即可加入排队');
     await buttonOf(page, '登录').click();
     await page.getByLabel('邮箱地址').fill(email);
     expect(await layoutErrors(page, 'mail-login-before')).toEqual([]);
