@@ -60,12 +60,24 @@ export function bundledPackages(root) {
   return Object.fromEntries(packages.map((name) => [`^${name}$`, path.join(folder, `${fileOf(name)}.mjs`)]));
 }
 
+/**
+ * The HTTP client of Alipay's SDK patches `Socket.prototype` for its timing data. That would outlive the test file, and make undici
+ * hang whenever a later file in the same worker destroys a pool.
+ */
+const urllibWithoutDiagnostics = {
+  name: 'urllib-without-diagnostics',
+  transform: {
+    filter: { id: /node_modules\/urllib\/dist\/esm\/diagnosticsChannel\.js$/ },
+    handler: () => 'export function initDiagnosticsChannel() {}',
+  },
+};
+
 async function bundle(cache, folder) {
   const { rolldown } = await import('rolldown');
   const bundled = await rolldown({
     input: Object.fromEntries(packages.map((name) => [fileOf(name), entryOf(name)])),
     platform: 'node',
-    plugins: [entries, oneTypeOrm],
+    plugins: [entries, oneTypeOrm, urllibWithoutDiagnostics],
     onLog: () => undefined, // Ignore warnings about optional packages that are not installed.
   });
   mkdirSync(cache, { recursive: true });
