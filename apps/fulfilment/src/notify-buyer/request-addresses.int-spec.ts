@@ -21,7 +21,8 @@ beforeAll(async () => {
   service = await startFulfilment((builder) => builder.overrideProvider(RequestAddressesJob).useValue({}));
   database = service.get(Database);
   const documents = {
-    of: async (rids: string[]) => rids.map((id) => ({ id, state: 'PAID', amount: {}, items: [], ...update[id] })),
+    of: async (rids: string[]) =>
+      rids.map((id) => ({ id, state: 'PAID', amount: {}, items: [], money: { charges: [] }, ...update[id] })),
   };
   const outbox = {
     add: async (_tx: unknown, _name: string, bodies: MessageBody<'order.address-requested'>[]) =>
