@@ -47,29 +47,34 @@ describe('messages that wait for a retry', () => {
     processed = [];
   });
 
-  /** Publishes messages that fail, and waits until they are in the retry queue of this number. */
-  async function failing(tier: number, ...rids: string[]): Promise<void> {
+  /** Publishes messages that fail, and waits until they are in the second retry queue, where they stay. */
+  async function failing(...rids: string[]): Promise<void> {
     refused = new Set(rids);
     for (const rid of rids) await service.publisher.publish('place-order', placeOrder(rid), { messageId: rid });
     const names = new BrokerNames(service.namespace, retryDelaysMs);
     await eventually(async () =>
-      expect(await service.inspector.ready(names.retry('order.place-order', retryDelaysMs[tier]!))).toBe(rids.length),
+      expect(await service.inspector.ready(names.retry('order.place-order', retryDelaysMs[1]!))).toBe(rids.length),
     );
   }
   const listed = async () => (await waiting.list(100)).map(({ messageId }) => messageId).sort();
 
   it('are listed with their error, and are still tried again at their time', async () => {
-    await failing(0, 'r1');
-    expect(await waiting.list(100)).toMatchObject([
-      { queue: 'order.place-order', messageId: 'r1', attempts: 2, lastError: 'Error: account is not on the list' },
-    ]);
+    refused = new Set(['r1']);
+    await service.publisher.publish('place-order', placeOrder('r1'), { messageId: 'r1' });
+    // This keeps listing the message during its first delay. It only reaches attempt 3 if that delay still ends.
+    await eventually(async () =>
+      expect(await waiting.list(100)).toMatchObject([
+        { queue: 'order.place-order', messageId: 'r1', attempts: 3, lastError: 'Error: account is not on the list' },
+      ]),
+    );
     refused = new Set();
+    await eventually(async () => expect((await waiting.retryNow(() => true, 5_000)).sent).toBe(1));
     await eventually(() => expect(processed).toEqual(['r1']));
     expect(await listed()).toEqual([]);
   });
 
   it('are tried at once if an operator wants it: one of them, or all', async () => {
-    await failing(1, 'r1', 'r2', 'r3');
+    await failing('r1', 'r2', 'r3');
     expect(await waiting.list(2)).toHaveLength(2);
     refused = new Set();
     expect(await waiting.retryNow(({ messageId }) => messageId === 'r2', 5_000)).toEqual({ sent: 1, all: true });
@@ -81,7 +86,7 @@ describe('messages that wait for a retry', () => {
   });
 
   it('are read until the time is over', async () => {
-    await failing(1, 'r1');
+    await failing('r1');
     expect(await waiting.retryNow(() => false, 0)).toEqual({ sent: 0, all: false });
     refused = new Set();
     expect(await waiting.retryNow(() => true, 0)).toMatchObject({ sent: 1 });
@@ -89,7 +94,7 @@ describe('messages that wait for a retry', () => {
   });
 
   it('are in the metrics of their consumer from the third failure on, by their error', async () => {
-    await failing(1, 'r1');
+    await failing('r1');
     const failures = async () => (await metrics.getSingleMetricAsString('floodgate_repeated_failures')).split('\n');
     expect((await failures()).filter((line) => line.includes('not on the list'))).toEqual([]);
     await waiting.retryNow(() => true, 5_000);
