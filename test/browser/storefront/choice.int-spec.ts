@@ -291,6 +291,14 @@ describe("the element in a shop's page", () => {
     expect(itemsIn(made)).toEqual([mug.items]);
   });
 
+  it("uses a token that the page set before the element's script ran", async () => {
+    const script = `document.querySelector('floodgate-sale').token = () => '${tokenOf('Ann')}'`;
+    await startShop(scene(), shopPage('', script));
+    const page = await open(shopUrl);
+    await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
+    await shows(page, reserved);
+  });
+
   it('sends the events of an order from the queue once, also after a reload', async () => {
     const made = before();
     const script = `steps = []; for (const step of ['reserved', 'ordered']) addEventListener('floodgate-' + step, () => steps.push(step))`;

@@ -39,6 +39,10 @@ class FloodgateSale extends HTMLElement {
   }
 
   connectedCallback(): void {
+    // A token that the page set before this script ran is an own property, which hides the setter.
+    const earlyToken: TokenSource | undefined = this.token;
+    Reflect.deleteProperty(this, 'token');
+    if (earlyToken) this.token = earlyToken;
     if (!styles) this.textContent = tooOld;
     else if (!this.shadowRoot) this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [styles];
     this.draw();
