@@ -75,7 +75,7 @@ export const parcelEvents = z.object({
   orders: z
     .array(
       orderEventSchema.extend({
-        /** `to`: the recipient in one line. */
+        /** `to` is sent as null and never read. Released consumers require the field, and released publishers fill it. */
         parcel: z.object({
           carrier: z.string().nullable(),
           trackingNumber: z.string().nullable(),

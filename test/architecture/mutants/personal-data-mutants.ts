@@ -19,6 +19,14 @@ export const personalDataMutants: readonly Mutant[] = [
     test: { path: 'test/stored-data/fulfilment/search.int-spec.ts', name: 'no stranger with another area code' },
   },
   {
+    name: 'parcel-event-names-recipient',
+    guard: "a message about a parcel does not contain the recipient's name or address",
+    file: 'apps/fulfilment/src/notify-buyer/notify-buyers.job.ts',
+    find: 'to: null',
+    replace: 'to: JSON.stringify(order.recipient)',
+    test: { path: 'apps/fulfilment/src/notify-buyer/notify-buyers.spec.ts', name: 'does not name the recipient' },
+  },
+  {
     name: 'recipients-of-other-merchants',
     guard: 'a merchant who also approves reads only the recipients of their own orders',
     file: 'apps/gateway/src/admin/records.controller.ts',

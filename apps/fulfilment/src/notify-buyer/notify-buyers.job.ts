@@ -1,4 +1,4 @@
-import { addressLines, type MessageBody, type OrderDocumentView } from '@floodgate/contracts';
+import type { MessageBody, OrderDocumentView } from '@floodgate/contracts';
 import { Database, Job, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
@@ -68,7 +68,7 @@ const parcelEventOf = (
   ...eventOf(order),
   updatedAtMs: Date.parse(deliveredAt ?? shippedAt ?? order.updatedAt),
   items: sentItems(order),
-  parcel: { carrier, trackingNumber, to: order.recipient ? addressLines(order.recipient).join(', ') : null },
+  parcel: { carrier, trackingNumber, to: null },
 });
 
 /** The goods that have left, without refunded units. All items if the parcel has only printed vouchers. */
