@@ -204,10 +204,15 @@ describe('the removal of unused pictures', () => {
     database.query('UPDATE picture SET used_at = used_at - make_interval(days => $1)', [days]);
   const run = () => promotion.service.app.get(UnusedPicturesJob).run(new AbortController().signal);
   const runAfter = (days: number) => pass(days).then(run);
+  const sizeGuide = (url: string) => ({ sizeGuideUrl: `https://shop.example${url}` });
+  const saveDefaults = async (body: { sizeGuideUrl?: string }) =>
+    valueOf(await promotion.client.request('saveSaleDefaults', callOf({ actor: merchant, body })));
 
   it.each<[string, (url: string) => Promise<unknown>]>([
     ["a draft's item", (imageUrl) => promotion.draft({ items: itemsWith({ imageUrl }) })],
     ["an item's gallery", (url) => promotion.draft({ items: itemsWith({ moreImageUrls: [url] }) })],
+    ["a sale's size guide", (url) => promotion.draft(sizeGuide(url))],
+    ['the default size guide', (url) => saveDefaults(sizeGuide(url))],
     ['a whole address', (url) => promotion.draft({ items: itemsWith({ imageUrl: `https://shop.example${url}?v=1` }) })],
     [
       'a change of an approved sale',
@@ -252,6 +257,17 @@ describe('the removal of unused pictures', () => {
     const { id } = await promotion.draft({ items: itemsWith({ imageUrl: url }) });
     await pass(6);
     valueOf(await update(id, { items: itemsWith({ imageUrl: null }) }));
+    await runAfter(6);
+    expect(await exists(url)).toBe(true);
+    await runAfter(2);
+    expect(await exists(url)).toBe(false);
+  });
+
+  it('waits seven days after a size guide is removed from the defaults', async () => {
+    const url = await upload();
+    await saveDefaults(sizeGuide(url));
+    await pass(6);
+    await saveDefaults({});
     await runAfter(6);
     expect(await exists(url)).toBe(true);
     await runAfter(2);

@@ -5,19 +5,21 @@ import { unusedPictureDays } from '@floodgate/contracts';
 import { Database, Job } from '@floodgate/platform';
 import { SaleEntity } from '../sale/sale.entity.js';
 import { saleOf, type SaleRepository } from '../sale/sale-rows.js';
+import { SaleDefaultsStore } from '../shop/sale-defaults.store.js';
 import { ShopStore } from '../shop/shop.store.js';
-import { markUsed, namesOf, usesOfSale, usesOfShop } from '../sale/picture-use.js';
+import { markUsed, namesOf, usesOfDefaults, usesOfSale, usesOfShop } from '../sale/picture-use.js';
 
 /** A sale may have thousands of items, and a picture megabytes. */
 const rowsPerStatement = 20;
 
-/** Removes the pictures that no sale and no profile has named for {@link unusedPictureDays}. */
+/** Removes the pictures that no sale, sale default or profile has named for {@link unusedPictureDays}. */
 @Injectable()
 export class UnusedPicturesJob {
   constructor(
     private readonly database: Database,
     @InjectRepository(SaleEntity) private readonly sales: SaleRepository,
     private readonly shops: ShopStore,
+    private readonly defaults: SaleDefaultsStore,
   ) {}
 
   @Job({ name: 'remove-unused-pictures', everyMs: 3_600_000 })
@@ -30,6 +32,7 @@ export class UnusedPicturesJob {
     for (const { merchantId, usedBefore } of due) {
       // Used pictures get a new time, so a merchant's sales are read about once in the period, and not each hour.
       await markUsed(this.database, merchantId, namesOf(usesOfShop(await this.shops.find(merchantId))));
+      await markUsed(this.database, merchantId, namesOf(usesOfDefaults(await this.defaults.find(merchantId))));
       await this.markSales(merchantId, stopping);
       await this.remove(merchantId, usedBefore, stopping);
     }

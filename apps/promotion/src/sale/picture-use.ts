@@ -1,11 +1,11 @@
-import { fieldError, pictureNamePattern, type Refusal, type Shop } from '@floodgate/contracts';
+import { fieldError, pictureNamePattern, type Refusal, type SaleDefaults, type Shop } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { applied } from './change/changed-fields.js';
 import { invalid } from './draft/sale-input.js';
 import type { Sale, SaleItem } from './sale.js';
 
 /*
- * Only the rows of sales and shops say which pictures are in use. A transaction that begins or ends a use also sets the picture's
+ * Only the rows of sales, defaults and shops say which pictures are in use. A transaction that begins or ends a use also sets the picture's
  * `used_at`. So UnusedPicturesJob, which removes only pictures with an old `used_at`, cannot overlook a use that begins while it runs.
  */
 
@@ -32,12 +32,16 @@ export const usesOfShop = (shop: Shop | null | undefined): PictureUse[] => [
   ...useIn(shop?.faviconUrl, '/faviconUrl'),
 ];
 
+export const usesOfDefaults = (defaults: SaleDefaults | undefined): PictureUse[] =>
+  useIn(defaults?.sizeGuideUrl, '/sizeGuideUrl');
+
 /** The uploaded pictures of a sale, of its proposed change, and of its orders. */
 export function usesOfSale(sale: Sale): PictureUse[] {
   const versions = sale.proposal ? [sale, { ...sale, ...applied(sale, sale.proposal.changes) }] : [sale];
   const hasOrders = sale.purgedAtMs === undefined;
-  return versions.flatMap(({ imageUrls, items }) => [
+  return versions.flatMap(({ imageUrls, sizeGuideUrl, items }) => [
     ...(imageUrls ?? []).flatMap((url, at) => useIn(url, `/imageUrls/${at}`)),
+    ...useIn(sizeGuideUrl, '/sizeGuideUrl'),
     ...items.flatMap(({ imageUrl, moreImageUrls, formerImageUrls }, row) => [
       ...useIn(imageUrl, `/items/${row}/imageUrl`),
       ...(moreImageUrls ?? []).flatMap((url, at) => useIn(url, `/items/${row}/moreImageUrls/${at}`)),

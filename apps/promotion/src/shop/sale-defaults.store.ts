@@ -4,6 +4,7 @@ import type { Repository } from 'typeorm';
 import type { SaleDefaults } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { notePictureUses, usesOfDefaults } from '../sale/picture-use.js';
 import { SaleDefaultsEntity } from './sale-defaults.entity.js';
 
 /** Stores what each merchant's new sales start with. No sale reads it, so a change never affects an existing sale. */
@@ -24,6 +25,8 @@ export class SaleDefaultsStore {
       const rows = tx.with(this.rows);
       const before = await rows.findOne({ where: { merchantId }, lock: { mode: 'pessimistic_write' } });
       await rows.upsert({ merchantId, defaults }, ['merchantId']);
+      const pictures = { merchantId, before: usesOfDefaults(before?.defaults), after: usesOfDefaults(defaults) };
+      await notePictureUses(tx, pictures);
       const entry = { accountId, action: 'save-sale-defaults', subject: merchantId };
       await this.auditLog.add(tx, { ...entry, before: before && { ...before.defaults }, after: { ...defaults } });
     });

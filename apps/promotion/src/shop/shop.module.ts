@@ -12,6 +12,6 @@ import { ShopStore } from './shop.store.js';
   imports: [TypeOrmModule.forFeature([SaleDefaultsEntity, ShopEntity]), AuditLogModule],
   controllers: [ShopController],
   providers: [SaleDefaultsStore, ShopStore],
-  exports: [ShopStore],
+  exports: [SaleDefaultsStore, ShopStore],
 })
 export class ShopModule {}
