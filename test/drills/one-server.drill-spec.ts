@@ -216,6 +216,9 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
 
   it('the restored shop sells only after the operator has seen the payment that it lacks', async () => {
     expect((await shop.buyer(buyer).reserve(sale.id, oneOf(sale))).body.code).toBe('UNAVAILABLE');
+    // Through the API, it would be `server-admin`, and too late for the queues.
+    const selling = await shop.asStaff(owner, 'GET', '/switches/reservations.enabled');
+    expect(selling).toMatchObject({ value: false, changedBy: 'restore' });
     const [reconcile, sell] = commandsOf('After a restore');
     const lost = [...server.internet.stripe.sessions.values()].at(-1);
     expect(await server.shell(reconcile!)).toEqual({

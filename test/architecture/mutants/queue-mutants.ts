@@ -184,4 +184,12 @@ export const queueMutants: readonly Mutant[] = [
     replace: '',
     test: { path: `${queue}/demand/demand.int-spec.ts`, name: 'another merchant' },
   },
+  {
+    name: 'restored-queue-sells',
+    guard: 'after a restore, queues do not resell the units that were sold since the backup',
+    file: 'deploy/server/floodgate-server',
+    find: 'stop_selling || fail',
+    replace: 'true || fail',
+    test: { path: 'test/deploy/restore-switch.int-spec.ts', name: 'turns selling off before any service starts' },
+  },
 ];
