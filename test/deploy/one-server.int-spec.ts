@@ -135,6 +135,14 @@ describe('the setup for one server', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
+  it('explains how to go live after a trial', () => {
+    const testKey = { ...secrets, STRIPE_SECRET_KEY: secrets.STRIPE_SECRET_KEY.replace('live', 'test') };
+    expect(setUp([...responses, '--test-payments'], testKey)).toBe('');
+    expect(setUp(['--no-test-payments'])).toMatch(/To go live.*STRIPE_SECRET_KEY/s);
+    expect(setUp(['--no-test-payments'], secrets)).toBe('');
+    expect(configOf('order')).toMatchObject({ TEST_PAYMENTS: false });
+  });
+
   it("keeps the secrets and the user's settings when it runs again, and never replaces a lost key of stored data", () => {
     setUp(responses, secrets);
     appendFileSync(inside('.env'), '# Mine.\nBUYER_TIME_ZONE=Europe/Berlin\n');

@@ -41,6 +41,12 @@ const help = [
   ...questions.filter(({ option }) => !option).map(({ name, text }) => row(name, text)),
 ].join('\n');
 
+const testPaymentsAdvice = [
+  'To go live, name only real providers, such as --payments stripe, and use their live keys.',
+  'To replace saved keys, run setup without options at a terminal, or set STRIPE_SECRET_KEY and STRIPE_WEBHOOK_SECRET.',
+  'For a trial, add --test-payments.',
+].join('\n');
+
 try {
   const args = process.argv.slice(2);
   console.log(args.includes('--help') ? help : await setUp(readInput(args)));
@@ -57,7 +63,7 @@ async function setUp(input: Input): Promise<string> {
   const answers = await collectAnswers(installation, input);
   const testPayments = testPaymentsOf(answers);
   if (testPayments && answers['TEST_PAYMENTS'] !== 'true')
-    throw new SetupError(`${testPayments}, so buyers would pay no money. To allow that, add --test-payments`);
+    throw new SetupError(`${testPayments}, so buyers would pay no money.\n${testPaymentsAdvice}`);
   installation.save(answers, {
     FLOODGATE_IMAGE: input.image,
     RABBITMQ_VERSION: rabbitmqVersion(installation.hasData, answers['RABBITMQ_VERSION']),
