@@ -3,6 +3,7 @@ import * as client from '../../libs/client/src/index.js';
 import * as lean from '../../libs/client/src/lean.js';
 import * as cryptography from '../../libs/client/src/raffle/cryptography.js';
 import * as timeStamp from '../../libs/client/src/raffle/time-stamp/time-stamp.js';
+import * as testing from '../../libs/client/src/testing.js';
 import { releasedMetricNames } from '../../libs/platform/src/telemetry/released-metrics.js';
 import { files, root } from '../architecture/source.js';
 import { interfaceOf } from './interface.js';
@@ -15,9 +16,15 @@ const entries = {
   '.': client,
   './lean': lean,
   './react': react,
+  './testing': testing,
   './time-stamp': timeStamp,
   './cryptography': cryptography,
 };
+
+it('knows every entry of the client, because the next release records them all', () => {
+  const { exports } = JSON.parse(files('libs/client/package.json')[0]!.text) as { exports: object };
+  expect(new Set(Object.keys(exports))).toEqual(new Set([...Object.keys(entries), './package.json']));
+});
 
 it.each(files('test/released/*/interface.txt'))('every name in $path still exists', ({ text }) => {
   const renamedMetrics = [...releasedMetricNames.values()].map((name) => `metric ${name}`);

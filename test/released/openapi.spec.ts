@@ -325,6 +325,13 @@ const harmless: Record<string, RegExp[]> = {
 };
 
 describe('the gateway', () => {
+  it('serves a document that the next version can be compared with', async () => {
+    const gateway = await startGateway();
+    const response = await gateway.app.inject('/openapi.json');
+    await gateway.close();
+    expect(openapiBreaks(response.json(), response.json())).toEqual([]);
+  });
+
   it.each(releases)('serves programs that were written for release %s', async (release) => {
     const gateway = await startGateway();
     const today = (await gateway.app.inject('/openapi.json')).json();

@@ -15,7 +15,7 @@ export interface ReadResponse extends Read {
 
 /** Fields that depend on time or server, and texts for people, which may be reworded. */
 const ignoredFields = new Set([
-  ...['asOf', 'pollAfterMs', 'requestId', 'ahead', 'nextCursor'],
+  ...['asOf', 'now', 'pollAfterMs', 'requestId', 'ahead', 'nextCursor'],
   ...['detail', 'message', 'findings'],
 ]);
 

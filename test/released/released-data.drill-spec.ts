@@ -272,6 +272,29 @@ describe.each(releases)(
         }, patience);
       });
 
+    if ('queue' in names.sales) {
+      const wonOrder = (sale: string, name: string): Promise<string> =>
+        eventually(async () => {
+          const request = { token: api.as(name, 'buyer') };
+          const entry = expectStatus(200, await api.call('GET', `/v1/sales/${names.sales[sale]}/queue-entry`, request));
+          expect(entry.state).toBe('ORDERED');
+          return entry.reservationId;
+        }, patience);
+
+      it('creates the order of a queue entry whose unit was allocated', async () => {
+        const orderId = await wonOrder('queue-allocating', 'queue-allocated');
+        expect(await api.buyer('queue-allocated').pay(orderId)).toMatchObject({ id: orderId });
+      });
+
+      it('passes a returned unit down its queue by rank', async () => {
+        let { accountId, orderId } = names.orders['queue-unseen']!;
+        for (const next of ['queue-first', 'queue-second']) {
+          expectStatus(202, await api.buyer(accountId).cancel(orderId));
+          [accountId, orderId] = [next, await wonOrder('queue', next)];
+        }
+      });
+    }
+
     it('accounts for every unit afterwards', async () => {
       await eventually(
         async () => expect(await api.audit(underWay.saleId)).toMatchObject({ verdict: 'clean' }),

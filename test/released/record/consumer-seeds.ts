@@ -70,15 +70,12 @@ export async function consumerSeeds(scene: Scene): Promise<void> {
 }
 
 /** Lowers the price of the book, and publishes new terms. */
-async function changeOffer(scene: Scene, { saleId }: Counter): Promise<void> {
-  const { items } = await scene.act('merchant', 'GET', `/sales/${saleId}`);
-  const changed = items.with(2, { ...items[2], price: gbp(1_070) });
-  const { proposal } = await scene.act('merchant', 'PATCH', `/sales/${saleId}`, { items: changed });
-  await scene.act('approver', 'POST', `/sales/${saleId}/proposal/approve`, { proposedAt: proposal.proposedAt });
+async function changeOffer(scene: Scene, shop: Counter): Promise<void> {
+  await shop.changePrice(2, gbp(1_070));
   await scene.untilFound(
     `SELECT FROM orders.sale, jsonb_each(versions->-1->'prices') AS price
      WHERE sale_id = $1 AND (price.value->>'fromMs')::float8 < extract(epoch FROM clock_timestamp()) * 1000`,
-    [saleId],
+    [shop.saleId],
   );
   await publishTerms(scene, 'v2');
 }

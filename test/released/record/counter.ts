@@ -137,6 +137,15 @@ export class Counter {
     return order;
   }
 
+  /** Proposes and approves a new price for the item at this index. */
+  async changePrice(at: number, price: ItemInput['price']): Promise<void> {
+    const sale = `/sales/${this.saleId}`;
+    const { items } = await this.scene.act('merchant', 'GET', sale);
+    const changed = items.with(at, { ...items[at], price });
+    const { proposal } = await this.scene.act('merchant', 'PATCH', sale, { items: changed });
+    await this.scene.act('approver', 'POST', `${sale}/proposal/approve`, { proposedAt: proposal.proposedAt });
+  }
+
   async close(): Promise<void> {
     await this.scene.act('operator', 'POST', `/sales/${this.saleId}/close`);
     await this.scene.untilFound('SELECT FROM orders.sale WHERE sale_id = $1 AND stock_freed', [this.saleId]);

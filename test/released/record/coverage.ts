@@ -1,10 +1,14 @@
 import { releaseReasons, reservationStates, storedSaleStates } from '@floodgate/contracts';
 import type { Client } from 'pg';
 
-/** Tables that may be empty: no service writes the inbox or the inventory, and a start empties the others within moments. */
+/**
+ * Tables that may be empty: no service writes the inbox or the inventory, only an upgrade from 1.1 or earlier fills `queue_upgrade`, and a
+ * start empties the others within moments.
+ */
 const mayBeEmpty = new Set([
   'orders.inbox',
   'orders.inventory',
+  'orders.queue_upgrade',
   'orders.settlement_entry',
   'orders.payment_pause',
   'fulfilment.new_event',

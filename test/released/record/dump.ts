@@ -19,7 +19,7 @@ export async function dumpPostgres(url: string): Promise<string> {
   return stdout.replaceAll(/^(?:\\.*|--.*|)\n/gm, '');
 }
 
-/** Dumps all keys except short-lived ones. Those of a waiting line expire after their sale, so they are included. */
+/** Dumps all keys except short-lived ones. Those that expire after their sale are included. */
 export async function dumpRedis(url: string): Promise<RedisKey[]> {
   const redis = new Redis(url);
   const keys: RedisKey[] = [];

@@ -7,7 +7,7 @@ import type { Scene } from './scene.js';
 export async function rankedWaitlistSeed(scene: Scene): Promise<void> {
   const { api } = scene;
   await scene.act('operator', 'PUT', '/switches/line.draw-seconds', { value: 2 });
-  const opensAt = new Date(Date.now() + 10_000).toISOString();
+  const opensAt = new Date(Date.now() + 12_000).toISOString();
   const shop = await Counter.open(scene, 'ranked-waitlist', [{ quota: 1 }], { opensAt, returns: 'list' });
   const { saleId } = shop;
   const { token: entryToken } = await join(scene, saleId, 'ranked-1');
@@ -31,7 +31,7 @@ export async function rankedWaitlistSeed(scene: Scene): Promise<void> {
   await scene.untilFound('SELECT FROM orders.last_place WHERE sale_id = $1', [saleId]);
 }
 
-/** Creates a line whose draw is still to come. Only Redis knows who has joined it. */
+/** Creates a line whose draw is still to come. */
 export async function undrawnLineSeed(scene: Scene): Promise<void> {
   const { saleId } = await Counter.draft(scene, 'undrawn-line', [{ quota: 1 }], { opensAt: '2098-01-01T00:00:00Z' });
   await scene.act('merchant', 'POST', `/sales/${saleId}/submit`);
@@ -39,7 +39,8 @@ export async function undrawnLineSeed(scene: Scene): Promise<void> {
   for (const name of ['undrawn-1', 'undrawn-2']) await join(scene, saleId, name);
 }
 
-function join({ api }: Scene, saleId: string, name: string): Promise<{ token: string }> {
+/** Takes a rank with an entry token, as the clients of 1.0 and 1.1 do. */
+export function join({ api }: Scene, saleId: string, name: string): Promise<{ token: string }> {
   const request = { token: api.as(name, 'buyer'), body: { join: true } };
   return eventually(
     async () => expectStatus(200, await api.call('POST', `/v1/sales/${saleId}/entry-token`, request)),

@@ -10,26 +10,27 @@ const staff = (role: string, ...paths: string[]): Read[] =>
   paths.map((path) => ({ path: `/v1/admin${path}`, accountId: 'reader', role }));
 
 /**
- * All GET requests for the platform's data. For the sale with orders under way, only the parked order is read, because the others
+ * All GET requests for the platform's data. For the sales with orders under way, only the parked order is read, because the others
  * change.
  */
 export async function questions(
   sql: Client,
   { underWay, names }: Pick<Recording, 'underWay' | 'names'>,
 ): Promise<Read[]> {
-  const { saleId: movingSaleId, parked } = underWay;
+  const { parked } = underWay;
+  const moving = [underWay.saleId, names.sales['queue-allocating'] ?? []].flat();
   const column = async (query: string): Promise<string[]> => {
     const { rows } = await sql.query<{ value: string }>({
       text: query,
-      values: query.includes('$1') ? [movingSaleId] : [],
+      values: query.includes('$1') ? [moving] : [],
     });
     return rows.map(({ value }) => value);
   };
-  const sales = await column('SELECT id AS value FROM promotion.sale WHERE id <> $1 ORDER BY position');
+  const sales = await column('SELECT id AS value FROM promotion.sale WHERE id <> ALL ($1) ORDER BY position');
   const sold = new Set(await column('SELECT sale_id AS value FROM orders.sale'));
   const { rows: orders } = await sql.query<{ id: string; accountId: string }>(
-    `SELECT rid AS id, account_id AS "accountId" FROM orders.orders WHERE sale_id <> $1 ORDER BY reserved_at`,
-    [movingSaleId],
+    `SELECT rid AS id, account_id AS "accountId" FROM orders.orders WHERE sale_id <> ALL ($1) ORDER BY reserved_at`,
+    [moving],
   );
   return [
     { path: `/v1/reservations/${parked.orderId}`, accountId: parked.accountId, role: 'buyer' },
@@ -47,7 +48,7 @@ export async function questions(
     })),
     ...(
       await column(
-        'SELECT sku_id AS value FROM orders.sale_item EXCEPT SELECT sku_id FROM orders.sale_item WHERE sale_id = $1 ORDER BY 1',
+        'SELECT sku_id AS value FROM orders.sale_item EXCEPT SELECT sku_id FROM orders.sale_item WHERE sale_id = ANY ($1) ORDER BY 1',
       )
     ).flatMap((sku) => staff('operator', `/inventory/${encodeURIComponent(sku)}`)),
     ...(await column('SELECT account_id AS value FROM promotion.block_list')).flatMap((id) =>
@@ -65,6 +66,7 @@ export async function questions(
     ...staff('operator', '/channels', '/dead-letters?limit=100', '/sagas?limit=100'),
     ...staff('auditor', '/audit-log?limit=100'),
     ...(await namedQuestions(column, names)),
+    ...(await queueQuestions(column)),
     ...orders.flatMap(({ id, accountId }) =>
       [`/v1/reservations/${id}`, `/v1/reservations/${id}/explain`, `/v1/orders/${id}`].map((path) => ({
         path,
@@ -87,7 +89,7 @@ async function namedQuestions(
     paths.map((path) => ({ path: `/v1${path}`, accountId, role }));
   const merchant = (...paths: string[]): Read[] => as('m-test', 'merchant', ...paths.map((path) => `/admin${path}`));
   const withRecipient = new Set(await column('SELECT rid AS value FROM fulfilment.recipient'));
-  const sold = new Set(await column('SELECT sale_id AS value FROM fulfilment.sold_sale'));
+  const sold = new Set(await column('SELECT sale_id AS value FROM fulfilment.sold_sale WHERE sale_id <> ALL ($1)'));
   const paid = new Set(await column('SELECT rid AS value FROM orders.orders WHERE paid_at IS NOT NULL'));
   return [
     ...Object.values(sales)
@@ -98,12 +100,6 @@ async function namedQuestions(
       ...(paid.has(orderId) ? as(accountId, 'buyer', `/orders/${orderId}/receipt`) : []),
       ...(withRecipient.has(orderId) ? as(accountId, 'buyer', `/orders/${orderId}/recipient`) : []),
     ]),
-    ...(await column(`SELECT sale_id || ' ' || account_id AS value FROM orders.wish ORDER BY number`)).flatMap(
-      (entry) => {
-        const [saleId, accountId = ''] = entry.split(' ');
-        return as(accountId, 'buyer', `/sales/${saleId}/wishes`);
-      },
-    ),
     ...(await column('SELECT id AS value FROM promotion.activity')).flatMap((id) => merchant(`/activities/${id}`)),
     ...(await column('SELECT run_id AS value FROM orders.letter_run')).flatMap((id) =>
       staff('operator', `/dead-letter-runs/${id}`),
@@ -116,6 +112,22 @@ async function namedQuestions(
     ...(await column('SELECT name AS value FROM fulfilment.webhook ORDER BY 1')).flatMap((name) =>
       as('m-shop', 'merchant', `/admin/webhooks/${name}/failures`),
     ),
+  ];
+}
+
+/** The demand in each queue, and what buyers read about their entries. */
+async function queueQuestions(column: (query: string) => Promise<string[]>): Promise<Read[]> {
+  const queues = await column('SELECT sale_id AS value FROM orders.queue WHERE sale_id <> ALL ($1) ORDER BY 1');
+  const entries = await column(
+    `SELECT sale_id || ' ' || account_id AS value FROM orders.wish WHERE sale_id <> ALL ($1) ORDER BY number`,
+  );
+  return [
+    ...queues.flatMap((id) => staff('operator', `/sales/${id}/demand`)),
+    ...entries.flatMap((entry) => {
+      const [saleId, accountId = ''] = entry.split(' ');
+      const paths = ['queue-entry', 'wishes', 'explain'].map((route) => `/v1/sales/${saleId}/${route}`);
+      return paths.map((path) => ({ path, accountId, role: 'buyer' }));
+    }),
   ];
 }
 

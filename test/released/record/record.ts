@@ -29,6 +29,7 @@ import { codeSeeds, latePaymentSeeds, orderSeeds, release } from './order-seeds.
 import { orderFileSeed, partnerSeeds, shopMoneySeeds, walletSeeds, webhookSeed } from './outside-seeds.js';
 import { exportSeed, goneGoodsSeeds, parcelSeeds, partialRefundSeeds, pickupSeeds, pinSeeds } from './paid-seeds.js';
 import { questions, untilSettled } from './questions.js';
+import { allocatingQueueSeed, endedQueueSeed, loginQueueSeed, openQueueSeed, undrawnQueueSeed } from './queue-seeds.js';
 import { audienceSeed, saleSeeds, stockSeed } from './sale-seeds.js';
 import { never, Scene } from './scene.js';
 import { deadLetterRunSeed, outsideSeeds, settingSeeds, settlementSeeds } from './staff-seeds.js';
@@ -48,6 +49,10 @@ function secretsOf(stateDir: string): Record<string, string> {
 const seeds: Record<string, (scene: Scene) => Promise<unknown>> = {
   saleSeeds,
   settlementSeeds,
+  openQueueSeed,
+  endedQueueSeed,
+  undrawnQueueSeed,
+  allocatingQueueSeed,
   parcelSeeds,
   goneGoodsSeeds,
   partialRefundSeeds,
@@ -80,6 +85,7 @@ const seeds: Record<string, (scene: Scene) => Promise<unknown>> = {
   codeSeeds,
   settingSeeds,
   outsideSeeds,
+  loginQueueSeed,
   waitForProvider,
 };
 
@@ -146,7 +152,13 @@ const changedSettings = (mailUrl: string) => async () => {
     seckill: all,
     order: { ...all, ...quickDraws },
     fulfilment: all,
-    notification: { ...all, SMTP_URL: mailUrl, MAIL_FROM: 'sales@shop.example', BUYER_MAIL: '{mail}' },
+    notification: {
+      ...all,
+      SMTP_URL: mailUrl,
+      MAIL_FROM: 'sales@shop.example',
+      BUYER_MAIL: '{mail}',
+      MAILS_PER_SECOND: '1000',
+    },
   };
 };
 

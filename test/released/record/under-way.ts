@@ -1,6 +1,7 @@
 import { expectStatus } from '../../support/api.js';
 import type { UnderWay } from '../released-data.js';
 import { release } from './order-seeds.js';
+import { allocateLastUnit } from './queue-seeds.js';
 import { never, type Scene } from './scene.js';
 
 /** Creates orders that wait for an unavailable provider to open, close or refund their payment. */
@@ -50,6 +51,8 @@ export async function interrupt(scene: Scene, stop: () => Promise<void>): Promis
   await scene.act('operator', 'PUT', '/channels/new', channel);
 
   await sql.query('BEGIN; LOCK TABLE orders.orders IN SHARE ROW EXCLUSIVE MODE');
+  // After a failure, the empty table of grants is reported as a gap.
+  await allocateLastUnit(scene).catch((error: Error) => console.log(`allocateLastUnit: FAILED ${error.stack}`));
   const unrecorded = await scene.reserve(saleId, 'rosa');
   await stop();
   // Transactions that wait for the lock must not continue after the rollback.
