@@ -34,7 +34,7 @@ const allShow = (pages: SaleSession[], field: 'opensAt' | 'closesAt', time: stri
 /** The numbers are drawn a minute before the opening, and an opening can be moved until 30 s before it. */
 export async function expectPostponedOpening(api: Api): Promise<void> {
   const opensAt = inMs(70_000);
-  const later = inMs(76_000);
+  const later = inMs(80_000);
   const { id, items } = await api.armedSale([{ quota: 5 }], { opensAt });
   const early = [api.buyer(), api.buyer(), api.buyer()];
   const path = `/v1/sales/${id}/queue-entry`;
@@ -57,13 +57,14 @@ export async function expectPostponedOpening(api: Api): Promise<void> {
     const approved = expectStatus(200, await approve(changed.proposal.proposedAt));
     expect(approved).toMatchObject({ opensAt: later });
     expect(approved).not.toHaveProperty('proposal');
+    await eventually(async () => expect(await publicSale(api, id)).toMatchObject({ opensAt: later }));
+    await untilAfter(opensAt);
+    expect(await entryOfNewcomer(api, id)).toMatchObject({ code: 'SALE_NOT_OPEN', opensAt: later });
+    await expectEntries({ state: 'WAITING' });
+    // Waiting pages don't poll. They learn the new time when they check for their result, within five seconds.
     await allShow(pages, 'opensAt', later);
-    expect(await publicSale(api, id)).toMatchObject({ opensAt: later });
     expect(numbers()).toEqual(drawn);
   });
-  await untilAfter(opensAt);
-  expect(await entryOfNewcomer(api, id)).toMatchObject({ code: 'SALE_NOT_OPEN', opensAt: later });
-  await expectEntries({ state: 'WAITING' });
   await eventually(async () => expect((await publicSale(api, id)).state).toBe('OPEN'));
   await eventually(() => expectEntries({ state: 'ORDERED' }));
 }
