@@ -122,7 +122,7 @@ export const configSchema = z
     ORDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The gateway's address for buyers, such as `https://shop.example.com`. With it and `BUYER_MAIL`, buyers can ask for
-     * reminders, and entrants of a raffle who have not won get their results by mail. The link that stops a reminder leads here.
+     * reminders, and those who have not won a raffle or are waiting in a queue get updates by email. The link that stops a reminder leads here.
      * So does the link in a login mail. Without that link, strangers can keep a buyer from logging in. Mails load uploaded logos and
      * pictures from here.
      */

@@ -7,7 +7,8 @@ export const configSchema = z.object({
   ...postgresConfig,
   /**
    * The most lanes (shards) of a sale. Each lane can use its own CPU core in Redis and in the order service. Applies to
-   * sales that are approved from then on. A sale with a limit per address or a waitlist always has one lane.
+   * sales that are approved from then on. Raffles and sales with a limit per address or a waitlist always have one lane,
+   * and small items or waves reduce the number.
    */
   SALE_LANES: z.coerce.number().int().min(1).max(64).default(1),
 });

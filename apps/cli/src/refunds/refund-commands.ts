@@ -4,7 +4,7 @@ import { auditReason } from '../command/options.js';
 export const refundCommands: readonly Command[] = [
   command({
     name: 'refunds settle',
-    about: "settle a refund returned by the buyer's bank",
+    about: 'settle a refund that was refused, returned by the bank, or left to the shop',
     operation: 'settleRefund',
     parameters: [{ name: 'payment-id', about: 'the payment or partial refund ID from `sagas stuck`' }],
     options: [

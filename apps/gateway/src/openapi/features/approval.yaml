@@ -85,7 +85,7 @@ paths:
       operationId: getPreflight
       x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: The checks before a sale is armed
-      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the checks `alerts` and `installation`.
+      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the `installation` check.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales]
       parameters:
