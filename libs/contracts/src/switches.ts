@@ -18,7 +18,7 @@ export const switches = {
     type: 'boolean',
     default: true,
     meaning:
-      'Off: every reservation is refused as UNAVAILABLE, replays too. Queues accept entries, but allocate no units.',
+      'Off: reservations are refused as UNAVAILABLE, replays too. Queues accept entries, but allocate no units. Raffles and partners are not affected.',
   },
   'entry-tokens.enabled': {
     type: 'boolean',
