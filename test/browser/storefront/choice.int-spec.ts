@@ -293,10 +293,12 @@ describe("the element in a shop's page", () => {
 
   it("uses a token that the page set before the element's script ran", async () => {
     const script = `document.querySelector('floodgate-sale').token = () => '${tokenOf('Ann')}'`;
-    await startShop(scene(), shopPage('', script));
+    const made = scene();
+    await startShop(made, shopPage('', script));
     const page = await open(shopUrl);
     await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
     await shows(page, reserved);
+    expect(itemsIn(made)).toEqual([mug.items]);
   });
 
   it('sends the events of an order from the queue once, also after a reload', async () => {
