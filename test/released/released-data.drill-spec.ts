@@ -1,5 +1,5 @@
 /**
- * @seconds 260
+ * @seconds 450
  * @main
  */
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

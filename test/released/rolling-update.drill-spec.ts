@@ -59,13 +59,11 @@ describe(`promise: a platform of release ${release} sells while it is updated se
   let api: Api;
   let sale: Awaited<ReturnType<Api['armedSale']>>;
   let line: RunningLine;
-  const installed = new Map<string, Version>();
   let sold = 0;
   /** The reads that the release has, by the name of their operation. */
   let releasedReads: string[];
 
   function install(service: string, version: Version): void {
-    installed.set(service, version);
     rmSync(path.join(mixedDist, service), { force: true });
     symlinkSync(path.join(distOf[version], service), path.join(mixedDist, service));
   }
@@ -128,10 +126,7 @@ describe(`promise: a platform of release ${release} sells while it is updated se
     expect(releasedReads.length).toBeGreaterThan(20);
     const succeeded = await sellAndRead();
     expect(releasedReads.filter((name) => !succeeded.includes(name))).toEqual([]);
-    // The release keeps its line in seckill, and this version in the order service.
-    const allRun = (wanted: Version, ...names: string[]) => names.every((name) => installed.get(name) === wanted);
-    if (allRun('released', 'gateway', 'seckill') || allRun('new', 'seckill', 'order')) await line.expectKept();
-    else await line.expectJoinsPostponed();
+    await line.expectKept();
 
     const shop = { name: `The shop after ${sold} orders` };
     expect(expectStatus(200, await api.admin('merchant', 'PUT', '/shop', shop))).toMatchObject(shop);
@@ -139,8 +134,8 @@ describe(`promise: a platform of release ${release} sells while it is updated se
     expectStatus(202, await api.buyer().reserve(later.id, [{ itemId: later.items[0]!.id, quantity: 1 }]));
   });
 
-  it('sells to those who joined a line before or during the update', async () => {
-    expect(await line.sellToAll()).toBeGreaterThan(steps.length);
+  it('sells to those who joined a queue before or during the update', async () => {
+    expect(await line.sellToAll()).toBeGreaterThan(2 * steps.length);
   });
 
   it('has a clean audit afterwards', () =>

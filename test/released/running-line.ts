@@ -15,9 +15,10 @@ interface Place {
   readonly number: number;
 }
 
-/** A waiting line whose draw is before an update, and which calls numbers during the update. */
+/** A queue that is drawn before an update and runs during it. It has both entries and the entry tokens of 1.0 and 1.1 clients. */
 export class RunningLine {
   private readonly places: Place[] = [];
+  private readonly entries: { buyer: Buyer; rank: number }[] = [];
   private counter = 0;
 
   private constructor(
@@ -42,10 +43,11 @@ export class RunningLine {
       expect(number).toBeLessThanOrEqual(others + accounts.length);
       line.places.push({ buyer, entryToken: early[at]!.token, number });
     }
+    await line.addEntry();
     return line;
   }
 
-  /** Checks that the line moves, that all keep their numbers, and that a newcomer gets the next one. */
+  /** Checks that the line moves, that all keep their numbers and ranks, and that newcomers join at the back. */
   async expectKept(): Promise<void> {
     await this.expectMoves();
     for (const { buyer, number } of this.places)
@@ -54,18 +56,11 @@ export class RunningLine {
     const { token, line } = await join(buyer, this.sale.id);
     expect(line.number).toBeGreaterThan(Math.max(others + accounts.length, ...this.places.map(({ number }) => number)));
     this.places.push({ buyer, entryToken: token, number: line.number });
+    for (const entry of this.entries) expect((await this.send(entry.buyer, 'GET')).rank).toBe(entry.rank);
+    expect(await this.addEntry()).toBeGreaterThan(line.number);
   }
 
-  /** Checks that a newcomer is asked to try again, instead of getting a number that someone else may have. */
-  async expectJoinsPostponed(): Promise<void> {
-    await eventually(async () => {
-      const request = { token: this.api.buyer().token, body: { join: true } };
-      const { status, body } = await this.api.call('POST', `/v1/sales/${this.sale.id}/entry-token`, request);
-      expect([status, body.code]).toEqual([503, 'UNAVAILABLE']);
-    });
-  }
-
-  /** Each entry token still stands for its number, and gets a unit at its turn. @returns how many have got one */
+  /** Each entry token still stands for its number, and everyone gets a unit in turn. @returns how many have got one */
   async sellToAll(): Promise<number> {
     const reserve = ({ buyer, entryToken }: Place): Promise<ApiResponse> =>
       buyer.reserve(this.sale.id, [{ itemId: this.sale.itemIds[0]!, quantity: 1 }], { entryToken, key: 'once' });
@@ -77,11 +72,26 @@ export class RunningLine {
     const accepted = await mapAtOnce(this.places, this.places.length, (place) =>
       eventually(async () => expectStatus(202, await reserve(place)), patiently),
     );
-    return accepted.length;
+    for (const { buyer } of this.entries)
+      await eventually(async () => expect((await this.send(buyer, 'GET')).state).toBe('ORDERED'), patiently);
+    return accepted.length + this.entries.length;
   }
 
   close(): Promise<void> {
     return this.sale.crowd.close();
+  }
+
+  /** @returns its rank */
+  private async addEntry(): Promise<number> {
+    const buyer = this.api.buyer();
+    const { rank } = await this.send(buyer, 'PUT', { items: [{ itemId: this.sale.itemIds[0]!, quantity: 1 }] });
+    this.entries.push({ buyer, rank });
+    return rank;
+  }
+
+  private send({ token }: Buyer, method: string, body?: object): Promise<{ rank: number; state: string }> {
+    const path = `/v1/sales/${this.sale.id}/queue-entry`;
+    return eventually(async () => expectStatus(200, await this.api.call(method, path, { token, body })));
   }
 
   private async expectMoves(): Promise<void> {
