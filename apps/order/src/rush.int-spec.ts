@@ -4,6 +4,8 @@ import { Jobs } from '@floodgate/platform';
 import { eventually, rowsRead } from '@floodgate/platform/testing';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { PaymentWebhookHandler } from './payment/race/payment-webhook-handler.js';
+import { SettlementService } from './payment/settlement/settlement.service.js';
+import { SettlementStore } from './payment/settlement/settlement.store.js';
 import { OrderHarness, type Placed } from './support/order-harness.js';
 import { paymentWebhook } from './support/payment-webhook.js';
 
@@ -12,8 +14,9 @@ const openOrders = 2_000;
 const rowsMax = 200;
 /** A job runs seldom, so it may read each open order a few times, but not once for each other order. */
 const jobRowsMax = 5 * openOrders;
-/** This job compares the orders of the last days with the payment provider. */
+/** Whether this job has work depends on the time of day, so the test runs {@link dailyComparison} in its place. */
 const dailyJob = 'settlement-timer';
+const yesterday = new Date(Date.now() - 86_400_000).toISOString().slice(0, 10);
 
 let at: OrderHarness;
 let jobs: string[];
@@ -21,7 +24,7 @@ beforeEach(async () => {
   at = await OrderHarness.start();
   // The test runs the jobs itself, so that it knows which one has read the rows.
   const timers = at.service.get(SchedulerRegistry);
-  jobs = [...new Set([...timers.getIntervals(), ...timers.getCronJobs().keys()])];
+  jobs = [...new Set([...timers.getIntervals(), ...timers.getCronJobs().keys()])].filter((job) => job !== dailyJob);
   for (const job of timers.getIntervals()) timers.deleteInterval(job);
   // As in a rush, Postgres has no time for new statistics.
   for (const table of ['orders', 'payment', 'refund', 'reacquisition', 'code_claim'])
@@ -68,6 +71,15 @@ type Step = [name: string, run: () => Promise<unknown>];
 
 const runs = (job: string): Step => [`job ${job}`, () => at.service.get(Jobs).run(job)];
 
+/** Compares a day's payments with the provider's records. It reads the orders of every sale that was not yet archived. */
+const dailyComparison: Step = [
+  'the daily comparison',
+  async () => {
+    const id = await at.service.get(SettlementService).request(at.provider, yesterday, 60_000);
+    expect(await at.service.get(SettlementStore).find(at.provider.name, id)).toMatchObject({ state: 'equal' });
+  },
+];
+
 /** Everything that happens to the orders of a sale. */
 function stepsOf(sale: SaleDocument): Step[] {
   const { client } = at.service;
@@ -112,10 +124,14 @@ async function expensive(steps: readonly Step[], max: number): Promise<string[]>
 /** The same for a sale with many open orders, and for the jobs. */
 async function expensiveInRush(sale: SaleDocument): Promise<string[]> {
   await copy(await paidOrder(sale), 'paid', openOrders);
-  // Paid orders stay for years, so no job may read them all.
+  // Paid orders stay for years, so no frequent job may read them all.
   const withPaid = await expensive(jobs.map(runs), rowsMax);
   await copy(await unpaidOrder(sale), 'open', openOrders);
-  return [...withPaid, ...(await expensive(stepsOf(sale), rowsMax)), ...(await expensive(jobs.map(runs), jobRowsMax))];
+  return [
+    ...withPaid,
+    ...(await expensive(stepsOf(sale), rowsMax)),
+    ...(await expensive([...jobs.map(runs), dailyComparison], jobRowsMax)),
+  ];
 }
 
 describe('in a rush, Postgres reads few rows for each buyer', () => {
@@ -124,7 +140,7 @@ describe('in a rush, Postgres reads few rows for each buyer', () => {
     await copy(await paidOrder(old), 'old', 10 * openOrders);
     await at.database.query(`UPDATE sale SET archived_at = now() - interval '9 days' WHERE sale_id = $1`, [old.saleId]);
     await at.database.query('ANALYZE');
-    expect(await expensive([runs(dailyJob)], rowsMax)).toEqual([]);
+    expect(await expensive([dailyComparison], rowsMax)).toEqual([]);
     expect(await expensiveInRush(await at.sale({}, 1_000))).toEqual([]);
   });
 
@@ -132,7 +148,7 @@ describe('in a rush, Postgres reads few rows for each buyer', () => {
     // All connections keep the first plan of each statement.
     await Promise.all(Array.from({ length: 10 }, () => at.database.query('SET plan_cache_mode = force_generic_plan')));
     const sale = await at.sale({}, 1_000);
-    await expensive([...jobs.map(runs), ...stepsOf(sale)], rowsMax);
+    await expensive([...jobs.map(runs), dailyComparison, ...stepsOf(sale)], rowsMax);
     expect(await expensiveInRush(sale)).toEqual([]);
   });
 });

@@ -1,6 +1,7 @@
 import type { MessageBody, MessageName } from '@floodgate/contracts';
 import type { DynamicModule, Type, ValueProvider } from '@nestjs/common';
 import { type NestFastifyApplication } from '@nestjs/platform-fastify';
+import { SchedulerRegistry } from '@nestjs/schedule';
 import { type TestingModuleBuilder } from '@nestjs/testing';
 import amqp from 'amqplib';
 import { Publisher } from '../messaging/publish/publisher.js';
@@ -35,6 +36,7 @@ export interface RunningService {
 
 /**
  * Runs an app's own module on real servers, with a database and a namespace of its own, and records every message.
+ * Cron schedules are stopped, so that no test depends on the time of day. Use `Jobs.run` to run such a job.
  * @param configure overrides providers, such as the clock or a channel
  * @param beside the `place` of a running service, to start another instance of it; stop that other instance first
  */
@@ -52,6 +54,7 @@ export async function startService(
   const namespace = beside?.namespace ?? borrowed!.name;
   const harness = await MessagingHarness.start({ namespace, imports: [ownModule] }, configure);
   const { app, client, publisher } = await harness.ready();
+  for (const cron of app.get(SchedulerRegistry, { strict: false }).getCronJobs().values()) await cron.stop();
   const listener = await listen(namespace);
   return {
     app,

@@ -1,7 +1,7 @@
 import { View, type SettlementView } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order-harness.js';
 
@@ -290,6 +290,12 @@ describe('the daily comparison', () => {
       `SELECT id, day::text AS day, state FROM settlement WHERE trigger = 'daily' ORDER BY day`,
     );
   const tick = () => at.service.get(Jobs).run('settlement-timer');
+  // With a running clock, another day would become due at 03:00 UTC.
+  beforeAll(() => {
+    const nowMs = Date.now();
+    jest.spyOn(Date, 'now').mockReturnValue(nowMs);
+  });
+  afterAll(() => void jest.restoreAllMocks());
 
   it('compares each of the last days once', async () => {
     await tick();
