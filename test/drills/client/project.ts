@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import { machineCertificates } from '../../support/servers/machine-certificates.js';
 import { installClient } from '../../support/shops/shop.js';
 
 export const inRepository = (name: string): string => path.join(repositoryRoot(), name);
@@ -15,7 +16,7 @@ export class Project {
   async install(source: string): Promise<void> {
     const filter = (name: string): boolean => !['node_modules', '.next'].includes(path.basename(name));
     cpSync(inRepository(source), this.folder, { recursive: true, filter });
-    await this.run('npm', ['ci', '--prefer-offline']);
+    await this.run('npm', ['ci', '--prefer-offline'], { ...process.env, NODE_EXTRA_CA_CERTS: machineCertificates });
     await installClient(this.folder);
   }
 
