@@ -79,11 +79,6 @@ describe(`promise: a platform of release ${release} sells while it is updated se
       },
       { timeoutMs: 90_000 },
     );
-    // Seckill is ready once it has the list of lanes, but opens them only at its next check, up to a second later.
-    if (name === 'seckill')
-      await eventually(async () =>
-        expect(await (await fetch(`${internalUrl}/metrics`)).text()).toMatch(/^floodgate_lanes_closed\S* 0$/m),
-      );
     // Each service has only one instance, so the gateway refuses buyers until it has heard from the new one.
     await eventually(() => api.buyer().entryToken(sale.id));
   }

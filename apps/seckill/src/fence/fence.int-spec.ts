@@ -7,7 +7,9 @@ import { LaneFixture } from '../support/lane-fixture.js';
 import { PrivateRedis } from '../support/private-redis.js';
 import { SeckillHarness } from '../support/seckill-harness.js';
 import { Fence } from './fence.js';
+import { LaneList } from './lane-list.js';
 import { LaneRegistry } from './lane-registry.js';
+import { LaneWatch } from './lane-watch.js';
 
 jest.setTimeout(60_000);
 
@@ -177,6 +179,16 @@ describe('without a restart', () => {
     expect(epochsLoaded(lane)).toEqual([1]);
     expect(await lane.counts()).toEqual({ 1: [4, 1], 2: [3, 0] });
   });
+});
+
+it('a process that knows a lane only from the list sells from it without waiting for its next round', async () => {
+  const lane = await armed();
+  const rounds = jest.spyOn(harness.get(LaneWatch), 'round').mockResolvedValue();
+  const lanes = harness.get(LaneRegistry);
+  lanes.remove(lanes.get(lane.saleId, 0)!);
+  await harness.get(LaneList).request();
+  const words = await request(lane, lane.attempt('ada', 'k')).finally(() => rounds.mockRestore());
+  expect(words).toEqual(['reserved']);
 });
 
 it('a lane without a fault stays open during parallel checks', async () => {

@@ -1,4 +1,4 @@
-import { createLogger, InfrastructureError } from '@floodgate/platform';
+import { createLogger, errorText, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockUpdateStore } from '../stock/stock-update.store.js';
 import { LoadStore } from '../stock/load.store.js';
@@ -110,7 +110,11 @@ export class Fence {
    */
   async findLane(saleId: string, number: number): Promise<Lane | undefined> {
     const known = this.lanes.get(saleId, number);
-    if (known) return known;
+    if (known) {
+      // A new process gets the list of lanes up to a second before it first checks them, and buyers shouldn't be refused meanwhile.
+      if (!known.checked) await this.check([known]).catch((error: unknown) => this.logger.debug(errorText(error)));
+      return known;
+    }
     const lane = this.lanes.obtain(saleId, number);
     await this.check([lane]);
     if (lane.present) return lane;
@@ -140,6 +144,7 @@ export class Fence {
       // After a reconnect the server may have restarted, so this result is not used.
       if (now.generation !== this.link.generation) return;
       this.clock.set(nowMs);
+      lane.checked = true;
       if (!view) {
         lane.applyMissing();
         this.setOpen(lane, false);

@@ -38,6 +38,8 @@ export class Lane {
   view: LaneView | null = null;
   /** When the stock was last read completely, in monotonic milliseconds. */
   stockReadAtMs = Number.NEGATIVE_INFINITY;
+  /** Whether this process has looked for the lane in Redis yet. */
+  checked = false;
   /** Whether Redis had the lane at the last check. */
   present = false;
   /** Hashes of the accounts that got a reservation, in order, since the load `admittedLoad`. Redis may have more. */
