@@ -103,6 +103,28 @@ describe('the reason for an outcome', () => {
     await expectReasons(sale, { pair: 'not-enough-units', later: 'sold-out', direct: undefined });
   });
 
+  it.each([
+    { taker: 'a worse rank', hadEntry: false, reason: 'request-changed' },
+    { taker: 'a worse rank', hadEntry: true, reason: 'request-changed' },
+    { taker: 'a direct buyer', hadEntry: true, reason: 'sold-out' },
+  ])('is $reason if $taker won while the buyer had only an entry token (earlier entry: $hadEntry)', async (scene) => {
+    const sale = await drop([1], {});
+    await queue.join(sale, 'token');
+    if (scene.hadEntry) {
+      await queue.put(sale, 'token', [2]);
+      await queue.leave(sale, 'token');
+    }
+    if (scene.taker === 'a worse rank') await queue.put(sale, 'taker');
+    await queue.settle(sale);
+    await queue.endCalls(sale);
+    if (scene.taker === 'a direct buyer') await queue.attempt(sale, 'taker');
+    await queue.settle(sale);
+    await queue.put(sale, 'token');
+    expect(await queue.winners(sale)).toEqual(['taker']);
+    expect(await outcomes.ofBuyer('token', sale)).toMatchObject({ rank: 1 });
+    await expectReasons(sale, { token: scene.reason });
+  });
+
   it('is not changed by units that come back after the end', async () => {
     const sale = await drop([1, 1], { winner: [1], loser: [1] });
     await queue.settle(sale);

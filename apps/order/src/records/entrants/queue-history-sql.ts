@@ -57,22 +57,30 @@ export function readLeftovers(
   ]);
 }
 
-/** Most entries rank behind the last winner, so their rounds aren't read. A direct buyer has no rank, and counts as behind everyone. */
+/**
+ * Most entries rank behind the last winner, so their rounds aren't read. A direct buyer has no rank, and counts as behind everyone who
+ * had an entry at the time. An entry token holds a rank without an entry, so a worse rank can win when there is no `version`.
+ */
 const overtakingsSql = `
 WITH entry AS (SELECT * FROM wish WHERE sale_id = $1 AND number = $2 AND rank IS NOT NULL),
   version AS (
-    SELECT since, items, skip_reason FROM entry
-    UNION ALL SELECT since, items, skip_reason FROM wish_history WHERE sale_id = $1 AND rank = (SELECT rank FROM entry)),
+    SELECT int8range(since, NULL) AS clocks, items, skip_reason FROM entry
+    UNION ALL SELECT int8range(since, until), items, skip_reason FROM wish_history
+    WHERE sale_id = $1 AND rank = (SELECT rank FROM entry)),
   wanted AS MATERIALIZED (
-    SELECT i."itemId", e.rank FROM entry e, jsonb_to_recordset(e.items) AS i ("itemId" text)
-    WHERE (SELECT has_direct_orders FROM queue WHERE sale_id = $1)
-      OR e.rank < (SELECT rank FROM last_place WHERE sale_id = $1 AND item_id = i."itemId"))
-SELECT w."itemId", v.items @> jsonb_build_array(jsonb_build_object('itemId', w."itemId")) AS "wasRequested", v.skip_reason AS "skipReason"
-FROM wanted w,
-  LATERAL (SELECT clock FROM queue_round WHERE sale_id = $1 AND clock > (SELECT min(since) FROM version)
-    AND jsonb_path_exists(grants, '$[*] ? (!(@.rank <= $rank) && @.items[*].itemId == $itemId)', to_jsonb(w))
-    ORDER BY clock DESC LIMIT 1) AS r,
-  LATERAL (SELECT * FROM version WHERE since < r.clock ORDER BY since DESC LIMIT 1) AS v
+    SELECT i."itemId", e.rank, CASE WHEN e.rank < p.rank THEN 0 ELSE (SELECT min(lower(clocks)) FROM version) END AS from_clock
+    FROM entry e CROSS JOIN jsonb_to_recordset(e.items) AS i ("itemId" text)
+      LEFT JOIN last_place p ON p.sale_id = $1 AND p.item_id = i."itemId"
+    WHERE e.rank < p.rank OR (SELECT has_direct_orders FROM queue WHERE sale_id = $1))
+SELECT w."itemId", (v.items @> jsonb_build_array(jsonb_build_object('itemId', w."itemId"))) IS TRUE AS "wasRequested",
+  v.skip_reason AS "skipReason"
+FROM wanted w CROSS JOIN LATERAL (
+    SELECT clock FROM queue_round WHERE sale_id = $1 AND clock > w.from_clock
+      AND jsonb_path_exists(grants, CASE WHEN clock <@ ANY (ARRAY(SELECT clocks FROM version))
+        THEN jsonpath '$[*] ? (!(@.rank <= $rank) && @.items[*].itemId == $itemId)'
+        ELSE jsonpath '$[*] ? (@.rank > $rank && @.items[*].itemId == $itemId)' END, to_jsonb(w))
+    ORDER BY clock DESC LIMIT 1) AS r
+  LEFT JOIN LATERAL (SELECT * FROM version WHERE clocks @> r.clock ORDER BY clocks DESC LIMIT 1) AS v ON true
 ORDER BY r.clock DESC`;
 
 const leftoversSql = `
