@@ -7,6 +7,8 @@ export interface QueueRequest {
   /** The items that such a part must include. */
   essential?: readonly string[];
   maxTotal?: number;
+  /** The buyer holds the rank with an entry token, so the platform has no entry. */
+  byToken?: boolean;
 }
 
 export interface ModelOrder {
@@ -179,6 +181,11 @@ export class QueueModel {
     return isEnough(reached, entry) ? (missed.at(-1)?.obstacle ?? obstacle) : 'sold-out';
   }
 
+  /** Whether the entry was skipped as ineligible while a worse rank got one of the items that it asked for. */
+  hasLostTurn(person: string): boolean {
+    return this.entries.get(person)!.missed.some(({ obstacle }) => obstacle === 'ineligible');
+  }
+
   /**
    * An entry that cannot be served keeps its rank and blocks nobody. The search restarts after each order, because a cart
    * that was over a limit may qualify once one of its items has sold out.
@@ -197,7 +204,7 @@ export class QueueModel {
   private tryOrder(person: string, request: QueueRequest, enteredAtMs: number): boolean {
     if (!this.conditions.isSelling || this.obstacleOf(person, request)) return false;
     const items = this.availableOf(request);
-    this.passOver(request, items);
+    this.passOver(person, request, items);
     for (const { itemId, quantity } of items) this.free.set(itemId, this.freeUnits(itemId) - quantity);
     this.orders.push({ person, items, state: 'unpaid', ...this.deadlineOf(person, enteredAtMs) });
     return true;
@@ -218,10 +225,13 @@ export class QueueModel {
     return mayBuy({ person, items }) ? null : 'ineligible';
   }
 
-  /** Notes why each entry ahead of the winner didn't get these items. A direct buyer is behind all entries. */
-  private passOver(winner: QueueRequest, items: readonly ItemQuantity[]): void {
+  /** Notes why each entry ahead of the winner didn't get these items. A direct buyer is behind all entries, but passes no entry token. */
+  private passOver(winner: string, request: QueueRequest, items: readonly ItemQuantity[]): void {
+    const place = this.entries.get(winner);
+    const isRanked = place === request || place?.byToken;
     for (const [person, entry] of this.entries) {
-      if (entry === winner) return;
+      if (isRanked && person === winner) return;
+      if (!isRanked && entry.byToken) continue;
       for (const { itemId } of items) {
         const isWanted = entry.items.some((item) => item.itemId === itemId);
         entry.missed.push({ itemId, obstacle: isWanted ? this.obstacleOf(person, entry)! : 'request-changed' });

@@ -34,6 +34,7 @@ export async function compareEntry({ caller, records, saleId }: QueueScene, buye
     skipReason,
     excluded = false,
   } = await caller.read(asAccount(buyer), 'getQueueEntry', { at: [saleId] });
+  if (records.hasEnded) return same('a waitlist of excluded entries ends', buyer.name, state, 'ENDED');
   same('an entry shows whether it is excluded', buyer.name, excluded, buyer.exclusion !== undefined);
   if (excluded) return;
   const isDrawn = records.phase !== 'announced';

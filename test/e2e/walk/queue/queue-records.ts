@@ -19,7 +19,7 @@ export const priceRise = 10;
 export const windowSeconds = { checkout: 1_800, winners: 43_200 } as const;
 
 /** The request of a client that has a rank, but has not said what it wants. No unit satisfies it. */
-export const undeclared: QueueRequest = { items: [{ itemId: 'undeclared', quantity: 1 }] };
+export const undeclared: QueueRequest = { items: [{ itemId: 'undeclared', quantity: 1 }], byToken: true };
 
 export interface Item {
   readonly itemId: string;
@@ -73,6 +73,7 @@ export class QueueRecords {
   readonly orders: Order[] = [];
   readonly exclusions: Exclusion[] = [];
   phase: 'announced' | 'drawn' | 'open' | 'paused' = 'announced';
+  hasClosed = false;
   /** The units of the wave that is still to come. */
   wave: Cart = [];
 
@@ -129,6 +130,11 @@ export class QueueRecords {
 
   get waiting(): Buyer[] {
     return this.buyers.filter((buyer) => this.hasRank(buyer) && buyer.request !== undeclared);
+  }
+
+  /** After the close, the waitlist ends once nobody is waiting. Excluded entries don't count. */
+  get hasEnded(): boolean {
+    return this.hasClosed && this.waiting.every(({ exclusion }) => exclusion);
   }
 
   get silent(): Buyer[] {

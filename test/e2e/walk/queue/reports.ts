@@ -57,7 +57,10 @@ export async function compareReason({ caller, cast, records, saleId }: QueueScen
 const outcomeOf = ({ ending, modelled }: Order): string =>
   ending ?? (modelled.state === 'paid' ? 'purchased' : 'awaiting-payment');
 
-/** There is one reason, except that the model doesn't say which check a buyer failed. */
+/**
+ * There is one reason, except that the model doesn't say which check a buyer failed. A failed check can also leave a cart short of
+ * units at its next turn, and then both reasons are true.
+ */
 function reasonsOf(records: QueueRecords, buyer: Buyer): (string | null | undefined)[] {
   if (buyer.departure) return [buyer.departure === 'left' ? 'left' : undefined];
   if (!records.waiting.includes(buyer)) {
@@ -65,6 +68,8 @@ function reasonsOf(records: QueueRecords, buyer: Buyer): (string | null | undefi
     return [win && outcomeOf(win)];
   }
   const obstacle = records.model.explain(buyer.account);
-  if (obstacle === 'ineligible') return buyer.wasBlocked ? ['buyer-blocked', 'limit-reached'] : ['limit-reached'];
+  const checks = buyer.wasBlocked ? ['buyer-blocked', 'limit-reached'] : ['limit-reached'];
+  if (obstacle === 'ineligible') return checks;
+  if (obstacle === 'not-enough-units' && records.model.hasLostTurn(buyer.account)) return [obstacle, ...checks];
   return [obstacle === 'price-changed' && !records.needsNewPrice(buyer) ? 'missed-at-higher-price' : obstacle];
 }

@@ -84,7 +84,7 @@ async function answerRecall(scene: QueueScene): Promise<string | null> {
   const item = dice.pick(records.soldOut);
   if (!buyer || !item || records.phase !== 'open' || records.silent.length > 1) return null;
   const items = [{ itemId: item.itemId, quantity: 1 }];
-  records.enter(buyer, { items });
+  records.enter(buyer, { items, byToken: true });
   const [first, second] = records.model.waitingFor(item.itemId);
   if (first !== buyer.account) {
     records.enter(buyer, undeclared);

@@ -44,7 +44,7 @@ async function honourRise(scene: QueueScene): Promise<string> {
 }
 
 /** The model needs no event, because the close changes nothing for those who are already waiting. */
-async function reachClosingTime({ stage, caller, cast, saleId }: QueueScene): Promise<string> {
+async function reachClosingTime({ stage, caller, cast, records, saleId }: QueueScene): Promise<string> {
   const at = [saleId];
   await caller.until(async () => {
     const { closesAt } = await caller.read(cast.merchant, 'getAdminSale', { at });
@@ -58,5 +58,6 @@ async function reachClosingTime({ stage, caller, cast, saleId }: QueueScene): Pr
     );
     awaited(rowCount === 1, 'the sale closes', closesAt);
   });
+  records.hasClosed = true;
   return 'the sale closes';
 }
