@@ -33,6 +33,8 @@ const pollMs = 20;
 /** Causes one fault after another, and after each waits until the platform sells again, both directly and through the queue. */
 export class Nemesis implements Staging {
   readonly struck: Struck[] = [];
+  /** How many faults it has been given so far, including second tries. */
+  planned = 0;
   /** The current phase, for the progress line. */
   now = '';
   messagesLostAtMs: number | null = null;
@@ -55,6 +57,7 @@ export class Nemesis implements Staging {
 
   /** Runs the steps in order, unless the run is stopped. */
   async run(steps: readonly Step[]): Promise<void> {
+    this.planned += steps.length;
     for (const step of steps) {
       if (this.arena.pauses.stopped) return;
       this.struck.push(await this.take(step));

@@ -241,7 +241,7 @@ class Run {
       const { operations, nemesis } = this;
       const seconds = Math.round((Date.now() - this.startedAtMs) / 1_000);
       this.options.note(
-        `${seconds} s · ${nemesis.struck.length} of ${this.schedule.steps.length} faults done · ${nemesis.now} · ${operations.total()} operations, ${operations.total('unknown')} unknown · ${this.main.sold.length} sold · ${this.queue.stage.purchases.size} served by the queue`,
+        `${seconds} s · ${nemesis.struck.length} of ${nemesis.planned} faults done · ${nemesis.now} · ${operations.total()} operations, ${operations.total('unknown')} unknown · ${this.main.sold.length} sold · ${this.queue.stage.purchases.size} served by the queue`,
       );
     }
   }
