@@ -21,7 +21,7 @@ const reasons: Record<Entry['reason'], string> = {
   'not-enough-units': 'asked for more than was left',
   'price-changed': 'has not accepted the new price',
   'missed-at-higher-price': 'had not accepted the new price when their turn came',
-  'request-changed': 'switched to an item that had already sold out',
+  'request-changed': 'asked for an item after it had sold out',
   'part-costs-more': 'the available items cost more than they accepted',
   'limit-reached': 'skipped because of a purchase limit',
   'unpaid-limit-reached': 'skipped because of too many unpaid orders',

@@ -29,8 +29,8 @@ const english: Reasons = {
     'When your turn came, the price was higher than you had accepted, so the stock went to the next buyers.',
   ],
   'request-changed': [
-    'Switched to an item that had already sold out',
-    'By the time you changed your request, your new choice had sold out.',
+    'Asked for an item after it had sold out',
+    'Unfortunately, the item you chose had already sold out by the time you asked for it.',
   ],
   'part-costs-more': [
     'The available items cost more than they accepted',
@@ -70,7 +70,7 @@ const chinese: Reasons = {
   'not-enough-units': ['所需数量超出剩余库存', '轮到您时，剩余库存不足以满足您的全部需求。'],
   'price-changed': ['未接受新价格', '您参加后价格上调，未经您同意，我们无法按新价格下单。'],
   'missed-at-higher-price': ['轮到时尚未接受新价格', '轮到您时，价格高于您已接受的金额，因此商品转给了后面的买家。'],
-  'request-changed': ['改选的商品此前已售罄', '您改选时，该商品已经售罄。'],
+  'request-changed': ['选择商品时已售罄', '很遗憾，您选择该商品时，它已经售罄。'],
   'part-costs-more': ['有货商品的总价超出已接受的金额', '您选的商品只有部分有货，加上运费后超出了您已接受的金额。'],
   'limit-reached': ['因超出限购被跳过', '您所需的数量超出了限购数量。'],
   'unpaid-limit-reached': ['因未付款订单过多被跳过', '轮到您时，您的未付款订单已达本场活动的上限。'],
