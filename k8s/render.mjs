@@ -1,8 +1,10 @@
 // Generates the PrometheusRules from deploy/prometheus/rules, and the AlertmanagerConfig from deploy/alertmanager.
+// Then refreshes the chart's copies.
 import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse, stringify } from 'yaml';
+import { chartCopies } from './chart-copies.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
 export const rulesFile = path.join(root, 'k8s/components/monitoring/prometheus-rule.yaml');
@@ -115,4 +117,5 @@ if (
 ) {
   writeFileSync(rulesFile, prometheusRules());
   writeFileSync(routesFile, alertmanagerConfig());
+  for (const [name, read] of Object.entries(chartCopies())) writeFileSync(path.join(root, name), read());
 }

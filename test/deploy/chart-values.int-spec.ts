@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
@@ -32,6 +32,18 @@ const settingsOf = (manifests: Manifest[], service: string): Record<string, stri
 
 it.each(examples)('the chart passes helm lint with the example %s', (example) => {
   expect(run('helm', 'lint', '--strict', chart, '--values', exampleFile(example))).toMatchObject({ status: 0 });
+});
+
+it('a copy of the chart folder renders the same objects', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-chart-'));
+  const everything = 'cache.enabled=true,autoscaling.queueDepth.enabled=true';
+  const options = ['--values', exampleFile('full'), '--set', everything];
+  try {
+    cpSync(chart, folder, { recursive: true, verbatimSymlinks: true });
+    expect(template(options, folder)).toEqual(template(options));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 });
 
 it("the minimal example emails the address in a buyer's token", () => {

@@ -1,4 +1,4 @@
-{{- /* files/monitoring and files/dashboards are links to what the overlays use, so a new alert or panel is in the chart at once. */}}
+{{- /* files/monitoring and files/dashboards are generated copies of what the other installations use. */}}
 {{- $monitoring := .Values.monitoring }}
 {{- $objects := list }}
 

@@ -1,4 +1,4 @@
-{{- /* files/autoscaling links to the overlays' component, so both scale by the same triggers. */}}
+{{- /* files/autoscaling is a generated copy of the overlays' component, so both scale by the same triggers. */}}
 
 {{- /* Not empty if KEDA scales this service. Takes `root` and `name`. */}}
 {{- define "floodgate.scalesByQueue" -}}

@@ -23,8 +23,9 @@ const load = (name: string): Promise<any> => import(name);
 const race: RaceTables = await load('../../../apps/order/src/payment/race/payment-race.ts');
 export const contract = joinDocument() as ApiDocument;
 const { neededEvents } = await load('../../../libs/payment-providers/src/stripe/stripe-events.ts');
+const { chartCopies } = await load('../../../k8s/chart-copies.mjs');
 
-/** The pages and dashboards that `npm run docs` writes, by their paths. */
+/** The pages, dashboards and copies that `npm run docs` writes, by their paths. */
 export const generatedPages: Record<string, () => string> = {
   'docs/reference/payment-race.md': () => racePage(race),
   ...Object.fromEntries(
@@ -33,6 +34,8 @@ export const generatedPages: Record<string, () => string> = {
       () => dashboardJson(name, dashboard),
     ]),
   ),
+  // After the dashboards, which are among the originals.
+  ...chartCopies(),
   ...Object.fromEntries(Object.entries(evidencePages(root)).map(([name, text]) => [name, () => text])),
   'docs/reference/api.md': () => apiPage(contract),
   'docs/reference/cli.md': () => cliPage(commands),

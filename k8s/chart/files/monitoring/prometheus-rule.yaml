@@ -1,0 +1,754 @@
+# Made of deploy/prometheus/rules by node k8s/render.mjs.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: floodgate
+spec:
+  groups:
+    - name: floodgate-broker
+      interval: 5s
+      rules:
+        - alert: BrokerAway
+          expr: |
+            count(max by (service) (floodgate_publisher_state{state="up"}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0) > 0
+          for: 15s
+          labels:
+            namespace: floodgate
+            severity: page
+            role: cause
+          annotations:
+            summary: "{{ range $at, $one := query \"max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds)\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages)) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
+            runbook: docs/runbooks/broker-away.md
+        - alert: FallbackFails
+          expr: |
+            sum by (to) (rate(floodgate_fallback_calls_total{outcome!~"answered|FAILED"}[1m]))
+              / sum by (to) (rate(floodgate_fallback_calls_total[1m])) > 0.5
+            and on () floodgate_broker_away_seconds > 0
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: the broker is down, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail
+            runbook: docs/runbooks/fallback-fails.md
+        - alert: ConfirmSlow
+          expr: |
+            histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[1m]))) > 0.5
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: the broker confirms to {{ $labels.service }} in {{ $value | humanizeDuration }} (p99)
+            runbook: docs/runbooks/confirm-slow.md
+        - alert: Unroutable
+          expr: |
+            sum by (message) (increase(floodgate_published_total{outcome="UNROUTABLE"}[5m])) > 0
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "{{ $labels.message }} is not routed to any RabbitMQ queue"
+            runbook: docs/runbooks/unroutable.md
+        - alert: ConsumerDown
+          expr: |
+            min by (service, queue) (floodgate_consumer_up) == 0
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: "{{ $labels.service }} is not consuming RabbitMQ queue {{ $labels.queue }}"
+            runbook: docs/runbooks/consumer-down.md
+        - alert: QueueStandsStill
+          expr: |
+            label_replace(max by (queue) (floodgate:queue_drain_seconds) > 120, "service", "$1", "queue", "([a-z]+)[.].*")
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: RabbitMQ queue {{ $labels.queue }} {{ if ge $value 86400.0 }}has messages, and none is processed{{ else }}would need {{ $value | humanizeDuration }} to drain{{ end }}
+            runbook: docs/runbooks/queue-stands-still.md
+        - alert: MessagesOld
+          expr: |
+            histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[1m]))) > 30
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: messages in RabbitMQ queue {{ $labels.queue }} are {{ $value | humanizeDuration }} old when consumed (p99)
+            runbook: docs/runbooks/messages-old.md
+        - alert: MessagesFail
+          expr: |
+            sum by (queue, error) (floodgate_repeated_failures) > 0
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "messages in RabbitMQ queue {{ $labels.queue }} keep failing: {{ $labels.error }}"
+            runbook: docs/runbooks/messages-fail.md
+        - alert: DeadLetterWaiting
+          expr: |
+            max(floodgate_dead_letters_waiting) > 0
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "{{ $value }} dead letters need a decision"
+            runbook: docs/runbooks/dead-letter-waiting.md
+        - alert: OutboxStuck
+          expr: |
+            max by (service) (floodgate_outbox_oldest_seconds) > 30
+          for: 15s
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: "{{ $labels.service }} has had a message in its outbox for {{ $value | humanizeDuration }}"
+            runbook: docs/runbooks/outbox-stuck.md
+        - alert: RelayStuck
+          expr: |
+            max by (lane) (floodgate_relay_oldest_seconds) > 10
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: lane {{ $labels.lane }} has a reservation without a confirm for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/relay-stuck.md
+        - alert: BrokerDiskFull
+          expr: |
+            min(rabbitmq_disk_space_available_bytes / rabbitmq_disk_space_available_limit_bytes) < 1.5
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: the broker's free disk space is {{ $value | humanizePercentage }} of the limit at which it stops
+            runbook: docs/runbooks/broker-disk-full.md
+    - name: floodgate-drop
+      interval: 5s
+      rules:
+        - alert: DispatcherBehind
+          expr: |
+            (max by (sale) (floodgate_dispatcher_lag_seconds) unless on () floodgate_waiting_line_stalled_seconds > 30) > 120
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: the dispatcher has been behind on sale {{ $labels.sale }} for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/dispatcher-behind.md
+        - alert: LoginBacklog
+          expr: |
+            max(floodgate_login_email_wait_seconds) > 300 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: guests have to wait {{ $value | humanizeDuration }} for a login code
+            runbook: docs/runbooks/login-backlog.md
+        - alert: PaymentBacklog
+          expr: |
+            max by (provider) (floodgate_payment_wait_seconds) > 180
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: buyers have to wait {{ $value | humanizeDuration }} to pay with {{ $labels.provider }}
+            runbook: docs/runbooks/payment-backlog.md
+    - name: floodgate-orders
+      interval: 5s
+      rules:
+        - alert: PostgresAway
+          expr: |
+            max(floodgate_postgres_up) == 0
+          for: 15s
+          labels:
+            namespace: floodgate
+            severity: page
+            role: cause
+          annotations:
+            summary: order cannot reach Postgres
+            runbook: docs/runbooks/postgres-away.md
+        - alert: TransactionOld
+          expr: |
+            max(floodgate_postgres_oldest_transaction_seconds) > 60
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: a transaction has been open for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/transaction-old.md
+        - alert: CloseLag
+          expr: |
+            max(floodgate_close_lag_seconds) > 60
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: unpaid orders are closed {{ $value | humanizeDuration }} late
+            runbook: docs/runbooks/close-lag.md
+        - alert: ClosingStuck
+          expr: |
+            max(floodgate_closing_oldest_seconds) > 600
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: an order has been closing for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/closing-stuck.md
+        - alert: SagaStuck
+          expr: |
+            max by (kind) (floodgate_saga_stuck_oldest_seconds) > 300
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: a saga has been {{ $labels.kind }} for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/saga-stuck.md
+        - alert: CodesWait
+          expr: |
+            max(floodgate_code_claim_oldest_seconds) > 60
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: a paid buyer has waited {{ $value | humanizeDuration }} for a code
+            runbook: docs/runbooks/codes-wait.md
+        - alert: RefundFailed
+          expr: |
+            max(floodgate_refunds_failed) > 0
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: "{{ $value }} refunds did not reach their buyers"
+            runbook: docs/runbooks/refund-failed.md
+        - alert: WebhookRefuses
+          expr: |
+            max(floodgate_webhook_refusing_seconds) > 3600
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: the server of a merchant has refused an event for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/webhook-refuses.md
+        - alert: BackupFailed
+          expr: |
+            max(barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp) > max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp)
+              or time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp) > 30 * 3600
+          for: 5m
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: the last backup of Postgres has failed, or is older than 30 hours
+            runbook: docs/runbooks/backup-failed.md
+        - alert: ReplicationLag
+          expr: |
+            max(cnpg_pg_replication_lag) > 30
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: a replica of Postgres is {{ $value | humanizeDuration }} behind
+            runbook: docs/runbooks/replication-lag.md
+    - name: floodgate-outside
+      interval: 5s
+      rules:
+        - alert: ProviderAway
+          expr: |
+            sum by (provider) (rate(floodgate_payment_polls_total{outcome=~"unavailable|failed"}[2m]))
+              / sum by (provider) (rate(floodgate_payment_polls_total[2m])) > 0.5
+          for: 3m
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.provider }} about open payments fail"
+            runbook: docs/runbooks/provider-away.md
+        - alert: CheckoutsRefused
+          expr: |
+            sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
+            or (sum by (provider) (increase(floodgate_checkouts_total{outcome="refused"}[5m])) >= 5)
+              > sum by (provider) (increase(floodgate_checkouts_total{outcome="opened"}[5m]))
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "{{ $labels.provider }} is refusing checkouts, so buyers cannot pay"
+            runbook: docs/runbooks/checkouts-refused.md
+        - alert: ProviderLimitReached
+          expr: |
+            sum by (purpose) (rate(floodgate_provider_calls_total{purpose!="later",outcome=~"busy|refused"}[1m]))
+              / sum by (purpose) (rate(floodgate_provider_calls_total{outcome=~"made|busy"}[1m])) > 0.1
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.purpose }} a payment exceed the provider's limit"
+            runbook: docs/runbooks/provider-limit-reached.md
+        - alert: NoticesRefused
+          expr: |
+            sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))
+              / sum by (provider) (rate(floodgate_payment_webhooks_total[5m])) > 0.9
+            and on (provider) sum by (provider) (rate(floodgate_payment_polls_total[5m])) != 0
+          for: 6m
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: "{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider }} are refused"
+            runbook: docs/runbooks/notices-refused.md
+        - alert: MailServerDown
+          expr: |
+            max by (stream) (floodgate_mail_server_down) == 1
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: the mail server is not accepting {{ $labels.stream }} emails
+            runbook: docs/runbooks/mail-server-down.md
+        - alert: MailsWait
+          expr: |
+            max(floodgate_mail_oldest_seconds) > 900 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+          for: 5m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: an order email has waited {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/mails-wait.md
+        - alert: RemindersDropped
+          expr: |
+            max(floodgate_reminders_dropped) > 0
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: ticket
+            role: effect
+          annotations:
+            summary: "reminders not sent before their sale opened: {{ $value }}"
+            runbook: docs/runbooks/reminders-dropped.md
+        - alert: PartnerWaits
+          expr: |
+            max(floodgate_partner_task_oldest_seconds) > 900
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: a partner's order has waited {{ $value | humanizeDuration }} for its codes or its callback
+            runbook: docs/runbooks/partner-waits.md
+        - alert: ExportStuck
+          expr: |
+            max(floodgate_order_export_oldest_seconds) > 1800
+          labels:
+            namespace: floodgate
+            severity: ticket
+            role: effect
+          annotations:
+            summary: a file with orders has been incomplete for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/export-stuck.md
+        - alert: RaffleDrawWaits
+          expr: |
+            max by (sale) (floodgate_raffle_draw_waiting_seconds) > 300
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: the draw of the raffle {{ $labels.sale }} is {{ $value | humanizeDuration }} late
+            runbook: docs/runbooks/raffle-draw-waits.md
+    - name: floodgate-redis
+      interval: 5s
+      rules:
+        - alert: RedisAway
+          expr: |
+            max(floodgate_redis_up) == 0
+          for: 15s
+          labels:
+            namespace: floodgate
+            severity: page
+            role: cause
+          annotations:
+            summary: Redis does not answer
+            runbook: docs/runbooks/redis-away.md
+        - alert: FenceActive
+          expr: |
+            max(floodgate_lanes_closed) > 0
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: "{{ $value }} lanes are closed: Redis may have lost data"
+            runbook: docs/runbooks/fence-active.md
+        - alert: RedisMemoryHigh
+          expr: |
+            max(floodgate_redis_memory_bytes{kind="used"}) / max(floodgate_redis_memory_bytes{kind="limit"} > 0) > 0.7
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: Redis uses {{ $value | humanizePercentage }} of its memory
+            runbook: docs/runbooks/redis-memory-high.md
+        - alert: RedisMayEvict
+          expr: |
+            max(floodgate_redis_may_evict) == 1 or max(floodgate_redis_evicted_keys) > 0
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: Redis may evict reservations
+            runbook: docs/runbooks/redis-may-evict.md
+        - alert: RedisLogFailed
+          expr: |
+            max(floodgate_redis_log_failed) == 1
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: Redis does not write its append-only file
+            runbook: docs/runbooks/redis-log-failed.md
+    - name: floodgate-service
+      interval: 5s
+      rules:
+        - alert: OrdersSlow
+          expr: |
+            histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[1m]))) > 5
+              unless on () count(count_over_time(floodgate_repeated_failures{queue="order.place-order"}[10m]))
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: from 202 to the order it takes {{ $value | humanizeDuration }} (p99)
+            runbook: docs/runbooks/orders-slow.md
+        - alert: UnavailableFast
+          expr: |
+            max(floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144)
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: '{{ $value | humanizePercentage }} of requests are answered "not now"'
+            runbook: docs/runbooks/unavailable-fast.md
+        - alert: UnavailableSlow
+          expr: |
+            max(floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006)
+          for: 15m
+          labels:
+            namespace: floodgate
+            severity: ticket
+            role: effect
+          annotations:
+            summary: '{{ $value | humanizePercentage }} of requests are answered "not now", for hours'
+            runbook: docs/runbooks/unavailable-slow.md
+        - alert: ServiceDown
+          expr: |
+            sum by (service) (
+              up{job="floodgate"}
+                or 0 * absent(up{job="floodgate",service="gateway"})
+                or 0 * absent(up{job="floodgate",service="promotion"})
+                or 0 * absent(up{job="floodgate",service="seckill"})
+                or 0 * absent(up{job="floodgate",service="order"})
+                or 0 * absent(up{job="floodgate",service="fulfilment"})
+                or 0 * absent(up{job="floodgate",service="notification"})
+            ) == 0
+            or (up{job="floodgate"} == 0 and on (service) up{job="floodgate"} == 1)
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "{{ if $labels.instance }}one instance of {{ $labels.service }} does not answer{{ else }}no instance of {{ $labels.service }} answers{{ end }}"
+            runbook: docs/runbooks/service-down.md
+        - alert: Watchdog
+          expr: |
+            count(up{job="floodgate"}) > 0
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: always fires, to confirm that alerts are delivered
+            runbook: docs/runbooks/watchdog.md
+        - alert: AlertsUndelivered
+          expr: |
+            absent(sum(increase(floodgate_watchdog_alerts_total{delivery="works"}[3m])) > 0)
+          for: 3m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: other alerts reach no channel
+            runbook: docs/runbooks/alerts-undelivered.md
+        - alert: EventLoopSlow
+          expr: |
+            max by (service) (nodejs_eventloop_lag_p99_seconds) > 0.2
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: the event loop of {{ $labels.service }} is {{ $value | humanizeDuration }} late (p99)
+            runbook: docs/runbooks/event-loop-slow.md
+        - alert: NearlyFull
+          expr: |
+            max by (class) (floodgate_in_flight / on (service, instance, class) floodgate_in_flight_limit) > 0.8
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: "{{ $labels.class }} are at {{ $value | humanizePercentage }} of their concurrency limit"
+            runbook: docs/runbooks/nearly-full.md
+        - alert: LineStandsStill
+          expr: |
+            max(floodgate_waiting_line_stalled_seconds) > 30
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: a buyer queue has served nobody for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/line-stands-still.md
+        - alert: BoardStale
+          expr: |
+            min(floodgate_sale_cache_current) == 0
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: a gateway has no current sale status
+            runbook: docs/runbooks/board-stale.md
+        - alert: ClockSkew
+          expr: |
+            max by (server) (abs(floodgate_clock_skew_seconds)) > 0.5
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: the clock of {{ $labels.server }} is {{ $value }} s off
+            runbook: docs/runbooks/clock-skew.md
+        - alert: BotWave
+          expr: |
+            sum(rate(floodgate_refusals_total{code=~"RATE_LIMITED|FORBIDDEN|UNAUTHENTICATED|BUYER_BLOCKED"}[5m])) > 50 and sum(rate(floodgate_refusals_total{code=~"RATE_LIMITED|FORBIDDEN|UNAUTHENTICATED|BUYER_BLOCKED"}[5m])) > sum(rate(floodgate_requests_total[5m]))
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: "{{ $value }} requests per second are refused because of their sender"
+            runbook: docs/runbooks/bot-wave.md
+        - alert: CertificateExpires
+          expr: |
+            min by (name) (certmanager_certificate_expiration_timestamp_seconds) - time() < 14 * 86400
+          for: 1h
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: the certificate {{ $labels.name }} expires in {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/certificate-expires.md
+        - alert: PreScalingFails
+          expr: |
+            floodgate:pre_scale_age_seconds > 720
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: the job pre-scale has not succeeded for more than 12 minutes
+            runbook: docs/runbooks/pre-scaling-fails.md
+        - alert: PreScalingMissed
+          expr: |
+            floodgate:pre_scale_age_seconds > 720 and on () min(floodgate_next_sale_seconds) < 1800
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: a sale is near or open, and the job pre-scale has not succeeded for more than 12 minutes
+            runbook: docs/runbooks/pre-scaling-missed.md
+    - name: floodgate-stock
+      interval: 5s
+      rules:
+        - alert: Oversold
+          expr: |
+            floodgate_oversold_units > 0
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "{{ $value }} units of sale {{ $labels.sale }} are promised beyond its quota"
+            runbook: docs/runbooks/oversold.md
+        - alert: StockUnaccounted
+          expr: |
+            floodgate_stock_unaccounted_units != 0
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: "{{ $value }} units of sale {{ $labels.sale }} are unaccounted for"
+            runbook: docs/runbooks/stock-unaccounted.md
+        - alert: RedisOffersTooMuch
+          expr: |
+            -max by (sale) (floodgate:available_difference) > 0
+          for: 30s
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: Redis offers {{ $value }} units of sale {{ $labels.sale }} that Postgres does not have free
+            runbook: docs/runbooks/redis-offers-too-much.md
+        - alert: DriftStays
+          expr: |
+            max by (sale) (floodgate:available_difference) != 0
+              unless on () sum(increase(floodgate_attempts_total{word="reserved"}[90s])) > 0
+              unless on () sum(increase(floodgate_orders_total[90s])) > 0
+              unless on () sum(floodgate_queue_messages{queue=~"order.place-order|seckill.sync-stock"}) > 0
+          for: 90s
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: Redis and Postgres differ by {{ $value }} units in sale {{ $labels.sale }} though nothing is under way
+            runbook: docs/runbooks/drift-stays.md
+        - alert: RecordsDiffer
+          expr: |
+            max(floodgate_drift_oldest_seconds) > 120
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: Redis and Postgres have differed over single reservations or counters for {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/records-differ.md
+        - alert: DriftUnread
+          expr: |
+            max(floodgate_drift_sales_unread) > 0
+          for: 30m
+          labels:
+            namespace: floodgate
+            severity: ticket
+            role: effect
+          annotations:
+            summary: "{{ $value }} live sales could not be compared with Redis for half an hour"
+            runbook: docs/runbooks/drift-unread.md
+        - alert: ReservationForgotten
+          expr: |
+            max(floodgate_reservation_unconfirmed_oldest_seconds) > 180
+          for: 2m
+          labels:
+            namespace: floodgate
+            severity: page
+            role: effect
+          annotations:
+            summary: a reservation has waited {{ $value | humanizeDuration }} for its order
+            runbook: docs/runbooks/reservation-forgotten.md
+        - alert: SettlementDiffers
+          expr: |
+            max by (service, provider, kind) (last_over_time(floodgate_settlement_differences[15m])) > 0
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: "{{ $value }} differences ({{ $labels.kind }}) with {{ $labels.provider }}"
+            runbook: docs/runbooks/settlement-differs.md
+        - alert: SaleNotArchived
+          expr: |
+            max(floodgate_archive_overdue_seconds) > 86400
+          labels:
+            namespace: floodgate
+            severity: ticket
+          annotations:
+            summary: an ended sale has been in Redis {{ $value | humanizeDuration }} too long
+            runbook: docs/runbooks/sale-not-archived.md
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: floodgate-metrics
+spec:
+  groups:
+    - name: floodgate-pipeline
+      interval: 5s
+      rules:
+        - record: floodgate:queue_waiting
+          expr: |
+            max by (namespace, queue) (
+              label_replace(
+                rabbitmq_detailed_queue_messages{queue=~"[^.]+[.](gateway|promotion|seckill|order|fulfilment|notification)[.][a-z-]+"},
+                "queue", "$1", "queue", "[^.]+[.](.+)"))
+            or
+            max by (namespace, queue) (floodgate_queue_messages{kind="ready"})
+              + (sum by (namespace, queue) (floodgate_queue_messages{kind="unsettled"}) or 0 * max by (namespace, queue) (floodgate_queue_messages{kind="ready"}))
+        - record: floodgate:queue_drain_seconds
+          expr: |
+            clamp_max(
+              floodgate:queue_waiting
+                / clamp_min(
+                  sum by (namespace, queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))
+                    or (0 * floodgate:queue_waiting unless on (namespace) up{job="floodgate"})
+                      + on (queue) group_left () sum by (queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))
+                    or 0 * floodgate:queue_waiting,
+                  1e-6),
+              86400)
+        - record: floodgate:available_difference
+          expr: |
+            max by (namespace, sale) (floodgate_available_difference)
+        - record: floodgate:unavailable:ratio_rate5m
+          expr: |
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[5m]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[5m])), 1e-3)
+        - record: floodgate:unavailable:ratio_rate30m
+          expr: |
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[30m]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[30m])), 1e-3)
+        - record: floodgate:unavailable:ratio_rate1h
+          expr: |
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[1h]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[1h])), 1e-3)
+        - record: floodgate:unavailable:ratio_rate6h
+          expr: |
+            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
+        - record: floodgate:pre_scale_age_seconds
+          expr: |
+            time() - max(
+              (kube_cronjob_status_last_successful_time{cronjob="pre-scale"} or kube_cronjob_created{cronjob="pre-scale"})
+                and on (namespace) up{job="floodgate"})
