@@ -35,8 +35,8 @@ export class LaneList {
   }
 
   /** As {@link request}, but ignores errors: the list is requested again soon. */
-  refresh(): void {
-    this.request().catch((error: unknown) => this.logger.debug(errorText(error)));
+  refresh(onListed?: () => void): void {
+    this.request().then(onListed, (error: unknown) => this.logger.debug(errorText(error)));
   }
 
   private async fetchNow(): Promise<OrderedLane[]> {

@@ -17,6 +17,8 @@ const retryMs = 2_000;
 /** Checks all lanes in rounds. If Redis has lost a lane, requests a rebuild until Redis has the lane again. */
 @Injectable()
 export class LaneWatch {
+  /** Whether a round has covered the order service's list of lanes, so that every lane that could sell then was opened. */
+  hasCheckedAll = false;
   private readonly logger = createLogger('lane-watch');
   private listedAtMs = Number.NEGATIVE_INFINITY;
   private requested = { seen: '', atMs: 0 };
@@ -45,6 +47,7 @@ export class LaneWatch {
   /** Checks the lanes once. Never throws, because the next round tries again. Takes no longer than the time-outs of Redis's commands. */
   async round(): Promise<void> {
     this.refreshList();
+    const coversAll = this.list.known && this.link.up;
     const lanes = this.rounds.next(this.lanes.all());
     // Records before the check which lanes should be loaded, and their epochs. Otherwise a load that ends during the check would look like
     // a loss, and a load that was requested during the check would be requested again.
@@ -55,6 +58,9 @@ export class LaneWatch {
       this.logger.debug(errorText(error));
       if (this.lanes.all().some((lane) => lane.open)) this.fence.suspect('redis-silent');
       return;
+    } finally {
+      // A failed check counts too, because a faulty lane would fail it on every instance.
+      this.hasCheckedAll ||= coversAll;
     }
     if (lanes.some((lane) => lane.sound && !lane.open && !lane.away)) this.wake(); // closed again during the check
     const seen = lanes.flatMap((lane) => {
@@ -70,7 +76,8 @@ export class LaneWatch {
     const settled = this.list.known && this.lanes.all().every((lane) => lane.open);
     if (now - this.listedAtMs < (settled ? listEveryMs : listEveryClosedMs)) return;
     this.listedAtMs = now;
-    this.list.refresh();
+    // Readiness depends on the round after the first list, so that round starts at once.
+    this.list.refresh(this.list.known ? undefined : () => this.wake());
   }
 
   /**

@@ -1,7 +1,7 @@
 import { ConsumerProbes, Readiness } from '@floodgate/platform';
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import { LaneList } from './lane-list.js';
+import { LaneWatch } from './lane-watch.js';
 import { RedisLink } from './redis-link.js';
 
 /**
@@ -13,13 +13,13 @@ export class RedisLifecycle implements OnApplicationShutdown {
   constructor(
     redis: Redis,
     private readonly link: RedisLink,
-    list: LaneList,
+    watch: LaneWatch,
     readiness: Readiness,
     probes: ConsumerProbes,
   ) {
     readiness.register('redis', () => link.up);
-    // The process is ready when the order service has sent its list of lanes, even if the list is empty.
-    readiness.register('lanes', () => list.known);
+    // Only at startup: a lane that closes later is closed on every instance, and the other sales must go on.
+    readiness.registerStart('lanes', () => watch.hasCheckedAll);
     const responds = async () => (await redis.ping()) === 'PONG';
     for (const queue of ['seckill.sync-stock', 'seckill.change-sale', 'seckill.load-lanes'] as const)
       probes.register(queue, responds);
