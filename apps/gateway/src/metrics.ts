@@ -16,6 +16,14 @@ export const nextSaleSeconds = gaugeFrom(
   'floodgate_next_sale_seconds',
   'Time until the next sale opens: 0 while one is open, +Inf without one. Missing while the sales are not known.',
 );
+export const nextOpeningSeconds = gaugeFrom(
+  'floodgate_next_opening_seconds',
+  'Time until the next opening of a sale or wave, even while other sales are open. +Inf without one.',
+);
+export const lastOpeningSeconds = gaugeFrom(
+  'floodgate_last_opening_seconds',
+  'Time since the latest opening or wave of a sale that has not ended. +Inf without one.',
+);
 const refusals = counter(
   'floodgate_refusals_total',
   'Refused requests, by code, and by scope for limits.',

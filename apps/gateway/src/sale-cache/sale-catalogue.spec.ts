@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
 import { RequestError, type RequestClient } from '@floodgate/platform';
-import { nextSaleSeconds } from '../metrics.js';
+import { lastOpeningSeconds, nextOpeningSeconds, nextSaleSeconds } from '../metrics.js';
 import { Services } from '../services.js';
 import { aSale } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -45,6 +45,30 @@ describe('the catalogue', () => {
     expect(next()).toEqual([1_200]);
     catalogue.approved(sale(-1, { saleId: 'Sale000004', state: 'PAUSED' }));
     expect(next()).toEqual([0]);
+  });
+
+  it('tells the metrics the nearest openings before and after now, including those of waves', async () => {
+    const clock = new PlatformClock();
+    catalogue = new SaleCatalogue(new Services(client as unknown as RequestClient), clock);
+    const minutes = () =>
+      [lastOpeningSeconds, nextOpeningSeconds].flatMap((gauge) =>
+        [...gauge.read()].map(([, seconds]) => Math.round(seconds / 60)),
+      );
+    const nowMs = Date.now();
+    clock.see(nowMs);
+    expect(minutes()).toEqual([]);
+    const sale = (saleId: string, opensIn: number, changes: Partial<SaleDocument> = {}): SaleDocument =>
+      aSale({ saleId, opensAtMs: nowMs + opensIn * 60_000, closesAtMs: nowMs + 86_400_000, ...changes });
+    const over = [sale('Sale000001', -2, { closesAtMs: nowMs }), sale('Sale000002', 2, { state: 'WITHDRAWN' })];
+    client.on('list-published', () => ({ sales: over, next: null }));
+    await catalogue.refresh();
+    expect(minutes()).toEqual([Infinity, Infinity]);
+    catalogue.approved(sale('Sale000003', -90, { mode: 'lottery' }));
+    catalogue.approved(sale('Sale000004', 40));
+    expect(minutes()).toEqual([90, 40]);
+    const waves = [0, 30, 60].map((after) => ({ afterMs: after * 60_000, units: 1 }));
+    catalogue.approved(sale('Sale000005', -50, { items: [{ ...aSale().items[0]!, waves }] }));
+    expect(minutes()).toEqual([20, 10]);
   });
 
   it('lists only changes after the first listing, but lists all sales again to find an unknown one', async () => {

@@ -13,9 +13,10 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import QuickLRU from 'quick-lru';
-import { nextSaleSeconds } from '../metrics.js';
+import { lastOpeningSeconds, nextOpeningSeconds, nextSaleSeconds } from '../metrics.js';
 import { Services, isRefusal } from '../services.js';
 import { EarlierPrices } from './earlier-prices.js';
+import { secondsSinceLastOpening, secondsToNextOpening, secondsToNextSale } from './opening-times.js';
 import { PlatformClock } from './platform-clock.js';
 
 const reader = serviceActor('gateway');
@@ -37,9 +38,6 @@ const keptAfterEndMs = 3 * 86_400_000;
 
 /** For this long a raffle's page outlasts the deletion of its records. */
 const pastRaffleKeptMs = 60_000;
-
-/** A raffle is open for days, and needs more gateways only for the crowd at its opening. */
-const raffleCrowdMs = 3_600_000;
 
 /** All approved sales. Events report changes at once; the next listing contains the changes whose events were lost. */
 @Injectable()
@@ -64,10 +62,15 @@ export class SaleCatalogue {
     private readonly services: Services,
     private readonly clock: PlatformClock,
   ) {
-    nextSaleSeconds.read = () => {
-      const nowMs = clock.nowMs();
-      return this.listedOnce && nowMs !== null ? [[{}, this.secondsToNextSale(nowMs)]] : [];
-    };
+    for (const [gauge, seconds] of [
+      [nextSaleSeconds, secondsToNextSale],
+      [nextOpeningSeconds, secondsToNextOpening],
+      [lastOpeningSeconds, secondsSinceLastOpening],
+    ] as const)
+      gauge.read = () => {
+        const nowMs = clock.nowMs();
+        return this.listedOnce && nowMs !== null ? [[{}, seconds([...this.sales.values()], nowMs)]] : [];
+      };
   }
 
   /** Whether the sales were listed since the start. */
@@ -212,15 +215,6 @@ export class SaleCatalogue {
     if (document.audience) this.restricted.add(document.saleId);
     else this.restricted.delete(document.saleId);
     this.sales.set(document.saleId, document);
-  }
-
-  /** Also counts sales that only some buyers may see, because their crowds need gateways too. */
-  private secondsToNextSale(nowMs: number): number {
-    const waits = [...this.sales.values()]
-      .filter(({ state, closesAtMs }) => state !== 'ENDED' && state !== 'WITHDRAWN' && nowMs < closesAtMs)
-      .filter((sale) => !isRaffle(sale) || nowMs < sale.opensAtMs + raffleCrowdMs)
-      .map(({ opensAtMs }) => Math.max(0, opensAtMs - nowMs) / 1_000);
-    return Math.min(...waits);
   }
 
   private async lookUp(saleId: string): Promise<SaleDocument | Refusal> {
