@@ -18,8 +18,8 @@ interface Received {
 const received: Received[] = [];
 /** The gateway's response. */
 let metrics: { status: number; text: string };
-/** The Deployments with their autoscalers. */
-let deployments: Record<string, { minReplicas: number; replicas: number; selectPolicy?: string }>;
+/** The Deployments. Those with `minReplicas` have an autoscaler. */
+let deployments: Record<string, { minReplicas?: number; replicas: number; selectPolicy?: string }>;
 let server: Server;
 let address: string;
 let account: string;
@@ -66,7 +66,7 @@ function responseOfCluster(url: string, body: string): { status: number; text: s
     /^\/apis\/(?:autoscaling\/v2\/namespaces\/shop\/horizontalpodautoscalers\/(\w+)|apps\/v1\/namespaces\/shop\/deployments\/(\w+)\/scale)$/;
   const [, autoscaler, scaled] = pattern.exec(url) ?? [];
   const one = deployments[autoscaler ?? scaled ?? ''];
-  if (!one) return { status: 404, text: '{}' };
+  if (!one || (autoscaler && !one.minReplicas)) return { status: 404, text: '{}' };
   const { behavior, ...fields } = body === '' ? {} : JSON.parse(body).spec;
   Object.assign(one, fields, behavior?.scaleDown);
   // The API leaves out a count of 0.
@@ -146,4 +146,50 @@ describe('the sizes of gateway and seckill', () => {
     expect({ code, changes: changes() }).toEqual({ code: 1, changes: [] });
     expect(output).toContain('nothing more was changed');
   });
+});
+
+describe('with MINUTES_AFTER', () => {
+  /** The gateway's metrics, from the minutes since the last opening and until the next. */
+  function openings(last: number, next: number): void {
+    const seconds = (minutes: number): string => String(minutes * 60).replace('Infinity', '+Inf');
+    nextSaleIn(last === Infinity ? seconds(next) : 0);
+    metrics.text += `floodgate_last_opening_seconds ${seconds(last)}\nfloodgate_next_opening_seconds ${seconds(next)}\n`;
+  }
+  const run = async (): Promise<void> => expect(await preScale({ MINUTES_AFTER: '20' })).toMatchObject({ code: 0 });
+
+  it.each([
+    ['rises before an opening', Infinity, 30, 3, 12],
+    ['rises before an opening, although another sale has long been open', 600, 30, 3, 12],
+    ['is held after the opening', 20, Infinity, 12, 12],
+    ['falls afterwards, although the sale is still open', 21, Infinity, 12, 3],
+    ['stays as an operator has raised it for an opening', 5, Infinity, 20, 20],
+    ['stays as an operator has raised it while a sale is open', 21, Infinity, 5, 5],
+    ['falls once no sale is open or near', Infinity, 31, 20, 3],
+    ['rises from the 1 of a new Deployment', Infinity, Infinity, 1, 3],
+    ['stays 0 if an operator has stopped the service', 5, Infinity, 0, 0],
+  ])('the size of a service without an autoscaler %s', async (_when, last, next, before, replicas) => {
+    openings(last, next);
+    deployments['gateway'] = { replicas: before };
+    await run();
+    expect(deployments['gateway']).toEqual({ replicas });
+  });
+
+  it('an autoscaler may scale down after that time, and the job leaves that to it', async () => {
+    openings(21, Infinity);
+    deployments['gateway'] = { minReplicas: 3, replicas: 12, selectPolicy: 'Disabled' };
+    await run();
+    expect(deployments['gateway']).toEqual({ minReplicas: 3, replicas: 12, selectPolicy: 'Max' });
+  });
+
+  it('the size is held during a sale if a gateway of an earlier release answers', async () => {
+    nextSaleIn(0);
+    deployments['gateway'] = { replicas: 12 };
+    await run();
+    expect(deployments['gateway']).toEqual({ replicas: 12 });
+  });
+});
+
+it('a missing Deployment is an error', async () => {
+  delete deployments['gateway'];
+  expect(await preScale()).toMatchObject({ code: 1, output: expect.stringContaining('gateway/scale: 404') });
 });
