@@ -1,5 +1,5 @@
 /**
- * @seconds 350
+ * @seconds 460
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { expectStatus } from '../support/api.js';

@@ -11,6 +11,8 @@ groups:
         labels: { severity: page, role: cause }
         annotations:
           summary: >-
+            {{ if query "rabbitmq_alarms_memory_used_watermark == 1" }}RabbitMQ's memory alarm is on: {{ end -}}
+            {{ if query "rabbitmq_alarms_free_disk_space_watermark == 1" }}RabbitMQ's disk alarm is on: {{ end -}}
             {{ range $at, $one := query "max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0" | sortByLabel "service" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }}
             cannot publish{{ with query "max(floodgate_broker_away_seconds)" }}, for {{ . | first | value | humanizeDuration }};
             {{ if query "floodgate_transport{transport='none'} == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }};
@@ -75,12 +77,17 @@ groups:
         annotations:
           summary: 'messages in RabbitMQ queue {{ $labels.queue }} keep failing: {{ $labels.error }}'
           runbook: docs/runbooks/messages-fail.md
+      # Waits for one more scrape, because the queue's name comes from another service.
       - alert: DeadLetterWaiting
         expr: |
           max(floodgate_dead_letters_waiting) > 0
+        for: 5s
         labels: { severity: page }
         annotations:
-          summary: '{{ $value }} dead letters need a decision'
+          summary: >-
+            {{ $value }} dead {{ if eq $value 1.0 }}letter needs{{ else }}letters need{{ end }} a decision
+            {{- range $at, $one := query "sum by (queue) (increase(floodgate_messages_handled_total{outcome='dead'}[1h])) > 0" | sortByLabel "queue" }}
+            {{- if $at }},{{ else }}; RabbitMQ queues with new ones in the last hour:{{ end }} {{ $one.Labels.queue }}{{ end }}
           runbook: docs/runbooks/dead-letter-waiting.md
       - alert: OutboxStuck
         expr: |

@@ -2,15 +2,13 @@
 groups:
   - name: floodgate-outside
     rules:
-      # The order service asks about every open payment that has no webhook, so these calls show the state of a provider.
       - alert: ProviderAway
         expr: |
-          sum by (provider) (rate(floodgate_payment_polls_total{outcome=~"unavailable|failed"}[2m]))
-            / sum by (provider) (rate(floodgate_payment_polls_total[2m])) > 0.5
-        for: 3m
+          max by (provider) (floodgate:provider_down) == 1
+        for: 15s
         labels: { severity: page, role: effect }
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the calls to {{ $labels.provider }} about open payments fail'
+          summary: '{{ $labels.provider }} is down, so buyers cannot pay with it'
           runbook: docs/runbooks/provider-away.md
       # A refused trial shows that the account is at fault. Buyers' refusals also catch what a trial can't, such as a sale's currency.
       - alert: CheckoutsRefused

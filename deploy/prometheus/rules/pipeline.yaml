@@ -1,5 +1,6 @@
 # What the dashboards and alerts share: computed once, named `floodgate:what_it_is`.
 # The rules keep the label `namespace`, which dashboards filter by. Alerts aggregate it away, because in Kubernetes they set their own.
+# The chart limits every selector of every rule to its release (test/support/generators/chart-rules.ts).
 groups:
   - name: floodgate-pipeline
     rules:
@@ -48,6 +49,31 @@ groups:
         expr: |
           sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
+      # Polls that the provider didn't answer. The outcome `failed` is our own fault, such as a locked table.
+      - record: floodgate:provider_polls_unavailable:ratio_rate1m
+        expr: |
+          sum by (namespace, provider) (rate(floodgate_payment_polls_total{outcome="unavailable"}[1m]))
+            / sum by (namespace, provider) (rate(floodgate_payment_polls_total[1m]))
+      # 1 while a provider is down, and otherwise absent. Buyers can make their own checkouts fail, so failed calls only say which
+      # provider it is: our own probe must also have stopped the payment clock. The rule reads its last result, so that it still holds
+      # once buyers give up. The clock only stops while an order is unpaid, so polls that keep failing are enough by themselves.
+      - record: floodgate:provider_down
+        expr: |
+          group by (namespace, provider) (
+            (
+              sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="unavailable"}[1m]))
+                > sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="opened"}[1m]))
+              or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
+              or floodgate:provider_down unless on (namespace, provider) rate(floodgate_checkouts_total{outcome="opened"}[1m]) > 0
+            ) and on (namespace) floodgate_payment_clock_stopped_seconds > 0
+            or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
+              and floodgate:provider_polls_unavailable:ratio_rate1m offset 3m > 0.5)
+      # 1 while a RabbitMQ node is so low on the resource that the cluster blocks publishers.
+      - record: floodgate:broker_alarm
+        expr: |
+          max by (namespace, resource) (
+            label_replace(rabbitmq_alarms_memory_used_watermark, "resource", "memory", "", "")
+              or label_replace(rabbitmq_alarms_free_disk_space_watermark, "resource", "disk", "", ""))
       # From kube-state-metrics: since the last success of the job, or since its creation. Jobs of other environments do not count.
       - record: floodgate:pre_scale_age_seconds
         expr: |

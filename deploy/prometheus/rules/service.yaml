@@ -85,7 +85,10 @@ groups:
         for: 30s
         labels: { severity: page, role: effect }
         annotations:
-          summary: 'a buyer queue has served nobody for {{ $value | humanizeDuration }}'
+          summary: >-
+            a buyer queue has served nobody for {{ $value | humanizeDuration }}
+            {{- range query "topk(1, floodgate_dispatcher_lag_seconds > 30)" }}; sale {{ .Labels.sale }} is furthest behind{{ end }}
+            {{- range query "max(floodgate_postgres_oldest_transaction_seconds) > 30" }}; a Postgres transaction has been open for {{ .Value | humanizeDuration }} and may hold a lock{{ end }}
           runbook: docs/runbooks/line-stands-still.md
       - alert: BoardStale
         expr: |

@@ -2,7 +2,7 @@
 rule_files: [../rules/*.yaml]
 evaluation_interval: 30s
 tests:
-  # Stripe is down. Alipay fails once.
+  # Stripe is down while no order is unpaid, so the payment clock says nothing. Alipay fails once.
   - interval: 30s
     input_series:
       - series: 'floodgate_payment_polls_total{provider="stripe",outcome="unavailable"}'
@@ -12,11 +12,11 @@ tests:
     alert_rule_test:
       - { alertname: ProviderAway, eval_time: 2m, exp_alerts: [] }
       - alertname: ProviderAway
-        eval_time: 4m
+        eval_time: 4m30s
         exp_alerts:
           - exp_labels: { severity: page, role: effect, provider: stripe }
             exp_annotations:
-              summary: '100% of the calls to stripe about open payments fail'
+              summary: 'stripe is down, so buyers cannot pay with it'
               runbook: docs/runbooks/provider-away.md
 
   # Stripe refuses one buyer, and later all of them. Alipay refuses a trial, and WeChat Pay only a few of many buyers.

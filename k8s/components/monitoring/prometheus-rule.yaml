@@ -17,7 +17,7 @@ spec:
             severity: page
             role: cause
           annotations:
-            summary: "{{ range $at, $one := query \"max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds)\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages)) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
+            summary: "{{ if query \"rabbitmq_alarms_memory_used_watermark == 1\" }}RabbitMQ's memory alarm is on: {{ end -}} {{ if query \"rabbitmq_alarms_free_disk_space_watermark == 1\" }}RabbitMQ's disk alarm is on: {{ end -}} {{ range $at, $one := query \"max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds)\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages)) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
             runbook: docs/runbooks/broker-away.md
         - alert: FallbackFails
           expr: |
@@ -96,11 +96,12 @@ spec:
         - alert: DeadLetterWaiting
           expr: |
             max(floodgate_dead_letters_waiting) > 0
+          for: 5s
           labels:
             namespace: floodgate
             severity: page
           annotations:
-            summary: "{{ $value }} dead letters need a decision"
+            summary: "{{ $value }} dead {{ if eq $value 1.0 }}letter needs{{ else }}letters need{{ end }} a decision {{- range $at, $one := query \"sum by (queue) (increase(floodgate_messages_handled_total{outcome='dead'}[1h])) > 0\" | sortByLabel \"queue\" }} {{- if $at }},{{ else }}; RabbitMQ queues with new ones in the last hour:{{ end }} {{ $one.Labels.queue }}{{ end }}"
             runbook: docs/runbooks/dead-letter-waiting.md
         - alert: OutboxStuck
           expr: |
@@ -278,15 +279,14 @@ spec:
       rules:
         - alert: ProviderAway
           expr: |
-            sum by (provider) (rate(floodgate_payment_polls_total{outcome=~"unavailable|failed"}[2m]))
-              / sum by (provider) (rate(floodgate_payment_polls_total[2m])) > 0.5
-          for: 3m
+            max by (provider) (floodgate:provider_down) == 1
+          for: 15s
           labels:
             namespace: floodgate
             severity: page
             role: effect
           annotations:
-            summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.provider }} about open payments fail"
+            summary: "{{ $labels.provider }} is down, so buyers cannot pay with it"
             runbook: docs/runbooks/provider-away.md
         - alert: CheckoutsRefused
           expr: |
@@ -543,7 +543,7 @@ spec:
             severity: page
             role: effect
           annotations:
-            summary: a buyer queue has served nobody for {{ $value | humanizeDuration }}
+            summary: a buyer queue has served nobody for {{ $value | humanizeDuration }} {{- range query "topk(1, floodgate_dispatcher_lag_seconds > 30)" }}; sale {{ .Labels.sale }} is furthest behind{{ end }} {{- range query "max(floodgate_postgres_oldest_transaction_seconds) > 30" }}; a Postgres transaction has been open for {{ .Value | humanizeDuration }} and may hold a lock{{ end }}
             runbook: docs/runbooks/line-stands-still.md
         - alert: BoardStale
           expr: |
@@ -747,6 +747,26 @@ spec:
           expr: |
             sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
+        - record: floodgate:provider_polls_unavailable:ratio_rate1m
+          expr: |
+            sum by (namespace, provider) (rate(floodgate_payment_polls_total{outcome="unavailable"}[1m]))
+              / sum by (namespace, provider) (rate(floodgate_payment_polls_total[1m]))
+        - record: floodgate:provider_down
+          expr: |
+            group by (namespace, provider) (
+              (
+                sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="unavailable"}[1m]))
+                  > sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="opened"}[1m]))
+                or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
+                or floodgate:provider_down unless on (namespace, provider) rate(floodgate_checkouts_total{outcome="opened"}[1m]) > 0
+              ) and on (namespace) floodgate_payment_clock_stopped_seconds > 0
+              or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
+                and floodgate:provider_polls_unavailable:ratio_rate1m offset 3m > 0.5)
+        - record: floodgate:broker_alarm
+          expr: |
+            max by (namespace, resource) (
+              label_replace(rabbitmq_alarms_memory_used_watermark, "resource", "memory", "", "")
+                or label_replace(rabbitmq_alarms_free_disk_space_watermark, "resource", "disk", "", ""))
         - record: floodgate:pre_scale_age_seconds
           expr: |
             time() - max(

@@ -49,6 +49,22 @@ export function outageTests(watched: WatchedPlatform): void {
     testWithinMs,
   );
 
+  it(
+    "the page about RabbitMQ's memory alarm names it",
+    async () => {
+      const setLimit = (limit: string): Promise<void> =>
+        watched.platform.controlBroker('set_vm_memory_high_watermark', 'absolute', limit);
+      await watched.untilHealthy();
+      await setLimit('1MB');
+      try {
+        await watched.untilHeard(['FIRING page: BrokerAway', "RabbitMQ's memory alarm is on: "]);
+      } finally {
+        await setLimit('1GB');
+      }
+    },
+    testWithinMs,
+  );
+
   // Together, which also shows that an alert needs none of them.
   it(
     'order hangs, and four other services have no pod: one page for each, and the queue still shows the waiting message',
@@ -91,6 +107,31 @@ export function outageTests(watched: WatchedPlatform): void {
         await Promise.all([untilPageAbout('notification'), watched.untilHeard(pageAboutPostgres)]);
       } finally {
         watched.postgres.accept();
+        continueAll();
+      }
+    },
+    testWithinMs,
+  );
+
+  // Last, because its failed requests keep UnavailableFast firing for minutes.
+  it(
+    'the payment provider hangs: a page names it within two minutes',
+    async () => {
+      const { api, platform, prometheus } = watched;
+      await eventually(async () => expect(await prometheus.query('ALERTS{role="cause"}')).toEqual([]), promised);
+      const sale = await api.armedSale([{ quota: 1 }]);
+      const buyer = api.buyer();
+      const reserved = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+      const { reservationId } = expectStatus(202, reserved);
+      await buyer.until(reservationId, ['ORDERED']);
+      process.kill(platform.run.sandboxPayment.pid, 'SIGSTOP');
+      frozen.push(platform.run.sandboxPayment.pid);
+      try {
+        await Promise.all([
+          buyer.startPayment(reservationId).then(({ status }) => expect(status).toBe(503)),
+          watched.untilHeard(['FIRING page: ProviderAway', 'sandbox is down, so buyers cannot pay with it']),
+        ]);
+      } finally {
         continueAll();
       }
     },
