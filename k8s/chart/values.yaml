@@ -152,6 +152,13 @@ monitoring:
   chatSecret: ''
   # The address of the repository's files, for links to runbooks, such as https://git.example.com/floodgate/blob/main/.
   repositoryFiles: ''
+  # The rules see only this release's namespace. Name those of RabbitMQ's and CloudNativePG's metrics if they differ.
+  brokerNamespace: ''
+  postgresNamespace: ''
+  # The virtual host in AMQP_URL, if another installation uses the same broker.
+  brokerVhost: ''
+  # Alerts to leave out, such as [BotWave].
+  disabledAlerts: []
 
 # For the pods of all services.
 pods:

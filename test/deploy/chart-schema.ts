@@ -108,6 +108,11 @@ const monitoring = z.strictObject({
   labels: texts,
   chatSecret: text,
   repositoryFiles: matching(/^$|^https:\/\/\S+\/$/),
+  // These become part of queries, so they can't contain quotes.
+  brokerNamespace: matching(/^[a-z0-9-]*$/).optional(),
+  brokerVhost: matching(/^[A-Za-z0-9_./-]*$/).optional(),
+  postgresNamespace: matching(/^[a-z0-9-]*$/).optional(),
+  disabledAlerts: z.array(text).optional(),
 });
 
 const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>

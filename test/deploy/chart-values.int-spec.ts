@@ -69,13 +69,13 @@ describe('the monitoring of the packaged chart', () => {
     }
   });
 
+  it('has the PodMonitor of the overlay prod', () => {
+    expect(named(manifests, 'PodMonitor/floodgate').spec).toEqual(named(production, 'PodMonitor/floodgate').spec);
+  });
+
   it.each(['PrometheusRule/floodgate', 'PrometheusRule/floodgate-metrics', 'PodMonitor/floodgate'])(
-    'has the %s of the overlay prod, with the labels for Prometheus',
-    (name) => {
-      const { spec, metadata } = named(manifests, name);
-      expect(spec).toEqual(named(production, name).spec);
-      expect(metadata.labels.release).toBe('monitoring');
-    },
+    'has %s, with the labels for Prometheus',
+    (name) => expect(named(manifests, name).metadata.labels.release).toBe('monitoring'),
   );
 
   it.each([

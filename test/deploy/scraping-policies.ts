@@ -51,7 +51,7 @@ export const scrapingPolicies: Record<string, Policy> = {
   'every app pages when it has no pod': (manifests) => {
     const { expr } = rulesOf(manifests).find(({ alert }) => alert === 'ServiceDown')!;
     return apps(manifests)
-      .filter(({ app }) => !expr.includes(`absent(up{job="floodgate",service="${app}"})`))
+      .filter(({ app }) => !new RegExp(`absent\\(up\\{[^}]*job="floodgate",service="${app}"\\}\\)`).test(expr))
       .map(({ name }) => name);
   },
   'every alert links to its runbook': (manifests) => {

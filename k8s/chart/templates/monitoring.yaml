@@ -7,18 +7,7 @@
 {{- end }}
 
 {{- if $monitoring.rules }}
-{{- range .Files.Get "files/monitoring/prometheus-rule.yaml" | splitList "\n---\n" }}
-{{- $rules := fromYaml . }}
-{{- range $rules.spec.groups }}
-{{- range .rules }}
-{{- if .alert }}
-{{- /* The operator sends an alert to the AlertmanagerConfig of the namespace in its labels. */}}
-{{- $_ := set .labels "namespace" $.Release.Namespace }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- $objects = append $objects $rules }}
-{{- end }}
+{{- $objects = concat $objects (include "floodgate.prometheusRules" . | fromJsonArray) }}
 {{- end }}
 
 {{- if $monitoring.alertRoutes }}

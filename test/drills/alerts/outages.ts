@@ -58,6 +58,11 @@ export function outageTests(watched: WatchedPlatform): void {
       await setLimit('1MB');
       try {
         await watched.untilHeard(['FIRING page: BrokerAway', "RabbitMQ's memory alarm is on: "]);
+        await eventually(async () =>
+          expect(await watched.prometheus.query('floodgate:broker_alarm == 1')).toMatchObject([
+            { metric: { resource: 'memory' } },
+          ]),
+        );
       } finally {
         await setLimit('1GB');
       }

@@ -7,7 +7,7 @@ import { Api } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import type { TestInfra } from '../../support/infra.js';
 import { PrometheusClient } from '../../support/monitoring/prometheus.client.js';
-import { startPlatform, type Platform } from '../../support/platform.js';
+import { startPlatform, type OwnPlatform } from '../../support/platform.js';
 import { provideShellTools } from '../on-call/terminal.js';
 import { RenderedSecrets } from '../production/rendered-secrets.js';
 import { ClusterMonitoring } from './cluster-monitoring.js';
@@ -19,7 +19,7 @@ export const runbooks = 'https://git.example.com/floodgate/blob/main/docs/runboo
 
 /** A platform with the monitoring of the manifests for production, a chat and a mail server. Tests can cut off its servers. */
 export class WatchedPlatform {
-  platform!: Platform;
+  platform!: OwnPlatform;
   api!: Api;
   monitoring!: ClusterMonitoring;
   prometheus!: PrometheusClient;

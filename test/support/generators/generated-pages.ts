@@ -9,6 +9,7 @@ import { dashboardJson } from '../../../tools/local-platform/src/observe/dashboa
 import { dashboards } from '../../../tools/local-platform/src/observe/dashboards.js';
 import { faultMatrix, notCaused } from '../../drills/faults/fault-matrix.js';
 import { apiPage, type ApiDocument } from './api-page.js';
+import { chartRules } from './chart-rules.js';
 import { cliPage } from './cli-page.js';
 import { commandsPage } from './commands-page.js';
 import { racePage, type RaceTables } from './race-page.js';
@@ -24,6 +25,7 @@ const race: RaceTables = await load('../../../apps/order/src/payment/race/paymen
 export const contract = joinDocument() as ApiDocument;
 const { neededEvents } = await load('../../../libs/payment-providers/src/stripe/stripe-events.ts');
 const { chartCopies } = await load('../../../k8s/chart-copies.mjs');
+const { prometheusRules } = await load('../../../k8s/render.mjs');
 
 /** The pages, dashboards and copies that `npm run docs` writes, by their paths. */
 export const generatedPages: Record<string, () => string> = {
@@ -36,6 +38,7 @@ export const generatedPages: Record<string, () => string> = {
   ),
   // After the dashboards, which are among the originals.
   ...chartCopies(),
+  'k8s/chart/files/monitoring/scoped-rules.yaml': () => chartRules(prometheusRules()),
   ...Object.fromEntries(Object.entries(evidencePages(root)).map(([name, text]) => [name, () => text])),
   'docs/reference/api.md': () => apiPage(contract),
   'docs/reference/cli.md': () => cliPage(commands),

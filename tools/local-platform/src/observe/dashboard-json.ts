@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { parser } from '@prometheus-io/lezer-promql';
+import path from 'node:path';
 import { parse } from 'yaml';
 import type { Dashboard, Panel } from './dashboard.js';
 import { rulesDir } from './observer.js';
-import path from 'node:path';
+import { rewriteSelectors } from './selectors.js';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
 const columns = 2;
@@ -77,19 +77,8 @@ function panelJson({ title, unit, queries, description, alert }: Panel, at: numb
   };
 }
 
-/** Adds the namespace filter to every selector of a query, so that no panel can forget it. */
-function inNamespace(query: string): string {
-  const nameEnds: number[] = [];
-  parser.parse(query).iterate({
-    enter: ({ name, node }) => {
-      if (name === 'VectorSelector') nameEnds.push(node.getChild('Identifier')!.to);
-    },
-  });
-  return nameEnds.reduceRight((text, at) => {
-    const rest = text[at] === '{' ? `, ${text.slice(at + 1)}` : `}${text.slice(at)}`;
-    return `${text.slice(0, at)}{namespace=~"$namespace"${rest}`;
-  }, query);
-}
+const inNamespace = (query: string): string =>
+  rewriteSelectors(query, (_, narrow) => narrow('namespace=~"$namespace"'));
 
 /** A red line at the limit. Grafana needs a first step without a value. */
 const thresholds = (limit: number): object => ({

@@ -1,4 +1,4 @@
-# Made of deploy/prometheus/rules by node k8s/render.mjs.
+# Generated from deploy/prometheus/rules by npm run docs.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -10,33 +10,33 @@ spec:
       rules:
         - alert: BrokerAway
           expr: |
-            count(max by (service) (floodgate_publisher_state{state="up"}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0) > 0
+            count(max by (service) (floodgate_publisher_state{namespace='<namespace>', state="up"}) == 0 or min by (service) (floodgate_broker_away_seconds{namespace='<namespace>'}) > 0) > 0
           for: 15s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: cause
           annotations:
-            summary: "{{ if query \"rabbitmq_alarms_memory_used_watermark == 1\" }}RabbitMQ's memory alarm is on: {{ end -}} {{ if query \"rabbitmq_alarms_free_disk_space_watermark == 1\" }}RabbitMQ's disk alarm is on: {{ end -}} {{ range $at, $one := query \"max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds)\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages)) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
+            summary: "{{ if query \"label_replace(rabbitmq_alarms_memory_used_watermark{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '') == 1\" }}RabbitMQ's memory alarm is on: {{ end -}} {{ if query \"label_replace(rabbitmq_alarms_free_disk_space_watermark{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '') == 1\" }}RabbitMQ's disk alarm is on: {{ end -}} {{ range $at, $one := query \"max by (service) (floodgate_publisher_state{namespace='<namespace>', state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds{namespace='<namespace>'}) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds{namespace='<namespace>'})\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{namespace='<namespace>', transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages{namespace='<namespace>'})) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
             runbook: docs/runbooks/broker-away.md
         - alert: FallbackFails
           expr: |
-            sum by (to) (rate(floodgate_fallback_calls_total{outcome!~"answered|FAILED"}[1m]))
-              / sum by (to) (rate(floodgate_fallback_calls_total[1m])) > 0.5
-            and on () floodgate_broker_away_seconds > 0
+            sum by (to) (rate(floodgate_fallback_calls_total{namespace='<namespace>', outcome!~"answered|FAILED"}[1m]))
+              / sum by (to) (rate(floodgate_fallback_calls_total{namespace='<namespace>'}[1m])) > 0.5
+            and on () floodgate_broker_away_seconds{namespace='<namespace>'} > 0
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: the broker is down, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail
             runbook: docs/runbooks/fallback-fails.md
         - alert: ConfirmSlow
           expr: |
-            histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[1m]))) > 0.5
+            histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket{namespace='<namespace>'}[1m]))) > 0.5
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -44,19 +44,19 @@ spec:
             runbook: docs/runbooks/confirm-slow.md
         - alert: Unroutable
           expr: |
-            sum by (message) (increase(floodgate_published_total{outcome="UNROUTABLE"}[5m])) > 0
+            sum by (message) (increase(floodgate_published_total{namespace='<namespace>', outcome="UNROUTABLE"}[5m])) > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: "{{ $labels.message }} is not routed to any RabbitMQ queue"
             runbook: docs/runbooks/unroutable.md
         - alert: ConsumerDown
           expr: |
-            min by (service, queue) (floodgate_consumer_up) == 0
+            min by (service, queue) (floodgate_consumer_up{namespace='<namespace>'}) == 0
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -64,10 +64,10 @@ spec:
             runbook: docs/runbooks/consumer-down.md
         - alert: QueueStandsStill
           expr: |
-            label_replace(max by (queue) (floodgate:queue_drain_seconds) > 120, "service", "$1", "queue", "([a-z]+)[.].*")
+            label_replace(max by (queue) (floodgate:queue_drain_seconds{namespace='<namespace>'}) > 120, "service", "$1", "queue", "([a-z]+)[.].*")
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -75,10 +75,10 @@ spec:
             runbook: docs/runbooks/queue-stands-still.md
         - alert: MessagesOld
           expr: |
-            histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[1m]))) > 30
+            histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{namespace='<namespace>', queue!~"notification.*"}[1m]))) > 30
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -86,29 +86,29 @@ spec:
             runbook: docs/runbooks/messages-old.md
         - alert: MessagesFail
           expr: |
-            sum by (queue, error) (floodgate_repeated_failures) > 0
+            sum by (queue, error) (floodgate_repeated_failures{namespace='<namespace>'}) > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: "messages in RabbitMQ queue {{ $labels.queue }} keep failing: {{ $labels.error }}"
             runbook: docs/runbooks/messages-fail.md
         - alert: DeadLetterWaiting
           expr: |
-            max(floodgate_dead_letters_waiting) > 0
+            max(floodgate_dead_letters_waiting{namespace='<namespace>'}) > 0
           for: 5s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
-            summary: "{{ $value }} dead {{ if eq $value 1.0 }}letter needs{{ else }}letters need{{ end }} a decision {{- range $at, $one := query \"sum by (queue) (increase(floodgate_messages_handled_total{outcome='dead'}[1h])) > 0\" | sortByLabel \"queue\" }} {{- if $at }},{{ else }}; RabbitMQ queues with new ones in the last hour:{{ end }} {{ $one.Labels.queue }}{{ end }}"
+            summary: "{{ $value }} dead {{ if eq $value 1.0 }}letter needs{{ else }}letters need{{ end }} a decision {{- range $at, $one := query \"sum by (queue) (increase(floodgate_messages_handled_total{namespace='<namespace>', outcome='dead'}[1h])) > 0\" | sortByLabel \"queue\" }} {{- if $at }},{{ else }}; RabbitMQ queues with new ones in the last hour:{{ end }} {{ $one.Labels.queue }}{{ end }}"
             runbook: docs/runbooks/dead-letter-waiting.md
         - alert: OutboxStuck
           expr: |
-            max by (service) (floodgate_outbox_oldest_seconds) > 30
+            max by (service) (floodgate_outbox_oldest_seconds{namespace='<namespace>'}) > 30
           for: 15s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -116,10 +116,10 @@ spec:
             runbook: docs/runbooks/outbox-stuck.md
         - alert: RelayStuck
           expr: |
-            max by (lane) (floodgate_relay_oldest_seconds) > 10
+            max by (lane) (floodgate_relay_oldest_seconds{namespace='<namespace>'}) > 10
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -127,10 +127,10 @@ spec:
             runbook: docs/runbooks/relay-stuck.md
         - alert: BrokerDiskFull
           expr: |
-            min(rabbitmq_disk_space_available_bytes / rabbitmq_disk_space_available_limit_bytes) < 1.5
+            min(label_replace(rabbitmq_disk_space_available_bytes{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '') / label_replace(rabbitmq_disk_space_available_limit_bytes{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '')) < 1.5
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: the broker's free disk space is {{ $value | humanizePercentage }} of the limit at which it stops
@@ -140,10 +140,10 @@ spec:
       rules:
         - alert: DispatcherBehind
           expr: |
-            (max by (sale) (floodgate_dispatcher_lag_seconds) unless on () floodgate_waiting_line_stalled_seconds > 30) > 120
+            (max by (sale) (floodgate_dispatcher_lag_seconds{namespace='<namespace>'}) unless on () floodgate_waiting_line_stalled_seconds{namespace='<namespace>'} > 30) > 120
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -151,10 +151,10 @@ spec:
             runbook: docs/runbooks/dispatcher-behind.md
         - alert: LoginBacklog
           expr: |
-            max(floodgate_login_email_wait_seconds) > 300 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+            max(floodgate_login_email_wait_seconds{namespace='<namespace>'}) > 300 unless max(floodgate_mail_server_down{namespace='<namespace>', stream="transactional"}) == 1
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -162,10 +162,10 @@ spec:
             runbook: docs/runbooks/login-backlog.md
         - alert: PaymentBacklog
           expr: |
-            max by (provider) (floodgate_payment_wait_seconds) > 180
+            max by (provider) (floodgate_payment_wait_seconds{namespace='<namespace>'}) > 180
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -176,10 +176,10 @@ spec:
       rules:
         - alert: PostgresAway
           expr: |
-            max(floodgate_postgres_up) == 0
+            max(floodgate_postgres_up{namespace='<namespace>'}) == 0
           for: 15s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: cause
           annotations:
@@ -187,18 +187,18 @@ spec:
             runbook: docs/runbooks/postgres-away.md
         - alert: TransactionOld
           expr: |
-            max(floodgate_postgres_oldest_transaction_seconds) > 60
+            max(floodgate_postgres_oldest_transaction_seconds{namespace='<namespace>'}) > 60
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: a transaction has been open for {{ $value | humanizeDuration }}
             runbook: docs/runbooks/transaction-old.md
         - alert: CloseLag
           expr: |
-            max(floodgate_close_lag_seconds) > 60
+            max(floodgate_close_lag_seconds{namespace='<namespace>'}) > 60
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -206,9 +206,9 @@ spec:
             runbook: docs/runbooks/close-lag.md
         - alert: ClosingStuck
           expr: |
-            max(floodgate_closing_oldest_seconds) > 600
+            max(floodgate_closing_oldest_seconds{namespace='<namespace>'}) > 600
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -216,9 +216,9 @@ spec:
             runbook: docs/runbooks/closing-stuck.md
         - alert: SagaStuck
           expr: |
-            max by (kind) (floodgate_saga_stuck_oldest_seconds) > 300
+            max by (kind) (floodgate_saga_stuck_oldest_seconds{namespace='<namespace>'}) > 300
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -226,10 +226,10 @@ spec:
             runbook: docs/runbooks/saga-stuck.md
         - alert: CodesWait
           expr: |
-            max(floodgate_code_claim_oldest_seconds) > 60
+            max(floodgate_code_claim_oldest_seconds{namespace='<namespace>'}) > 60
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -237,39 +237,39 @@ spec:
             runbook: docs/runbooks/codes-wait.md
         - alert: RefundFailed
           expr: |
-            max(floodgate_refunds_failed) > 0
+            max(floodgate_refunds_failed{namespace='<namespace>'}) > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: "{{ $value }} refunds did not reach their buyers"
             runbook: docs/runbooks/refund-failed.md
         - alert: WebhookRefuses
           expr: |
-            max(floodgate_webhook_refusing_seconds) > 3600
+            max(floodgate_webhook_refusing_seconds{namespace='<namespace>'}) > 3600
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: the server of a merchant has refused an event for {{ $value | humanizeDuration }}
             runbook: docs/runbooks/webhook-refuses.md
         - alert: BackupFailed
           expr: |
-            max(barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp) > max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp)
-              or time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp) > 30 * 3600
+            max(barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp{namespace='<postgres-namespace>'}) > max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace='<postgres-namespace>'})
+              or time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace='<postgres-namespace>'}) > 30 * 3600
           for: 5m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: the last backup of Postgres has failed, or is older than 30 hours
             runbook: docs/runbooks/backup-failed.md
         - alert: ReplicationLag
           expr: |
-            max(cnpg_pg_replication_lag) > 30
+            max(cnpg_pg_replication_lag{namespace='<postgres-namespace>'}) > 30
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: a replica of Postgres is {{ $value | humanizeDuration }} behind
@@ -279,10 +279,10 @@ spec:
       rules:
         - alert: ProviderAway
           expr: |
-            max by (provider) (floodgate:provider_down) == 1
+            max by (provider) (floodgate:provider_down{namespace='<namespace>'}) == 1
           for: 15s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -290,54 +290,54 @@ spec:
             runbook: docs/runbooks/provider-away.md
         - alert: CheckoutsRefused
           expr: |
-            sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
-            or (sum by (provider) (increase(floodgate_checkouts_total{outcome="refused"}[5m])) >= 5)
-              > sum by (provider) (increase(floodgate_checkouts_total{outcome="opened"}[5m]))
+            sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="trial-refused"}[5m])) > 0
+            or (sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="refused"}[5m])) >= 5)
+              > sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[5m]))
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: "{{ $labels.provider }} is refusing checkouts, so buyers cannot pay"
             runbook: docs/runbooks/checkouts-refused.md
         - alert: ProviderLimitReached
           expr: |
-            sum by (purpose) (rate(floodgate_provider_calls_total{purpose!="later",outcome=~"busy|refused"}[1m]))
-              / sum by (purpose) (rate(floodgate_provider_calls_total{outcome=~"made|busy"}[1m])) > 0.1
+            sum by (purpose) (rate(floodgate_provider_calls_total{namespace='<namespace>', purpose!="later",outcome=~"busy|refused"}[1m]))
+              / sum by (purpose) (rate(floodgate_provider_calls_total{namespace='<namespace>', outcome=~"made|busy"}[1m])) > 0.1
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.purpose }} a payment exceed the provider's limit"
             runbook: docs/runbooks/provider-limit-reached.md
         - alert: NoticesRefused
           expr: |
-            sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))
-              / sum by (provider) (rate(floodgate_payment_webhooks_total[5m])) > 0.9
-            and on (provider) sum by (provider) (rate(floodgate_payment_polls_total[5m])) != 0
+            sum by (provider) (rate(floodgate_payment_webhooks_total{namespace='<namespace>', outcome=~"bad-signature|malformed"}[5m]))
+              / sum by (provider) (rate(floodgate_payment_webhooks_total{namespace='<namespace>'}[5m])) > 0.9
+            and on (provider) sum by (provider) (rate(floodgate_payment_polls_total{namespace='<namespace>'}[5m])) != 0
           for: 6m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: "{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider }} are refused"
             runbook: docs/runbooks/notices-refused.md
         - alert: MailServerDown
           expr: |
-            max by (stream) (floodgate_mail_server_down) == 1
+            max by (stream) (floodgate_mail_server_down{namespace='<namespace>'}) == 1
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: the mail server is not accepting {{ $labels.stream }} emails
             runbook: docs/runbooks/mail-server-down.md
         - alert: MailsWait
           expr: |
-            max(floodgate_mail_oldest_seconds) > 900 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+            max(floodgate_mail_oldest_seconds{namespace='<namespace>'}) > 900 unless max(floodgate_mail_server_down{namespace='<namespace>', stream="transactional"}) == 1
           for: 5m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -345,10 +345,10 @@ spec:
             runbook: docs/runbooks/mails-wait.md
         - alert: RemindersDropped
           expr: |
-            max(floodgate_reminders_dropped) > 0
+            max(floodgate_reminders_dropped{namespace='<namespace>'}) > 0
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
             role: effect
           annotations:
@@ -356,9 +356,9 @@ spec:
             runbook: docs/runbooks/reminders-dropped.md
         - alert: PartnerWaits
           expr: |
-            max(floodgate_partner_task_oldest_seconds) > 900
+            max(floodgate_partner_task_oldest_seconds{namespace='<namespace>'}) > 900
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -366,9 +366,9 @@ spec:
             runbook: docs/runbooks/partner-waits.md
         - alert: ExportStuck
           expr: |
-            max(floodgate_order_export_oldest_seconds) > 1800
+            max(floodgate_order_export_oldest_seconds{namespace='<namespace>'}) > 1800
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
             role: effect
           annotations:
@@ -376,9 +376,9 @@ spec:
             runbook: docs/runbooks/export-stuck.md
         - alert: RaffleDrawWaits
           expr: |
-            max by (sale) (floodgate_raffle_draw_waiting_seconds) > 300
+            max by (sale) (floodgate_raffle_draw_waiting_seconds{namespace='<namespace>'}) > 300
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -389,10 +389,10 @@ spec:
       rules:
         - alert: RedisAway
           expr: |
-            max(floodgate_redis_up) == 0
+            max(floodgate_redis_up{namespace='<namespace>'}) == 0
           for: 15s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: cause
           annotations:
@@ -400,10 +400,10 @@ spec:
             runbook: docs/runbooks/redis-away.md
         - alert: FenceActive
           expr: |
-            max(floodgate_lanes_closed) > 0
+            max(floodgate_lanes_closed{namespace='<namespace>'}) > 0
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -411,29 +411,29 @@ spec:
             runbook: docs/runbooks/fence-active.md
         - alert: RedisMemoryHigh
           expr: |
-            max(floodgate_redis_memory_bytes{kind="used"}) / max(floodgate_redis_memory_bytes{kind="limit"} > 0) > 0.7
+            max(floodgate_redis_memory_bytes{namespace='<namespace>', kind="used"}) / max(floodgate_redis_memory_bytes{namespace='<namespace>', kind="limit"} > 0) > 0.7
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: Redis uses {{ $value | humanizePercentage }} of its memory
             runbook: docs/runbooks/redis-memory-high.md
         - alert: RedisMayEvict
           expr: |
-            max(floodgate_redis_may_evict) == 1 or max(floodgate_redis_evicted_keys) > 0
+            max(floodgate_redis_may_evict{namespace='<namespace>'}) == 1 or max(floodgate_redis_evicted_keys{namespace='<namespace>'}) > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: Redis may evict reservations
             runbook: docs/runbooks/redis-may-evict.md
         - alert: RedisLogFailed
           expr: |
-            max(floodgate_redis_log_failed) == 1
+            max(floodgate_redis_log_failed{namespace='<namespace>'}) == 1
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: Redis does not write its append-only file
@@ -443,11 +443,11 @@ spec:
       rules:
         - alert: OrdersSlow
           expr: |
-            histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[1m]))) > 5
-              unless on () count(count_over_time(floodgate_repeated_failures{queue="order.place-order"}[10m]))
+            histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket{namespace='<namespace>'}[1m]))) > 5
+              unless on () count(count_over_time(floodgate_repeated_failures{namespace='<namespace>', queue="order.place-order"}[10m]))
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -455,10 +455,10 @@ spec:
             runbook: docs/runbooks/orders-slow.md
         - alert: UnavailableFast
           expr: |
-            max(floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144)
+            max(floodgate:unavailable:ratio_rate5m{namespace='<namespace>'} > 0.0144 and floodgate:unavailable:ratio_rate1h{namespace='<namespace>'} > 0.0144)
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -466,10 +466,10 @@ spec:
             runbook: docs/runbooks/unavailable-fast.md
         - alert: UnavailableSlow
           expr: |
-            max(floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006)
+            max(floodgate:unavailable:ratio_rate30m{namespace='<namespace>'} > 0.006 and floodgate:unavailable:ratio_rate6h{namespace='<namespace>'} > 0.006)
           for: 15m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
             role: effect
           annotations:
@@ -478,57 +478,57 @@ spec:
         - alert: ServiceDown
           expr: |
             sum by (service) (
-              up{job="floodgate"}
-                or 0 * absent(up{job="floodgate",service="gateway"})
-                or 0 * absent(up{job="floodgate",service="promotion"})
-                or 0 * absent(up{job="floodgate",service="seckill"})
-                or 0 * absent(up{job="floodgate",service="order"})
-                or 0 * absent(up{job="floodgate",service="fulfilment"})
-                or 0 * absent(up{job="floodgate",service="notification"})
+              up{namespace='<namespace>', job="floodgate"}
+                or 0 * absent(up{namespace='<namespace>', job="floodgate",service="gateway"})
+                or 0 * absent(up{namespace='<namespace>', job="floodgate",service="promotion"})
+                or 0 * absent(up{namespace='<namespace>', job="floodgate",service="seckill"})
+                or 0 * absent(up{namespace='<namespace>', job="floodgate",service="order"})
+                or 0 * absent(up{namespace='<namespace>', job="floodgate",service="fulfilment"})
+                or 0 * absent(up{namespace='<namespace>', job="floodgate",service="notification"})
             ) == 0
-            or (up{job="floodgate"} == 0 and on (service) up{job="floodgate"} == 1)
+            or (up{namespace='<namespace>', job="floodgate"} == 0 and on (service) up{namespace='<namespace>', job="floodgate"} == 1)
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: "{{ if $labels.instance }}one instance of {{ $labels.service }} does not answer{{ else }}no instance of {{ $labels.service }} answers{{ end }}"
             runbook: docs/runbooks/service-down.md
         - alert: Watchdog
           expr: |
-            count(up{job="floodgate"}) > 0
+            count(up{namespace='<namespace>', job="floodgate"}) > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: always fires, to confirm that alerts are delivered
             runbook: docs/runbooks/watchdog.md
         - alert: AlertsUndelivered
           expr: |
-            absent(sum(increase(floodgate_watchdog_alerts_total{delivery="works"}[3m])) > 0)
+            absent(sum(increase(floodgate_watchdog_alerts_total{namespace='<namespace>', delivery="works"}[3m])) > 0)
           for: 3m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: other alerts reach no channel
             runbook: docs/runbooks/alerts-undelivered.md
         - alert: EventLoopSlow
           expr: |
-            max by (service) (nodejs_eventloop_lag_p99_seconds) > 0.2
+            max by (service) (nodejs_eventloop_lag_p99_seconds{namespace='<namespace>'}) > 0.2
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: the event loop of {{ $labels.service }} is {{ $value | humanizeDuration }} late (p99)
             runbook: docs/runbooks/event-loop-slow.md
         - alert: NearlyFull
           expr: |
-            max by (class) (floodgate_in_flight / on (service, instance, class) floodgate_in_flight_limit) > 0.8
+            max by (class) (floodgate_in_flight{namespace='<namespace>'} / on (service, instance, class) floodgate_in_flight_limit{namespace='<namespace>'}) > 0.8
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -536,21 +536,21 @@ spec:
             runbook: docs/runbooks/nearly-full.md
         - alert: LineStandsStill
           expr: |
-            max(floodgate_waiting_line_stalled_seconds) > 30
+            max(floodgate_waiting_line_stalled_seconds{namespace='<namespace>'}) > 30
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
-            summary: a buyer queue has served nobody for {{ $value | humanizeDuration }} {{- range query "topk(1, floodgate_dispatcher_lag_seconds > 30)" }}; sale {{ .Labels.sale }} is furthest behind{{ end }} {{- range query "max(floodgate_postgres_oldest_transaction_seconds) > 30" }}; a Postgres transaction has been open for {{ .Value | humanizeDuration }} and may hold a lock{{ end }}
+            summary: a buyer queue has served nobody for {{ $value | humanizeDuration }} {{- range query "topk(1, floodgate_dispatcher_lag_seconds{namespace='<namespace>'} > 30)" }}; sale {{ .Labels.sale }} is furthest behind{{ end }} {{- range query "max(floodgate_postgres_oldest_transaction_seconds{namespace='<namespace>'}) > 30" }}; a Postgres transaction has been open for {{ .Value | humanizeDuration }} and may hold a lock{{ end }}
             runbook: docs/runbooks/line-stands-still.md
         - alert: BoardStale
           expr: |
-            min(floodgate_sale_cache_current) == 0
+            min(floodgate_sale_cache_current{namespace='<namespace>'}) == 0
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
             role: effect
           annotations:
@@ -558,48 +558,48 @@ spec:
             runbook: docs/runbooks/board-stale.md
         - alert: ClockSkew
           expr: |
-            max by (server) (abs(floodgate_clock_skew_seconds)) > 0.5
+            max by (server) (abs(floodgate_clock_skew_seconds{namespace='<namespace>'})) > 0.5
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: the clock of {{ $labels.server }} is {{ $value }} s off
             runbook: docs/runbooks/clock-skew.md
         - alert: BotWave
           expr: |
-            sum(rate(floodgate_refusals_total{code=~"RATE_LIMITED|FORBIDDEN|UNAUTHENTICATED|BUYER_BLOCKED"}[5m])) > 50 and sum(rate(floodgate_refusals_total{code=~"RATE_LIMITED|FORBIDDEN|UNAUTHENTICATED|BUYER_BLOCKED"}[5m])) > sum(rate(floodgate_requests_total[5m]))
+            sum(rate(floodgate_refusals_total{namespace='<namespace>', code=~"RATE_LIMITED|FORBIDDEN|UNAUTHENTICATED|BUYER_BLOCKED"}[5m])) > 50 and sum(rate(floodgate_refusals_total{namespace='<namespace>', code=~"RATE_LIMITED|FORBIDDEN|UNAUTHENTICATED|BUYER_BLOCKED"}[5m])) > sum(rate(floodgate_requests_total{namespace='<namespace>'}[5m]))
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: "{{ $value }} requests per second are refused because of their sender"
             runbook: docs/runbooks/bot-wave.md
         - alert: CertificateExpires
           expr: |
-            min by (name) (certmanager_certificate_expiration_timestamp_seconds) - time() < 14 * 86400
+            min by (name) ((certmanager_certificate_expiration_timestamp_seconds{namespace='<namespace>'} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace='<namespace>'})) - time() < 14 * 86400
           for: 1h
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: the certificate {{ $labels.name }} expires in {{ $value | humanizeDuration }}
             runbook: docs/runbooks/certificate-expires.md
         - alert: PreScalingFails
           expr: |
-            floodgate:pre_scale_age_seconds > 720
+            floodgate:pre_scale_age_seconds{namespace='<namespace>'} > 720
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: warn
           annotations:
             summary: the job pre-scale has not succeeded for more than 12 minutes
             runbook: docs/runbooks/pre-scaling-fails.md
         - alert: PreScalingMissed
           expr: |
-            floodgate:pre_scale_age_seconds > 720 and on () min(floodgate_next_sale_seconds) < 1800
+            floodgate:pre_scale_age_seconds{namespace='<namespace>'} > 720 and on () min(floodgate_next_sale_seconds{namespace='<namespace>'}) < 1800
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: a sale is near or open, and the job pre-scale has not succeeded for more than 12 minutes
@@ -609,61 +609,61 @@ spec:
       rules:
         - alert: Oversold
           expr: |
-            floodgate_oversold_units > 0
+            floodgate_oversold_units{namespace='<namespace>'} > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: "{{ $value }} units of sale {{ $labels.sale }} are promised beyond its quota"
             runbook: docs/runbooks/oversold.md
         - alert: StockUnaccounted
           expr: |
-            floodgate_stock_unaccounted_units != 0
+            floodgate_stock_unaccounted_units{namespace='<namespace>'} != 0
           for: 1m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: "{{ $value }} units of sale {{ $labels.sale }} are unaccounted for"
             runbook: docs/runbooks/stock-unaccounted.md
         - alert: RedisOffersTooMuch
           expr: |
-            -max by (sale) (floodgate:available_difference) > 0
+            -max by (sale) (floodgate:available_difference{namespace='<namespace>'}) > 0
           for: 30s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: Redis offers {{ $value }} units of sale {{ $labels.sale }} that Postgres does not have free
             runbook: docs/runbooks/redis-offers-too-much.md
         - alert: DriftStays
           expr: |
-            max by (sale) (floodgate:available_difference) != 0
-              unless on () sum(increase(floodgate_attempts_total{word="reserved"}[90s])) > 0
-              unless on () sum(increase(floodgate_orders_total[90s])) > 0
-              unless on () sum(floodgate_queue_messages{queue=~"order.place-order|seckill.sync-stock"}) > 0
+            max by (sale) (floodgate:available_difference{namespace='<namespace>'}) != 0
+              unless on () sum(increase(floodgate_attempts_total{namespace='<namespace>', word="reserved"}[90s])) > 0
+              unless on () sum(increase(floodgate_orders_total{namespace='<namespace>'}[90s])) > 0
+              unless on () sum(floodgate_queue_messages{namespace='<namespace>', queue=~"order.place-order|seckill.sync-stock"}) > 0
           for: 90s
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: Redis and Postgres differ by {{ $value }} units in sale {{ $labels.sale }} though nothing is under way
             runbook: docs/runbooks/drift-stays.md
         - alert: RecordsDiffer
           expr: |
-            max(floodgate_drift_oldest_seconds) > 120
+            max(floodgate_drift_oldest_seconds{namespace='<namespace>'}) > 120
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
           annotations:
             summary: Redis and Postgres have differed over single reservations or counters for {{ $value | humanizeDuration }}
             runbook: docs/runbooks/records-differ.md
         - alert: DriftUnread
           expr: |
-            max(floodgate_drift_sales_unread) > 0
+            max(floodgate_drift_sales_unread{namespace='<namespace>'}) > 0
           for: 30m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
             role: effect
           annotations:
@@ -671,10 +671,10 @@ spec:
             runbook: docs/runbooks/drift-unread.md
         - alert: ReservationForgotten
           expr: |
-            max(floodgate_reservation_unconfirmed_oldest_seconds) > 180
+            max(floodgate_reservation_unconfirmed_oldest_seconds{namespace='<namespace>'}) > 180
           for: 2m
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: page
             role: effect
           annotations:
@@ -682,18 +682,18 @@ spec:
             runbook: docs/runbooks/reservation-forgotten.md
         - alert: SettlementDiffers
           expr: |
-            max by (service, provider, kind) (last_over_time(floodgate_settlement_differences[15m])) > 0
+            max by (service, provider, kind) (last_over_time(floodgate_settlement_differences{namespace='<namespace>'}[15m])) > 0
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: "{{ $value }} differences ({{ $labels.kind }}) with {{ $labels.provider }}"
             runbook: docs/runbooks/settlement-differs.md
         - alert: SaleNotArchived
           expr: |
-            max(floodgate_archive_overdue_seconds) > 86400
+            max(floodgate_archive_overdue_seconds{namespace='<namespace>'}) > 86400
           labels:
-            namespace: floodgate
+            namespace: <namespace>
             severity: ticket
           annotations:
             summary: an ended sale has been in Redis {{ $value | humanizeDuration }} too long
@@ -712,63 +712,85 @@ spec:
           expr: |
             max by (namespace, queue) (
               label_replace(
-                rabbitmq_detailed_queue_messages{queue=~"[^.]+[.](gateway|promotion|seckill|order|fulfilment|notification)[.][a-z-]+"},
+                label_replace(rabbitmq_detailed_queue_messages{namespace='<broker-namespace>', vhost=~'<vhost>', queue=~'<queue-prefix>[.].*', queue=~"[^.]+[.](gateway|promotion|seckill|order|fulfilment|notification)[.][a-z-]+"}, 'namespace', '<namespace>', '', ''),
                 "queue", "$1", "queue", "[^.]+[.](.+)"))
             or
-            max by (namespace, queue) (floodgate_queue_messages{kind="ready"})
-              + (sum by (namespace, queue) (floodgate_queue_messages{kind="unsettled"}) or 0 * max by (namespace, queue) (floodgate_queue_messages{kind="ready"}))
+            max by (namespace, queue) (floodgate_queue_messages{namespace='<namespace>', kind="ready"})
+              + (sum by (namespace, queue) (floodgate_queue_messages{namespace='<namespace>', kind="unsettled"}) or 0 * max by (namespace, queue) (floodgate_queue_messages{namespace='<namespace>', kind="ready"}))
+          labels:
+            namespace: <namespace>
         - record: floodgate:queue_drain_seconds
           expr: |
             clamp_max(
-              floodgate:queue_waiting
+              floodgate:queue_waiting{namespace='<namespace>'}
                 / clamp_min(
-                  sum by (namespace, queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))
-                    or (0 * floodgate:queue_waiting unless on (namespace) up{job="floodgate"})
-                      + on (queue) group_left () sum by (queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))
-                    or 0 * floodgate:queue_waiting,
+                  sum by (namespace, queue) (rate(floodgate_messages_handled_total{namespace='<namespace>', outcome="done"}[1m]))
+                    or (0 * floodgate:queue_waiting{namespace='<namespace>'} unless on (namespace) up{namespace='<namespace>', job="floodgate"})
+                      + on (queue) group_left () sum by (queue) (rate(floodgate_messages_handled_total{namespace='<namespace>', outcome="done"}[1m]))
+                    or 0 * floodgate:queue_waiting{namespace='<namespace>'},
                   1e-6),
               86400)
+          labels:
+            namespace: <namespace>
         - record: floodgate:available_difference
           expr: |
-            max by (namespace, sale) (floodgate_available_difference)
+            max by (namespace, sale) (floodgate_available_difference{namespace='<namespace>'})
+          labels:
+            namespace: <namespace>
         - record: floodgate:unavailable:ratio_rate5m
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[5m]))
-              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[5m])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{namespace='<namespace>', code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[5m]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total{namespace='<namespace>'}[5m])), 1e-3)
+          labels:
+            namespace: <namespace>
         - record: floodgate:unavailable:ratio_rate30m
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[30m]))
-              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[30m])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{namespace='<namespace>', code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[30m]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total{namespace='<namespace>'}[30m])), 1e-3)
+          labels:
+            namespace: <namespace>
         - record: floodgate:unavailable:ratio_rate1h
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[1h]))
-              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[1h])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{namespace='<namespace>', code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[1h]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total{namespace='<namespace>'}[1h])), 1e-3)
+          labels:
+            namespace: <namespace>
         - record: floodgate:unavailable:ratio_rate6h
           expr: |
-            sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
-              / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
+            sum by (namespace) (rate(floodgate_refusals_total{namespace='<namespace>', code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
+              / clamp_min(sum by (namespace) (rate(floodgate_requests_total{namespace='<namespace>'}[6h])), 1e-3)
+          labels:
+            namespace: <namespace>
         - record: floodgate:provider_polls_unavailable:ratio_rate1m
           expr: |
-            sum by (namespace, provider) (rate(floodgate_payment_polls_total{outcome="unavailable"}[1m]))
-              / sum by (namespace, provider) (rate(floodgate_payment_polls_total[1m]))
+            sum by (namespace, provider) (rate(floodgate_payment_polls_total{namespace='<namespace>', outcome="unavailable"}[1m]))
+              / sum by (namespace, provider) (rate(floodgate_payment_polls_total{namespace='<namespace>'}[1m]))
+          labels:
+            namespace: <namespace>
         - record: floodgate:provider_down
           expr: |
             group by (namespace, provider) (
               (
-                sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="unavailable"}[1m]))
-                  > sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="opened"}[1m]))
-                or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
-                or floodgate:provider_down unless on (namespace, provider) rate(floodgate_checkouts_total{outcome="opened"}[1m]) > 0
-              ) and on (namespace) floodgate_payment_clock_stopped_seconds > 0
-              or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
-                and floodgate:provider_polls_unavailable:ratio_rate1m offset 3m > 0.5)
+                sum by (namespace, provider) (rate(floodgate_checkouts_total{namespace='<namespace>', outcome="unavailable"}[1m]))
+                  > sum by (namespace, provider) (rate(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[1m]))
+                or floodgate:provider_polls_unavailable:ratio_rate1m{namespace='<namespace>'} > 0.5
+                or floodgate:provider_down{namespace='<namespace>'} unless on (namespace, provider) rate(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[1m]) > 0
+              ) and on (namespace) floodgate_payment_clock_stopped_seconds{namespace='<namespace>'} > 0
+              or floodgate:provider_polls_unavailable:ratio_rate1m{namespace='<namespace>'} > 0.5
+                and floodgate:provider_polls_unavailable:ratio_rate1m{namespace='<namespace>'} offset 3m > 0.5)
+          labels:
+            namespace: <namespace>
         - record: floodgate:broker_alarm
           expr: |
             max by (namespace, resource) (
-              label_replace(rabbitmq_alarms_memory_used_watermark, "resource", "memory", "", "")
-                or label_replace(rabbitmq_alarms_free_disk_space_watermark, "resource", "disk", "", ""))
+              label_replace(label_replace(rabbitmq_alarms_memory_used_watermark{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', ''), "resource", "memory", "", "")
+                or label_replace(label_replace(rabbitmq_alarms_free_disk_space_watermark{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', ''), "resource", "disk", "", ""))
+          labels:
+            namespace: <namespace>
         - record: floodgate:pre_scale_age_seconds
           expr: |
             time() - max(
-              (kube_cronjob_status_last_successful_time{cronjob="pre-scale"} or kube_cronjob_created{cronjob="pre-scale"})
-                and on (namespace) up{job="floodgate"})
+              (kube_cronjob_status_last_successful_time{namespace='<namespace>', cronjob="pre-scale"} or kube_cronjob_created{namespace='<namespace>', cronjob="pre-scale"})
+                and on (namespace) up{namespace='<namespace>', job="floodgate"})
+          labels:
+            namespace: <namespace>
