@@ -43,8 +43,8 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
     '请输入域名，例如 reseller.example，不要包含 @ 或通配符。子域名会一并排除。',
   ],
   'domain-shared': [
-    'Many unrelated people use this email provider. Exclude individual accounts instead.',
-    '许多互不相关的人都在使用这家邮箱服务，请改为排除具体账号。',
+    'Many unrelated people use this domain. Exclude individual accounts instead.',
+    '许多互不相关的人都在使用这个域名，请改为排除具体账号。',
   ],
   'account-is-pattern': [
     'Enter a complete account, without wildcards. To cover a whole domain, exclude that domain from the sale.',

@@ -4,6 +4,7 @@ import { parseTarget } from './target.js';
 it.each([
   [' Reseller.Example ', 'reseller.example'],
   ['mail.shop.co.uk', 'mail.shop.co.uk'],
+  ['smith.uk.com', 'smith.uk.com'],
   ['bücher.de', 'xn--bcher-kva.de'],
   ['gmail.com.reseller.example', 'gmail.com.reseller.example'],
   ['outlook.xyz', 'outlook.xyz'],
@@ -24,9 +25,11 @@ it.each([
   ' ',
 ])('refuses "%s" as a domain', (domain) => expect(parseTarget({ domain })).toMatchObject({ reason: 'domain-invalid' }));
 
-it.each(['GMail.com', 'hotmail.co.uk', 'vip.qq.com', 'gmx.de', 'privaterelay.appleid.com', 'duck.com'])(
-  'refuses the shared domain %s',
-  (domain) => expect(parseTarget({ domain })).toMatchObject({ reason: 'domain-shared' }),
+it.each([
+  ...'GMail.com hotmail.co.uk vip.qq.com gmx.de privaterelay.appleid.com duck.com uk.com com.ru eu.org'.split(' '),
+  ...'hotmail.co.th outlook.kr yahoo.ro live.ru gmx.us abv.bg nate.com telus.net xtra.co.nz bigpond.net.au'.split(' '),
+])('refuses the shared domain %s', (domain) =>
+  expect(parseTarget({ domain })).toMatchObject({ reason: 'domain-shared' }),
 );
 
 it.each(['*@a.example', '@a.example', 'bot*@a.example', 'ann@*.example', '*', ' '])(

@@ -21,7 +21,7 @@ export function parseTarget({ domain, accountIds }: Schema<'ExclusionTarget'>): 
 function parseDomain(text: string): Outcome<Target> {
   // `domainToASCII` would silently drop a path.
   const domain = /[/\\?#]/.test(text) ? '' : domainToASCII(text.trim());
-  if (!/^(?:[a-z0-9-]+\.)+[a-z][a-z0-9-]*$/.test(domain) || registrableDomainOf(domain) === null)
-    return refuseField('/domain', 'domain-invalid');
-  return isSharedProvider(domain) ? refuseField('/domain', 'domain-shared') : accept({ domain, accountIds: [] });
+  if (!/^(?:[a-z0-9-]+\.)+[a-z][a-z0-9-]*$/.test(domain)) return refuseField('/domain', 'domain-invalid');
+  if (isSharedProvider(domain)) return refuseField('/domain', 'domain-shared');
+  return registrableDomainOf(domain) ? accept({ domain, accountIds: [] }) : refuseField('/domain', 'domain-invalid');
 }

@@ -37,7 +37,7 @@ export const saleReasons = {
   'needs-second-person': 'Merchants need self-publishing permission to do this.',
   'exclusion-target-needed': 'Specify either a domain or a list of accounts.',
   'domain-invalid': 'Enter a domain such as reseller.example, without @ or wildcards. Its subdomains are included.',
-  'domain-shared': 'Many unrelated people use this email provider. Exclude individual accounts instead.',
+  'domain-shared': 'Many unrelated people use this domain. Exclude individual accounts instead.',
   'account-is-pattern':
     'Enter a complete account, without wildcards. To cover a whole domain, exclude that domain from the sale.',
   'exclusion-changed': 'This is not possible in the current state of the exclusion. Reload it and try again.',
