@@ -11,6 +11,7 @@ export * from './errors.js';
 export * from './hidden-addresses.js';
 export * from './ids.js';
 export * from './mail-address.js';
+export * from './pasted-accounts.js';
 export * from './waiting-line.js';
 export { idSchema, itemQuantitySchema } from './message-fields.js';
 export * from './messages.js';

@@ -8,4 +8,4 @@ export * from './tables/header.js';
 export * from './tables/list-headings.js';
 export { protectText } from './tables/protected-text.js';
 export * from './tables/row-splitter.js';
-export { asciiAccountOf } from './mail-address.js';
+export * from './pasted-accounts.js';

@@ -6,6 +6,22 @@ const path = `${purchase}/exclusion/exclusions.int-spec.ts`;
 /** An exclusion holds in its own sale only, and can't steer a draw unnoticed. */
 export const exclusionMutants: readonly Mutant[] = [
   {
+    name: 'public-suffix-excluded',
+    guard: 'strangers who share a suffix such as uk.com are never excluded together',
+    file: `${purchase}/exclusion/domains.ts`,
+    find: 'allowPrivateDomains: true',
+    replace: 'allowPrivateDomains: false',
+    test: { path: `${purchase}/exclusion/target.spec.ts`, name: 'refuses the shared domain' },
+  },
+  {
+    name: 'pasted-name-erases-its-address',
+    guard: 'an ID that looks like an address line never erases or exports the owner of that address',
+    file: 'apps/gateway/src/openapi/pasted-accounts.ts',
+    find: "mode === 'refuse' && !isAsWritten",
+    replace: 'false',
+    test: { path: 'apps/gateway/src/openapi/pasted-accounts.spec.ts', name: 'never guesses' },
+  },
+  {
     name: 'merchant-excludes-in-any-sale',
     guard: 'a merchant previews and excludes only in their own sales',
     file: `${purchase}/exclusion/exclusions.ts`,

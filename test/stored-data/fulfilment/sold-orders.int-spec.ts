@@ -166,7 +166,7 @@ describe('the list of paid orders', () => {
       [rid],
     );
     const receipt = `rc1.${Buffer.from(JSON.stringify([rid, 'ann', '', 1, 1])).toString('base64url')}.x`;
-    for (const search of [rid, payment!.id, 'Ann@x.example', receipt])
+    for (const search of [rid, payment!.id, 'Ann@x.example', 'Bo <bo@y.example>; Ann Lee <ann@x.example>', receipt])
       expect([search, idsOf(await list({ search }))]).toEqual([search, [rid]]);
     for (const reference of ['SHOP 1', 'SHOP 2']) {
       await orders.service.client.request('set-reference', { actor: merchant('m-7'), rid, reference });

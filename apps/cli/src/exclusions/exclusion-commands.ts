@@ -3,6 +3,7 @@ import { command, type Command, type Result } from '../command/command.js';
 import { auditReason, limitOption, saleId } from '../command/options.js';
 import { pause } from '../command/pause.js';
 import { usageFailure } from '../failure.js';
+import { checkedAccounts } from '../gateway/checked-input.js';
 import { pagedTable } from '../output/list.js';
 import { table } from '../output/table.js';
 
@@ -58,13 +59,16 @@ export const exclusionCommands: readonly Command[] = [
     parameters: [saleId],
     options: [
       { flags: '--domain <domain>', about: 'an email domain, including its subdomains' },
-      { flags: '--accounts <accounts>', about: 'up to 1,000 accounts, separated by commas or whitespace' },
+      {
+        flags: '--accounts <accounts>',
+        about: 'up to 1,000 accounts, separated by commas or whitespace, or pasted from an email',
+      },
       { flags: '--reason <text>', about: 'the reason, for the audit log (required without --dry-run)' },
       { flags: '--dry-run', about: 'only count the matching entries and orders' },
     ],
     async run({ gateway, args: [id], options: { domain, accounts, reason, dryRun } }) {
       if ((domain === undefined) === (accounts === undefined)) throw usageFailure('pass either --domain or --accounts');
-      const target = domain === undefined ? { accountIds: accounts!.split(/[\s,]+/).filter(Boolean) } : { domain };
+      const target = domain === undefined ? { accountIds: checkedAccounts(accounts!) } : { domain };
       if (dryRun) return previewOf(await gateway.call('previewExclusion', { path: { id }, body: target }));
       if (!reason) throw usageFailure('pass --reason, or --dry-run for a preview');
       return resultOf(await gateway.call('createExclusion', { path: { id }, body: { ...target, reason } }));

@@ -1,4 +1,4 @@
-import { accountSchema, skuRule, skuSchema, accountOfMail } from '@floodgate/contracts';
+import { accountsInLine, accountsInValue, isAccountId, skuRule, skuSchema, accountOfMail } from '@floodgate/contracts';
 import { usageFailure } from '../failure.js';
 
 /** These cannot be a segment of a URL, even if they are encoded: they would lead to another resource. */
@@ -21,10 +21,28 @@ export function checkedId(text: string): string {
   throw usageFailure(`${JSON.stringify(text)} is not a valid ID: use only letters, digits and . _ ~ -`);
 }
 
-/** An account may be a mail address, or an id such as `auth0|5f7c`. */
+/** An ID such as `auth0|5f7c`, an email address, or a name with its address. The gateway reads it the same way. */
 function checkedAccount(text: string): string {
-  if (accountSchema.safeParse(text).success && !dots.test(text)) return text;
+  const accounts = accountsInValue(text);
+  if (accounts?.length !== 1)
+    throw usageFailure(`${JSON.stringify(text)} is not one account: pass one ID or email address`);
+  if (accounts.every(isAccountId) && !dots.test(text)) return text;
   throw usageFailure(`${JSON.stringify(text)} is not a valid account: use 1 to 255 printable ASCII characters`);
+}
+
+/** IDs and addresses separated by commas or whitespace, or pasted address lines. @throws Failure usage */
+export function checkedAccounts(text: string): string[] {
+  const isPasted = /;\s|^exact:/m.test(text) || (text.includes('@') && /[<＜"([]|:\s/.test(text));
+  // The gateway reads whatever has an address.
+  if (!isPasted)
+    return text.split(/[\s,]+/).flatMap((word) => (word.includes('@') ? word : (accountsInLine(word) ?? word)));
+  return text.split('\n').flatMap((line) => {
+    const accounts = accountsInLine(line);
+    if (accounts !== null) return accounts;
+    throw usageFailure(
+      `cannot read the accounts in ${JSON.stringify(line)}: give each person an ID, an email address, or a name and <address>`,
+    );
+  });
 }
 
 export function checkedAddress(text: string): string {

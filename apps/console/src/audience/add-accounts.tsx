@@ -1,3 +1,4 @@
+import { isWholeDomain } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../parts/confirm.js';
@@ -6,9 +7,9 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { Field } from '../parts/field.js';
 import { linesIn } from '../parts/typed.js';
 import { rowList } from '../spreadsheet/columns/question.js';
+import { accountsIn, typedAccounts } from '../spreadsheet/lists/accounts.js';
 import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js';
 import { accountLayout } from '../spreadsheet/lists/list-layouts.js';
-import { fileAccounts, isDomain, typedAccounts } from './members.js';
 import { useMemberTexts } from './members-texts.js';
 import { useAdding } from './use-adding.js';
 
@@ -31,15 +32,15 @@ export function AddAccounts(props: AddProps): JSX.Element {
   const [wasTried, setTried] = useState(false);
   const [isFile, setFile] = useState(false);
   if (isFile) return <AccountFile {...props} />;
-  const { entries, refused } = typedAccounts(typed);
+  const { accounts, refused } = typedAccounts(typed);
   const errorOf = (): string | null => {
-    if (linesIn(typed).some(({ text }) => isDomain(text))) return t.noDomains;
+    if (linesIn(typed).some(({ text }) => isWholeDomain(text))) return t.noDomains;
     if (refused.length > 0) return t.wrongAccounts(rowList(refused), refused.length);
-    return entries.length === 0 ? t.noAccount : null;
+    return accounts.length === 0 ? t.noAccount : null;
   };
   const send = async (): Promise<void> => {
     setTried(true);
-    if (errorOf() === null && (await addAccounts(entries))) onClose();
+    if (errorOf() === null && (await addAccounts(accounts))) onClose();
   };
   return (
     <DialogForm
@@ -72,9 +73,9 @@ function AccountFile({ saleId, effect, onClose }: AddProps): JSX.Element {
   const t = useMemberTexts();
   const { addAccounts, isBusy, error } = useAdding(saleId);
   const list = useList(accountLayout, rowsMax);
-  const { entries, refused } = useMemo(() => fileAccounts(list.rows ?? []), [list.rows]);
+  const { accounts, refused } = useMemo(() => accountsIn(list.rows ?? []), [list.rows]);
   const send = async (): Promise<void> => {
-    if (!isBusy && (await addAccounts(entries))) onClose();
+    if (!isBusy && (await addAccounts(accounts))) onClose();
   };
   return (
     <Dialog title={t.addAccounts} style="with-file" onClose={onClose}>
@@ -84,8 +85,8 @@ function AccountFile({ saleId, effect, onClose }: AddProps): JSX.Element {
       {refused.length > 0 && <p class="notice warn">{t.skippedAccounts(rowList(refused), refused.length)}</p>}
       <ErrorMessage error={error} />
       <ListSubmit
-        list={entries.length > 0 ? list : { ...list, rows: null }}
-        action={() => t.addSomeAccounts(entries.length)}
+        list={accounts.length > 0 ? list : { ...list, rows: null }}
+        action={() => t.addSomeAccounts(accounts.length)}
         onSend={() => void send()}
         isBusy={isBusy}
         onClose={onClose}

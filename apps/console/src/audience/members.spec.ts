@@ -1,23 +1,30 @@
 import { expect, it } from '@jest/globals';
-import { codesCsv, fileAccounts, fileCodes, newCodes, typedAccounts, typedCodes } from './members.js';
+import { accountsIn, typedAccounts } from '../spreadsheet/lists/accounts.js';
+import { codesCsv, fileCodes, newCodes, typedCodes } from './members.js';
 
 const rowsOf = <Values>(...all: Values[]) =>
   all.map((values, at) => ({ number: at + 2, isShifted: false, cells: [], values }));
 
 it('typed accounts are split as mail programs copy them', () => {
   expect(typedAccounts('ada@x.de, bob@x.de;\n\n auth0|1 2 \nada@x.de,')).toEqual({
-    entries: ['ada@x.de', 'bob@x.de', 'auth0|1 2'],
+    accounts: ['ada@x.de', 'bob@x.de', 'auth0|1 2'],
     refused: [],
   });
 });
 
+it('names are dropped from pasted addresses, in a text box and in a file', () => {
+  const pasted = '"Lee, Ada" <ada@x.de>; Bob Müller <bob@x.de>';
+  const read = { accounts: ['ada@x.de', 'bob@x.de'], refused: [] };
+  expect([typedAccounts(pasted), accountsIn(rowsOf({ account: pasted }))]).toEqual([read, read]);
+});
+
 it('a domain or a name is not stored as an account that would let nobody in', () => {
-  expect(typedAccounts('@x.de\nAda <ada@x.de>\nbob@x.de\n*@x.de\n李')).toEqual({
-    entries: ['bob@x.de'],
+  expect(typedAccounts('@x.de\nAda Lee; Cy <cy@x.de>\nbob@x.de\n*@x.de\n李')).toEqual({
+    accounts: ['bob@x.de'],
     refused: [1, 2, 4, 5],
   });
-  expect(fileAccounts(rowsOf({ account: '@x.de' }, { account: 'bob@x.de' }))).toEqual({
-    entries: ['bob@x.de'],
+  expect(accountsIn(rowsOf({ account: '@x.de' }, { account: 'bob@x.de' }))).toEqual({
+    accounts: ['bob@x.de'],
     refused: [2],
   });
 });

@@ -2,7 +2,6 @@ import { randomCode } from '@floodgate/contracts/random-code';
 import { cellText, ColumnCheck } from '@floodgate/contracts/tables';
 import { countIn, linesIn } from '../parts/typed.js';
 import type { FieldRow } from '../spreadsheet/columns/opened-file.js';
-import { accountsIn, isAccount } from '../spreadsheet/lists/accounts.js';
 import { exactText } from '../spreadsheet/lists/list-table.js';
 
 export interface Invitation {
@@ -21,30 +20,7 @@ export const usesMax = 1_000_000_000;
 /** So many values show what a column contains. */
 const learned = 500;
 
-/** The API would store `@example.com` as the name of one account, and let none of the domain's people in. */
-export const isDomain = (text: string): boolean => /^\*?@\S+\.\S+$/.test(text);
 const isCode = (text: string): boolean => text.length >= 8 && text.length <= 100 && !/\p{C}/u.test(text);
-
-/** One account in each line. A line may also have several mail addresses, as mail programs copy them. */
-export function typedAccounts(typed: string): MemberRows<string> {
-  const all = linesIn(typed).flatMap(({ number, text }) => {
-    const parts = /@.*@/.test(text) ? text.split(/[\s,;，；]+/) : [text.replace(/[,;，；]$/, '')];
-    return parts.filter(Boolean).map((account) => ({ number, account }));
-  });
-  const wrong = all.filter(({ account }) => !isAccount(account) || isDomain(account) || /<.*@.*>/.test(account));
-  const refused = new Set(wrong.map(({ number }) => number));
-  const entries = all.filter(({ number }) => !refused.has(number)).map(({ account }) => account);
-  return { entries: [...new Set(entries)], refused: [...refused] };
-}
-
-export function fileAccounts(rows: readonly FieldRow<'account'>[]): MemberRows<string> {
-  const domains = new Set(rows.filter(({ values }) => isDomain(String(values.account).trim())));
-  const { accounts, refused } = accountsIn(rows.filter((row) => !domains.has(row)));
-  return {
-    entries: accounts,
-    refused: [...refused, ...[...domains].map(({ number }) => number)].sort((a, b) => a - b),
-  };
-}
 
 export function typedCodes(typed: string, uses: number): MemberRows<Invitation> {
   const lines = linesIn(typed);

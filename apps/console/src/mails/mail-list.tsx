@@ -1,5 +1,6 @@
 import './mails.css';
 import type { Schemas } from '@floodgate/client';
+import { exactAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
@@ -49,7 +50,7 @@ export function OrderMails({ id, heading: Heading, maySend }: Props): JSX.Elemen
 /** A buyer's reminder, queue and raffle emails. @param showsEmpty whether to say that there are none */
 export function SaleMails({ accountId, showsEmpty }: { accountId: string; showsEmpty: boolean }): JSX.Element | null {
   const t = useMailTexts();
-  const { value: mails, error, reload } = useQuery('listPersonMails', { path: { accountId } });
+  const { value: mails, error, reload } = useQuery('listPersonMails', { path: { accountId: exactAccount(accountId) } });
   if (!mails) return <ErrorMessage error={error} onRetry={reload} />;
   if (mails.items.length === 0 && !showsEmpty) return <ServerDown {...mails} />;
   return (

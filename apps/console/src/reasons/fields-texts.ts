@@ -46,6 +46,18 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
   'control-characters': unusable,
   'space-at-end': ['Remove leading and trailing spaces.', '请删除首尾的空格。'],
   'mail-address-invalid': mailAddress,
+  'accounts-unreadable': [
+    'Write each person as ann@shop.example or Ann Lee <ann@shop.example>.',
+    '请将每个人写成 ann@shop.example 或 Ann Lee <ann@shop.example>。',
+  ],
+  'one-account-needed': [
+    'Enter one account at a time, such as ann@shop.example.',
+    '每次请只输入一个账号，例如 ann@shop.example。',
+  ],
+  'exact-account-needed': [
+    'Enter only the account ID or email address, without a name.',
+    '请只输入账号 ID 或邮箱，不要包含姓名。',
+  ],
   'reply-address-invalid': mailAddress,
   'checkout-url-invalid': [
     'Enter a link that starts with https:// and includes the order placeholder.',

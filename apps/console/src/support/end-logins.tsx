@@ -1,4 +1,5 @@
 import { textsOf } from '@floodgate/pages';
+import { exactAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { Confirm } from '../parts/confirm.js';
 
@@ -25,7 +26,7 @@ const useTexts = textsOf({
 /** The button that ends all logins of a buyer. */
 export function EndLogins({ accountId }: { accountId: string }): JSX.Element {
   const t = useTexts();
-  const request = { path: { accountId }, body: { reason: t.reason } };
+  const request = { path: { accountId: exactAccount(accountId) }, body: { reason: t.reason } };
   return (
     <Confirm title={t.ask} action={t.action} onConfirm={(run) => run('endLogins', request)} done={t.done}>
       <p>{t.consequence}</p>

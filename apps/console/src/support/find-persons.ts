@@ -1,4 +1,5 @@
 import type { Result } from '@floodgate/client';
+import { accountsInValue } from '@floodgate/contracts/tables';
 import type { Call } from '../frame/api.js';
 
 export interface Person {
@@ -6,6 +7,9 @@ export interface Person {
   /** Of the newest order that has one. */
   name: string | null;
 }
+
+/** Only orders can be searched for several people at once, so an empty result would not mean that nobody has entered. */
+const isList = (text: string): boolean => accountsInValue(text)?.length !== 1;
 
 /** Finds buyers by anything that they can quote, and entrants without an order by their account or email address. */
 export async function findPersons(call: Call, text: string): Promise<Result<Person[]>> {
@@ -25,6 +29,6 @@ export async function findPersons(call: Call, text: string): Promise<Result<Pers
     const own = events.length + entries.length > 0 && !isListed ? [entries[0]?.accountId ?? accountId] : [];
     for (const id of [...own, ...accountsAtAddress])
       if (!persons.has(id)) persons.set(id, { accountId: id, name: null });
-  } else if (persons.size === 0 && story.status !== 400 && story.status !== 404) return story;
+  } else if (persons.size === 0 && (isList(text) || (story.status !== 400 && story.status !== 404))) return story;
   return { ok: true, value: [...persons.values()] };
 }

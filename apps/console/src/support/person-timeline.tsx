@@ -1,4 +1,5 @@
 import type { Schemas } from '@floodgate/client';
+import { exactAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type Place } from '../frame/place.js';
@@ -29,7 +30,11 @@ export function PersonTimeline({ person, place }: { person: Person; place: Place
   const pageLanguage = useLanguage();
   const { accountId } = person;
   const saleId = place.query['saleId'] || undefined;
-  const { value: timeline, error, reload } = useQuery('tellPerson', { path: { accountId }, query: { saleId } });
+  const {
+    value: timeline,
+    error,
+    reload,
+  } = useQuery('tellPerson', { path: { accountId: exactAccount(accountId) }, query: { saleId } });
   const orderIds = [...new Set((timeline?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
   const entries = timeline?.entries ?? [];
   const accountIds = entries.length > 0 ? [...new Set(entries.map((entry) => entry.accountId))] : [accountId];

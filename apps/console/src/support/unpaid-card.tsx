@@ -1,4 +1,5 @@
 import type { Schemas } from '@floodgate/client';
+import { exactAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { Confirm } from '../parts/confirm.js';
 import { useSupportTexts } from './support-texts.js';
@@ -12,7 +13,7 @@ interface Props {
 export function UnpaidCard({ accountId, counts }: Props): JSX.Element {
   const t = useSupportTexts().unpaid;
   const { saleId, title, limit, open, abandoned, left } = counts;
-  const reset = { path: { accountId }, body: { saleId, reason: t.reason } };
+  const reset = { path: { accountId: exactAccount(accountId) }, body: { saleId, reason: t.reason } };
   return (
     <section class="card case unpaid">
       <h3>{left === 0 ? t.barred(title) : t.title(title)}</h3>

@@ -1,6 +1,8 @@
 import {
   because,
   merchantOf,
+  accountsInValue,
+  asciiAccountOf,
   parseMailAddress,
   quotedText,
   refuseField,
@@ -25,8 +27,10 @@ type Filters = Omit<RequestOf<'listSoldOrders'>['query'], 'limit' | 'cursor' | '
 
 /** A search must work while the notification service is down. */
 const addressTimeoutMs = 1_000;
+/** Each address in a pasted list is a search of its own. */
+const pastedMax = 10;
 
-/** Finds orders by anything that staff or a buyer may know about them. The text is compared as a whole. */
+/** Finds orders by anything that staff or a buyer may know about them. The text is compared as a whole, unless it is a pasted address line. */
 @Injectable()
 export class OrderSearch {
   constructor(
@@ -73,7 +77,16 @@ export class OrderSearch {
   }
 
   /** Null: the text fits too many recipients. */
-  private async find(text: string, scope: SearchScope): Promise<string[] | null> {
+  private async find(search: string, scope: SearchScope): Promise<string[] | null> {
+    const texts = accountsInValue(search) ?? [search];
+    // An international domain may be stored as it was typed.
+    if (texts.length === 1 && texts[0] === asciiAccountOf(search)) return this.findOne(search, scope);
+    if (texts.length > pastedMax) return null;
+    const found = await Promise.all(texts.map((text) => this.findOne(text, scope)));
+    return found.includes(null) ? null : [...new Set(found.flatMap((rids) => rids ?? []))];
+  }
+
+  private async findOne(text: string, scope: SearchScope): Promise<string[] | null> {
     const quoted = quotedText(text);
     const order = orderOfReceipt(quoted) ?? quoted;
     if (saleOfReservation(order) !== null) return [order];

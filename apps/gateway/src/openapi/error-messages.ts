@@ -1,5 +1,6 @@
 import { because, fieldError, type Cause, type FieldError } from '@floodgate/contracts';
 import type { ErrorObject } from 'ajv';
+import { pastedReasons, type PastedMode } from './pasted-accounts.js';
 import { textRules, type TextRule } from './text-rules.js';
 
 /** Keeps the response to a hostile body small. */
@@ -55,6 +56,7 @@ const causes: Partial<Record<string, (schema: Schema) => Cause>> = {
   oneOf: () => 'no-form-fits',
   anyOf: () => 'no-form-fits',
   'x-utc': () => 'time-needs-offset',
+  'x-pasted': (schema) => pastedReasons[schema['x-pasted'] as PastedMode],
   'x-sku': () => 'sku-invalid',
   'x-text': (schema) => textRules[schema['x-text'] as TextRule].reason,
 };

@@ -6,6 +6,7 @@ import type { IncomingCall } from '../http/incoming.js';
 import { toErrors } from './error-messages.js';
 import { isStorable, type JsonBody } from '../http/json-body.js';
 import { StreamedBody } from '../http/streamed-body.js';
+import { pastedKeyword } from './pasted-accounts.js';
 import { textRules, type TextRule } from './text-rules.js';
 import { document, type JsonSchema, type Operation, type Parameter } from './openapi-document.js';
 
@@ -65,6 +66,7 @@ ajv.addKeyword({
     return true;
   },
 });
+ajv.addKeyword(pastedKeyword);
 /** Compiled schemas by their text, because many operations have the same parameters. */
 const compiled = new Map<string, ValidateFunction>();
 ajv.addSchema({ ...document, $id: documentId }, documentId, false, false);

@@ -1711,6 +1711,7 @@ export interface Schemas {
     };
     /** @description An update replaces the listed accounts. Uploaded accounts and presale codes remain until you set `audience` to null. A key that can't see recipients can add email addresses, but not remove them. */
     AudienceInput: {
+        /** @description Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`. */
         accounts: Schemas["Account"][];
         /** @description If this is above 0 in an update, the audience is left unchanged. */
         omitted?: number;
@@ -2204,9 +2205,9 @@ export interface Schemas {
         /** @description Not counting excluded accounts, it has at least ten entrants and 5% of the total. */
         isStriking: boolean;
     };
-    /** @description Such as `reseller.example`, including its subdomains. It is compared with the account ID or, if that has no `@`, with the email address in the buyer's token. Large email providers and privacy relays are rejected. */
+    /** @description Such as `reseller.example`, including its subdomains. It is compared with the account ID or, if that has no `@`, with the email address in the buyer's token. Large email providers, privacy relays and public suffixes such as `uk.com` are rejected. */
     ExcludedDomain: string;
-    /** @description Account IDs, without wildcards. One that is an email address covers all spellings of its mailbox. */
+    /** @description Account IDs, without wildcards. One that is an email address covers all spellings of its mailbox. Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`. */
     ExcludedAccounts: Schemas["Account"][];
     /** @description Saved in the audit log. Buyers don't see it. */
     ExclusionReason: string;
@@ -3545,6 +3546,7 @@ export interface Schemas {
         joined: number;
     };
     AudienceImport: {
+        /** @description Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`. */
         accounts: Schemas["Account"][];
     };
     AudienceImported: {

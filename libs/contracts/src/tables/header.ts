@@ -16,6 +16,8 @@ export interface Column {
   readonly mayBeEmpty?: true;
   /** Its values are integers. In NDJSON they must be numbers, not text. */
   readonly integer?: true;
+  /** Removes what people paste around a value, before the value is judged. */
+  readonly unwrap?: (cell: string) => string;
 }
 
 /** Where the table in a file begins. */

@@ -66,7 +66,7 @@ const en: Texts = {
     'no-hours': 'Enter up to 24 hours, such as 12 or 0.5.',
     'no-number': 'Enter a whole number.',
     'over-hundred': 'Enter a number from 1 to 100.',
-    'no-account': 'Use up to 255 Latin letters, digits and symbols per account.',
+    'no-account': 'Each person needs an email address, or an ID of up to 255 Latin letters, digits and symbols.',
     'no-address': 'Each link must start with https://',
   },
 };
@@ -127,7 +127,7 @@ const zh: Texts = {
     'no-hours': '请输入不超过 24 的小时数，例如 12 或 0.5。',
     'no-number': '请输入整数。',
     'over-hundred': '请输入 1 到 100 之间的数字。',
-    'no-account': '账号最多 255 个字符，只能包含英文字母、数字和符号。',
+    'no-account': '每个人都需要有邮箱或 ID。ID 最多 255 个字符，只能包含英文字母、数字和符号。',
     'no-address': '每个地址必须以 https:// 开头',
   },
 };

@@ -20,7 +20,9 @@ export const useEntrantsTexts = textsOf({
     domain: 'Domain',
     domainHint: 'The part after the @. Subdomains are included.',
     accountList: 'Accounts',
-    accountsHint: 'One per line, up to 1,000 at a time.',
+    accountsHint: 'One per line, or pasted from an email. Up to 1,000 at a time.',
+    wrongAccounts: (lines: string, count: number) =>
+      `Check ${count === 1 ? 'line' : 'lines'} ${lines}. Each person needs an ID or email address, such as Ann Lee <ann@shop.example>.`,
     sharedNetwork:
       'Strangers often share a network through a campus, mobile carrier or VPN. Remove anyone who may be a real customer from this list.',
     preview: 'Preview',
@@ -74,7 +76,8 @@ export const useEntrantsTexts = textsOf({
     domain: '域名',
     domainHint: '即 @ 之后的部分，包含其子域名。',
     accountList: '账号',
-    accountsHint: '每行一个，每次最多 1,000 个。',
+    accountsHint: '每行一个，也可从邮件中粘贴。每次最多 1,000 个。',
+    wrongAccounts: (lines) => `请检查第 ${lines} 行。每个人都需要有 ID 或邮箱，例如 Ann Lee <ann@shop.example>。`,
     sharedNetwork: '校园网、移动网络或 VPN 的用户常常共用同一网络。请从名单中删去可能是真实顾客的账号。',
     preview: '预览',
     accounts: (count) => `${formatCount(count)} 个账号`,

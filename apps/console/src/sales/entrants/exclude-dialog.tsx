@@ -1,4 +1,5 @@
 import type { Result, Schemas } from '@floodgate/client';
+import { lineOfAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../../frame/api.js';
@@ -11,6 +12,8 @@ import { Form, Submit } from '../../parts/form.js';
 import { usePartsTexts } from '../../parts/parts-texts.js';
 import { say } from '../../parts/toast.js';
 import { useLoaded } from '../../parts/use-query.js';
+import { rowList } from '../../spreadsheet/columns/question.js';
+import { typedAccounts } from '../../spreadsheet/lists/accounts.js';
 import { Choice } from '../terms/choice.js';
 import { useEntrantsTexts } from './entrants-texts.js';
 
@@ -32,14 +35,16 @@ export function ExcludeDialog({ saleId, group, onClose }: Props): JSX.Element {
   const [kind, setKind] = useState(group?.kind === 'network' ? 'accounts' : 'domain');
   const [domain, setDomain] = useState(group?.kind === 'domain' ? group.name : '');
   const [typed, setTyped] = useState<string | null>(null);
-  const [isPreview, setPreview] = useState(domain !== '');
+  const [step, setStep] = useState<'form' | 'refused' | 'preview'>(domain === '' ? 'form' : 'preview');
+  const isPreview = step === 'preview';
   const members = useLoaded(group ? `members ${saleId} ${group.name}` : null, () =>
     call('getEntrantGroup', { path: { id: saleId }, query: { name: group!.name } }, patiently),
   );
   const found = members.value?.accountIds ?? [];
-  const accounts = typed ?? found.join('\n');
-  const accountIds = accounts.split(/[\s,;]+/).filter(Boolean);
+  const accounts = typed ?? found.map(lineOfAccount).join('\n');
+  const { accounts: accountIds, refused } = typedAccounts(accounts);
   const isDomain = kind === 'domain';
+  const isUnreadable = !isDomain && refused.length > 0;
   return (
     <Dialog
       title={isPreview ? t.titles.exclude(isDomain ? domain : t.accounts(accountIds.length)) : t.excludeBuyers}
@@ -50,11 +55,11 @@ export function ExcludeDialog({ saleId, group, onClose }: Props): JSX.Element {
           saleId={saleId}
           target={isDomain ? { domain } : { accountIds }}
           examples={isDomain && domain === group?.name ? found.slice(0, examplesMax) : []}
-          onBack={() => setPreview(false)}
+          onBack={() => setStep('form')}
           onClose={onClose}
         />
       ) : (
-        <Form class="dialog-form" onSend={() => setPreview(true)}>
+        <Form class="dialog-form" onSend={() => setStep(isUnreadable ? 'refused' : 'preview')}>
           {group?.kind === 'network' ? (
             <p class="notice warn">{t.sharedNetwork}</p>
           ) : (
@@ -72,7 +77,11 @@ export function ExcludeDialog({ saleId, group, onClose }: Props): JSX.Element {
               onText={setDomain}
             />
           ) : (
-            <Field label={t.accountList} hint={members.isLoading ? t.counting : t.accountsHint}>
+            <Field
+              label={t.accountList}
+              hint={members.isLoading ? t.counting : t.accountsHint}
+              error={step === 'refused' && isUnreadable ? t.wrongAccounts(rowList(refused), refused.length) : null}
+            >
               <textarea
                 rows={8}
                 required

@@ -1,14 +1,15 @@
+import { accountsInValue, lineOfAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../../parts/confirm.js';
 import { Field } from '../../parts/field.js';
+import { linesIn } from '../../parts/typed.js';
 import { rowList } from '../../spreadsheet/columns/question.js';
-import { accountsIn } from '../../spreadsheet/lists/accounts.js';
+import { accountsIn, typedAccounts } from '../../spreadsheet/lists/accounts.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
 import { accountLayout } from '../../spreadsheet/lists/list-layouts.js';
 import { useAudienceTexts } from './audience-texts.js';
 import { useFixed } from './fixed-fields.js';
-import { accountLines } from './form-field.js';
 
 /** The accounts are a part of the sale. The API takes longer lists as uploads. */
 const rowsMax = 20_000;
@@ -27,8 +28,10 @@ interface Props {
 export function AudienceField({ label, advice, value, error, onChange }: Props): JSX.Element {
   const t = useAudienceTexts();
   const [isOpen, setOpen] = useState(false);
+  const { accounts: listed, refused } = useMemo(() => typedAccounts(value ?? ''), [value]);
   const add = (accounts: readonly string[]): void => {
-    onChange([...new Set([...accountLines(value ?? ''), ...accounts])].join('\n'));
+    const added = accounts.flatMap((account) => accountsInValue(account) ?? []).map(lineOfAccount);
+    onChange([...new Set([...linesIn(value ?? '').map(({ text }) => text), ...added])].join('\n'));
     setOpen(false);
   };
   return (
@@ -46,7 +49,11 @@ export function AudienceField({ label, advice, value, error, onChange }: Props):
       {value === null && advice && <p class="notice warn">{advice}</p>}
       {value !== null && (
         <>
-          <Field label={t.accounts(accountLines(value).length)} hint={t.hint} error={error}>
+          <Field
+            label={t.accounts(listed.length)}
+            hint={t.hint}
+            error={error && refused.length > 0 ? `${t.check(rowList(refused), refused.length)} ${error}` : error}
+          >
             <textarea
               name="audience"
               spellcheck={false}

@@ -58,12 +58,6 @@ export const required = (text: string): FormError | null => (text.trim() === '' 
 export const wholeNumber = (text: string): FormError | null =>
   /^(?:[1-9]\d{0,6})?$/.test(text.trim()) ? null : 'no-number';
 
-export const accountLines = (text: string): string[] =>
-  text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter(Boolean);
-
 const timeNames = ['opensAt', 'entriesCloseAt', 'closesAt'] as const;
 export type TimeName = (typeof timeNames)[number];
 export const isTime = (name: string): name is TimeName => timeNames.some((time) => time === name);

@@ -1,8 +1,9 @@
 import type { Schemas } from '@floodgate/client';
+import { lineOfAccount } from '@floodgate/contracts/tables';
 import { isoOf, localTime } from '../../parts/local-time.js';
 import { timeText } from '../../parts/time-text.js';
-import { isAccount } from '../../spreadsheet/lists/accounts.js';
-import { accountLines, field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
+import { typedAccounts } from '../../spreadsheet/lists/accounts.js';
+import { field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
 import type { Sale, SaleKind } from './form-field.js';
 import { lengthText } from './length-text.js';
 import { limitText } from './limit-text.js';
@@ -120,9 +121,9 @@ const rows = {
     input: 'audience',
     isRare: true,
     empty: null,
-    read: ({ audience }) => audience?.accounts.join('\n') ?? null,
-    send: (text) => ({ audience: typeof text === 'string' ? { accounts: [...new Set(accountLines(text))] } : null }),
-    error: (text) => (accountLines(text ?? '').every(isAccount) ? null : 'no-account'),
+    read: ({ audience }) => audience?.accounts.map(lineOfAccount).join('\n') ?? null,
+    send: (text) => ({ audience: typeof text === 'string' ? { accounts: typedAccounts(text).accounts } : null }),
+    error: (text) => (typedAccounts(text ?? '').refused.length === 0 ? null : 'no-account'),
   }),
   recipient: field<Schemas['RecipientKind']>({
     input: 'choice',

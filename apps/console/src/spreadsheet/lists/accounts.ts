@@ -1,26 +1,48 @@
-import { asciiAccountOf, cellText, ColumnCheck } from '@floodgate/contracts/tables';
+import {
+  accountsInLine,
+  accountsInValue,
+  cellText,
+  ColumnCheck,
+  exactAccount,
+  isAccountId,
+  isWholeDomain,
+} from '@floodgate/contracts/tables';
+import { linesIn } from '../../parts/typed.js';
 import type { FieldRow } from '../columns/opened-file.js';
 import { exactText } from './list-table.js';
 
-/** As identity providers name accounts, or a mail address that has such a form. */
-export const isAccount = (text: string): boolean => /^[ -~]{1,255}$/.test(asciiAccountOf(text));
+/** The accounts in a list, each once and ready for the API, and the rows that have something else. */
+export interface AccountRows {
+  accounts: string[];
+  refused: number[];
+}
 
 /** So many values show what the column contains. */
 const learned = 500;
 
-/** The accounts in a list, each once, and the rows that have something else. */
-export function accountsIn(rows: readonly FieldRow<'account'>[]): { accounts: string[]; refused: number[] } {
-  const texts = rows.map(({ number, values }) => ({
+/** Reads the rows of a file. */
+export function accountsIn(rows: readonly FieldRow<'account'>[]): AccountRows {
+  const cells = rows.map(({ number, values }) => ({
     number,
-    text: asciiAccountOf(cellText(exactText(values.account ?? ''))),
+    accounts: accountsInValue(cellText(exactText(values.account ?? ''))),
   }));
   const column = new ColumnCheck('account');
-  column.learn(texts.slice(0, learned).map(({ text }) => text));
-  const accounts = new Set<string>();
-  const refused = new Array<number>();
-  for (const { number, text } of texts) {
-    if (isAccount(text) && column.errorOf(text) === null) accounts.add(text);
-    else refused.push(number);
-  }
-  return { accounts: [...accounts], refused };
+  column.learn(cells.slice(0, learned).flatMap(({ accounts }) => accounts ?? []));
+  const isSound = (account: string): boolean =>
+    isAccountId(account) && !isWholeDomain(account) && column.errorOf(account) === null;
+  return collect(
+    cells.map(({ number, accounts }) => ({
+      number,
+      accounts: accounts?.every(isSound) ? accounts.map(exactAccount) : null,
+    })),
+  );
 }
+
+/** Reads the lines of a text box. */
+export const typedAccounts = (typed: string): AccountRows =>
+  collect(linesIn(typed).map(({ number, text }) => ({ number, accounts: accountsInLine(text) })));
+
+const collect = (rows: readonly { number: number; accounts: string[] | null }[]): AccountRows => ({
+  accounts: [...new Set(rows.flatMap(({ accounts }) => accounts ?? []))],
+  refused: rows.filter(({ accounts }) => accounts === null).map(({ number }) => number),
+});

@@ -77,7 +77,7 @@ export const accountLayout: Layout<'account'> = {
         emailadresse kundennummer 账号 帐号 账户 用户id 会员id 邮箱 电子邮箱 手机号`,
       words: /account|e-?mail|\bid\b|账号|邮箱/i,
       cells: /^(?!(?:yes|no|true|false)$)/i,
-      signs: /^\S+@\S+\.\w+$/,
+      signs: /^\S+@\S+\.\w+$|<\S+@\S+>/,
       isCostly: true,
       need: 'required',
     },

@@ -112,6 +112,18 @@ it('a file of accounts gives each once, and names the rows that have none', () =
   });
 });
 
+it.each([
+  'Ann Lee <ann@a.example>\nBo Wu <bo@b.example>',
+  'Email\n"Lee, Ann" <ann@a.example>\nBo Wu <bo@b.example>',
+  'Email\nann@a.example; bo@b.example',
+  'Ann Lee <ann@a.example>; Bo Wu <bo@b.example>\n',
+])('a file of pasted addresses loses nobody without a question or a warning: %j', (text) => {
+  const file = open(accountLayout, text);
+  const rows = fieldRows(accountLayout, file);
+  const isPointedOut = !isSettled(accountLayout, file) || rows.some(({ isShifted }) => isShifted);
+  expect(isPointedOut || accountsIn(rows).accounts.join() === 'ann@a.example,bo@b.example').toBe(true);
+});
+
 it('a plain list of mail addresses needs no question', () => {
   expect(valuesOf(accountLayout, open(accountLayout, 'ann@a.example\nb.o@b.example'))).toHaveLength(2);
 });

@@ -1,8 +1,9 @@
 import {
   accountSchema,
-  asciiAccountOf,
+  accountsInValue,
   audienceChunkMax,
   because,
+  isMailAddress,
   type Actor,
   type Outcome,
   type Refusal,
@@ -33,17 +34,26 @@ export class AccountList implements UploadedList<string> {
     /** The name of the main column in the file, if the merchant gives it. */
     title?: string,
   ) {
-    this.columns = [{ name: 'account', aliases: ['accounts', 'accountid'], title }];
+    this.columns = [{ name: 'account', aliases: ['accounts', 'accountid'], title, unwrap: withoutNames }];
   }
 
   read([text = '']: readonly string[]): Read<string> {
-    const account = asciiAccountOf(text);
-    return accountSchema.safeParse(account).success ? { value: account } : { error: 'account-invalid' };
+    const values = accountsInValue(text);
+    if (values === null) return { error: 'accounts-unreadable' };
+    return values.every((account) => accountSchema.safeParse(account).success)
+      ? { values }
+      : { error: 'account-invalid' };
   }
 
   async store({ items }: Pick<Chunk<string>, 'items'>): Promise<Added | Refusal> {
     return valueOf(await this.services.request('add-audience', { ...this.target, accounts: [...items] }));
   }
+}
+
+/** With its names, an address line could be taken for a sentence below the list. */
+function withoutNames(cell: string): string {
+  const accounts = accountsInValue(cell);
+  return accounts?.every((account) => isMailAddress(account)) ? accounts.join(',') : cell;
 }
 
 export interface EntryCode {

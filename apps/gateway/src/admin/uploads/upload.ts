@@ -19,8 +19,8 @@ import { TableReader, type RowError } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadRow } from './value-reader.js';
 
-/** An item of a list, or why its row is refused. */
-export type Read<Item> = { value: Item } | { error: Cause };
+/** The item or items in a row, or why it is refused. */
+export type Read<Item> = { value: Item } | { values: readonly Item[] } | { error: Cause };
 
 export interface Chunk<Item> {
   /** Counts from 0. */
@@ -66,8 +66,8 @@ export class Upload<Item> {
   private readonly text: UploadedText;
   private readonly reader: ListReader;
   private readonly values: ValueReader;
-  private items: Item[] = [];
-  private lines: number[] = [];
+  private readonly items: Item[] = [];
+  private readonly lines: number[] = [];
   private chunks = 0;
   private failure: Refusal | null = null;
   private readonly inFlight = new Set<Promise<void>>();
@@ -117,7 +117,7 @@ export class Upload<Item> {
     const entries = this.text.error === null ? this.reader.push(text, isLast) : [];
     for (const entry of this.values.push(entries, isLast)) {
       this.add(entry);
-      if (this.items.length >= this.list.chunkMax) await this.store(this.list.chunkMax);
+      while (this.items.length >= this.list.chunkMax && !this.failure) await this.store(this.list.chunkMax);
       if (this.failure) return;
     }
     const error = this.text.error ?? this.reader.error;
@@ -125,29 +125,35 @@ export class Upload<Item> {
   }
 
   private add(entry: ReadRow): void {
-    this.view.received++;
     const read =
       'error' in entry ? { error: because('row-unreadable', { problem: entry.error }) } : this.list.read(entry.values);
-    if ('value' in read) {
+    if (!('error' in read)) {
       if ('values' in entry) this.values.compare(entry.values, entry.line);
-      this.items.push(read.value);
-      this.lines.push(entry.line);
+      for (const item of 'value' in read ? [read.value] : read.values) {
+        this.view.received++;
+        this.items.push(item);
+        this.lines.push(entry.line);
+      }
       return;
     }
+    this.view.received++;
     this.view.invalid++;
     if (this.view.errors.length < errorsMax)
       this.view.errors.push({ line: entry.line, message: whyOf(read.error).message, ...keyOf(read.error) });
   }
 
   /**
-   * Stores the items read so far, if there are at least `atLeast`. Waits first while the allowed number of chunks is in
+   * Stores the next chunk of items, if there are at least `atLeast`. Waits first while the allowed number of chunks is in
    * flight.
    */
   private async store(atLeast: number): Promise<void> {
     if (this.items.length < atLeast || this.failure) return;
-    const chunk = { number: this.chunks++, items: this.items, lines: this.lines };
-    this.items = [];
-    this.lines = [];
+    const { chunkMax } = this.list;
+    const chunk = {
+      number: this.chunks++,
+      items: this.items.splice(0, chunkMax),
+      lines: this.lines.splice(0, chunkMax),
+    };
     while (this.inFlight.size >= this.list.inFlightMax) await Promise.race(this.inFlight);
     const storing = this.storeChunk(chunk).finally(() => this.inFlight.delete(storing));
     this.inFlight.add(storing);

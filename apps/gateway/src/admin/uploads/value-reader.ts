@@ -51,7 +51,8 @@ export class ValueReader {
   }
 
   /** @returns the entries that can be judged, in the order of the file */
-  push(entries: readonly ListRow[], isLast: boolean): ReadRow[] {
+  push(rows: readonly ListRow[], isLast: boolean): ReadRow[] {
+    const entries = this.columns.some(({ unwrap }) => unwrap) ? rows.map((row) => this.unwrapped(row)) : rows;
     if (!this.first) return this.read(entries, isLast);
     this.first.push(...entries);
     if (this.first.length < firstEntries && !isLast) return [];
@@ -63,6 +64,11 @@ export class ValueReader {
     this.quoted = columns.map(hasQuotedValue);
     this.checks.forEach((check, at) => check.learn(columns[at]!.map((cell) => cellText(cell, this.quoted[at]))));
     return this.read(first, isLast);
+  }
+
+  private unwrapped(row: ListRow): ListRow {
+    if ('error' in row) return row;
+    return { ...row, cells: row.cells.map((cell, at) => this.columns[at]!.unwrap?.(cell) ?? cell) };
   }
 
   private read(entries: readonly ListRow[], isLast: boolean): ReadRow[] {

@@ -122,7 +122,12 @@ components:
       required: [accounts]
       properties:
         accounts:
-          { type: array, minItems: 1, maxItems: 200000, items: { $ref: 'common.yaml#/components/schemas/Account' } }
+          type: array
+          minItems: 1
+          maxItems: 200000
+          x-pasted: list
+          items: { $ref: 'common.yaml#/components/schemas/Account' }
+          description: Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`.
       additionalProperties: false
     AudienceImported:
       type: object

@@ -13,7 +13,18 @@ components:
       description: The order ID, which is the same as its reservation ID.
       schema: { $ref: '#/components/schemas/Id' }
     ItemId: { name: itemId, in: path, required: true, schema: { $ref: '#/components/schemas/Id' } }
-    AccountId: { name: accountId, in: path, required: true, schema: { $ref: '#/components/schemas/Account' } }
+    AccountId:
+      name: accountId
+      in: path
+      required: true
+      description: An account ID, or one pasted address such as `Ann Lee <ann@shop.example>`.
+      schema: { $ref: '#/components/schemas/Account', x-pasted: one }
+    ExactAccountId:
+      name: accountId
+      in: path
+      required: true
+      description: An account ID. A pasted name and address is rejected.
+      schema: { $ref: '#/components/schemas/Account', x-pasted: refuse }
     Provider:
       name: provider
       in: path
@@ -48,7 +59,7 @@ components:
       name: accountId
       in: query
       description: Only rows of this account.
-      schema: { $ref: '#/components/schemas/Account' }
+      schema: { $ref: '#/components/schemas/Account', x-pasted: one }
     SaleIdFilter:
       name: saleId
       in: query

@@ -169,13 +169,14 @@ components:
       type: string
       minLength: 1
       maxLength: 253
-      description: Such as `reseller.example`, including its subdomains. It is compared with the account ID or, if that has no `@`, with the email address in the buyer's token. Large email providers and privacy relays are rejected.
+      description: Such as `reseller.example`, including its subdomains. It is compared with the account ID or, if that has no `@`, with the email address in the buyer's token. Large email providers, privacy relays and public suffixes such as `uk.com` are rejected.
     ExcludedAccounts:
       type: array
       minItems: 1
       maxItems: 1000
+      x-pasted: list
       items: { $ref: 'common.yaml#/components/schemas/Account' }
-      description: Account IDs, without wildcards. One that is an email address covers all spellings of its mailbox.
+      description: Account IDs, without wildcards. One that is an email address covers all spellings of its mailbox. Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`.
     ExclusionReason:
       { type: string, minLength: 1, maxLength: 500, description: Saved in the audit log. Buyers don't see it. }
     ExclusionTarget:

@@ -65,7 +65,7 @@ paths:
       description: Use this for a data access request. It covers all spellings of an email address. The audit log records each export.
       x-roles: [operator]
       parameters:
-        - { $ref: 'common.yaml#/components/parameters/AccountId' }
+        - { $ref: 'common.yaml#/components/parameters/ExactAccountId' }
         - { $ref: '#/components/parameters/PersonMatch' }
       responses:
         '200':
@@ -105,7 +105,7 @@ paths:
         the account again.
       x-roles: [operator]
       parameters:
-        - { $ref: 'common.yaml#/components/parameters/AccountId' }
+        - { $ref: 'common.yaml#/components/parameters/ExactAccountId' }
         - { $ref: 'common.yaml#/components/parameters/Unfinished' }
       responses:
         '200':

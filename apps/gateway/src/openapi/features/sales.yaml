@@ -495,7 +495,11 @@ components:
       type: object
       required: [accounts]
       properties:
-        accounts: { type: array, items: { $ref: 'common.yaml#/components/schemas/Account' } }
+        accounts:
+          type: array
+          x-pasted: list
+          items: { $ref: 'common.yaml#/components/schemas/Account' }
+          description: Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`.
         omitted:
           { type: integer, minimum: 0, description: 'If this is above 0 in an update, the audience is left unchanged.' }
       additionalProperties: false

@@ -28,6 +28,10 @@ export const fieldReasons = {
   'list-length': withParams<Length>({ min: 1, max: 100 }, (length) => lengthText(length, 'items')),
   'line-needed': 'must be one line of text',
   'mail-address-invalid': 'must be an email address',
+  'accounts-unreadable':
+    'could not be read completely: write each person as ann@shop.example or Ann Lee <ann@shop.example>',
+  'one-account-needed': 'must be one account, such as ann@shop.example or Ann Lee <ann@shop.example>',
+  'exact-account-needed': 'must be only the account ID or email address, without a name',
   'country-invalid': 'must be a two-letter country code (ISO 3166-1), such as DE',
   'currency-differs': withParams({ currency: 'EUR' }, ({ currency }) => `must be ${currency}, the sale's currency`),
   'zero-not-allowed': 'must not be 0',
