@@ -143,6 +143,32 @@ describe('Postgres', () => {
     }
   });
 
+  it('serves queries while a migration waits behind a backup, and migrates once the backup has ended', async () => {
+    const backup = new pg.Client({ connectionString: disposable.url, application_name: 'pg_dump' });
+    const warn = jest.spyOn(Logger.prototype, 'warn').mockReturnValue();
+    const logged = (line: RegExp) => eventually(() => expect(warn).toHaveBeenCalledWith(expect.stringMatching(line)));
+    const addNote: Migration = {
+      name: 'AddNote1700000000001',
+      sql: ['CREATE TABLE note (id text)', 'ALTER TABLE account ADD COLUMN note text'],
+    };
+    await backup.connect();
+    await backup.query('BEGIN; LOCK TABLE own.account IN ACCESS SHARE MODE');
+    const migrations = [createAccounts, addNote];
+    const migrating = migrate({ url: disposable.url, schema, applicationName: 'test', migrations });
+    try {
+      await logged(/^waiting for the lock of the table own.account, behind Postgres process \d+ \(pg_dump, idle/);
+      expect(await units('a')).toBe(1);
+      await logged(/^the migration AddNote1700000000001 was rolled back .* \(attempt 2\), retrying in 2 s$/);
+      // An instance of the previous release can still start.
+      await migration();
+    } finally {
+      warn.mockRestore();
+      await backup.end();
+      await migrating;
+    }
+    expect(await database.query("SELECT note FROM account WHERE id = 'a'")).toEqual([{ note: null }]);
+  });
+
   it('a start on a read-only server ends, instead of waiting as for an outage', async () => {
     await expect(migration(`${disposable.url}?options=-c default_transaction_read_only=on`)).rejects.toThrow(
       'it is read-only',

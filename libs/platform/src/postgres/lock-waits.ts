@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
 
-const everyMs = 1_000;
+/** Often enough to see what blocks a migration in the second before it gives up. */
+const everyMs = 300;
 
 /** An advisory lock shows only the two halves of its key, so its name is found by comparing hashes. */
 const blockersSql = `
@@ -10,7 +11,9 @@ const blockersSql = `
     CROSS JOIN unnest(pg_blocking_pids(wanted.pid)) AS blocker (pid)
     LEFT JOIN pg_stat_activity activity ON activity.pid = blocker.pid
     LEFT JOIN unnest($2::text[]) AS name ON hashtextextended(name, 0) = (wanted.classid::bigint << 32 | wanted.objid::bigint)
-  WHERE wanted.pid = $1 AND NOT wanted.granted ORDER BY blocker.pid`;
+  WHERE wanted.pid = $1 AND NOT wanted.granted
+    AND (wanted.locktype <> 'advisory' OR wanted.waitstart <= clock_timestamp() - interval '1 second')
+  ORDER BY blocker.pid`;
 
 interface Blocker {
   lockOf: string;
@@ -21,8 +24,8 @@ interface Blocker {
 }
 
 /**
- * Reports for which lock a process of Postgres waits, and behind which other processes. It asks over a second connection, and only after a
- * second. It reports again only if the lock or the processes change.
+ * Reports for which lock a process of Postgres waits, and behind which other processes. It asks over a second connection, and ignores
+ * short waits for another instance's turn. It reports again only if the lock or the processes change.
  * @param lockNames the names of the advisory locks that the process may wait for
  * @returns a function that ends the reports
  */

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
 import {
@@ -7,12 +8,17 @@ import {
   type MigrationInterface,
   type QueryRunner,
 } from 'typeorm';
+import { backOffDelay } from '../back-off.js';
 import type { InstanceSecrets } from '../instance/instance.js';
 import { instanceLockName, joinInstance } from '../instance/instance-table.js';
 import { reportLockWaits } from './lock-waits.js';
 import { runStatements, type Migration } from './migration.js';
-import { isAway } from './postgres-errors.js';
+import { isAway, isRetryable } from './postgres-errors.js';
 import { waitForPostgres } from './wait-for-postgres.js';
+
+/** Queries queue up behind a waiting ALTER TABLE, and give up after two seconds themselves. */
+const lockTimeoutMs = 1_000;
+const pauseSeconds = { first: 1, max: 15 };
 
 export interface MigrationOptions {
   url: string;
@@ -49,7 +55,9 @@ async function migrateOnce(options: MigrationOptions): Promise<void> {
     const pending = await inTurn(dataSource, schema, (runner) => prepareSchema(runner, options));
     const isUpgrade = pending.length < options.migrations.length;
     for (const migration of pending)
-      await inTurn(dataSource, schema, (runner) => runUnlessDone(runner, migration, isUpgrade));
+      await retryWhileLocked(schema, migration.name, () =>
+        inTurn(dataSource, schema, (runner) => runUnlessDone(runner, migration, isUpgrade)),
+      );
   } finally {
     if (dataSource.isInitialized) await dataSource.destroy().catch(() => undefined); // must not hide a migration's error
   }
@@ -68,6 +76,25 @@ function typeOrmClassOf(migration: Migration): new () => MigrationInterface {
       return Promise.reject(new Error('migrations are never reverted'));
     }
   };
+}
+
+/** No lock is held between attempts, so the running release keeps serving, and its instances can restart. */
+async function retryWhileLocked(schema: string, name: string, attempt: () => Promise<void>): Promise<void> {
+  const logger = new Logger(`postgres ${schema}`);
+  for (let attempts = 1; ; attempts++) {
+    try {
+      await attempt();
+      if (attempts > 1) logger.log(`the migration ${name} has finished (attempt ${attempts})`);
+      return;
+    } catch (error) {
+      if (!isRetryable(error)) throw error;
+      const seconds = backOffDelay(attempts, pauseSeconds.first, pauseSeconds.max);
+      logger.warn(
+        `the migration ${name} was rolled back because it couldn't get a lock (attempt ${attempts}), retrying in ${seconds} s`,
+      );
+      await delay(seconds * 1_000);
+    }
+  }
 }
 
 /**
@@ -111,10 +138,11 @@ async function runUnlessDone(runner: QueryRunner, migration: TypeOrmMigration, i
   const done = (await runner.query('SELECT FROM migrations WHERE name = $1', [migration.name])) as unknown[];
   if (done.length > 0) return;
   await runner.query(`SET LOCAL floodgate.is_upgrade = '${isUpgrade}'`);
+  await runner.query(`SET LOCAL lock_timeout = ${lockTimeoutMs}`);
   try {
     await migration.instance!.up(runner);
   } catch (error) {
-    if (isAway(error)) throw error;
+    if (isAway(error) || isRetryable(error)) throw error;
     throw new Error(`the migration ${migration.name} has failed: ${(error as Error).message}`, { cause: error });
   }
   await new MigrationExecutor(runner.dataSource, runner).insertMigration(migration);
