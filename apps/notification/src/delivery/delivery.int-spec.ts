@@ -10,7 +10,7 @@ import { SendRateStore } from '../channels/smtp/send-rate.store.js';
 import { readFailure } from '../channels/smtp/smtp-failure.js';
 import { mailOptions } from '../config.js';
 import { MailServer } from '../support/mail-server.js';
-import { outageReplies, recipientReplies, temporaryReplies } from '../support/smtp-refusals.js';
+import { dailyQuotaReplies, outageReplies, recipientReplies, temporaryReplies } from '../support/smtp-refusals.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import type { MailContent } from '../templates/mail-content.js';
@@ -114,6 +114,24 @@ describe('a server that takes no mails', () => {
     await sendOrders();
     expect([receivers(), await isDown()]).toEqual([buyers, false]);
   });
+
+  it.each(dailyQuotaReplies)(
+    'stays down for a lone winner until its quota resets: %s, %s, %s',
+    async (_server, at, reply) => {
+      const winner = await addMails(1, 'created');
+      server.refusal = { at, reply };
+      for (let probe = 0; probe < 2; probe++) {
+        await passWaits();
+        await sendOrders();
+        expect(await historyOf(...winner)).toMatchObject([{ problem: 'outage', attempts: 0 }]);
+        expect(await isDown()).toBe(true);
+      }
+      server.refusal = null;
+      await passWaits();
+      await sendOrders();
+      expect([receivers(), await isDown()]).toEqual([winner, false]);
+    },
+  );
 
   it('is tried with one mail after each pause, and its attempts do not count', async () => {
     const buyers = await addMails(40);

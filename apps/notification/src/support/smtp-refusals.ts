@@ -6,21 +6,26 @@ export interface SmtpRefusal {
 
 type Row = readonly [server: string, at: SmtpRefusal['at'], reply: string];
 
+/** Replies that can only be about our own account's quota for the day. */
+export const dailyQuotaReplies: readonly Row[] = [
+  ['Gmail', 'DATA', '550 5.4.5 Daily user sending limit exceeded'],
+  ['Gmail', 'RCPT TO', '550 5.4.5 Daily sending quota exceeded'],
+  ['Gmail', 'DATA', '550 5.7.1 Daily SMTP relay limit exceeded for user'],
+  ['Microsoft 365', 'DATA', '554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException'],
+  ['Amazon SES', 'DATA', '454 Throttling failure: Daily message quota exceeded'],
+];
+
 /**
  * Replies with which a server refuses all mails of an account. They are from the providers' pages (docs/operate/mail.md) and from reports
  * of their users, and some are shortened. Providers seldom name the step, so quotas appear at several.
  */
 export const outageReplies: readonly Row[] = [
-  ['Gmail', 'DATA', '550 5.4.5 Daily user sending limit exceeded'],
-  ['Gmail', 'RCPT TO', '550 5.4.5 Daily sending quota exceeded'],
-  ['Gmail', 'DATA', '550 5.7.1 Daily SMTP relay limit exceeded for user'],
+  ...dailyQuotaReplies,
   ['Gmail', 'RCPT TO', '450 4.2.1 Peak SMTP relay limit exceeded for customer'],
   ['Gmail', 'MAIL FROM', '421 4.7.0 Try again later, closing connection.'],
   ['Gmail', 'AUTH', '534 5.7.9 Application-specific password required'],
-  ['Microsoft 365', 'DATA', '554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException'],
   ['Microsoft 365', 'DATA', '554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException'],
   ['Microsoft 365', 'RCPT TO', '550 5.2.255 Sender throttled due to continuous invalid recipients errors.'],
-  ['Amazon SES', 'DATA', '454 Throttling failure: Daily message quota exceeded'],
   ['Amazon SES', 'DATA', '554 Message rejected: Email address is not verified.'],
   ['Amazon SES', 'DATA', '451 Temporary service failure'],
   ['Amazon SES', 'AUTH', '535 Authentication Credentials Invalid'],
@@ -57,7 +62,6 @@ export const temporaryReplies: readonly Row[] = [
   ['Postfix', 'RCPT TO', '450 4.7.1 Error: too many recipients from 192.0.2.1'],
   ['Postfix', 'RCPT TO', '451 4.3.0 <{to}>: Temporary lookup failure'],
   ['Amazon SES', 'DATA', '451 Temporary service failure'],
-  ['Amazon SES', 'DATA', '454 Throttling failure: Daily message quota exceeded'],
 ];
 
 /** Replies about one recipient, each with the problem that its mail gets. */
@@ -90,5 +94,6 @@ export const recipientReplies: readonly (readonly [...Row, problem: string])[] =
   ['a web host', 'RCPT TO', '550 This mailbox is suspended', 'mailbox-unavailable'],
   ['a web host', 'DATA', '554 Recipient is blocked', 'mailbox-unavailable'],
   ['a web host', 'RCPT TO', '450 4.7.1 Rate limit exceeded for this recipient', 'rejected'],
+  ['a web host', 'RCPT TO', '450 4.7.1 Daily message quota exceeded for this recipient', 'rejected'],
   ['Sendmail', 'RCPT TO', '550 {to}... User unknown', 'recipient-refused'],
 ];

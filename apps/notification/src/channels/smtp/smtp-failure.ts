@@ -1,6 +1,6 @@
 /**
  * Whose fault a failure is.
- * - `server`: it came before the server knew the recipient, so every mail would fail.
+ * - `server`: it came before the server knew the recipient, or names our daily quota, so every mail would fail.
  * - `account`: the reply names our quota, our rate, our sender or our rights, or defers an email whose recipient was accepted.
  * - `recipient`: the address does not exist or is invalid.
  * - `mailbox`: the mailbox takes no mail at the moment.
@@ -51,6 +51,9 @@ const rateWords =
   /\brate\b|ratelimit|throttl|slow down|too (?:fast|quickly)|per (?:second|minute)|too many (?:\w+ ){0,2}(?:connections|messages|e?mails|requests)|concurrent connections/i;
 /** Slowing down does not help against a limit that lasts for hours, or against a penalty. */
 const lastingWords = /daily|\bday\b|hour|month|quota|invalid|unsolicited/i;
+/** How Amazon SES, Gmail and Microsoft 365 say that our account has used up its day. SES uses a 4xx code, but it lasts for hours too. */
+const dailyQuotaWords =
+  /daily (?:message quota|(?:user )?sending (?:quota|limit)|SMTP relay limit) exceeded|SubmissionQuotaExceeded/i;
 const suspendedWords = /suspended|paused|blocked|suppress/i;
 /** Postfix starts most refusals with "Recipient address rejected", whoever is at fault. */
 const recipientWords = /\brecipient\b(?! address rejected)|mailbox|receiv|\bto this (?:user|address|domain)/i;
@@ -65,6 +68,8 @@ export function readFailure(error: unknown, recipient: string): SmtpFailure {
   const text = `the mail server: ${[responseCode, status, code, command && `after ${command}`].filter(Boolean).join(' ')}`;
   const isAboutMail = (code === 'EENVELOPE' || code === 'EMESSAGE') && (command === 'RCPT TO' || command === 'DATA');
   const words = withoutAddresses(response, recipient);
+  if (dailyQuotaWords.test(words) && !recipientWords.test(words))
+    return { cause: 'server', temporary: null, isThrottled: false, mayBeOneMailbox: false, text };
   const cause =
     isAboutMail && responseCode !== undefined
       ? causeOf({ responseCode, status: status ?? '', words, command })
