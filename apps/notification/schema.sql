@@ -50,6 +50,7 @@ CASE
 END), claimed_until) WHERE state = 'pending';
 CREATE INDEX buyer_message_line_news ON buyer_message (account_id) WHERE kind = ANY (ARRAY['moved', 'called-off']);
 CREATE INDEX buyer_message_of_sale ON buyer_message (account_id) WHERE kind = ANY (ARRAY['moved', 'called-off']);
+CREATE INDEX buyer_message_waiting_wins ON buyer_message (created_at) WHERE state = 'pending' AND win IS NOT NULL;
 
 -- The team's channels for alerts and summaries.
 CREATE TABLE channel (

@@ -14,6 +14,11 @@ export interface Win {
   order: OrderUpdate;
 }
 
+export interface WaitingWin {
+  rid: string;
+  hasFailed: boolean;
+}
+
 /** A message that belongs to one instance, which sends it, and the number of attempts so far. */
 export interface ClaimedMessage extends BuyerMessage {
   attempts: number;
@@ -103,14 +108,17 @@ export class BuyerMessageStore {
     return rows.length > 0;
   }
 
-  /** Whether a winner's email is waiting through no fault of its recipient. A rejection is only the server's fault while it is failing. */
-  async winnersAreWaiting(isServerFailing: boolean): Promise<boolean> {
-    const rows = await this.database.query({
+  /**
+   * The winner's email that has waited longest through no fault of its recipient, wherever it is: due, claimed or postponed. A rejection
+   * is only the server's fault while it is failing.
+   */
+  async oldestWaitingWin(isServerFailing: boolean): Promise<WaitingWin | null> {
+    const [oldest] = await this.database.query<WaitingWin>({
       name: 'winners-waiting',
-      text: winnersWaitingSql,
+      text: oldestWaitingWinSql,
       values: [isServerFailing],
     });
-    return rows.length > 0;
+    return oldest ?? null;
   }
 
   async rewrite({ rid, kind, body, letter, language }: BuyerMessage, win: Win): Promise<void> {
@@ -176,17 +184,20 @@ ORDER BY claimed_until`;
 const ordersQueueUpSql = `
 SELECT WHERE (SELECT claimed_until ${dueMessagesSql('transactional')} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
 
-const winnersWaitingSql = `
-SELECT FROM buyer_message WHERE ${isPendingIn('transactional')} AND win IS NOT NULL
+const oldestWaitingWinSql = `
+SELECT rid, problem IS NOT NULL AS "hasFailed" FROM buyer_message WHERE state = 'pending' AND win IS NOT NULL
   AND (problem IS NULL OR problem IN ('outage', 'error') OR (problem = 'rejected' AND $1))
-ORDER BY claimed_until LIMIT 1`;
+ORDER BY created_at LIMIT 1`;
 
+/** RETURNING has no order. A batch must leave oldest first, or its oldest winner's email would look stuck. */
 const claimSql = (stream: MailStream): string => `
-UPDATE buyer_message SET ${claimSetSql}
-WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UPDATE SKIP LOCKED)
-RETURNING rid, kind, account_id AS "accountId", body, letter, win, attempts, language,
+WITH claimed AS (
+  UPDATE buyer_message SET ${claimSetSql}
+  WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UPDATE SKIP LOCKED) RETURNING *)
+SELECT rid, kind, account_id AS "accountId", body, letter, win, attempts, language,
   (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
-  (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
+  (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = claimed.account_id) AS mail
+FROM claimed ORDER BY created_at`;
 
 /** The mail stays for support. The body can be written again from it. */
 const deliveredSql = `

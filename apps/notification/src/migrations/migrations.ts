@@ -29,6 +29,7 @@ import { shopCheckout } from './1798902582024-shop-checkout.migration.js';
 import { contactSearch } from './1798903738004-contact-search.migration.js';
 import { listPace } from './1798917760187-list-pace.migration.js';
 import { salesInTurn } from './1798967746145-sales-in-turn.migration.js';
+import { waitingWins } from './1799060002000-waiting-wins.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -62,4 +63,5 @@ export const migrations: readonly Migration[] = [
   contactSearch,
   listPace,
   salesInTurn,
+  waitingWins,
 ];

@@ -11,7 +11,7 @@ import { EventIntake } from './event-intake.js';
 export class EmailHeartbeatJob {
   /** If a crash loses these, their winners merely get more time in the next email outage. */
   private readonly done = new Set<string>();
-  private hasSent = false;
+  private oldestRid: string | null = null;
   private hasSignedOff = false;
 
   constructor(
@@ -22,9 +22,9 @@ export class EmailHeartbeatJob {
     private readonly intake: EventIntake,
   ) {}
 
-  noteDone(rid: string, outcome: 'sent' | 'undeliverable'): void {
+  /** The winner's email has been sent, or has failed because of its recipient. */
+  noteDone(rid: string): void {
     if (!this.channel.isInstant) this.done.add(rid);
-    if (outcome === 'sent') this.hasSent = true;
   }
 
   @Job({ name: 'email-heartbeat', everyMs: heartbeatEveryMs })
@@ -45,12 +45,15 @@ export class EmailHeartbeatJob {
 
   private async flow(): Promise<RequestOf<'email-heartbeat'>['flow']> {
     if (this.channel.isInstant) return 'off';
-    const { hasSent } = this;
-    this.hasSent = false;
     // The HTTP fallback carries this heartbeat, but not the events that announce winners.
     if (this.client.fallback.transport !== 'broker') return 'stalled';
     if (this.intake.isStalled) return 'stalled';
-    if (!(await this.messages.winnersAreWaiting(await this.outages.isFailing('transactional')))) return 'clear';
-    return hasSent ? 'moving' : 'stalled';
+    const previousRid = this.oldestRid;
+    const oldest = await this.messages.oldestWaitingWin(await this.outages.isFailing('transactional'));
+    this.oldestRid = oldest?.rid ?? null;
+    if (!oldest) return 'clear';
+    // Only the oldest email shows progress. Later ones overtake an email that hangs, awaits a retry or belongs to a crashed instance.
+    const hasAdvanced = previousRid !== null && previousRid !== oldest.rid;
+    return hasAdvanced && !oldest.hasFailed ? 'moving' : 'stalled';
   }
 }

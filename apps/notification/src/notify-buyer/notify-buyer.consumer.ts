@@ -1,5 +1,5 @@
 import { isErasedAccount, isRehearsal } from '@floodgate/contracts';
-import { Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
+import { Broker, Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
@@ -21,18 +21,22 @@ export class NotifyBuyerConsumer {
     private readonly shutdown: Shutdown,
     private readonly heartbeat: EmailHeartbeatJob,
     private readonly intake: EventIntake,
+    private readonly broker: Broker,
   ) {}
 
   @Consume('notification.tell-buyer', { batch: { sizeMax: 50, waitMs: 500 } })
   async notify(all: DeliveryOf<'notification.tell-buyer'>[]): Promise<void> {
-    await this.intake.watch(() => this.notifyAll(all));
+    const winRetryDelaysMs = all
+      .filter((event) => changesOf(event).some(isWinToPay))
+      .map(({ attempt }) => this.broker.names.retryDelayMs(attempt));
+    await this.intake.watch(() => this.notifyAll(all), winRetryDelaysMs);
   }
 
   private async notifyAll(all: DeliveryOf<'notification.tell-buyer'>[]): Promise<void> {
     // The buyers of a rehearsal are virtual, so they get no messages.
     const changes = all
       .filter(({ body }) => !isRehearsal(body.saleId))
-      .flatMap(({ name, body }) => body.orders.map((order) => ({ kind: kinds[name], saleId: body.saleId, order })))
+      .flatMap(changesOf)
       .filter(({ order }) => !isErasedAccount(order.accountId))
       // An order that costs nothing is paid as soon as it exists, so one message says both. A winner does not expect an
       // order, and gets two.
@@ -47,7 +51,7 @@ export class NotifyBuyerConsumer {
 
   private async notifyBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
     const wins = new Map(changes.filter(isWinToPay).map(({ saleId, order }) => [order.rid, { saleId, order }]));
-    if (channel.isInstant) for (const rid of wins.keys()) this.heartbeat.noteDone(rid, 'undeliverable');
+    if (channel.isInstant) for (const rid of wins.keys()) this.heartbeat.noteDone(rid);
     if (channel.countOnly(changes)) return;
     // An instant channel is a log that no buyer reads, so the buyers' settings are not queried.
     const update = await this.writer.write(changes, { isPersonal: !channel.isInstant });
@@ -68,6 +72,9 @@ export class NotifyBuyerConsumer {
     );
   }
 }
+
+const changesOf = ({ name, body }: DeliveryOf<'notification.tell-buyer'>): OrderChange[] =>
+  body.orders.map((order) => ({ kind: kinds[name], saleId: body.saleId, order }));
 
 const isWinToPay = ({ kind, order }: OrderChange): boolean =>
   kind === 'created' && Boolean(order.won || order.fromQueue) && order.amount > 0 && order.payByMs !== null;

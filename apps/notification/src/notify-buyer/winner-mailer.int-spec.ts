@@ -1,11 +1,12 @@
-import { Database, Jobs } from '@floodgate/platform';
-import { eventually, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
-import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
+import { Database, InfrastructureError, Jobs, RequestError } from '@floodgate/platform';
+import { eventually, gate, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { Channel } from '../channels/channel.js';
 import { DeliveryError, type MailProblem } from '../channels/delivery-error.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
+import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { OfferClient } from '../sale/offer.client.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { FakeOrders } from '../support/fake-orders.js';
@@ -45,7 +46,8 @@ async function win(payByMs: number | null = Date.UTC(2099, 0, 5, 17, 45)): Promi
     saleId: 'Sale000001',
     orders: [{ ...order, items, state: 'ORDERED', fromQueue: true, updatedAtMs: 0, payByMs: 600_000 }],
   });
-  await eventually(async () => expect(await stored()).toHaveLength(1));
+  const find = () => service.get(Database).query('SELECT FROM buyer_message WHERE rid = $1', [rid]);
+  await eventually(async () => expect(await find()).toHaveLength(1));
   return rid;
 }
 
@@ -53,9 +55,24 @@ async function win(payByMs: number | null = Date.UTC(2099, 0, 5, 17, 45)): Promi
 async function deliver(problem?: MailProblem): Promise<unknown> {
   if (problem) jest.spyOn(channel, 'deliver').mockRejectedValueOnce(new DeliveryError(problem, problem));
   await service.get(DeliverJob).run(neverStopping);
+  return beat();
+}
+
+async function beat(): Promise<unknown> {
   await service.get(EmailHeartbeatJob).run();
   return service.get(FakeOrders).heartbeat;
 }
+
+async function failsWithoutLink(): Promise<void> {
+  const failure = new InfrastructureError("the order service didn't issue the order's link");
+  jest.spyOn(channel, 'deliver').mockRejectedValueOnce(failure);
+  await service.get(DeliverJob).run(neverStopping);
+}
+
+const setDue = (inSeconds: number) =>
+  service
+    .get(Database)
+    .query('UPDATE buyer_message SET claimed_until = now() + make_interval(secs => $1)', [inSeconds]);
 
 it("reports a held winner's email, and then sends it with the new deadline", async () => {
   const rid = await win();
@@ -77,6 +94,76 @@ it("reports a winner's email that can't be written yet, because the order servic
   }
   const rid = await winning;
   expect(await deliver()).toEqual({ flow: 'clear', done: [rid] });
+});
+
+describe("while later winners' emails leave, a winner's email is still held up", () => {
+  async function expectHeldUp(): Promise<void> {
+    for (let count = 0; count < 2; count++) {
+      const later = await win();
+      expect(await deliver()).toEqual({ flow: 'stalled', done: [later] });
+    }
+  }
+
+  it('if it waits for a retry because its link could not be issued', async () => {
+    const rid = await win();
+    await failsWithoutLink();
+    await setDue(60);
+    await expectHeldUp();
+    await setDue(0);
+    expect(await deliver()).toEqual({ flow: 'clear', done: [rid] });
+  });
+
+  it('if a crashed instance had claimed it', async () => {
+    const rid = await win();
+    await service.get(BuyerMessageStore).claim('transactional', 1);
+    await expectHeldUp();
+    await setDue(0);
+    expect(await deliver()).toEqual({ flow: 'clear', done: [rid] });
+  });
+
+  it('if its attempt hangs', async () => {
+    const rid = await win();
+    const [started, answered] = [gate(), gate()];
+    jest.spyOn(channel, 'deliver').mockImplementationOnce(() => (started.open(), answered.opened));
+    const sending = service.get(DeliverJob).run(neverStopping);
+    await started.opened;
+    await expectHeldUp().finally(answered.open);
+    await sending;
+    expect(await beat()).toEqual({ flow: 'clear', done: [rid] });
+  });
+});
+
+it('reports a backlog as moving while its oldest emails leave, unless the next one is a retry', async () => {
+  const rids = [await win(), await win(), await win()];
+  const messages = service.get(BuyerMessageStore);
+  const claimed = await messages.claim('transactional', 3);
+  expect(claimed.map(({ rid }) => rid)).toEqual(rids);
+  await beat();
+  await messages.noteDelivered(claimed[0]!);
+  expect(await beat()).toMatchObject({ flow: 'moving' });
+  await messages.rows.retryLater([rids[2]!, 'created'], new DeliveryError('error', 'no link'), 60);
+  await messages.noteDelivered(claimed[1]!);
+  expect(await beat()).toMatchObject({ flow: 'stalled' });
+});
+
+it("retries a winner's email within seconds if its link could not be issued", async () => {
+  await win();
+  await failsWithoutLink();
+  const soon = "SELECT problem FROM buyer_message WHERE claimed_until <= clock_timestamp() + interval '2 seconds'";
+  expect(await service.get(Database).query(soon)).toEqual([{ problem: 'error' }]);
+});
+
+it("reports a win whose event waits in RabbitMQ for a retry, because the order service's answer was an error", async () => {
+  const failure = new RequestError('FAILED', 'describe-offers: statement timeout');
+  const offers = jest.spyOn(service.get(OfferClient), 'salesOf').mockClear().mockRejectedValueOnce(failure);
+  const winning = win();
+  await eventually(() => expect(offers).toHaveBeenCalled());
+  const heartbeat = await beat();
+  const rid = await winning;
+  expect(heartbeat).toEqual({ flow: 'stalled', done: [] });
+  await deliver();
+  expect(channel.delivered).toMatchObject([{ rid }]);
+  await eventually(async () => expect(await beat()).toMatchObject({ flow: 'clear' }));
 });
 
 it.each(['mailbox-unavailable', 'no-address', 'recipient-refused'] as const)(

@@ -1,4 +1,4 @@
-import { RequestClient, RequestError } from '@floodgate/platform';
+import { errorText, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Channel, type BuyerMessage } from '../channels/channel.js';
 import { DeliveryError, type MailProblem } from '../channels/delivery-error.js';
@@ -22,6 +22,17 @@ export class WinnerMailer {
   ) {}
 
   async send(message: BuyerMessage, win: Win, until: AbortSignal): Promise<'sent' | 'skipped'> {
+    try {
+      return await this.attempt(message, win, until);
+    } catch (error) {
+      // A service that restarts is back within seconds, and the unit is held until its winner has been told.
+      if (!(error instanceof DeliveryError)) throw new DeliveryError('error', errorText(error), { isTemporary: true });
+      if (recipientProblems.includes(error.problem)) this.heartbeat.noteDone(message.rid);
+      throw error;
+    }
+  }
+
+  private async attempt(message: BuyerMessage, win: Win, until: AbortSignal): Promise<'sent' | 'skipped'> {
     const payByMs = await this.deadlineOf(win);
     if (payByMs === null) {
       await this.messages.noteSuperseded(message);
@@ -31,14 +42,8 @@ export class WinnerMailer {
       payByMs === win.order.payByMs
         ? message
         : await this.rewrite(message, { ...win, order: { ...win.order, payByMs } });
-    try {
-      await this.channel.deliver(current, until);
-    } catch (error) {
-      if (error instanceof DeliveryError && recipientProblems.includes(error.problem))
-        this.heartbeat.noteDone(message.rid, 'undeliverable');
-      throw error;
-    }
-    this.heartbeat.noteDone(message.rid, 'sent');
+    await this.channel.deliver(current, until);
+    this.heartbeat.noteDone(message.rid);
     return 'sent';
   }
 
@@ -50,8 +55,7 @@ export class WinnerMailer {
     try {
       return (await this.client.request('get-deadline', { rid }, { isBundled: true })).payByMs ?? known;
     } catch (error) {
-      if (!(error instanceof RequestError)) throw error;
-      if (known === null) throw new DeliveryError('error', error.message, { isTemporary: true });
+      if (!(error instanceof RequestError) || known === null) throw error;
       return known;
     }
   }

@@ -60,9 +60,13 @@ export class BrokerNames {
 
   /** The retry queue of a message after its given attempt has failed. */
   tierOf(name: QueueName, attempt: number): string {
+    return this.retry(name, this.retryDelayMs(attempt));
+  }
+
+  retryDelayMs(attempt: number): number {
     const delay = this.retryDelays[Math.min(attempt, this.retryDelays.length) - 1];
     if (delay === undefined) throw new Error('there are no retry tiers');
-    return this.retry(name, delay);
+    return delay;
   }
 }
 
