@@ -132,6 +132,9 @@ export interface WebhookReply {
   body: string;
 }
 
+/** Wallets have a product for each of these, and an account can have one without the other. */
+export type TrialDevice = 'computer' | 'phone';
+
 /** The buyers at this instance who are waiting for the provider's rate limit, and how long the next one would wait. */
 export interface PaymentBacklog {
   buyers: number;
@@ -158,6 +161,9 @@ export abstract class PaymentProvider {
 
   /** Whether only the buyer's browser sees a refused checkout, so that we need {@link tryCheckout} to notice. */
   readonly refusesInBrowser: boolean = false;
+
+  /** One device for each of the provider's products that {@link tryCheckout} can test. */
+  readonly trialDevices: readonly TrialDevice[] = ['computer'];
 
   /** Identifies the settings with which the provider is called: a check counts only for them. Null: it needs no check, like the sandbox. */
   credentialsHash: string | null = null;
@@ -236,7 +242,7 @@ export abstract class PaymentProvider {
   async ping(): Promise<void> {}
 
   /** Opens a checkout like a buyer's and discards it. Throws the same errors as {@link open}. */
-  async tryCheckout(): Promise<void> {}
+  async tryCheckout(_device: TrialDevice): Promise<void> {}
 
   /** Null if the payment was never disputed. Throws {@link ProviderUnavailableError}. */
   async dispute(_paymentId: string): Promise<DisputeState | null> {

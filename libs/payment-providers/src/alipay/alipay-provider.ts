@@ -11,6 +11,7 @@ import {
   type ProviderFinding,
   type ProviderPayment,
   type Span,
+  type TrialDevice,
 } from '../payment-provider.js';
 import { trialPayment } from '../trial-payment.js';
 import type { WalletPayment, WalletTrade, WalletTrades } from '../wallet/wallet-trades.js';
@@ -139,12 +140,12 @@ export class AlipayProvider extends WalletProvider {
   }
 
   override check(): Promise<ProviderFinding[]> {
-    return checkAlipay(this.settings, this.client, this.bill, (device) => this.tryLink(device));
+    return checkAlipay(this.settings, this.client, this.bill, (device) => this.tryCheckout(device));
   }
 
-  override async tryCheckout(): Promise<void> {
-    await this.tryLink('computer');
-    await this.tryLink('phone');
+  override tryCheckout(device: TrialDevice): Promise<void> {
+    const payment = trialPayment({ amount: 1, currency: 'CNY' });
+    return tryCashier(this.http, this.linkTo(payment, tradeNoOf(payment.paymentId, 0), device));
   }
 
   /** An earlier release may have begun the trade without the description, and Alipay refuses a trade whose subject has changed. */
@@ -154,11 +155,6 @@ export class AlipayProvider extends WalletProvider {
 
   protected async begin(payment: PaymentOrder, tradeNo: string, { device }: Payer): Promise<PaymentWay> {
     return { kind: 'address', url: this.linkTo(payment, tradeNo, device) };
-  }
-
-  private tryLink(device: Payer['device']): Promise<void> {
-    const payment = trialPayment({ amount: 1, currency: 'CNY' });
-    return tryCashier(this.http, this.linkTo(payment, tradeNoOf(payment.paymentId, 0), device));
   }
 
   private linkTo(payment: PaymentOrder, tradeNo: string, device: Payer['device']): string {

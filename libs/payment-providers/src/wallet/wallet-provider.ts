@@ -47,6 +47,7 @@ const graceMs = 60_000;
  * never get so far cost no calls.
  */
 export abstract class WalletProvider extends PaymentProvider {
+  override readonly trialDevices = ['computer', 'phone'] as const;
   protected abstract readonly http: WalletHttp;
   protected abstract readonly amountMax: number;
   protected abstract readonly tradeNo: (paymentId: string, number: number) => string;

@@ -11,6 +11,7 @@ import {
   type ProviderFinding,
   type ProviderPayment,
   type Span,
+  type TrialDevice,
 } from '../payment-provider.js';
 import { safeReason } from '../refusal-reason.js';
 import { trialPayment } from '../trial-payment.js';
@@ -125,12 +126,15 @@ export class WechatPayProvider extends WalletProvider {
 
   override check(): Promise<ProviderFinding[]> {
     const { settings, client, bills, login } = this;
-    return checkWechatPay({ settings, client, bills, login, tryTrade: (device) => this.tryTrade(device) });
+    return checkWechatPay({ settings, client, bills, login, tryTrade: (device) => this.tryCheckout(device) });
   }
 
-  override async tryCheckout(): Promise<void> {
-    await this.tryTrade('computer');
-    await this.tryTrade('phone');
+  override async tryCheckout(device: TrialDevice): Promise<void> {
+    const payment = trialPayment({ amount: 1, currency: 'CNY' });
+    // WeChat Pay demands a buyer's address for H5. This one is reserved for examples.
+    await this.begin(payment, payment.paymentId, { device, ip: '203.0.113.1', code: null });
+    // A close may fail in the first minutes. The trade then ends by itself.
+    await Promise.allSettled([this.closeTrade(payment.paymentId)]);
   }
 
   override divide(instances: number): void {
@@ -221,14 +225,6 @@ export class WechatPayProvider extends WalletProvider {
     const known = await this.trades.find(payment.paymentId);
     const returned = known ? returnedBy(known.trade.refunds) : (payment.returned ?? 0) + amount;
     return { ...payment, returned, state: returned >= payment.amount.amount ? 'refunded' : 'captured' };
-  }
-
-  private async tryTrade(device: Payer['device']): Promise<void> {
-    const payment = trialPayment({ amount: 1, currency: 'CNY' });
-    // WeChat Pay demands a buyer's address for H5. This one is reserved for examples.
-    await this.begin(payment, payment.paymentId, { device, ip: '203.0.113.1', code: null });
-    // A close may fail in the first minutes. The trade then ends by itself.
-    await Promise.allSettled([this.closeTrade(payment.paymentId)]);
   }
 
   private async *inBill(lines: readonly BillLine[]): AsyncIterable<MovedMoney> {

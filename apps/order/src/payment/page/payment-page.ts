@@ -93,7 +93,10 @@ export class PaymentPage {
       return accept(this.view(payment, { kind: 'address', url: payment.redirectUrl ?? '' }));
     try {
       const opening = provider.wayFor(paymentOrderOf(payment), { device, ip, code });
-      const way = await this.monitor.watch(provider, payment.paymentId, opening);
+      // No checkout opens at an address inside WeChat. WeChat Pay's address there is only its login.
+      const isCheckout = (way: Awaited<typeof opening>): boolean =>
+        way !== null && (device !== 'wechat' || way.kind !== 'address');
+      const way = await this.monitor.watch(provider, payment.paymentId, opening, isCheckout);
       return accept(this.view(await this.readAgain(payment), way));
     } catch (error) {
       if (error instanceof PaymentRefusedError)

@@ -1,4 +1,9 @@
-import { ProviderBusyError, ProviderUnavailableError, type PaymentProvider } from '@floodgate/payment-providers';
+import {
+  PaymentRefusedError,
+  ProviderBusyError,
+  ProviderUnavailableError,
+  type PaymentProvider,
+} from '@floodgate/payment-providers';
 import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Deadlines } from '../../purchase/deadline/deadlines.js';
@@ -61,10 +66,11 @@ export class ProviderOutages {
     if (downMs === undefined && failedAtMs === undefined) this.signs.set(provider, { probedAtMs });
     if (spanMs === null || nowMs - probedAtMs < Math.min(pauseMs.most, Math.max(pauseMs.least, spanMs / 10))) return;
     this.signs.set(provider, { probedAtMs: nowMs });
-    const doubtsCheckout = checkout === 'failed' || (downMs !== undefined && checkout !== 'opened');
+    const doubtsCheckout =
+      provider.refusesInBrowser || checkout === 'failed' || (downMs !== undefined && checkout !== 'opened');
     try {
       await provider.ping();
-      if (doubtsCheckout && !provider.refusesInBrowser) await provider.tryCheckout();
+      if (doubtsCheckout) await requireAnyProduct(provider);
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
       // Buyers can use up a rate limit, so those waits have their own caps.
@@ -79,6 +85,20 @@ export class ProviderOutages {
     if (!this.signs.has(provider)) this.signs.set(provider, { probedAtMs: -Infinity });
     return this.signs.get(provider)!;
   }
+}
+
+/** An account that lacks one product, such as WeChat Pay's H5, still takes payments. @throws ProviderUnavailableError if none works */
+async function requireAnyProduct(provider: PaymentProvider): Promise<void> {
+  for (const device of provider.trialDevices) {
+    try {
+      return await provider.tryCheckout(device);
+    } catch (error) {
+      if (!(error instanceof ProviderUnavailableError) || error instanceof ProviderBusyError) throw error;
+      // A page for browsers is no API. If a redesign made it unreadable, every clock would stop for good.
+      if (provider.refusesInBrowser && !(error instanceof PaymentRefusedError)) return;
+    }
+  }
+  throw new ProviderUnavailableError(`${provider.name} opens no checkout`);
 }
 
 const causeOf = ({ name }: PaymentProvider): ProviderCause => `provider ${name}`;

@@ -1,3 +1,4 @@
+import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { stripeKey } from '@floodgate/payment-providers/testing';
 import { Jobs, metrics } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
@@ -6,6 +7,7 @@ import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order-harness.js';
 import { WalletWorld } from '../../support/race-world.js';
 import { StripeHarness } from '../../support/stripe-harness.js';
+import { ProviderOutages } from '../provider/provider-outages.js';
 import { CheckoutMonitor } from './checkout-monitor.js';
 
 const actor = { accountId: 'o-1', roles: ['operator'] };
@@ -90,9 +92,9 @@ describe('checkouts at Stripe', () => {
 });
 
 describe.each([
-  ['alipay', '/v1/alipay-account', 'opened 1', 'ISV权限不足'],
-  ['wechat-pay', '/v1/wechat-pay/account', 'refused 1', '产品权限未开通'],
-] as const)('checkouts at %s', (provider, accountPath, ofBuyer, reason) => {
+  ['alipay', '/v1/alipay-account', 'opened 1', 'ISV权限不足', ['page', 'wap']],
+  ['wechat-pay', '/v1/wechat-pay/account', 'refused 1', '产品权限未开通', ['native', 'h5']],
+] as const)('checkouts at %s', (provider, accountPath, ofBuyer, reason, [onComputers, onPhones]) => {
   let world: WalletWorld;
   beforeAll(async () => {
     world = await WalletWorld.start(provider);
@@ -117,5 +119,65 @@ describe.each([
     expect(seen).toMatchObject({ counts: [ofBuyer, 'trial-refused 1'], warnsInPreflight: true });
     expect(seen.log).toContain(reason);
     expect(seen.response).not.toContain(reason);
+  });
+
+  describe('stop the payment clock', () => {
+    const offer = (...products: string[]) => world.control('PUT', accountPath, { products });
+
+    async function payOn(device: 'computer' | 'phone' | 'wechat'): Promise<void> {
+      const at = world.order;
+      const placed = await at.order(await at.sale({ currency: 'CNY' }, 100));
+      const { paymentId } = accepted(await at.startPayment(placed, { provider })).payment;
+      await at.service.client.request('use-payment-page', {
+        paymentId,
+        provider,
+        device,
+        ip: '203.0.113.7',
+        code: null,
+      });
+      await at.service.get(CheckoutMonitor).run();
+    }
+
+    async function isDown(): Promise<boolean> {
+      const outages = world.order.service.get(ProviderOutages);
+      for (const signs of outages['signs'].values()) signs.probedAtMs = -Infinity;
+      await outages.run();
+      return (await world.order.database.query('SELECT FROM outage WHERE ended_at IS NULL')).length > 0;
+    }
+
+    beforeEach(async () => {
+      await world.order.service.get(Jobs).stop('trial-checkout', 'provider-outages');
+      await offer(onComputers, onPhones);
+      await isDown();
+    });
+
+    it('while every product is refused, and no longer once one works', async () => {
+      await offer();
+      await payOn('computer');
+      expect([await isDown(), await isDown()]).toEqual([true, true]);
+      // This buyer only gets as far as Alipay's link or WeChat's login, which proves nothing.
+      await payOn(provider === 'alipay' ? 'phone' : 'wechat');
+      expect(await isDown()).toBe(true);
+      await offer(onComputers);
+      expect(await isDown()).toBe(false);
+    });
+
+    it.each([
+      ['phone', onComputers],
+      ['computer', onPhones],
+    ] as const)('not if the account only lacks the product for a %s', async (device, product) => {
+      await offer(product);
+      await payOn(device);
+      expect(await isDown()).toBe(false);
+    });
+
+    if (provider === 'alipay')
+      it("not if the cashier's response is unreadable", async () => {
+        const trial = jest.spyOn(world.provider, 'tryCheckout').mockRejectedValue(new ProviderUnavailableError('200'));
+        world.order.service.get(ProviderOutages).noteFailure(world.provider);
+        const [down, trials] = [await isDown(), trial.mock.calls.length];
+        trial.mockRestore();
+        expect([down, trials]).toEqual([false, 1]);
+      });
   });
 });

@@ -37,10 +37,19 @@ export class CheckoutMonitor {
     for (const provider of providers.choices) for (const outcome of outcomes) checkouts.inc({ provider, outcome }, 0);
   }
 
-  /** Records how opening a buyer's checkout ends, and passes on its result or error. */
-  async watch<T>(provider: PaymentProvider, paymentId: string, opening: Promise<T>): Promise<T> {
+  /**
+   * Records how opening a buyer's checkout ends, and passes on its result or error.
+   * @param isCheckout false for a result that only prepares the checkout, and so says nothing about the provider
+   */
+  async watch<T>(
+    provider: PaymentProvider,
+    paymentId: string,
+    opening: Promise<T>,
+    isCheckout: (result: T) => boolean = () => true,
+  ): Promise<T> {
     try {
       const result = await opening;
+      if (!isCheckout(result)) return result;
       checkouts.inc({ provider: provider.name, outcome: 'opened' });
       this.outages.noteCheckout(provider, 'opened');
       if (provider.refusesInBrowser) this.dueForTrial.add(provider);
@@ -65,11 +74,12 @@ export class CheckoutMonitor {
 
   private async trial(provider: PaymentProvider): Promise<void> {
     try {
-      await provider.tryCheckout();
+      for (const device of provider.trialDevices) await provider.tryCheckout(device);
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
       if (error instanceof PaymentRefusedError) {
         this.report(provider, 'trial-refused', error);
+        this.outages.noteFailure(provider);
         await this.checks.failCheckout(provider);
       } else {
         this.log.info({ provider: provider.name, problem: errorText(error) }, 'a trial checkout was inconclusive');
