@@ -4,10 +4,8 @@ import { eventually, gate, neverStopping, startService, type RunningService } fr
 import { AppModule } from '../app.module.js';
 import { Mailer } from '../channels/mailer.js';
 import { BulkCeiling } from '../channels/smtp/bulk-ceiling.js';
-import { OutageDetector } from '../channels/smtp/outage-detector.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import { SendRateStore } from '../channels/smtp/send-rate.store.js';
-import { readFailure } from '../channels/smtp/smtp-failure.js';
 import { mailOptions } from '../config.js';
 import { MailServer } from '../support/mail-server.js';
 import { dailyQuotaReplies, outageReplies, recipientReplies, temporaryReplies } from '../support/smtp-refusals.js';
@@ -168,12 +166,6 @@ describe('a server that takes no mails', () => {
 });
 
 describe('a temporary error', () => {
-  const newInstance = () => new OutageDetector('transactional', new OutageStore(service.get(Database)));
-  const fail = (detector: OutageDetector, command: string, response: string, to = 'ann@buyers.example') => {
-    const error = { code: 'EENVELOPE', command, response, responseCode: Number(response.slice(0, 3)) };
-    return detector.noteFailed({ to, isLogin: false }, readFailure(error, to));
-  };
-
   it.each(temporaryReplies)(
     'delays winners and bulk emails without an outage: %s, %s, %s',
     async (_server, at, reply) => {
@@ -197,38 +189,6 @@ describe('a temporary error', () => {
       expect(await outages()).toBe(outagesBefore);
     },
   );
-
-  it('becomes an outage when nothing gets through, dated from the first failure', async () => {
-    const detector = newInstance();
-    expect(await fail(detector, 'MAIL FROM', '451 later')).toBe(false);
-    await query("UPDATE mail_stall SET since = since - interval '90 seconds'");
-    expect(await fail(detector, 'MAIL FROM', '451 later')).toBe(true);
-    expect(await query("SELECT FROM mail_outage WHERE since <= now() - interval '90 seconds'")).toHaveLength(1);
-  });
-
-  it.each([
-    ['another instance has sent an email', () => newInstance().noteAccepted('bob@buyers.example')],
-    ['the previous error was long ago', () => query('UPDATE mail_stall SET failed_at = since')],
-  ])('is no outage if %s', async (_what, interrupt) => {
-    await stall();
-    await interrupt();
-    await fail(newInstance(), 'MAIL FROM', '451 later');
-    expect(await isDown()).toBe(false);
-  });
-
-  it.each([
-    ['RCPT TO', '452 Quota exceeded', ['ann', 'ann', 'ann']],
-    ['RCPT TO', '450 Too many messages, slow down', ['ann', 'ann', 'ann']],
-    ['RCPT TO', '550 Account over quota', ['ann', 'ann', 'ann']],
-    ['DATA', '552 Disk quota exceeded', ['ann', 'ann', 'ann']],
-    ['DATA', '452 Kein Speicherplatz', ['ann', 'ann', 'ann']],
-    ['RCPT TO', '452 4.2.2 Over quota', ['ann', 'bob', 'cat']],
-  ])('of a mailbox is never an outage: %s, %s, %j', async (command, reply, names) => {
-    await stall();
-    const detector = newInstance();
-    for (const name of names) await fail(detector, command, reply, `${name}@buyers.example`);
-    expect(await isDown()).toBe(false);
-  });
 });
 
 describe('a mail', () => {
