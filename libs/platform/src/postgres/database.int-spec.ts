@@ -157,7 +157,7 @@ describe('Postgres', () => {
     const migrating = migrate({ url: disposable.url, schema, applicationName: 'test', migrations });
     try {
       await logged(/^waiting for the lock of the table own.account, behind Postgres process \d+ \(pg_dump, idle/);
-      expect(await units('a')).toBe(1);
+      expect(await units('a').catch(String)).toBe(1);
       await logged(/^the migration AddNote1700000000001 was rolled back .* \(attempt 2\), retrying in 2 s$/);
       // An instance of the previous release can still start.
       await migration();
