@@ -182,6 +182,7 @@ CREATE TABLE recipient (
   household_released bigint[],
   household_group text COLLATE "C",
   household_flagged boolean NOT NULL DEFAULT false,
+  link_saved_at timestamptz,
   PRIMARY KEY (rid)
 );
 CREATE INDEX recipient_by_group ON recipient (household_group) WHERE household_group IS NOT NULL;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { claimsOfOrderLink, endedLoginsKeptDays, personHashOf, type SaleDocument } from '@floodgate/contracts';
-import type { RunningService } from '@floodgate/platform/testing';
+import { eventually, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { startFulfilment } from '../../apps/fulfilment/src/support/start-fulfilment.js';
 import { EndedLogins } from '../../apps/gateway/src/identity/logout/ended-logins.js';
@@ -24,6 +24,7 @@ const toOrder = [
   'check-payment',
   'start-payment',
   'cancel-order',
+  'cancel-linked-order',
   'cancel-paid-order',
 ] as const;
 
@@ -171,10 +172,38 @@ describe('an order link', () => {
       asked: 'address',
       recipient: null,
       isHidden: true,
+      savedThroughLinkAt: expect.any(String),
       mayChange: false,
     });
     expect((await call('getRecipient', loggedIn(link))).json.recipient.name).toBe(names[statuses.indexOf(200)]);
     expect((await call('setRecipient', loggedIn(link))).status).toBe(200);
+  });
+
+  it('leaves a trace when it saves an address, until a login replaces that address', async () => {
+    const [link, own] = [await linkTo(), await linkTo()];
+    await call('setRecipient', loggedIn(own));
+    expect((await call('setRecipient', own)).status).toBe(403);
+    expect((await call('getRecipient', own)).json).not.toHaveProperty('savedThroughLinkAt');
+
+    await call('setRecipient', link);
+    const { savedThroughLinkAt } = (await call('getRecipient', link)).json;
+    expect((await call('getRecipient', loggedIn(link))).json).toMatchObject({ recipient: address, savedThroughLinkAt });
+    const announced = () =>
+      fulfilment.heard
+        .filter(({ name }) => name === 'recipient.saved-through-link')
+        .map(({ body }) => body as { rid: string })
+        .filter(({ rid }) => rid === link.rid || rid === own.rid);
+    const event = { saleId: link.saleId, rid: link.rid, savedAtMs: Date.parse(savedThroughLinkAt) };
+    await eventually(() => expect(announced()).toEqual([event]));
+
+    await call('setRecipient', loggedIn(link));
+    expect((await call('getRecipient', link)).json).not.toHaveProperty('savedThroughLinkAt');
+  });
+
+  it("says when only the shop's login reaches the buyer's account", async () => {
+    const link = await linkTo(place(sale, 'customer-7'));
+    expect((await call('getOrder', link)).json.needsShopLogin).toBe(true);
+    expect((await call('getOrder', loggedIn(link))).json).not.toHaveProperty('needsShopLogin');
   });
 
   it('shows no voucher codes or parcels', async () => {

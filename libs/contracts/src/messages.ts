@@ -320,6 +320,8 @@ export const messages = {
   }),
   /** fulfilment: these orders are paid, and still lack the address that their sale asks for. */
   'order.address-requested': orderEvents,
+  /** fulfilment: someone who has the order's link, and may not be its buyer, saved its recipient. */
+  'recipient.saved-through-link': z.object({ saleId: idSchema, rid: idSchema, savedAtMs: timeMs }),
   /** fulfilment: the goods are on their way to the buyer. */
   'order.shipped': parcelEvents,
   /** fulfilment: the buyer has the goods. */

@@ -164,8 +164,15 @@ describe("the link in a winner's email", () => {
   const token = `fgo_${id}.1.signature`;
   const orderPage = `/#/orders?id=${id}`;
 
-  /** Opens the link to Ann's order. `sent` collects the requests that carry its token. */
-  async function openLink(made: Scene, isExpired = false): Promise<{ page: Page; sent: Request[] }> {
+  const hidden = { orderId: id, asked: 'address', mayChange: false, recipient: null, isHidden: true };
+  const savedThroughLinkAt = '2026-03-05T09:41:00.000Z';
+  const warning = /Saved through the link in your email \(.*10:41.*\)/;
+
+  /** Opens the link to Ann's order, whose address only a link has saved. `sent` collects the requests that carry its token. */
+  async function openLink(
+    made: Scene,
+    { isExpired = false, look = inBerlin as Look } = {},
+  ): Promise<{ page: Page; sent: Request[] }> {
     const gateway = fake(made);
     const sent: Request[] = [];
     const answer = (route: Route): Promise<void> => {
@@ -183,13 +190,13 @@ describe("the link in a winner's email", () => {
       if (part === 'payment' && made.payment === 'confirming') change(made, { state: 'PAID' });
       if (part === 'payments') return route.fulfill({ json: { redirectUrl: `${gatewayUrl}/blank` } });
       if (part === 'recipient' && made.recipient)
-        return route.fulfill({
-          json: { orderId: id, asked: 'address', mayChange: false, recipient: null, isHidden: true },
-        });
+        return request.method() === 'PUT'
+          ? refuse(403, 'FORBIDDEN')
+          : route.fulfill({ json: { ...hidden, savedThroughLinkAt } });
       return gateway.answer(route);
     };
     const page = await tabs.open({ ...gateway, answer }, `${orderPage}&key=${token}&utm_source=mail`, {
-      ...inBerlin,
+      ...look,
       viewport,
     });
     return { page, sent };
@@ -216,10 +223,79 @@ describe("the link in a winner's email", () => {
     await page.evaluate(() => sessionStorage.clear());
     await page.goto(returnUrl);
     for (const text of ['Order confirmed', 'hidden here']) await shows(page, text);
+    expect(await page.getByText(warning).count()).toBe(0);
     expect(await layoutErrors(page, 'link-paid')).toEqual([]);
     await buttonOf(page, 'Log in to change').click();
     await buttonOf(page, 'Back to your order').click();
     await shows(page, 'Order confirmed');
+  });
+
+  it('warns of an address that another browser saved, on the first screen', async () => {
+    const { page } = await openLink(winner(pair, { account: null, recipient }));
+    await page.getByRole('alert').getByText(warning).waitFor();
+    await expectOnScreen(page, ['.recipient [role=alert]']);
+    expect(await layoutErrors(page, 'link-saved-elsewhere')).toEqual([]);
+  });
+
+  it('warns her after she has logged in too, next to the address', async () => {
+    const gateway = fake(winner(pair, { recipient }));
+    const json = { orderId: id, asked: 'address', mayChange: true, recipient, savedThroughLinkAt };
+    const answer = (route: Route): Promise<void> =>
+      route.request().url().endsWith('/recipient') ? route.fulfill({ json }) : gateway.answer(route);
+    const page = await tabs.open({ ...gateway, answer }, orderPage, { ...inBerlin, viewport });
+    await page.getByRole('alert').getByText(warning).waitFor();
+    await shows(page, 'Ring 1');
+    expect(await layoutErrors(page, 'link-saved-logged-in')).toEqual([]);
+  });
+
+  it("doesn't pay if someone else saved an address while she was typing hers", async () => {
+    const made = winner(pair, { account: null });
+    const { page, sent } = await openLink(made);
+    for (const field of ['name', 'lines', 'postalCode', 'city'] as const)
+      await page.locator(`[name=${field}]`).fill(String(recipient[field]));
+    made.recipient = { ...recipient, name: 'Someone Else' };
+    await page.locator('.pay').click();
+    await page.getByText(warning).waitFor();
+    expect(sent.filter((one) => one.method() === 'POST')).toHaveLength(0);
+    await page.locator('.pay').click();
+    await page.waitForURL('**/blank');
+  });
+
+  it("doesn't pay on a tap that came before the warning", async () => {
+    const { page, sent } = await openLink(winner(pair, { account: null, recipient }));
+    const held = Promise.withResolvers<void>();
+    await page.route('**/recipient', (route) => held.promise.then(() => route.fallback()));
+    await page.reload();
+    await page.locator('.pay:not([aria-disabled=true])').click();
+    held.resolve();
+    await page.getByText(warning).waitFor();
+    await buttonOf(page, /^Cancel$/).click();
+    expect(sent.filter((one) => one.method() === 'POST')).toHaveLength(0);
+  });
+
+  it.each([
+    ['en', inBerlin, 'Log in at the shop to see your codes'],
+    ['de', german, 'Melden Sie sich im Shop an, um Ihre Codes zu sehen'],
+  ])("sends a shop's customer to the shop, and offers no other login: %s", async (name, look, text) => {
+    const made = change(winner(pair, { account: null, recipient }), { state: 'FULFILLED', needsShopLogin: true });
+    const { page } = await openLink(made, { look });
+    await shows(page, text);
+    await page.locator('.recipient.given').waitFor();
+    expect(
+      await page
+        .locator('.orders')
+        .getByRole('button', { name: /log in|anmelden/i })
+        .count(),
+    ).toBe(0);
+    expect(await layoutErrors(page, `link-shop-customer-${name}`)).toEqual([]);
+  });
+
+  it('asks for a login to decline a ticket whose code was read', async () => {
+    const free = { amount: 0, currency: 'EUR' };
+    const made = winner(pair, { account: null, recipient });
+    const { page } = await openLink(change(made, { state: 'FULFILLED', amount: free, declineNeedsLogin: true }));
+    await buttonOf(page, 'Log in to cancel').waitFor();
+    expect(await layoutErrors(page, 'link-code-read')).toEqual([]);
   });
 
   it('declines the order in a browser where someone else stays logged in', async () => {
@@ -240,8 +316,8 @@ describe("the link in a winner's email", () => {
   });
 
   it('offers the login once it has expired', async () => {
-    const { page } = await openLink(winner(pair, { account: null }), true);
-    await shows(page, 'This link has expired');
+    const { page } = await openLink(winner(pair, { account: null }), { isExpired: true });
+    for (const text of ['This link has expired', 'Log in at the shop']) await shows(page, text);
     expect(await layoutErrors(page, 'link-expired')).toEqual([]);
   });
 });

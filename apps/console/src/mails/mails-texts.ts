@@ -9,6 +9,7 @@ const kinds = {
   created: ['Order reserved', '订单已保留'],
   'to-collect': ['Pickup code', '取货码'],
   'address-missing': ['Address needed', '请填写地址'],
+  'address-saved': ['Address saved through a link', '已通过链接保存地址'],
   shipped: ['Parcel shipped', '已发货'],
   delivered: ['Parcel delivered', '已送达'],
   fulfilled: ['Vouchers ready', '券码已发放'],

@@ -16,12 +16,13 @@ export class PersonController {
 
   @Answers('find-recipients')
   async find(person: RequestOf<'find-recipients'>): Promise<ResponseOf<'find-recipients'>> {
-    const recipients = await this.recipients.recipientOf(person.rids);
+    const recipients = await this.recipients.withHolds(person.rids);
     return {
       ...(await personalData.read(this.database, person)),
-      'fulfilment.recipient': [...recipients].map(([rid, recipient]) => ({
+      'fulfilment.recipient': [...recipients].map(([rid, { recipient, linkSavedAt }]) => ({
         rid,
         ...recipient,
+        ...(linkSavedAt && { savedThroughLinkAt: linkSavedAt.toISOString() }),
       })),
     };
   }

@@ -1,10 +1,10 @@
 import { accept, refuse, saleOfReservation, type Refusal, type ResponseOf, type RequestOf } from '@floodgate/contracts';
-import { Answers, Batcher, Database, RequestClient, type Transaction } from '@floodgate/platform';
+import { Answers, Batcher, Database, Outbox, RequestClient, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Households } from './household/households.js';
 import { RecipientStore, type IfGiven, type LockedOrder } from './recipient.store.js';
 
-type Change = RequestOf<'set-recipient'>;
+type Change = RequestOf<'set-recipient'> & { linkSavedAt?: Date };
 
 /** Answers who gets an order. The gateway has checked that the caller may know and change it. */
 @Controller()
@@ -21,6 +21,7 @@ export class RecipientController {
     private readonly recipients: RecipientStore,
     private readonly households: Households,
     private readonly client: RequestClient,
+    private readonly outbox: Outbox,
   ) {}
 
   @Answers('get-recipient')
@@ -33,6 +34,7 @@ export class RecipientController {
       recipient: known?.recipient ?? null,
       isPacked,
       ...(known?.isHeld && { isHeld: true }),
+      ...(known?.linkSavedAt && { savedThroughLinkAtMs: known.linkSavedAt.getTime() }),
       ...(requested !== null && { asked: requested }),
     };
   }
@@ -44,7 +46,7 @@ export class RecipientController {
 
   @Answers('add-recipient')
   async add(change: Change): Promise<ResponseOf<'add-recipient'>> {
-    const result = await this.setAlone(change, 'keep');
+    const result = await this.setAlone({ ...change, linkSavedAt: new Date() }, 'keep');
     const hasOne = !result.ok && (await this.recipients.recipientOf([change.rid])).size > 0;
     return hasOne ? refuse('FORBIDDEN', 'recipient-needs-login') : result;
   }
@@ -55,7 +57,7 @@ export class RecipientController {
   }
 
   private setAlone(change: Change, ifGiven: IfGiven): Promise<ResponseOf<'set-recipient'>> {
-    const { rid, recipient, isTaxedByCountry } = change;
+    const { rid, recipient, isTaxedByCountry, linkSavedAt } = change;
     return this.database.transaction(async (tx) => {
       // Unpaid orders, which come in a rush, don't keep their sale locked while the order service responds.
       await this.households.lockPaid(tx, [rid]);
@@ -64,6 +66,10 @@ export class RecipientController {
       // respond, the address is not stored. So it shares its transaction with no other address.
       if (result!.ok && isTaxedByCountry)
         await this.client.request('set-order-country', { rid, country: recipient.country ?? null });
+      if (result!.ok && linkSavedAt)
+        await this.outbox.add(tx, 'recipient.saved-through-link', [
+          { saleId: rid.split('.', 1)[0]!, rid, savedAtMs: linkSavedAt.getTime() },
+        ]);
       await this.households.recheck(tx, [rid]);
       return result!;
     });

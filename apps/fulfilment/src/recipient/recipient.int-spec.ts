@@ -114,6 +114,23 @@ it('goes over to the order that a late payment has bought', async () => {
   expect(await get('C.1')).toBeNull();
 });
 
+it('that a link saved is still marked after a late payment, and the mark is exported and erased with it', async () => {
+  const savedAtMsOf = async (rid: string) => (await at.client.request('get-recipient', { rid })).savedThroughLinkAtMs;
+  await at.client.request('add-recipient', { rid: 'Link.1', recipient: odd, isReplaceable: true });
+  const savedAtMs = await savedAtMsOf('Link.1');
+  await publish('order.closed', event('Link.1'));
+  await publish('order.replaced', event('Link.1', { replacedBy: 'Link.2' }));
+  await eventually(async () => expect(await get('Link.2')).toEqual(odd));
+  expect(await savedAtMsOf('Link.2')).toBe(savedAtMs);
+
+  const person = { accountId: 'ann', rids: ['Link.1', 'Link.2'] };
+  expect((await at.client.request('find-recipients', person))['fulfilment.recipient']).toEqual([
+    { rid: 'Link.2', ...odd, savedThroughLinkAt: new Date(savedAtMs!).toISOString() },
+  ]);
+  await at.client.request('erase-recipients', person);
+  expect(await database.query("SELECT FROM recipient WHERE rid LIKE 'Link.%'")).toEqual([]);
+});
+
 it('is kept for 180 days from the end of a paid order, and no longer than the records of the sale', async () => {
   const rids = ['a', 'b', 'c'].map((name) => `D.${name.repeat(22)}`);
   const [refunded, fulfilled, open] = rids as [string, string, string];

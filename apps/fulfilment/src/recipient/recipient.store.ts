@@ -18,6 +18,14 @@ export interface NewRecipient {
   rid: string;
   recipient: Recipient;
   isReplaceable: boolean;
+  /** Set if an order link saves it. */
+  linkSavedAt?: Date | null;
+}
+
+export interface StoredRecipient {
+  recipient: Recipient;
+  isHeld: boolean;
+  linkSavedAt: Date | null;
 }
 
 /** What happens to a recipient that the order already has. */
@@ -47,13 +55,19 @@ export class RecipientStore {
   }
 
   /** The same, with household holds. One statement reads both, so an address never appears with the verdict on another. */
-  async withHolds(rids: readonly string[]): Promise<Map<string, { recipient: Recipient; isHeld: boolean }>> {
-    const rows = await this.database.query<SealedRow & { isHeld: boolean }>({
+  async withHolds(rids: readonly string[]): Promise<Map<string, StoredRecipient>> {
+    const rows = await this.database.query<SealedRow & { isHeld: boolean; linkSavedAt: Date | null }>({
       name: 'recipient-read',
-      text: `SELECT ${sealedColumns}, ${isHeldSql} AS "isHeld" FROM recipient r WHERE rid = ANY ($1::text[]) AND sealed IS NOT NULL`,
+      text: `SELECT ${sealedColumns}, ${isHeldSql} AS "isHeld", link_saved_at AS "linkSavedAt"
+        FROM recipient r WHERE rid = ANY ($1::text[]) AND sealed IS NOT NULL`,
       values: [texts(rids)],
     });
-    return new Map(rows.map((row) => [row.rid, { recipient: this.cipher.open(row.rid, row), isHeld: row.isHeld }]));
+    return new Map(
+      rows.map(({ rid, isHeld, linkSavedAt, ...sealed }) => [
+        rid,
+        { recipient: this.cipher.open(rid, sealed), isHeld, linkSavedAt },
+      ]),
+    );
   }
 
   /** What a sale asks of its buyers. Null: the sale is not known here. */
@@ -88,14 +102,19 @@ export class RecipientStore {
     const columns = ['rid', 'keyId', 'sealed', 'hashes', 'isReplaceable'] as const;
     const stored = await tx.query<{ rid: string }>({
       name: 'recipient-put',
-      text: `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable)
-        SELECT rid, key_id, sealed, hashes::bigint[], is_replaceable
-        FROM unnest($1::text[], $2::text[], $3::bytea[], $4::text[], $5::boolean[]) AS n (rid, key_id, sealed, hashes, is_replaceable)
+      text: `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable, link_saved_at)
+        SELECT rid, key_id, sealed, hashes::bigint[], is_replaceable, link_saved_at
+        FROM unnest($1::text[], $2::text[], $3::bytea[], $4::text[], $5::boolean[], $7::timestamptz[])
+          AS n (rid, key_id, sealed, hashes, is_replaceable, link_saved_at)
         ORDER BY rid
         ON CONFLICT (rid) DO UPDATE SET key_id = excluded.key_id, sealed = excluded.sealed, hashes = excluded.hashes,
-          is_replaceable = excluded.is_replaceable, household_hashes = NULL
+          is_replaceable = excluded.is_replaceable, link_saved_at = excluded.link_saved_at, household_hashes = NULL
         WHERE r.released_at IS NULL AND ($6::text = 'replace' OR r.sealed IS NULL) RETURNING rid`,
-      values: [...columns.map((name) => rows.map((row) => row[name])), ifGiven],
+      values: [
+        ...columns.map((name) => rows.map((row) => row[name])),
+        ifGiven,
+        rows.map((row) => row.linkSavedAt ?? null),
+      ],
     });
     const rids = stored.map(({ rid }) => rid);
     // An export of what is new since an earlier one has these orders.
@@ -122,13 +141,14 @@ export class RecipientStore {
 
   /** A late payment has bought the units of an order again, as another order for the same recipient. */
   async replace(tx: Transaction, rid: string, newRid: string): Promise<void> {
-    const [row] = await tx.query<SealedRow>(
-      `SELECT ${sealedColumns} FROM recipient WHERE rid = $1 AND sealed IS NOT NULL FOR UPDATE`,
+    const [row] = await tx.query<SealedRow & { linkSavedAt: Date | null }>(
+      `SELECT ${sealedColumns}, link_saved_at AS "linkSavedAt" FROM recipient WHERE rid = $1 AND sealed IS NOT NULL FOR UPDATE`,
       [rid],
     );
     if (!row) return;
     // The buyer may have given the new order another recipient already.
-    await this.put(tx, [{ rid: newRid, recipient: this.cipher.open(rid, row), isReplaceable: false }], 'keep');
+    const recipient = this.cipher.open(rid, row);
+    await this.put(tx, [{ rid: newRid, recipient, isReplaceable: false, linkSavedAt: row.linkSavedAt }], 'keep');
     await tx.query('UPDATE recipient SET is_replaceable = false WHERE rid = $1', [rid]);
     await this.release(tx, [rid]);
   }

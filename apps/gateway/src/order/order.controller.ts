@@ -1,4 +1,4 @@
-import { Controller } from '@nestjs/common';
+import { Controller, Inject } from '@nestjs/common';
 import {
   accept,
   refuse,
@@ -7,6 +7,8 @@ import {
   type ResponseOf as OperationResponse,
   type Refusal,
 } from '@floodgate/contracts';
+import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { storefrontCanLogIn } from '../identity/storefront-login.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, withReplayHeader, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
@@ -24,14 +26,14 @@ export class OrderController {
     private readonly parcels: Parcels,
     private readonly catalogue: SaleCatalogue,
     private readonly payments: PaymentsService,
+    @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
   ) {}
 
   @Operation('getOrder')
   async getOrder({ path, query, actor }: Call<'getOrder'>): Promise<OperationResult> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
-    // A link gets no parcels either, because a tracking number leads to the address.
-    if (actor.isOrderLink) return this.services.request('get-linked-order', { rid, accountId: actor.accountId });
+    if (actor.isOrderLink) return this.linkedOrder(rid, actor.accountId);
     const order = await this.services.request('get-order', { rid, accountId: actor.accountId, withCodes: query.codes });
     if (order.ok) return accept((await this.parcels.addTo([order.value]))[0]);
     if (order.code !== 'NOT_FOUND') return order;
@@ -64,6 +66,13 @@ export class OrderController {
     return cancelled.ok ? withReplayHeader(cancelled.value.cancelled, cancelled.value.replayed) : cancelled;
   }
 
+  /** It has no codes, and no parcels either, because a tracking number leads to the address. */
+  private async linkedOrder(rid: string, accountId: string): Promise<OperationResult> {
+    const order = await this.services.request('get-linked-order', { rid, accountId });
+    if (!order.ok || storefrontCanLogIn(accountId, this.config)) return order;
+    return accept({ ...order.value, needsShopLogin: true });
+  }
+
   /**
    * Asks the order service first. If the order does not exist yet, sends the reservation from Redis too, so that it is
    * cancelled before it becomes an order.
@@ -73,14 +82,15 @@ export class OrderController {
     { accountId, isOrderLink }: Actor,
     key: string,
   ): Promise<OperationResponse<'cancel-order'>> {
+    // A link can decline an order, but a refund needs a login.
+    if (isOrderLink) return this.services.request('cancel-linked-order', { rid, accountId, key });
     const known = await this.services.request('cancel-order', {
       rid,
       accountId,
       key,
       reservation: null,
     });
-    // A link can decline an order, but a refund needs a login.
-    if (known.ok || isOrderLink) return known;
+    if (known.ok) return known;
     if (isPaid(known)) {
       const lacksAddress = await this.lacksAddress(rid);
       if (lacksAddress !== true) return lacksAddress || known;

@@ -64,9 +64,11 @@ export class RecipientController {
     const stored = await this.services.request('get-recipient', { rid: path.id });
     if (isRefusal(stored)) return stored;
     const { state, asked } = order.value;
-    if (actor.isOrderLink && stored.recipient) return accept({ orderId: path.id, asked, ...hidden });
+    const linkMs = stored.savedThroughLinkAtMs;
+    const view = { orderId: path.id, asked, ...(linkMs && { savedThroughLinkAt: new Date(linkMs).toISOString() }) };
+    if (actor.isOrderLink && stored.recipient) return accept({ ...view, ...hidden });
     const mayChange = state !== 'RELEASED' && !stored.isPacked;
-    return accept({ orderId: path.id, asked, mayChange, recipient: stored.recipient });
+    return accept({ ...view, mayChange, recipient: stored.recipient });
   }
 
   @Operation('setRecipient')

@@ -14,6 +14,7 @@ export interface BuyerMessage {
     | MailKind
     | SaleUpdate['kind']
     | RaffleMailKind
+    | 'address-saved'
     | `part-refunded ${string}`
     | `shipped ${string}`
     | `buyer-withdrew ${number}`;

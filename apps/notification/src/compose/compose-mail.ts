@@ -2,6 +2,7 @@ import { oneLine } from '../templates/mail-formats.js';
 import type { MailContent } from '../templates/mail-content.js';
 import { plainText } from './mail-layout.js';
 import { frameOf, type MailFacts } from './frame.js';
+import { frameTexts } from './frame-texts.js';
 import { htmlMail } from './html-mail.js';
 
 /** A mail that is ready to be sent. */
@@ -14,7 +15,8 @@ export interface ComposedMail {
   html: string;
 }
 
-export function composeMail(content: MailContent, language: string, facts: MailFacts): ComposedMail {
+export function composeMail(written: MailContent, language: string, facts: MailFacts): ComposedMail {
+  const content = withLinkWarning(written, language);
   const frame = frameOf(content, language, facts);
   const name = facts.shop?.name ?? content.seller?.name ?? '';
   return {
@@ -25,6 +27,12 @@ export function composeMail(content: MailContent, language: string, facts: MailF
     html: htmlMail(content, frame, language, facts),
   };
 }
+
+/** Added when the email is sent, because only then is it known whether the button leads to the shop's checkout, which gets no token. */
+const withLinkWarning = (content: MailContent, language: string): MailContent =>
+  content.linkedOrder === undefined
+    ? content
+    : { ...content, sentences: [...content.sentences, frameTexts(language).dontForward] };
 
 /** In a header, mail programs decode what begins with `=?` (RFC 2047). An invisible word joiner keeps it as it was written. */
 export const headerText = (text: string): string => oneLine(text).replaceAll('=?', '=\u2060?');

@@ -4,6 +4,9 @@ import { textTable } from '@floodgate/client';
 export const frameTexts = textTable('shopMails', {
   en: {
     address: 'Shipping address',
+    contact: 'Contact details',
+    dontForward:
+      "Please don't forward this email. Anyone with its link can open your order, add an address or cancel it.",
     seller: 'Seller',
     taxNumber: (number: string) => `Tax number: ${number}`,
     questions: (address: string) => `Questions? Reply to this email, or write to ${address}.`,
@@ -18,6 +21,8 @@ export const frameTexts = textTable('shopMails', {
   },
   'zh-CN': {
     address: '收货地址',
+    contact: '联系方式',
+    dontForward: '请勿转发本邮件。任何人都可以通过其中的链接打开您的订单、填写地址或取消订单。',
     seller: '卖家',
     taxNumber: (number) => `税号：${number}`,
     questions: (address) => `如有疑问，请直接回复本邮件，或发送邮件至 ${address}。`,

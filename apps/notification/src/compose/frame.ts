@@ -49,14 +49,13 @@ export function frameOf(content: MailContent, language: string, facts: MailFacts
   const { shop, recipient, termsText } = facts;
   const t = frameTexts(language);
   const seller = content.seller ?? (shop && sellerOf(shop));
-  const address = recipient?.lines && addressLines(recipient, language).map(oneLine);
   // An order keeps its terms, which may be older than those of the shop. The confirmation has their link in a section of its own.
   const { termsUrl = shop?.termsUrl } = content;
   const pages = { ...shop, termsUrl: content.terms ? undefined : (termsUrl ?? undefined) };
   return {
     name: oneLine(shop?.name ?? seller?.name ?? facts.platformName),
     sections: [
-      ...(address ? [{ title: t.address, lines: address }] : []),
+      ...(recipient ? recipientSections(content, recipient, language) : []),
       ...(content.terms ? [termsSection(content.terms, termsText !== null, t)] : []),
     ],
     questions: shop?.replyTo ? t.questions(shop.replyTo) : null,
@@ -66,6 +65,14 @@ export function frameOf(content: MailContent, language: string, facts: MailFacts
     ),
     termsText: termsText === null ? null : { title: t.fullText, text: termsText.trim().replaceAll(/\r\n?/g, '\n') },
   };
+}
+
+function recipientSections({ savedRecipientOf }: MailContent, recipient: Recipient, language: string): Section[] {
+  if (!recipient.lines && savedRecipientOf === undefined) return [];
+  const t = frameTexts(language);
+  const contact = savedRecipientOf === undefined ? [] : [recipient.phone, recipient.mail];
+  const lines = [...addressLines(recipient, language), ...contact].flatMap((line) => (line ? oneLine(line) : []));
+  return [{ title: recipient.lines ? t.address : t.contact, lines }];
 }
 
 const linesOfSeller = ({ name, legalName = name, address = [], taxNumber }: Seller, t: Texts): string[] =>

@@ -109,6 +109,30 @@ it("the pay button opens the shop's checkout without a token, even while promoti
   expect((await compose(won)).text).toContain(`${button.link}&key=fgo_1`);
 });
 
+it('an email warns against forwarding only if its button needs no login', async () => {
+  const { responses, compose } = setUp();
+  const button = { label: 'Pay now', link: 'https://sales.example/#/orders?id=S.1' };
+  const won = { ...content, button, linkedOrder: 'S.1', orderToPay: 'S.1' };
+  responses['issue-order-link'] = () => ({ token: 'fgo_1' });
+  const { text, html } = await compose(won);
+  for (const part of [text, html]) expect(part).toContain('forward this email');
+  expect((await compose({ ...content, button })).text).not.toContain('forward');
+  responses['find-shop'] = () => ({ shop: { ...pottery, checkoutUrl: 'https://pottery.example/{orderId}' } });
+  letTimePass();
+  expect((await compose(won)).text).not.toContain('forward');
+});
+
+it('the email about what a link saved shows all of it, and waits for it while fulfilment is down', async () => {
+  const { responses, compose } = setUp();
+  const saved = { ...content, addressOf: 'order-1', savedRecipientOf: 'order-1' };
+  responses['get-recipient'] = undefined;
+  await expect(compose(saved)).rejects.toThrow(InfrastructureError);
+  responses['get-recipient'] = () => ({ recipient: { ...sampleRecipient, phone: '+49 30 1' } });
+  expect((await compose(saved)).text).toContain('Alex Example\nMusterweg 9\n10115 Berlin\nGermany\n+49 30 1');
+  responses['get-recipient'] = () => ({ recipient: { name: 'Ben', mail: 'ben@mail.example' } });
+  expect((await compose(saved)).text).toContain('Contact details\nBen\nben@mail.example');
+});
+
 it('an address that was erased is in no later attempt', async () => {
   const { responses, compose } = setUp();
   expect((await compose(confirmation)).text).toContain('Alex Example\nMusterweg 9\n10115 Berlin\nGermany');

@@ -1,3 +1,4 @@
+import type { Recipient } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Settings } from '../settings.js';
 import { withCheckout, type MailContent } from '../templates/mail-content.js';
@@ -28,15 +29,15 @@ export class MailComposer {
     return { name: (await this.shops.lookOf(null)).shop?.name ?? this.settings.shopName };
   }
 
-  /** @throws InfrastructureError if the mail has to wait for the text of its terms, or for its order link */
+  /** @throws InfrastructureError if the mail has to wait for the text of its terms, its order link or its recipient */
   async compose(written: MailContent, language: string): Promise<ComposedMail> {
-    const { saleId = null, picture, terms, addressOf, orderToPay } = written;
+    const { saleId = null, picture, terms, orderToPay } = written;
     const checkoutUrl = saleId && orderToPay ? await this.shops.checkoutUrlOf(saleId) : null;
     const content = withCheckout(written, checkoutUrl, language);
     const [look, termsText, recipient, button] = await Promise.all([
       this.shops.lookOf(saleId),
       terms?.textId === undefined ? null : this.shops.termsText(terms.textId),
-      addressOf === undefined ? null : this.recipients.of(addressOf),
+      this.recipientIn(content),
       this.links.buttonOf(content),
     ]);
     return composeMail({ ...content, button }, language, {
@@ -47,5 +48,10 @@ export class MailComposer {
       publicUrl: this.settings.gatewayUrl,
       platformName: this.settings.shopName,
     });
+  }
+
+  private async recipientIn({ savedRecipientOf, addressOf }: MailContent): Promise<Recipient | null> {
+    if (savedRecipientOf !== undefined) return this.recipients.required(savedRecipientOf);
+    return addressOf === undefined ? null : this.recipients.of(addressOf);
   }
 }

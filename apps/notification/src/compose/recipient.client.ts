@@ -1,5 +1,5 @@
 import type { Recipient } from '@floodgate/contracts';
-import { RequestClient, unlessSilent } from '@floodgate/platform';
+import { InfrastructureError, RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 const timeoutMs = 2_000;
@@ -19,5 +19,12 @@ export class RecipientClient {
     const response = await unlessSilent(this.client.request('get-recipient', { rid: orderId }, { timeoutMs }));
     if (!response) this.pausedUntilMs = performance.now() + pauseMs;
     return response?.recipient ?? null;
+  }
+
+  /** For an email that is useless without it. @throws InfrastructureError while fulfilment is down */
+  async required(orderId: string): Promise<Recipient | null> {
+    const response = await unlessSilent(this.client.request('get-recipient', { rid: orderId }, { timeoutMs }));
+    if (!response) throw new InfrastructureError("the fulfilment service didn't return the order's recipient");
+    return response.recipient;
   }
 }

@@ -64,6 +64,15 @@ export class BuyerMessageStore {
     });
   }
 
+  /** The account to which this order's link was emailed. Null once its buyer or its sale's records are erased. */
+  async accountWithLinkTo(rid: string): Promise<string | null> {
+    const [row] = await this.database.query<{ accountId: string }>(
+      `SELECT account_id AS "accountId" FROM buyer_message WHERE rid = $1 AND kind = 'created'`,
+      [rid],
+    );
+    return row?.accountId ?? null;
+  }
+
   /** Stores the messages. The text is stored only for pending messages. */
   async keep(update: readonly (BuyerUpdate & { fate: Fate; win?: Win | undefined })[]): Promise<void> {
     if (update.length === 0) return;

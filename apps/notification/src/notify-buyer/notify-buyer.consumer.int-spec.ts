@@ -13,6 +13,7 @@ import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Channel } from '../channels/channel.js';
+import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { FakeOrders } from '../support/fake-orders.js';
 import { DeliverJob } from './deliver.job.js';
 import { KeptChannel } from '../support/kept-channel.js';
@@ -100,6 +101,23 @@ describe('messages to buyers', () => {
     await eventually(async () => expect((await stateOf(order.rid)).toSorted()).toEqual(all));
     const notified = expect.stringMatching(/on 27 November 2026 at \d\d:05:09 .*1 × .*Your reason: Too small/s);
     expect(sentTo(order.rid).slice(1)).toEqual([notified, notified]);
+  });
+
+  it('tell a winner once that her link saved an address, unless she was erased', async () => {
+    const [order, erased] = [newOrder({ fromQueue: true, amount: 0 }), newOrder()];
+    await publish('order.created', order, erased);
+    await eventually(() => expect([...sentTo(order.rid), ...sentTo(erased.rid)]).toHaveLength(2));
+    await service.get(BuyerMessageStore).noteErased([erased.rid]);
+    const saved = { saleId: 'Sale000001', savedAtMs: Date.UTC(2026, 10, 27, 12, 5) };
+    for (const { rid } of [erased, order, order])
+      await service.publisher.publish('recipient.saved-through-link', { ...saved, rid });
+    await eventually(async () =>
+      expect(await stateOf(order.rid)).toEqual(['address-saved delivered', 'created delivered']),
+    );
+    const { accountId, body, letter } = channel.delivered.at(-1)!;
+    expect([accountId, letter!.savedRecipientOf, letter!.linkedOrder]).toEqual([order.accountId, order.rid, undefined]);
+    expect(body).toMatch(/27 November.* \d\d:05/);
+    expect(await stateOf(erased.rid)).toEqual(['erased superseded', 'created delivered']);
   });
 
   it('report the order, the payment and the release, each once', async () => {

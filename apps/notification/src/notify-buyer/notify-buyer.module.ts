@@ -8,6 +8,7 @@ import { DeliverJob } from './deliver.job.js';
 import { MailWriter } from './mail-writer.js';
 import { MessageMailer } from './message-mailer.js';
 import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
+import { ConfirmAddressConsumer } from './saved-address/confirm-address.consumer.js';
 import { EmailHeartbeatJob } from './email-heartbeat.job.js';
 import { EventIntake } from './event-intake.js';
 import { WinnerMailer } from './winner-mailer.js';
@@ -15,7 +16,7 @@ import { WinnerMailer } from './winner-mailer.js';
 /** Mails about orders, and the export and erasure of a buyer's data. */
 @Module({
   imports: [ChannelsModule, ContactModule, DeliveryModule, SaleModule],
-  controllers: [BuyerDataController, NotifyBuyerConsumer],
+  controllers: [ConfirmAddressConsumer, BuyerDataController, NotifyBuyerConsumer],
   providers: [DeliverJob, EmailHeartbeatJob, EventIntake, WinnerMailer, MailWriter, MessageMailer],
   exports: [MessageMailer],
 })

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { MessageSettingsView, View } from '@floodgate/contracts';
 import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
 import { loginMailOf } from '../login/login-mail.js';
+import { savedAddressMailOf } from '../notify-buyer/saved-address/saved-address-mail.js';
 import { queueMailOf, type QueueMailKind } from '../queue/queue-mail.js';
 import { waitlistMailOf } from '../queue/waitlist/waitlist-mail.js';
 import { raffleMailOf, type RaffleUpdate } from '../raffle/raffle-mail.js';
@@ -55,6 +56,9 @@ const withdrawal: Write = ({ sale, order, reader, links }) => {
   };
   return confirmationOf({ saleId: sale.id, order: paid, withdrawal: declared }, order.sale, reader, links.order);
 };
+
+const savedAddress: Write = ({ order: { unpaid, sale }, reader, links }) =>
+  savedAddressMailOf({ rid: unpaid.rid, savedAtMs: unpaid.updatedAtMs }, sale, reader, links.order);
 
 const entriesCloseAtMsOf = ({ entriesCloseAt, closesAt }: SampledSale): number =>
   Date.parse(entriesCloseAt ?? closesAt);
@@ -145,6 +149,7 @@ export const sampleMails = {
   'to-collect': aboutOrder('created', atPickup, { isPickup: true }),
   paid: aboutOrder('paid', ({ paid }) => paid),
   'address-missing': aboutOrder('address-missing', ({ paid }) => paid),
+  'address-saved': savedAddress,
   fulfilled: aboutOrder('fulfilled', ({ paid }) => paid),
   collected: aboutOrder('fulfilled', (order) => ({ ...atPickup(order), handedOver: true }), { isPickup: true }),
   shipped: aboutOrder('shipped', withParcel),

@@ -42,6 +42,8 @@ export interface MailContent {
   termsUrl?: string | null;
   /** The order whose delivery address the mail shows. */
   addressOf?: string;
+  /** The order whose recipient the email is about. It shows the contact details too, and waits until it has them. */
+  savedRecipientOf?: string;
   /** The order that the button opens without a login. Its token is added when the email is sent, so that it's never stored. */
   linkedOrder?: string | undefined;
   /** The order that the email asks the buyer to pay for. */
@@ -138,7 +140,7 @@ const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
 type Sender = Pick<MailContent, 'saleId' | 'seller' | 'termsUrl'>;
 
 /** The shop that sends a mail about this order, and the seller and the terms of its offer. */
-export function senderOf({ rid, terms }: OrderUpdate, sale: OfferedSale | undefined): Sender {
+export function senderOf({ rid, terms }: Pick<OrderUpdate, 'rid' | 'terms'>, sale: OfferedSale | undefined): Sender {
   const seller = sale?.offer?.seller;
   return {
     saleId: saleIdOf(rid),
@@ -148,7 +150,11 @@ export function senderOf({ rid, terms }: OrderUpdate, sale: OfferedSale | undefi
 }
 
 /** What each mail about an order names. */
-export function orderDetails({ rid, reference }: OrderUpdate, sale: OfferedSale | undefined, reader: Reader): Detail[] {
+export function orderDetails(
+  { rid, reference }: Pick<OrderUpdate, 'rid'> & Partial<Pick<OrderUpdate, 'reference'>>,
+  sale: OfferedSale | undefined,
+  reader: Reader,
+): Detail[] {
   const { names } = mailTexts(reader.language);
   const number = orderNumber(rid);
   const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];

@@ -5,11 +5,12 @@ import { deviceStorage, type LoginStore } from '@floodgate/pages';
 export const saleRecipientPrefix = 'floodgate sale recipient ';
 
 export const orderLinksKey = 'floodgate order links';
+export const savedHereKey = 'floodgate order links saved here';
 
 /** Logs the buyer out. The next user of this device finds no order link, and no address unless the buyer has asked to remember it. */
 export function logOut(logins: LoginStore): void {
   for (const key of deviceStorage.keys()) if (key.startsWith(saleRecipientPrefix)) deviceStorage.removeItem(key);
-  deviceStorage.removeItem(orderLinksKey);
+  for (const key of [orderLinksKey, savedHereKey]) deviceStorage.removeItem(key);
   forgetPurchases(logins.client);
   logins.set(null);
 }

@@ -93,7 +93,7 @@ export function OrderCard(props: Props): JSX.Element {
       <div class="order-body">
         {isToCollect && <PickupCard orderId={id} />}
         {hasCodes && (
-          <BehindLogin label="logInForCodes">
+          <BehindLogin label="logInForCodes" needsShopLogin={order.needsShopLogin}>
             <Codes orderId={id} client={client} />
           </BehindLogin>
         )}
@@ -105,6 +105,7 @@ export function OrderCard(props: Props): JSX.Element {
             items={order.items}
             isPaid={isKept}
             client={client}
+            needsShopLogin={order.needsShopLogin}
             onStored={setStored}
             onCancelled={onChanged}
           />
@@ -139,8 +140,9 @@ function Summary(props: Props & { status: OrderStatus; isToPay: boolean; hasHero
       {order.terms && <TermsLinks shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
       {isToPay && payBy && <TimeToPay clock={client.clock} payBy={payBy} />}
       {(mayCancel || order.declinable) && <CancelButton orderId={id} client={client} onChanged={onChanged} />}
+      {order.declineNeedsLogin && <BehindLogin label="logInToCancel" needsShopLogin={order.needsShopLogin} />}
       {hasReceipt && (
-        <BehindLogin label="logInForMore">
+        <BehindLogin label="logInForMore" needsShopLogin={order.needsShopLogin}>
           <ReceiptButton orderId={id} order={order} client={client} />
         </BehindLogin>
       )}

@@ -1,6 +1,7 @@
 import { listMyRaffleEntries, refusalText, type Client, type Refusal, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { OrderedAtShop } from '../login/ordered-at-shop.js';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import { useRaffleScript } from '../scripts/scripts.js';
@@ -30,7 +31,6 @@ interface OrdersProps {
 /** The buyer's queues, orders and raffle entries, each newest first. */
 export function Orders({ client, orderId, embeddedBy, onSales, fallback }: OrdersProps): JSX.Element {
   const { t } = useWords();
-  const { otherAccount } = useCardTexts();
   const { orders, cursor, refusal, renew, loadMore } = useOrders(client, orderId);
   const [entries, setEntries] = useEntries(client, !orderId && !embeddedBy && orders !== null);
   const queued = useQueueEntries(client, !orderId);
@@ -44,14 +44,7 @@ export function Orders({ client, orderId, embeddedBy, onSales, fallback }: Order
   const hasNone = embeddedBy
     ? shown?.length === 0 && !cursor && orders?.every(({ saleId }) => sales.has(saleId))
     : isEmpty && entries?.items.length === 0;
-  if (orderId && refusal?.code === 'NOT_FOUND')
-    return (
-      fallback ?? (
-        <p class="notice" role="alert">
-          {otherAccount}
-        </p>
-      )
-    );
+  if (orderId && refusal?.code === 'NOT_FOUND') return fallback ?? <OtherAccount />;
   return (
     <>
       {refusal && <NotLoaded refusal={refusal} onRetry={renew} />}
@@ -89,6 +82,17 @@ export function Orders({ client, orderId, embeddedBy, onSales, fallback }: Order
       {raffles && entries?.items[0] && (
         <raffles.MyRaffleEntries client={client} page={entries} sales={sales} onMore={setEntries} />
       )}
+    </>
+  );
+}
+
+function OtherAccount(): JSX.Element {
+  return (
+    <>
+      <p class="notice" role="alert">
+        {useCardTexts().otherAccount}
+      </p>
+      <OrderedAtShop />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { useWords } from '../texts/words.js';
 import { forgetReturn, returnedOrder } from '../checkout/returned-order.js';
 import { OrderLinkContext, useOrderLink } from '../login/order-link.js';
 import { useOrderLinkTexts } from '../login/order-link-texts.js';
+import { OrderedAtShop } from '../login/ordered-at-shop.js';
 import { LogOutEverywhere } from './log-out-everywhere.js';
 import { useCardTexts } from '../sale/reservation/order-card-texts.js';
 import { Orders } from './order-list.js';
@@ -68,6 +69,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onOwner }:
         (linked ?? (
           <SaleContext.Provider value={ownSale?.id ?? null}>
             <LoginForm logins={logins} reason={returned ? `${returned.sentence} ${returned.details}` : reason} />
+            {orderId && <OrderedAtShop />}
           </SaleContext.Provider>
         ))
       )}

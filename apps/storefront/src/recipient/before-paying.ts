@@ -23,8 +23,11 @@ export function useCheckBeforePaying(orderId: string | null, check: Check | null
   });
 }
 
-/** A quick buyer presses "Pay" before the page knows whether the sale needs an address. That press waits. */
-export function useHeldPress(orderId: string, isLoading: boolean): void {
+/**
+ * A quick buyer presses "Pay" before the page knows whether the sale needs an address. That press waits.
+ * @param hasWarning the press is dropped, because the buyer should read a warning that wasn't there yet
+ */
+export function useHeldPress(orderId: string, isLoading: boolean, hasWarning = false): void {
   const held = useRef<(() => void) | null>(null);
   const release = (next: Check): void => {
     const pay = held.current;
@@ -36,7 +39,7 @@ export function useHeldPress(orderId: string, isLoading: boolean): void {
     setTimeout(() => release((late) => late()), addressWaitMsMax);
   };
   useCheckBeforePaying(orderId, isLoading ? hold : null);
-  useEffect(() => void (isLoading || release((pay) => payAfterRecipient(orderId, pay))), [isLoading]);
+  useEffect(() => void (isLoading || release((pay) => hasWarning || payAfterRecipient(orderId, pay))), [isLoading]);
 }
 
 /** The orders whose cards are shown. A page with two elements has an order twice. */

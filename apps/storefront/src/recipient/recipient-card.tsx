@@ -3,8 +3,9 @@ import { dependsOnCountry, servedCountries } from '@floodgate/contracts/shipping
 import type { JSX } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { BehindLogin } from '../login/behind-login.js';
-import { OrderLinkContext } from '../login/order-link.js';
+import { noteSavedHere, OrderLinkContext, savedElsewhereAt } from '../login/order-link.js';
 import { useOrderLinkTexts } from '../login/order-link-texts.js';
+import { useWords } from '../texts/words.js';
 import { useHeldPress } from './before-paying.js';
 import { CancelPaid } from './cancel-paid.js';
 import { GivenRecipient } from './given-recipient.js';
@@ -25,6 +26,8 @@ interface Props {
   isJustMade?: boolean;
   /** The buyer is just back from the payment provider, so the order has what this device has sent. */
   isBackFromPaying?: boolean;
+  /** As in the order. */
+  needsShopLogin?: boolean | undefined;
   /** Called with what the platform has stored, after each load and each change. */
   onStored?: (stored: OrderRecipient) => void;
   /** Called when the buyer has cancelled the paid order. */
@@ -36,7 +39,6 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const { orderId, asked, sale, items, isPaid, client, onStored, onCancelled } = props;
   const t = useRecipientTexts();
   const link = useContext(OrderLinkContext);
-  const heading = asked === 'address' ? t.where : t.who;
   const countries = sale?.shop?.countries ?? [];
   const ordered = sale?.items.filter(({ id }) => items.some(({ itemId }) => itemId === id));
   const served = servedCountries(sale?.shipping, ordered ?? []);
@@ -44,7 +46,7 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   /** What the form begins with. Null while nothing is known. */
   const [last, setLast] = useState<{ account: string | null; kept: KeptRecipient | null } | null>(null);
-  useHeldPress(orderId, last === null);
+  useHeldPress(orderId, last === null, savedElsewhereAt(stored) !== undefined);
   const [isChanging, setChanging] = useState(false);
   /** @param mayKnow whether what the page knows may replace the request */
   const load = async (mayKnow = false): Promise<void> => {
@@ -68,12 +70,18 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const onSaved = (saved: OrderRecipient | null, occasion: Occasion): void => {
     // A buyer who has only left the form may come back to it.
     setChanging(saved !== null && occasion === 'leave');
+    if (saved && link) noteSavedHere(orderId);
     if (saved) setStored(saved);
     else void load();
     if (occasion === 'press') root.current?.focus();
   };
   return (
-    <section ref={root} class={`recipient ${isGiven ? 'given' : ''}`} tabIndex={-1} aria-label={heading}>
+    <section
+      ref={root}
+      class={`recipient ${isGiven ? 'given' : ''}`}
+      tabIndex={-1}
+      aria-label={asked === 'address' ? t.where : t.who}
+    >
       {last && !isGiven && (
         <RecipientForm
           orderId={orderId}
@@ -93,28 +101,35 @@ export function RecipientCard(props: Props): JSX.Element | null {
       {isPaid && !link && asked === 'address' && stored?.recipient === null && (
         <CancelPaid orderId={orderId} client={client} onCancelled={onCancelled} />
       )}
-      {isGiven && <StoredRecipient stored={stored!} heading={heading} onChange={() => setChanging(true)} />}
+      {isGiven && <StoredRecipient {...props} stored={stored!} onChange={() => setChanging(true)} />}
     </section>
   );
 }
 
 const hasRecipient = (stored: OrderRecipient | null): boolean => Boolean(stored?.recipient ?? stored?.isHidden);
 
-function StoredRecipient(props: { stored: OrderRecipient; heading: string; onChange: () => void }): JSX.Element {
+function StoredRecipient(props: Props & { stored: OrderRecipient; onChange: () => void }): JSX.Element {
   const { recipient, mayChange } = props.stored;
-  const { change } = useRecipientTexts();
-  const { hidden } = useOrderLinkTexts();
+  const { change, where, who } = useRecipientTexts();
+  const { hidden, savedThroughLink } = useOrderLinkTexts();
+  const { time } = useWords();
+  const savedAt = savedElsewhereAt(props.stored);
   return (
     <>
       {recipient ? (
         <GivenRecipient recipient={recipient} />
       ) : (
         <>
-          <p class="heading">{props.heading}</p>
-          <p class="address">{hidden}</p>
+          <p class="heading">{props.asked === 'address' ? where : who}</p>
+          {!savedAt && <p class="address">{hidden}</p>}
         </>
       )}
-      <BehindLogin label="logInToChange">
+      {savedAt && (
+        <p class="saved-elsewhere" role="alert">
+          {savedThroughLink(time(savedAt))}
+        </p>
+      )}
+      <BehindLogin label="logInToChange" needsShopLogin={props.needsShopLogin}>
         {mayChange && (
           <button class="link" onClick={props.onChange}>
             {change}

@@ -84,7 +84,8 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
     } else if (response.code === 'INVALID_TRANSITION' || response.code === 'FORBIDDEN') onSaved(null, occasion);
     else if (response.code === 'INVALID_REQUEST')
       return show(Object.fromEntries(response.errors.map(({ path }) => [path.split('/')[1], 'refused'])));
-    return true;
+    // Someone else has saved a recipient through the order's link. The buyer has to hear that before paying.
+    return response?.ok !== false || response.code !== 'FORBIDDEN';
   };
   /** Returns false if the buyer has to correct something. */
   const save = async (occasion: Occasion): Promise<boolean> => {

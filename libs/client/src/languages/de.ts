@@ -656,6 +656,18 @@ export const orderLink = {
   logInForCodes: 'Anmelden und Codes ansehen',
   logInForMore: 'Für Beleg und Bestellstatus anmelden',
   logInToChange: 'Zum Ändern anmelden',
+  logInToCancel: 'Zum Stornieren anmelden',
+  atShop: {
+    logInForCodes:
+      'Melden Sie sich im Shop an, um Ihre Codes zu sehen. Sie finden sie dort auf der Seite dieser Aktion.',
+    logInForMore: 'Beleg und Bestellstatus finden Sie nach der Anmeldung im Shop.',
+    logInToChange: 'Zum Ändern melden Sie sich im Shop an.',
+    logInToCancel: 'Zum Stornieren melden Sie sich im Shop an.',
+  },
+  orderedAtShop:
+    'Sie haben mit Ihrem Kundenkonto auf der Website des Shops bestellt? Dann melden Sie sich bitte dort an.',
+  savedThroughLink: (at: string) =>
+    `Über den Link in Ihrer E-Mail gespeichert (${at}). Wenn Sie das nicht waren, ändern Sie die Angaben bitte jetzt.`,
   hidden: 'Gespeichert und zu Ihrem Schutz hier ausgeblendet.',
   checkFirst: 'Bitte prüfen Sie Ihre Angaben. Für spätere Änderungen müssen Sie sich anmelden.',
   back: 'Zurück zur Bestellung',
@@ -807,6 +819,14 @@ export const buyerWithdrawalMails = {
     `Sie haben am ${at} den Kauf der folgenden Artikel widerrufen (Bestellung ${order}).`,
   next: 'Wir kümmern uns um Rücksendung und Erstattung. Bitte bewahren Sie diese E-Mail als Bestätigung auf.',
   reason: 'Ihr Grund',
+};
+
+export const savedAddressMails = {
+  heading: 'Bitte prüfen Sie die Angaben zu Ihrer Bestellung',
+  saved: (at: string) => `Die folgenden Angaben wurden am ${at} über den Link in unserer früheren E-Mail gespeichert.`,
+  ifYours: 'Wenn es Ihre Angaben sind, müssen Sie nichts ändern.',
+  ifNot:
+    'Andernfalls hat jemand anderes Ihren Link und könnte Ihre Bestellung erhalten. Melden Sie sich an und ändern Sie die Angaben sofort, oder wenden Sie sich an den Shop.',
 };
 
 export const pay = {
@@ -995,6 +1015,9 @@ export const mails = {
 
 export const shopMails = {
   address: 'Lieferadresse',
+  contact: 'Kontaktdaten',
+  dontForward:
+    'Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link hat, kann Ihre Bestellung öffnen, eine Adresse eintragen oder sie stornieren.',
   seller: 'Verkäufer',
   taxNumber: (number: string) => `Steuernummer: ${number}`,
   questions: (address: string) => `Fragen? Antworten Sie einfach auf diese E-Mail, oder schreiben Sie an ${address}.`,

@@ -953,6 +953,8 @@ export interface Schemas {
         mayChange: boolean;
         /** @description True if the order has a recipient, which an order link can't read or replace. */
         isHidden?: boolean;
+        /** @description When an order link saved this recipient. The link may have been forwarded, so tell the buyer before they pay. Only `getRecipient` returns it, until a login or an API key saves the recipient again. */
+        savedThroughLinkAt?: Schemas["Timestamp"];
         /** @description Null if it hasn't been provided yet, or is hidden. */
         recipient: Schemas["Recipient"] | null;
     };
@@ -981,6 +983,10 @@ export interface Schemas {
         cause?: string;
         /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
         declinable?: boolean;
+        /** @description Only with an order link, where it replaces `declinable` once the order's codes have been read. */
+        declineNeedsLogin?: boolean;
+        /** @description Only with an order link. True if none of the storefront's logins leads to the buyer's account, so they have to log in at the shop. */
+        needsShopLogin?: boolean;
         /** @description True if the buyer pays when collecting the goods. */
         atPickup?: boolean;
         /** @description When staff handed over the goods. */
@@ -3093,7 +3099,7 @@ export interface Schemas {
      * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
      * @enum {string}
      */
-    MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "queue-won" | "queue-price-changed" | "queue-waitlisted" | "queue-ended" | "queue-cancelled" | "raffle-entered" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+    MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "queue-won" | "queue-price-changed" | "queue-waitlisted" | "queue-ended" | "queue-cancelled" | "raffle-entered" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "address-saved" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
     /** @description `en`, `zh-CN`, or a translation such as `de`. Defaults to the platform's `BUYER_LANGUAGE`. */
     MailLanguage: string;
     /**

@@ -108,6 +108,11 @@ export const purchaseRequests = {
     key: z.string(),
     reservation: reservationSchema.extend({ lane: z.int() }).nullable(),
   }).outcome<{ replayed: boolean; cancelled: { id: string; state: string } }>(),
+  /** The same for the holder of the order's link: FORBIDDEN once its codes were read. Earlier releases would ignore a flag. */
+  'cancel-linked-order': toOrder({ rid, accountId, key: z.string() }).outcome<{
+    replayed: boolean;
+    cancelled: { id: string; state: string };
+  }>(),
   /** A callback of a payment provider: the raw body in base64, header names in lower case. */
   'payment-notice': toOrder(paymentWebhook.shape).outcome<Record<string, unknown>>(),
   /** The same for many callbacks at once. The responses are in the order of the callbacks. */

@@ -19,13 +19,15 @@ export const recipientRequests = {
     asked?: RecipientKind;
     /** See `withHouseholdHold`. */
     isHeld?: true;
+    /** Set if the recipient came from `add-recipient`. */
+    savedThroughLinkAtMs?: number;
   }>(),
   /**
    * INVALID_TRANSITION once the order is packed. `isReplaceable`: after the release of the order, a late payment can buy its units again,
    * under another order for the same recipient. `isTaxedByCountry`: the recipient is stored only if the order service has its country.
    */
   'set-recipient': toFulfilment(change).outcome<null>(),
-  /** The same, but FORBIDDEN if the order has a recipient. It's a separate request because earlier releases would ignore a flag. */
+  /** The same for an order link, but FORBIDDEN if the order has a recipient. Earlier releases would ignore a flag. */
   'add-recipient': toFulfilment(change).outcome<null>(),
   /** Sets the country from which the tax of an order follows. The order may still be queued. Null: its recipient has no country. */
   'set-order-country': toOrder({ rid, country: z.string().nullable() }).response<Record<string, never>>(),

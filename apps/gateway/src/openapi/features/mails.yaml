@@ -139,6 +139,7 @@ components:
         - to-collect
         - paid
         - address-missing
+        - address-saved
         - fulfilled
         - collected
         - shipped

@@ -40,6 +40,8 @@ paths:
         require a recipient, but an order with goods can only ship to the sale's `shipping.countries`, so show those
         before the buyer pays.
 
+        An order link can only add a missing recipient, which is then emailed to the buyer. It gets 403 if there is one.
+
         Returns 409 with the `state` once the order is packed or released, and 404 to anyone but the buyer and the
         sale's merchant.
       x-roles: [buyer, merchant]
@@ -141,7 +143,7 @@ paths:
         it was released for another reason.
 
         A free order from a queue or raffle can be cancelled while it is `declinable`. A person can give back voucher
-        codes that they have read only once per sale.
+        codes that they have read only once per sale, and an order link gets 403 for such an order.
 
         A paid order can be cancelled for a full refund if it still lacks the shipping address that its sale requires,
         and no goods or codes have been sent. The response shows `PAID`, and the order is `RELEASED` after the refund.
@@ -244,6 +246,9 @@ components:
             type: boolean,
             description: "True if the order has a recipient, which an order link can't read or replace.",
           }
+        savedThroughLinkAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: When an order link saved this recipient. The link may have been forwarded, so tell the buyer before they pay. Only `getRecipient` returns it, until a login or an API key saves the recipient again.
         recipient:
           oneOf: [{ $ref: '#/components/schemas/Recipient' }, { type: 'null' }]
           description: Null if it hasn't been provided yet, or is hidden.
@@ -283,6 +288,12 @@ components:
         declinable:
           type: boolean
           description: True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back.
+        declineNeedsLogin:
+          type: boolean
+          description: Only with an order link, where it replaces `declinable` once the order's codes have been read.
+        needsShopLogin:
+          type: boolean
+          description: Only with an order link. True if none of the storefront's logins leads to the buyer's account, so they have to log in at the shop.
         atPickup: { type: boolean, description: True if the buyer pays when collecting the goods. }
         handedOverAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'

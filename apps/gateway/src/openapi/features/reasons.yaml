@@ -103,6 +103,7 @@ components:
         cursor-of-other-list: []
         date-invalid: []
         dead-letter-not-found: []
+        decline-needs-login: []
         delta-out-of-range: [max]
         dialect-fixed: [dialect]
         dialect-forbids-field: [dialect, field]

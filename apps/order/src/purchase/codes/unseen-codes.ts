@@ -25,8 +25,14 @@ export async function noteCodesShown(from: Transaction | Database, order: OrderR
   );
 }
 
-/** The order must be locked. */
-export async function areCodesUnseen(tx: Transaction, { rid }: OrderRow): Promise<boolean> {
-  const events = await tx.query<{ event: string }>('SELECT event FROM code_event WHERE owner = $1', [rid]);
+/** Whether the buyer may be relying on a code of this order. Lock the order before acting on the result. */
+export async function hasSeenCodes(from: Transaction | Database, order: OrderRow): Promise<boolean> {
+  const codes = await from.query('SELECT FROM code WHERE owner = $1 LIMIT 1', [order.rid]);
+  return codes.length > 0 && !(await areCodesUnseen(from, order));
+}
+
+/** Lock the order before acting on the result. */
+export async function areCodesUnseen(from: Transaction | Database, { rid }: OrderRow): Promise<boolean> {
+  const events = await from.query<{ event: string }>('SELECT event FROM code_event WHERE owner = $1', [rid]);
   return events.some(({ event }) => event === 'watched') && !events.some(({ event }) => event === 'shown');
 }

@@ -1,6 +1,7 @@
 import { accept, type RequestOf, type ResponseOf } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { hasSeenCodes } from '../codes/unseen-codes.js';
 import { noSuchOrder } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import { OrderLinks } from './order-links.js';
@@ -13,6 +14,7 @@ export class OrderLinkController {
     private readonly links: OrderLinks,
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
+    private readonly database: Database,
   ) {}
 
   @Answers('issue-order-link')
@@ -31,6 +33,8 @@ export class OrderLinkController {
     const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const { buyerWithdrawals: _made, withdrawable: _possible, ...view } = (await this.lists.views([order]))[0]!;
-    return accept(view);
+    const { declinable, ...locked } = view;
+    const needsLogin = declinable && (await hasSeenCodes(this.database, order));
+    return accept(needsLogin ? { ...locked, declineNeedsLogin: true } : view);
   }
 }

@@ -107,6 +107,7 @@ export const requestReasons = {
   'login-expired': 'This login has expired or was revoked. Log in again.',
   'order-link-refused': "This order link has expired, or doesn't allow this request. Log in instead.",
   'recipient-needs-login': 'This order already has a recipient. Log in to change it.',
+  'decline-needs-login': "This order's codes have been read. Log in to cancel it.",
   'token-needed': 'A valid bearer token or API key is required.',
   'token-refused': withParams({ cause: 'it has expired' }, ({ cause }) => `The token was rejected: ${cause}.`),
   'role-needed': withParams(

@@ -157,7 +157,7 @@ describe('cancel-order', () => {
     const cancel = ({ rid, accountId, reservation }: Placed) =>
       harness.service
         .get(CancelOrder)
-        .cancel({ rid, accountId, key: rid, reservation: { ...reservation, lane: 0 } })
+        .cancel({ rid, accountId, key: rid, reservation: { ...reservation, lane: 0 } }, 'login')
         .catch(String);
     const outcomes = await harness.database.transaction(async (tx) => {
       await lockStock(tx, sale.saleId, new Map([[0, []]]));

@@ -17,7 +17,7 @@ import { OrderStore } from '../../../purchase/order/order.store.js';
 import { publicState } from '../../../purchase/order/order-transitions.js';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import { oneAfterTheOther, OrderCloser } from '../close/order-closer.js';
-import { DeclineOrder } from './decline-order.js';
+import { DeclineOrder, type Access } from './decline-order.js';
 
 type WithoutKey = Omit<RequestOf<'cancel-order'>, 'key'>;
 interface Canceller {
@@ -60,10 +60,10 @@ export class CancelOrder {
 
   /**
    * Accepts the request once the units are released. Refusals: NOT_FOUND, INVALID_TRANSITION (paid and not declinable, or
-   * released for another reason), and UNAVAILABLE if the provider did not say whether the order was paid. In this case the sweeper
-   * finishes the cancellation, and a later request gets the result.
+   * released for another reason), FORBIDDEN (a link, after the codes were read), and UNAVAILABLE if the provider did not say whether
+   * the order was paid. In this case the sweeper finishes the cancellation, and a later request gets the result.
    */
-  async cancel(request: RequestOf<'cancel-order'>): Promise<Outcome<Cancelled>> {
+  async cancel(request: RequestOf<'cancel-order'>, access: Access): Promise<Outcome<Cancelled>> {
     const scope: KeyScope = {
       accountId: request.accountId,
       route: 'cancel-order',
@@ -73,9 +73,10 @@ export class CancelOrder {
     const bound = await this.keys.find(scope);
     if (bound) return accept({ replayed: true, cancelled: bound.body as Cancelled['cancelled'] });
     const refusal = await this.release(request);
-    const isDeclined =
-      refusal?.code === 'INVALID_TRANSITION' && (await this.declineOrder.decline(request.rid, request.accountId));
-    return refusal && !isDeclined ? refusal : this.bind(scope);
+    if (refusal?.code !== 'INVALID_TRANSITION') return refusal ?? this.bind(scope);
+    const result = await this.declineOrder.decline(request.rid, request.accountId, access);
+    if (result === 'needs-login') return refuse('FORBIDDEN', 'decline-needs-login');
+    return result === 'declined' ? this.bind(scope) : refusal;
   }
 
   /** Does the same for a request without a key. Returns null once the units are released. */

@@ -8,6 +8,7 @@ import { OrderStore } from '../../../purchase/order/order.store.js';
 import { StaffOrders } from '../../../purchase/staff/staff-orders.js';
 import { CheckPayment } from '../../check/check-payment.js';
 import { CancelOrder, type Cancelled } from './cancel-order.js';
+import type { Access } from './decline-order.js';
 
 @Controller()
 export class CancelController {
@@ -24,9 +25,13 @@ export class CancelController {
    * For other refusals see {@link CancelOrder}.
    */
   @Answers('cancel-order')
-  async cancel(request: RequestOf<'cancel-order'>): Promise<Outcome<Cancelled>> {
-    const order = await this.orders.find(request.rid, request.accountId);
-    return (await this.whileBeingPaid(order)) ?? this.cancelOrder.cancel(request);
+  cancel(request: RequestOf<'cancel-order'>): Promise<Outcome<Cancelled>> {
+    return this.cancelOwn(request, 'login');
+  }
+
+  @Answers('cancel-linked-order')
+  cancelThroughLink(request: RequestOf<'cancel-linked-order'>): Promise<Outcome<Cancelled>> {
+    return this.cancelOwn({ ...request, reservation: null }, 'link');
   }
 
   /** Staff cancel an order for a buyer, or a shop's server because the payment in its own checkout has failed. */
@@ -63,6 +68,11 @@ export class CancelController {
       ));
     if (isNew && !isStarted) await this.staffOrders.limit.giveBack(actor, found.sale);
     return refusal ?? accept({ id: rid, state: 'RELEASED' });
+  }
+
+  private async cancelOwn(request: RequestOf<'cancel-order'>, access: Access): Promise<Outcome<Cancelled>> {
+    const order = await this.orders.find(request.rid, request.accountId);
+    return (await this.whileBeingPaid(order)) ?? this.cancelOrder.cancel(request, access);
   }
 
   private async whileBeingPaid(order: OrderRow | null): Promise<Refusal | null> {

@@ -101,6 +101,25 @@ describe('a free win', () => {
     expect(await vouchers.pool(sale)).toMatchObject({ free: 0, burned: 1 });
   });
 
+  it('can be declined through its link only until its code has been read', async () => {
+    const sale = await saleOf(['a', 'b']);
+    const throughLink = async ({ rid, accountId }: Placed) => ({
+      page: accepted(await at.service.client.request('get-linked-order', { rid, accountId })),
+      result: await at.service.client.request('cancel-linked-order', { rid, accountId, key: randomUUID() }),
+    });
+    const unread = await win(sale);
+    await issued(unread);
+    expect(await throughLink(unread)).toMatchObject({ page: { declinable: true }, result: { ok: true } });
+
+    const read = await win(sale);
+    const codes = await vouchers.fulfilled(read);
+    const { page, result } = await throughLink(read);
+    expect(result).toMatchObject({ code: 'FORBIDDEN' });
+    expect([page.declinable, page.declineNeedsLogin]).toEqual([undefined, true]);
+    expect(await vouchers.fulfilled(read)).toEqual(codes);
+    expect(await decline(read)).toBe('RELEASED');
+  });
+
   it('is written off if its code was seen and there is no spare', async () => {
     const sale = await saleOf(['a']);
     const order = await win(sale);

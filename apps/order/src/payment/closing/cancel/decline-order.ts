@@ -2,7 +2,7 @@ import { personKeyInSale } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { CodeOwnerStore } from '../../../purchase/codes/code-owner.store.js';
-import { areCodesUnseen } from '../../../purchase/codes/unseen-codes.js';
+import { areCodesUnseen, hasSeenCodes } from '../../../purchase/codes/unseen-codes.js';
 import { OrderEnding } from '../../../purchase/ending/order-ending.js';
 import { isDeclinable, isFreeWin } from '../../../purchase/order/free-wins.js';
 import { isLive } from '../../../purchase/order/order-lines.js';
@@ -16,6 +16,10 @@ import { SaleStore, type SaleCopy } from '../../../stock/sale/sale.store.js';
 
 const cause = 'cancelled-by-buyer';
 
+/** How the caller reached the order. The link in a winner's email may have been forwarded. */
+export type Access = 'login' | 'link';
+type Result = 'declined' | 'kept' | 'needs-login';
+
 /** Lets a winner give back a free order. Unlike an unpaid one, it would never lapse by itself. */
 @Injectable()
 export class DeclineOrder {
@@ -28,24 +32,28 @@ export class DeclineOrder {
     private readonly purchaseService: PurchaseService,
   ) {}
 
-  /** Returns whether the order is now closed as declined. If the process dies halfway, a retry or the sweeper closes it. */
-  async decline(rid: string, accountId: string): Promise<boolean> {
+  /** If the process dies halfway, a retry or the sweeper closes it. */
+  async decline(rid: string, accountId: string, access: Access): Promise<Result> {
     const order = await this.orders.find(rid, accountId);
-    if (!order || !isFreeWin(order) || !(await this.database.transaction((tx) => this.begin(tx, order)))) return false;
-    await this.database.transaction((tx) => this.purchaseService.closeOrders(tx, order.saleId, [rid], cause));
-    return true;
+    if (!order || !isFreeWin(order)) return 'kept';
+    const result = await this.database.transaction((tx) => this.begin(tx, order, access));
+    if (result === 'declined')
+      await this.database.transaction((tx) => this.purchaseService.closeOrders(tx, order.saleId, [rid], cause));
+    return result;
   }
 
-  private async begin(tx: Transaction, { saleId, lane, rid }: OrderRow): Promise<boolean> {
+  private async begin(tx: Transaction, { saleId, lane, rid }: OrderRow, access: Access): Promise<Result> {
     await lockStock(tx, saleId, new Map([[lane, []]]));
     const order = await this.orders.lock(tx, rid);
     const sale = await this.sales.read(tx, saleId);
-    if (!order || !sale) return false;
-    if (!isLive(order)) return order.cause === cause;
+    if (!order || !sale) return 'kept';
+    if (!isLive(order)) return order.cause === cause ? 'declined' : 'kept';
     const { lines } = await readOrderLinesOf(tx, order);
-    if (!isDeclinable(order, lines) || !(await this.takeCodes(tx, sale, order))) return false;
+    if (!isDeclinable(order, lines)) return 'kept';
+    if (access === 'link' && (await hasSeenCodes(tx, order))) return 'needs-login';
+    if (!(await this.takeCodes(tx, sale, order))) return 'kept';
     await this.ending.begin(tx, saleId, [rid], cause);
-    return true;
+    return 'declined';
   }
 
   /** Returns unseen codes to the pool and burns seen ones, whatever the item's refund policy. False if the buyer has to keep them. */
