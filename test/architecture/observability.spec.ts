@@ -134,11 +134,21 @@ describe.each(dashboards.map(({ name, dashboard }) => [name, dashboard] as const
     it('filters every selector by namespace', () => {
       expect(dashboard.templating.list[1]).toMatchObject({ name: 'namespace', includeAll: true, allValue: '.*' });
       for (const { expr } of dashboard.panels.flatMap(({ targets }) => targets))
-        expect(expr.match(/[\w:]+(?=\{namespace=~"\$namespace")/g)).toEqual(metricsOf(expr));
+        expect(expr.match(/[\w:]+(?=\{namespace=~"\$namespace")/g)).toEqual(metricsOf(withoutVariables(expr)));
+    });
+
+    it("lets Grafana choose each rate's window", () => {
+      for (const { expr } of dashboard.panels.flatMap(({ targets }) => targets))
+        expect(expr).not.toMatch(/\brate\([^[]+\[(?!\$__rate_interval\])/);
     });
 
     it('uses only its own variables', () => {
-      const known = new Set(['datasource', ...dashboard.templating.list.map((variable) => variable.name)]);
+      const known = new Set([
+        '__rate_interval',
+        '__range',
+        '__interval',
+        ...dashboard.templating.list.map((variable) => variable.name),
+      ]);
       expect(
         dashboard.panels
           .flatMap(({ targets }) =>

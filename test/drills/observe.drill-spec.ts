@@ -13,6 +13,8 @@ import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { floodgateDir } from '../../tools/local-platform/src/supervisor/clone-platform.js';
 import { dashboards, queriesOf } from '../../tools/local-platform/src/observe/dashboards.js';
 import { Observer } from '../../tools/local-platform/src/observe/observer.js';
+import { seriesMax } from '../../tools/local-platform/src/observe/queries.js';
+import { statusTiles } from '../../tools/local-platform/src/observe/status-tiles.js';
 import { onCallPage } from './on-call/on-call-page.js';
 import { Path } from './on-call/path.js';
 import { missingLines, runbookCommands } from './on-call/runbook-commands.js';
@@ -176,21 +178,37 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     }, patiently);
   });
 
-  // The drop dashboard needs a queue and the proxy, so drop-panels.drill-spec.ts checks it.
+  // The drop dashboard needs a queue and the proxy (drop-panels.drill-spec.ts), and alarms need RabbitMQ's metrics (alerts.drill-spec.ts).
   it.each(Object.entries(dashboards).filter(([name]) => name !== 'drop'))(
-    'every query of the dashboard %s returns series',
+    'every query of the dashboard %s returns a few series',
     async (_name, dashboard) => {
+      const queries = queriesOf(dashboard).filter((query) => !query.includes('floodgate:broker_alarm'));
       await eventually(async () => {
-        const empty = await Promise.all(
-          queriesOf(dashboard).map(async (query) => {
+        const wrong = await Promise.all(
+          queries.map(async (query) => {
             const { result } = await request<{ result: unknown[] }>('query', { query: withoutVariables(query) });
-            return result.length === 0 ? [query] : [];
+            return result.length === 0 || result.length > seriesMax ? [[query, result.length]] : [];
           }),
         );
-        expect(empty.flat()).toEqual([]);
+        expect(wrong.flat()).toEqual([]);
       }, patiently);
     },
   );
+
+  it('the status tiles of a healthy platform show no problem, and have evidence for that', async () => {
+    const prometheus = new PrometheusClient(observer.url);
+    const holds = async (query: string): Promise<boolean> =>
+      (await prometheus.query(withoutVariables(query))).length > 0;
+    // This platform sends no email, and the short delays of its rules let a busy machine raise an alert.
+    for (const { title, failures, warnings, evidence } of statusTiles.filter(
+      (tile) => !['Email', 'Alerts'].includes(tile.title),
+    ))
+      await eventually(async () => {
+        for (const [text, query] of Object.entries({ ...failures, ...warnings }))
+          expect([title, text, await holds(query)]).toEqual([title, text, false]);
+        expect([title, await holds(evidence)]).toEqual([title, true]);
+      }, patiently);
+  });
 
   it('the stock metrics of a sale add up to its quota', async () => {
     await eventually(async () => {

@@ -102,7 +102,7 @@ async function hangingService(path: Path, scene: Scene): Promise<void> {
   try {
     expectStatus(202, await buyer.reserve(saleId, items));
     await path.waitForAlert('ServiceDown');
-    await path.checkPanel('service', 'Up', { '{{instance}}': 0 }, { service: 'order' });
+    await path.checkPanel('service', 'Up', { '{{service}}': 0 }, { service: 'order' });
     path.explain('[The page](../runbooks/service-down.md) asks it for a sign of life:');
     await path.runCommand("curl -s -m 5 -o /dev/null -w '%{http_code}' $INTERNAL_ORDER/livez", { exit: 28 });
     path.explain(

@@ -1,5 +1,7 @@
 import { parser } from '@prometheus-io/lezer-promql';
 
+export { withoutVariables } from '../../../tools/local-platform/src/observe/queries.js';
+
 /** A rule in a Prometheus rule file: an alert, or a recording rule, which stores the result of a query as a new metric. */
 export interface Rule {
   alert?: string;
@@ -13,9 +15,6 @@ export interface Rule {
 export interface RuleFile {
   groups: { name: string; rules: Rule[] }[];
 }
-
-/** Replaces Grafana's variables in a dashboard query by a pattern that matches any value. */
-export const withoutVariables = (query: string): string => query.replaceAll(/\$\w+/g, '.*');
 
 /** Describes the first syntax error of a PromQL query; null if it is valid. */
 export function syntaxError(query: string): string | null {

@@ -1,73 +1,129 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { parse } from 'yaml';
-import type { Dashboard, Panel } from './dashboard.js';
-import { rulesDir } from './observer.js';
+import { limitOf } from './alert-limits.js';
+import type { Dashboard, Panel, Tile } from './dashboard.js';
 import { rewriteSelectors } from './selectors.js';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
-const columns = 2;
-const width = 12;
-const height = 8;
+const tag = 'floodgate';
+const gridWidth = 24;
+const tileSize = { w: 6, h: 3 };
+const graphSize = { w: 12, h: 8 };
 
-/** A dashboard as JSON for Grafana 11 and later, with two graphs per row and a choice of the data source. */
-export function dashboardJson(name: string, dashboard: Dashboard): string {
-  const own = Object.entries(dashboard.variables ?? {}).map(([label, series]) => [label, inNamespace(series)] as const);
-  const variables = [['namespace', 'up{job="floodgate"}'] as const, ...own].map(([variable, series]) => ({
-    type: 'query',
-    name: variable,
-    datasource,
-    query: { query: `label_values(${series}, ${variable})`, refId: variable },
-    refresh: 2,
-    includeAll: true,
-    multi: true,
-    current: { text: 'All', value: '$__all' },
-    // This also matches series without the label, such as all series outside Kubernetes for `namespace`.
-    allValue: '.*',
-  }));
-  return `${JSON.stringify(
-    {
-      uid: `floodgate-${name}`,
-      title: dashboard.title,
-      tags: ['floodgate'],
-      schemaVersion: 39,
-      editable: false,
-      refresh: '5s',
-      time: { from: 'now-15m', to: 'now' },
-      templating: {
-        list: [{ type: 'datasource', name: 'datasource', label: 'Data source', query: 'prometheus' }, ...variables],
-      },
-      panels: dashboard.panels.map(panelJson),
+/** A menu of all our dashboards, which keeps the time range and the filters. */
+const menu = {
+  type: 'dashboards',
+  title: 'Floodgate',
+  tags: [tag],
+  asDropdown: false,
+  includeVars: true,
+  keepTime: true,
+  targetBlank: false,
+  icon: 'dashboard',
+  tooltip: '',
+};
+
+/** A dashboard as JSON for Grafana 11 and later: its tiles, and below them two graphs per row. */
+export function dashboardJson(name: string, { title, variables = {}, tiles = [], panels }: Dashboard): string {
+  const graphsTop = Math.ceil((tiles.length * tileSize.w) / gridWidth) * tileSize.h;
+  const json = {
+    uid: uidOf(name),
+    title,
+    tags: [tag],
+    schemaVersion: 39,
+    editable: false,
+    // All graphs share one crosshair.
+    graphTooltip: 1,
+    links: [menu],
+    refresh: '5s',
+    time: { from: 'now-15m', to: 'now' },
+    templating: {
+      list: [
+        { type: 'datasource', name: 'datasource', label: 'Data source', query: 'prometheus' },
+        filterJson('namespace', 'up{job="floodgate"}'),
+        ...Object.entries(variables).map(([label, series]) => filterJson(label, inNamespace(series))),
+      ],
     },
-    null,
-    2,
-  )}\n`;
+    panels: [
+      ...tiles.map((tile, at) => ({ ...tileJson(tile), gridPos: positionOf(at, tileSize, 0) })),
+      ...panels.map((panel, at) => ({ ...graphJson(panel), gridPos: positionOf(at, graphSize, graphsTop) })),
+    ].map((panel, at) => ({ id: at + 1, ...panel })),
+  };
+  return `${JSON.stringify(json, null, 2)}\n`;
 }
 
-function panelJson({ title, unit, queries, description, alert }: Panel, at: number): object {
-  const limit = alert === undefined ? null : limitOf(alert);
+const uidOf = (name: string): string => `floodgate-${name}`;
+
+const inNamespace = (query: string): string =>
+  rewriteSelectors(query, (_, narrow) => narrow('namespace=~"$namespace"'));
+
+function positionOf(at: number, { w, h }: typeof tileSize, top: number): object {
+  return { x: (at * w) % gridWidth, y: top + Math.floor((at * w) / gridWidth) * h, w, h };
+}
+
+const filterJson = (label: string, series: string): object => ({
+  type: 'query',
+  name: label,
+  datasource,
+  query: { query: `label_values(${series}, ${label})`, refId: label },
+  refresh: 2,
+  sort: 1,
+  includeAll: true,
+  multi: true,
+  current: { text: 'All', value: '$__all' },
+  // This also matches series without the label, such as all series outside Kubernetes for `namespace`.
+  allValue: '.*',
+});
+
+/** The query returns the number of a state, or nothing. It is instant, because a range would keep showing the last known state. */
+function tileJson({ title, description, details, failures, warnings, evidence }: Tile): object {
+  const unseen = `up{job="floodgate"} unless on (namespace) (${evidence})`;
+  const states = [
+    ...Object.entries(failures).map(([text, when]) => ({ text, when, color: 'red' })),
+    ...Object.entries(warnings).map(([text, when]) => ({ text, when, color: 'orange' })),
+    { text: 'OK', when: `(${evidence}) unless on () (${unseen})`, color: 'green' },
+  ];
+  const expr = states.map(({ when }, at) => `${at + 1} * group(${when})`).join('\nor ');
+  const texts = Object.fromEntries(states.map(({ text, color }, at) => [at + 1, { text, color }]));
+  const filters = '${__url_time_range}&${datasource:queryparam}&${namespace:queryparam}';
   return {
-    id: at + 1,
+    title,
+    description,
+    type: 'stat',
+    datasource,
+    fieldConfig: {
+      defaults: {
+        noValue: 'Unknown',
+        color: { mode: 'fixed', fixedColor: 'gray' },
+        mappings: [{ type: 'value', options: texts }],
+        links: [{ title: 'Show details', url: `/d/${uidOf(details)}?${filters}` }],
+      },
+      overrides: [],
+    },
+    options: { colorMode: 'background', graphMode: 'none', reduceOptions: { calcs: ['last'] } },
+    targets: [{ refId: 'A', datasource, expr: inNamespace(expr), instant: true, range: false }],
+  };
+}
+
+function graphJson({ title, unit, queries, description, alert }: Panel): object {
+  const limit = alert === undefined ? null : limitOf(alert);
+  // Grafana fits the axis to the data, which would leave the line out of sight until it is crossed.
+  const line = limit === null ? {} : { thresholdsStyle: { mode: 'dashed' }, axisSoftMax: (limit * 5) / 4 || 1 };
+  return {
     title,
     description,
     type: 'timeseries',
     datasource,
-    gridPos: { x: (at % columns) * width, y: Math.floor(at / columns) * height, w: width, h: height },
     fieldConfig: {
       defaults: {
         unit,
-        min: unit === 'percentunit' ? 0 : undefined,
-        custom: {
-          lineWidth: 1,
-          fillOpacity: 8,
-          showPoints: 'never',
-          ...(limit === null ? {} : { thresholdsStyle: { mode: 'dashed' } }),
-        },
+        custom: { lineWidth: 1, fillOpacity: 8, showPoints: 'never', axisSoftMin: 0, ...line },
         ...(limit === null ? {} : { thresholds: thresholds(limit) }),
       },
       overrides: [],
     },
-    options: { legend: { displayMode: 'list', placement: 'bottom' }, tooltip: { mode: 'multi', sort: 'desc' } },
+    options: {
+      legend: { showLegend: true, displayMode: 'list', placement: 'bottom', calcs: [] },
+      tooltip: { mode: 'multi', sort: 'desc' },
+    },
     targets: Object.entries(queries).map(([legend, expr], index) => ({
       refId: String.fromCodePoint(65 + index),
       datasource,
@@ -77,9 +133,6 @@ function panelJson({ title, unit, queries, description, alert }: Panel, at: numb
   };
 }
 
-const inNamespace = (query: string): string =>
-  rewriteSelectors(query, (_, narrow) => narrow('namespace=~"$namespace"'));
-
 /** A red line at the limit. Grafana needs a first step without a value. */
 const thresholds = (limit: number): object => ({
   mode: 'absolute',
@@ -88,17 +141,3 @@ const thresholds = (limit: number): object => ({
     { color: 'red', value: limit },
   ],
 });
-
-/** The number above which the alert fires. @throws an error if there is no such alert, or it has no such number */
-function limitOf(alert: string): number {
-  const rules = readdirSync(rulesDir()).flatMap((file) =>
-    (
-      parse(readFileSync(path.join(rulesDir(), file), 'utf8')) as {
-        groups: { rules: { alert?: string; expr: string }[] }[];
-      }
-    ).groups.flatMap((group) => group.rules),
-  );
-  const limit = [...(rules.find((rule) => rule.alert === alert)?.expr ?? '').matchAll(/ > ([\d.]+)/g)].at(-1)?.[1];
-  if (limit === undefined) throw new Error(`there is no alert ${alert} with an upper limit`);
-  return Number(limit);
-}

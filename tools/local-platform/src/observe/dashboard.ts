@@ -10,9 +10,22 @@ export interface Panel {
   readonly alert?: string;
 }
 
+/** A status in a word or two. Problems are queries by their text: the first that returns a series is shown. */
+export interface Tile {
+  readonly title: string;
+  readonly description: string;
+  /** The name of the dashboard that a click opens. */
+  readonly details: string;
+  readonly failures: Readonly<Record<string, string>>;
+  readonly warnings: Readonly<Record<string, string>>;
+  /** Without a problem, the tile says "OK" if this returns a series for every selected installation, and otherwise "Unknown". */
+  readonly evidence: string;
+}
+
 export interface Dashboard {
   readonly title: string;
   /** Labels that users can filter by, besides `namespace`, each with the series that supply its values. */
   readonly variables?: Readonly<Record<string, string>>;
+  readonly tiles?: readonly Tile[];
   readonly panels: readonly Panel[];
 }

@@ -1,16 +1,19 @@
 import type { Dashboard } from './dashboard.js';
 import { dropDashboard } from './drop-dashboard.js';
 import { outsideDashboard } from './outside-dashboard.js';
+import { highest, perSecond, quantile, zeroIfGone } from './queries.js';
 import { serviceDashboard } from './service-dashboard.js';
+import { statusTiles } from './status-tiles.js';
 
-const perSecond = (what: string, range = '1m'): string => `sum(rate(${what}[${range}]))`;
-const quantile = (q: number, name: string, by: string, range = '2m'): string =>
-  `histogram_quantile(${q}, sum by (le${by && `, ${by}`}) (rate(${name}_bucket[${range}])))`;
+const ofQueue = '{queue=~"$queue"}';
+const consumers = `floodgate_consumer_up${ofQueue}`;
+const handled = (outcome: string): string => `floodgate_messages_handled_total{queue=~"$queue", outcome${outcome}}`;
 
 /** All dashboards by file name. `npm run docs` writes the files. */
 export const dashboards: Readonly<Record<string, Dashboard>> = {
   'opening-minute': {
     title: 'Floodgate: opening minute',
+    tiles: statusTiles,
     panels: [
       {
         title: 'Pipeline',
@@ -28,13 +31,20 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         },
       },
       {
+        title: 'Firing alerts',
+        unit: 'short',
+        description: 'Only Watchdog, which always fires. Each alert has a runbook of the same name.',
+        queries: { '{{alertname}} ({{severity}})': 'count by (alertname, severity) (ALERTS{alertstate="firing"})' },
+      },
+      {
         title: 'Refusals by code',
         unit: 'reqps',
         description:
           'Buyers in a queue wait instead of getting SOLD_OUT. UNAVAILABLE and OUTCOME_UNKNOWN are platform failures.',
         queries: {
-          '{{code}}':
-            'sum by (code) (rate(floodgate_refusals_total[1m])) > 0 or sum by (code) (rate(floodgate_refusals_total{code="SOLD_OUT"}[1m]))',
+          '{{code}}': highest(
+            `${perSecond('floodgate_refusals_total', 'code')} > 0 or ${perSecond('floodgate_refusals_total{code="SOLD_OUT"}', 'code')}`,
+          ),
         },
       },
       {
@@ -42,7 +52,7 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 'reqps',
         description:
           'Results for direct reservations and queue winners. This does not measure demand for a sale with a queue.',
-        queries: { '{{word}}': 'sum by (word) (rate(floodgate_attempts_total[1m]))' },
+        queries: { '{{word}}': highest(perSecond('floodgate_attempts_total', 'word')) },
       },
       {
         title: 'Response time of direct reservations',
@@ -50,8 +60,8 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         description:
           'Of the oldest attempt of each batch; the promise is 250 ms (p99). Empty while all buyers use a queue.',
         queries: {
-          p50: quantile(0.5, 'floodgate_reserve_seconds', ''),
-          p99: quantile(0.99, 'floodgate_reserve_seconds', ''),
+          p50: quantile(0.5, 'floodgate_reserve_seconds'),
+          p99: quantile(0.99, 'floodgate_reserve_seconds'),
         },
       },
       {
@@ -60,15 +70,28 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 's',
         description: 'Time from the 202 to the order; the promise is 5 s (p99).',
         queries: {
-          p50: quantile(0.5, 'floodgate_accepted_to_decided_seconds', ''),
-          p99: quantile(0.99, 'floodgate_accepted_to_decided_seconds', ''),
+          p50: quantile(0.5, 'floodgate_accepted_to_decided_seconds'),
+          p99: quantile(0.99, 'floodgate_accepted_to_decided_seconds'),
         },
+      },
+      {
+        title: 'Checkouts',
+        unit: 'reqps',
+        description: "The result of buyers' clicks on Pay. Nearly all are `opened`.",
+        queries: { '{{outcome}}': perSecond('floodgate_checkouts_total', 'outcome') },
+      },
+      {
+        title: 'Wait to pay',
+        alert: 'PaymentBacklog',
+        unit: 's',
+        description: "The expected wait for a turn within the provider's rate limit, without the call itself.",
+        queries: { '{{provider}}': 'max by (provider) (floodgate_payment_wait_seconds)' },
       },
       {
         title: 'Units left in Redis',
         unit: 'short',
         description: 'Falls to 0 and stays, but for what comes back.',
-        queries: { '{{sale}}': 'max by (sale) (floodgate_redis_units{kind="available"})' },
+        queries: { '{{sale}}': highest('max by (sale) (floodgate_redis_units{kind="available"})') },
       },
       {
         title: 'Under way, of what may be',
@@ -76,7 +99,9 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 'percentunit',
         description: 'At 1 requests of that class are refused as OVERLOADED.',
         queries: {
-          '{{class}}': 'max by (class) (floodgate_in_flight / on (service, instance, class) floodgate_in_flight_limit)',
+          '{{class}}': highest(
+            'max by (class) (floodgate_in_flight / on (service, instance, class) floodgate_in_flight_limit)',
+          ),
         },
       },
       {
@@ -135,57 +160,74 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
   },
   queues: {
     title: 'Floodgate: queues',
+    variables: { queue: 'floodgate:queue_waiting' },
     panels: [
       {
         title: 'Waiting',
         unit: 'short',
         description:
           'Messages that wait for a consumer, or that it has taken up. Messages in retry tiers are not included.',
-        queries: { '{{queue}}': 'floodgate:queue_waiting' },
+        queries: { '{{queue}}': highest(`max by (queue) (floodgate:queue_waiting${ofQueue})`) },
       },
       {
         title: 'Drained in',
         alert: 'QueueStandsStill',
         unit: 's',
         description: 'At the pace of the last minute, if nothing more came. A day: it does not move.',
-        queries: { '{{queue}}': 'floodgate:queue_drain_seconds' },
+        queries: { '{{queue}}': highest(`max by (queue) (floodgate:queue_drain_seconds${ofQueue})`) },
+      },
+      {
+        title: 'Consuming',
+        unit: 'short',
+        description:
+          '1 while a service consumes all the selected queues. 0 while it is down, or has paused because of an outage.',
+        queries: {
+          '{{service}}': `min by (service) (min by (namespace, service) (${consumers}) or ${zeroIfGone(consumers, 'namespace, service')})`,
+        },
+      },
+      {
+        title: 'RabbitMQ alarms',
+        unit: 'short',
+        description:
+          'At 1, RabbitMQ is low on the resource and blocks publishers. Empty unless Prometheus scrapes RabbitMQ.',
+        queries: { '{{resource}}': 'max by (resource) (floodgate:broker_alarm)' },
       },
       {
         title: 'Age when taken up, p99',
         alert: 'MessagesOld',
         unit: 's',
         description: 'Of the oldest message of each batch.',
-        queries: { '{{queue}}': quantile(0.99, 'floodgate_message_age_seconds', 'queue') },
+        queries: { '{{queue}}': highest(quantile(0.99, 'floodgate_message_age_seconds', 'queue', ofQueue)) },
       },
       {
         title: 'Settled',
         unit: 'reqps',
         description: 'By queue.',
-        queries: { '{{queue}}': 'sum by (queue) (rate(floodgate_messages_handled_total{outcome="done"}[1m]))' },
+        queries: {
+          '{{queue}}': highest(`${perSecond(handled('="done"'), 'queue')} or ${zeroIfGone(consumers, 'queue')}`),
+        },
       },
       {
         title: 'Not done',
         unit: 'reqps',
         description: 'Tried again, split, or given up as dead letters.',
-        queries: {
-          '{{queue}} {{outcome}}':
-            'sum by (queue, outcome) (rate(floodgate_messages_handled_total{outcome!="done"}[5m]))',
-        },
+        queries: { '{{queue}} {{outcome}}': highest(perSecond(handled('!="done"'), 'queue, outcome')) },
       },
       {
         title: 'Failing again and again',
         unit: 'short',
         description: 'Failures of messages that had failed twice before, by their error; none.',
         queries: {
-          '{{queue}}: {{error}}':
-            'sum by (queue, error) (floodgate_repeated_failures) or 0 * sum by (queue) (rate(floodgate_messages_handled_total{outcome="dead"}[1m]))',
+          '{{queue}}: {{error}}': `${highest(`sum by (queue, error) (floodgate_repeated_failures${ofQueue})`)} or on () 0 * group(${consumers})`,
         },
       },
       {
         title: 'In retry tiers',
         unit: 'short',
         description: 'They come again after 1 s, 10 s, a minute, ten minutes.',
-        queries: { '{{queue}}': 'max by (queue) (floodgate_queue_messages{kind="retrying"})' },
+        queries: {
+          '{{queue}}': highest('max by (queue) (floodgate_queue_messages{queue=~"$queue", kind="retrying"})'),
+        },
       },
       {
         title: 'Dead letters',
@@ -201,7 +243,7 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         title: 'Time in a handler, p99',
         unit: 's',
         description: 'Per batch.',
-        queries: { '{{queue}}': quantile(0.99, 'floodgate_handler_seconds', 'queue') },
+        queries: { '{{queue}}': highest(quantile(0.99, 'floodgate_handler_seconds', 'queue', ofQueue)) },
       },
       {
         title: 'Outboxes and relay: the oldest',
@@ -209,14 +251,8 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         description: 'Committed, or reserved, and not known to be with the broker.',
         queries: {
           'outbox of {{service}}': 'max by (service) (floodgate_outbox_oldest_seconds)',
-          'relay {{lane}}': 'max by (lane) (floodgate_relay_oldest_seconds)',
+          'relay {{lane}}': highest('max by (lane) (floodgate_relay_oldest_seconds)'),
         },
-      },
-      {
-        title: 'Consuming',
-        unit: 'short',
-        description: '1, or 0 while it rests because something it needs is away.',
-        queries: { '{{queue}}': 'min by (queue) (floodgate_consumer_up)' },
       },
     ],
   },
@@ -268,7 +304,7 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 'reqps',
         description: 'Paid, or closed for which reason.',
         queries: {
-          '{{state}} {{reason}}': 'sum by (state, reason) (rate(floodgate_orders_total{state!="PENDING"}[5m]))',
+          '{{state}} {{reason}}': highest(perSecond('floodgate_orders_total{state!="PENDING"}', 'state, reason')),
         },
       },
       {
@@ -276,8 +312,8 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 's',
         description: 'At most the payment window and a little.',
         queries: {
-          p50: quantile(0.5, 'floodgate_accepted_to_final_seconds', '', '10m'),
-          p99: quantile(0.99, 'floodgate_accepted_to_final_seconds', '', '10m'),
+          p50: quantile(0.5, 'floodgate_accepted_to_final_seconds'),
+          p99: quantile(0.99, 'floodgate_accepted_to_final_seconds'),
         },
       },
       {

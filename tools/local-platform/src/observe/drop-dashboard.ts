@@ -1,4 +1,5 @@
 import type { Dashboard } from './dashboard.js';
+import { highest, perSecond } from './queries.js';
 
 /** Every place where a crowd can wait. No query falls back to 0, so a missing metric shows as "No data". */
 export const dropDashboard: Dashboard = {
@@ -9,14 +10,14 @@ export const dropDashboard: Dashboard = {
       title: 'Waiting entries',
       unit: 'short',
       description: 'Entries that have not won. They stay in the queue after a sell-out, in case units come back.',
-      queries: { '{{sale}}': 'max by (sale) (floodgate_waiting_line_entries{sale=~"$sale"})' },
+      queries: { '{{sale}}': highest('max by (sale) (floodgate_waiting_line_entries{sale=~"$sale"})') },
     },
     {
       title: 'Dispatcher lag',
       alert: 'DispatcherBehind',
       unit: 's',
       description: 'Time since the dispatcher last caught up with the queue. Normally 0, except at the opening.',
-      queries: { '{{sale}}': 'max by (sale) (floodgate_dispatcher_lag_seconds{sale=~"$sale"})' },
+      queries: { '{{sale}}': highest('max by (sale) (floodgate_dispatcher_lag_seconds{sale=~"$sale"})') },
     },
     {
       title: 'Login backlog',
@@ -60,8 +61,8 @@ export const dropDashboard: Dashboard = {
       description:
         "One-server installation only. The proxy's own refusals, which the gateway's metrics do not include.",
       queries: {
-        'reason: {{reason}}': 'sum by (reason) (rate(floodgate_edge_refusals_total[1m]))',
-        'class: {{class}}': 'sum by (class) (rate(floodgate_edge_refusals_total[1m]))',
+        'reason: {{reason}}': perSecond('floodgate_edge_refusals_total', 'reason'),
+        'class: {{class}}': perSecond('floodgate_edge_refusals_total', 'class'),
       },
     },
   ],

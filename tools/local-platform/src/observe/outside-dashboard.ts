@@ -1,30 +1,40 @@
 import type { Dashboard } from './dashboard.js';
+import { highest, perSecond } from './queries.js';
 
-/** A counter has no series before its first event, and a gauge none without its feature. The panel then shows 0 instead of "No data". */
-const orZero = (query: string): string => `${query} or on () vector(0)`;
-const perSecond = (name: string, by: string): string => orZero(`sum by (${by}) (rate(${name}[1m]))`);
+/** A counter has no series before its first event, and a gauge none without its feature. They show 0, but only while their service is up. */
+const orZero = (service: string, query: string): string =>
+  `${query} or on () 0 * group(up{job="floodgate", service="${service}"} == 1)`;
+const events = (service: string, counter: string, by: string): string =>
+  orZero(service, highest(perSecond(counter, by)));
 
 /** The work with other systems. */
 export const outsideDashboard: Dashboard = {
   title: 'Floodgate: providers, mail, partners and merchants',
   panels: [
     {
+      title: 'Checkouts by provider',
+      unit: 'reqps',
+      description:
+        'Nearly all are `opened`. `unavailable`: the provider did not answer. `refused`: it rejected the checkout.',
+      queries: { '{{provider}} {{outcome}}': highest(perSecond('floodgate_checkouts_total', 'provider, outcome')) },
+    },
+    {
       title: 'Calls to payment providers',
       unit: 'reqps',
       description: '`busy`: not made, because our budget was used up. `refused`: the provider answered with its limit.',
-      queries: { '{{purpose}} {{outcome}}': perSecond('floodgate_provider_calls_total', 'purpose, outcome') },
+      queries: { '{{purpose}} {{outcome}}': events('order', 'floodgate_provider_calls_total', 'purpose, outcome') },
     },
     {
       title: 'Webhooks of payment providers',
       unit: 'reqps',
       description: 'If all have a bad signature, the secret or the key is wrong.',
-      queries: { '{{provider}} {{outcome}}': perSecond('floodgate_payment_webhooks_total', 'provider, outcome') },
+      queries: { '{{provider}} {{outcome}}': events('order', 'floodgate_payment_webhooks_total', 'provider, outcome') },
     },
     {
       title: 'Polls of payments without a webhook',
       unit: 'reqps',
       description: '`open` is normal: the buyer has not paid yet. `unavailable`: the provider does not answer.',
-      queries: { '{{provider}} {{outcome}}': perSecond('floodgate_payment_polls_total', 'provider, outcome') },
+      queries: { '{{provider}} {{outcome}}': events('order', 'floodgate_payment_polls_total', 'provider, outcome') },
     },
     {
       title: 'Payments that wait for the platform',
@@ -53,22 +63,22 @@ export const outsideDashboard: Dashboard = {
       title: 'Mails',
       unit: 'reqps',
       description: 'Attempts by kind and outcome. Nearly all are `sent`.',
-      queries: { '{{kind}} {{outcome}}': perSecond('floodgate_mails_total', 'kind, outcome') },
+      queries: { '{{kind}} {{outcome}}': events('notification', 'floodgate_mails_total', 'kind, outcome') },
     },
     {
       title: 'Outages of the mail servers',
       unit: 'short',
       description: '1: the mails of this stream wait. `transactional`: also, no one can log in by mail.',
-      queries: { '{{stream}}': orZero('max by (stream) (floodgate_mail_server_down)') },
+      queries: { '{{stream}}': orZero('notification', 'max by (stream) (floodgate_mail_server_down)') },
     },
     {
       title: 'Mails that have not left',
       unit: 'short',
       description: '`orders` is near 0, apart from buyers without an address. Reminders wait until their sale is near.',
       queries: {
-        '{{queue}}': orZero('max by (queue) (floodgate_mails_waiting)'),
-        'orders without an address': orZero('max(floodgate_mails_without_address)'),
-        'dropped reminders': orZero('max(floodgate_reminders_dropped)'),
+        '{{queue}}': orZero('notification', 'max by (queue) (floodgate_mails_waiting)'),
+        'orders without an address': orZero('notification', 'max(floodgate_mails_without_address)'),
+        'dropped reminders': orZero('notification', 'max(floodgate_reminders_dropped)'),
       },
     },
     {
@@ -76,7 +86,7 @@ export const outsideDashboard: Dashboard = {
       alert: 'MailsWait',
       unit: 's',
       description: "A few seconds. Mails that wait for a buyer's address or mailbox do not count.",
-      queries: { oldest: orZero('max(floodgate_mail_oldest_seconds)') },
+      queries: { oldest: orZero('notification', 'max(floodgate_mail_oldest_seconds)') },
     },
     {
       title: 'Work for partners and merchants',
@@ -114,7 +124,7 @@ export const outsideDashboard: Dashboard = {
       alert: 'RaffleDrawWaits',
       unit: 's',
       description: "Time since the list's time stamp, or the beacon's round, was due.",
-      queries: { '{{sale}}': orZero('max by (sale) (floodgate_raffle_draw_waiting_seconds)') },
+      queries: { '{{sale}}': orZero('order', 'max by (sale) (floodgate_raffle_draw_waiting_seconds)') },
     },
   ],
 };

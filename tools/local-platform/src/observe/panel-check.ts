@@ -8,6 +8,7 @@ import type { InstalledEdge } from '../edge/installed-edge.js';
 import { noteTrouble, SupervisedProcess } from '../process/supervised-process.js';
 import type { RunFile } from '../supervisor/run-file.js';
 import { edgeRulesFile, rulesDir } from './observer.js';
+import { withoutVariables } from './queries.js';
 import { providePrometheus } from './prometheus-programs.js';
 import { prometheusServer } from './prometheus-server.js';
 
@@ -72,7 +73,7 @@ async function reportPanels(query: Query): Promise<string[]> {
   const results = await Promise.all(
     panels.flatMap(({ title, targets }) =>
       targets.map(async ({ expr, legendFormat }) => {
-        const series = await query(expr.replaceAll(/\$\w+/g, '.*'));
+        const series = await query(withoutVariables(expr));
         const samples = series
           .flatMap(({ values }) => values.map(([, value]) => Number(value)))
           .filter(Number.isFinite);

@@ -1,4 +1,7 @@
 import type { Dashboard } from './dashboard.js';
+import { highest, perSecond, zeroIfGone } from './queries.js';
+
+const up = 'up{job="floodgate", service=~"$service"}';
 
 /** Processor, memory and requests of one service, and the servers that it needs. */
 export const serviceDashboard: Dashboard = {
@@ -8,44 +11,47 @@ export const serviceDashboard: Dashboard = {
     {
       title: 'Up',
       unit: 'short',
-      description: 'Answers its scrape.',
-      queries: { '{{instance}}': 'up{job="floodgate", service=~"$service"}' },
+      description: 'The number of instances that answer Prometheus.',
+      queries: { '{{service}}': `sum by (service) (${up}) or ${zeroIfGone(up, 'service')}` },
     },
     {
       title: 'CPU',
       unit: 'percentunit',
       description: 'One process can use little more than one core.',
-      queries: { '{{instance}}': 'rate(process_cpu_seconds_total{service=~"$service"}[1m])' },
+      queries: {
+        '{{service}} {{instance}}': highest('rate(process_cpu_seconds_total{service=~"$service"}[$__rate_interval])'),
+      },
     },
     {
       title: 'Event loop is late by',
       alert: 'EventLoopSlow',
       unit: 's',
       description: 'p99; everything in the process is.',
-      queries: { '{{instance}}': 'nodejs_eventloop_lag_p99_seconds{service=~"$service"}' },
+      queries: { '{{service}} {{instance}}': highest('nodejs_eventloop_lag_p99_seconds{service=~"$service"}') },
     },
     {
       title: 'Memory',
       unit: 'bytes',
       description: 'Resident, and of it the heap.',
       queries: {
-        'resident {{instance}}': 'process_resident_memory_bytes{service=~"$service"}',
-        'heap {{instance}}': 'nodejs_heap_size_used_bytes{service=~"$service"}',
+        'resident {{service}} {{instance}}': highest('process_resident_memory_bytes{service=~"$service"}'),
+        'heap {{service}} {{instance}}': highest('nodejs_heap_size_used_bytes{service=~"$service"}'),
       },
     },
     {
       title: 'Garbage collection',
       unit: 'percentunit',
       description: 'Share of the time.',
-      queries: { '{{kind}}': 'sum by (kind) (rate(nodejs_gc_duration_seconds_sum{service=~"$service"}[1m]))' },
+      queries: { '{{kind}}': perSecond('nodejs_gc_duration_seconds_sum{service=~"$service"}', 'kind') },
     },
     {
       title: 'Requests to other services',
       unit: 'reqps',
       description: 'By outcome.',
       queries: {
-        '{{request}} {{outcome}}':
-          'sum by (request, outcome) (rate(floodgate_requests_sent_total{service=~"$service"}[1m]))',
+        '{{request}} {{outcome}}': highest(
+          perSecond('floodgate_requests_sent_total{service=~"$service"}', 'request, outcome'),
+        ),
       },
     },
     {
@@ -53,15 +59,16 @@ export const serviceDashboard: Dashboard = {
       unit: 'reqps',
       description: 'By outcome.',
       queries: {
-        '{{request}} {{outcome}}':
-          'sum by (request, outcome) (rate(floodgate_requests_handled_total{service=~"$service"}[1m]))',
+        '{{request}} {{outcome}}': highest(
+          perSecond('floodgate_requests_handled_total{service=~"$service"}', 'request, outcome'),
+        ),
       },
     },
     {
       title: 'Published',
       unit: 'reqps',
       description: 'By outcome; anything but confirmed is tried again.',
-      queries: { '{{outcome}}': 'sum by (outcome) (rate(floodgate_published_total{service=~"$service"}[1m]))' },
+      queries: { '{{outcome}}': perSecond('floodgate_published_total{service=~"$service"}', 'outcome') },
     },
     {
       title: 'Link that publishes',
