@@ -11,8 +11,9 @@ const usage = 'node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR] [--roots
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
 // price has changed, the fourth one a shipping fee, the fifth one a raffle, the sixth one paid orders that have given back some of their
 // units, and orders with prices from before their reservation. The seventh one adds the limit of a product over its variants, the
-// eighth one a raffle that can be proven. The ninth one adds the essential items of queue entries.
-const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `floodgate-certificate/${number}`);
+// eighth one a raffle that can be proven. The ninth one adds the essential items of queue entries, and the tenth one reversed
+// chargebacks.
+const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
 /** The list of a waiting line closes at most this long before the opening: the highest value of the switch `line.draw-seconds`. */
@@ -396,7 +397,7 @@ function checkMoney(certificate, orders, { payments, moves }, report) {
         report(
           `order ${id} is of ${amount} ${currency}, its payment ${payment.id} of ${payment.amount} ${payment.currency}`,
         );
-      if (!allowed.includes(payment.state))
+      if (!allowed.includes(payment.state) && !(state === 'CLOSED' && keepsOnlyReinstated(payment)))
         report(`order ${id} is ${state}, its payment ${payment.id} is ${payment.state}`);
     }
   }
@@ -418,6 +419,10 @@ function checkMoney(certificate, orders, { payments, moves }, report) {
     }
   }
 }
+
+/** An order that a chargeback has ended stays closed if the bank later gives that money back. */
+const keepsOnlyReinstated = ({ state, amount, refunded = 0, reinstated = 0, underWay }) =>
+  state === 'CAPTURED' && reinstated > 0 && (underWay || amount - refunded <= reinstated);
 
 /** The fee of an order with goods, whose units cost `due`. */
 const shippingFee = (shipping, due) => (!shipping || due >= (shipping.freeFrom ?? Infinity) ? 0 : shipping.fee);

@@ -167,9 +167,17 @@ CREATE TABLE dispute (
   payment_id text COLLATE "C" NOT NULL,
   state text NOT NULL,
   read_at timestamptz NOT NULL,
+  lost_amount bigint,
   PRIMARY KEY (payment_id),
   FOREIGN KEY (payment_id) REFERENCES payment(payment_id) ON DELETE CASCADE,
   CHECK (state = ANY (ARRAY['inquiry', 'open', 'won', 'lost']))
+);
+
+-- When any instance last listed each provider's disputes.
+CREATE TABLE dispute_poll (
+  provider text NOT NULL,
+  polled_at timestamptz NOT NULL,
+  PRIMARY KEY (provider)
 );
 
 -- The people whom an exclusion lists.
@@ -1089,6 +1097,9 @@ CREATE TABLE refund (
   items jsonb,
   refusals integer NOT NULL DEFAULT 0,
   shipping bigint,
+  is_chargeback boolean NOT NULL DEFAULT false,
+  replaces bigint NOT NULL DEFAULT 0,
+  reinstated bigint NOT NULL DEFAULT 0,
   PRIMARY KEY (payment_id, number),
   FOREIGN KEY (payment_id) REFERENCES payment(payment_id),
   CHECK (amount >= 0),

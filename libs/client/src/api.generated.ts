@@ -2864,6 +2864,13 @@ export interface components {
             madeAt: components["schemas"]["Timestamp"] | null;
             /** @description Present while the refund needs an operator, because the provider rejected it or the buyer's bank returned it. */
             failedAt?: components["schemas"]["Timestamp"];
+            /** @description True if the buyer's bank took this money back in a lost dispute. Absent in a real refund. */
+            chargeback?: boolean;
+            /** @description What the bank gave back by reversing this chargeback. The entry's own `amount` is reduced by as much, usually to 0. */
+            reversal?: {
+                amount: components["schemas"]["Money"];
+                at: components["schemas"]["Timestamp"];
+            };
         };
         Codes: string[];
         CodeRedemptionRequest: {

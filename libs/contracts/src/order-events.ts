@@ -34,8 +34,10 @@ export const orderEventSchema = z.object({
   refunded: z.boolean().optional(),
   /** What the buyer paid with the payment that the message is about, in minor units. Absent: `amount`. */
   taken: z.int().min(0).optional(),
-  /** The parts of the payment that were given back before the order was closed, in minor units. */
+  /** The parts of the payment that were refunded before the order was closed, in minor units. */
   returnedBefore: z.int().min(1).optional(),
+  /** What the buyer's bank took back in lost disputes, in minor units. It's not part of `returnedBefore` or `returned`. */
+  chargedBack: z.int().min(1).optional(),
   /** The buyer has got the goods. Absent: the order is complete because it has its codes. */
   handedOver: z.boolean().optional(),
   /** The order is paid, and its payment is being given back. */

@@ -6,6 +6,8 @@
  */
 export const storedRefundReasons = {
   'refunded-at-provider': 'made at the provider',
+  chargeback: 'charged back by the bank',
+  'chargeback-reversed': 'owed again after a chargeback was reversed',
   'buyer-withdrew': 'the buyer withdrew from the purchase',
   'price-lowered': 'the price was lowered before the payment arrived',
   /** One more word follows each of these two. */

@@ -33,6 +33,8 @@ export interface ProviderPayment {
   amount: Money;
   /** What was returned so far, in minor units. Absent: everything if the state is `refunded`, otherwise nothing. */
   returned?: number;
+  /** The part of `returned` that the buyer's bank took back in lost disputes. Absent: none. */
+  chargedBack?: number;
   /** Whether the buyer has already paid an `open` payment, and the provider still waits for the bank. */
   isConfirming?: boolean;
 }
@@ -44,6 +46,8 @@ export interface MovedMoney {
   currency: string;
   captured: number;
   refunded: number;
+  /** The part of `refunded` that the buyer's bank took back in lost disputes. Absent: none, or unknown. */
+  chargedBack?: number;
 }
 
 /** A payment is captured as a whole, but may be returned in parts. */
@@ -62,6 +66,13 @@ export function moneyOf({ paymentId, orderId, state, amount, returned }: Provide
  * until it decides. `won` includes an inquiry that ended without a chargeback.
  */
 export type DisputeState = 'inquiry' | 'open' | 'won' | 'lost';
+
+/** All disputes of one payment. */
+export interface Dispute {
+  state: DisputeState;
+  /** The sum of the lost disputes, in minor units. Exchange rates can make it smaller or larger than the payment. */
+  lostAmount: number;
+}
 
 /** The type of every webhook about a dispute. They can arrive in any order, so ask {@link PaymentProvider.dispute} for the state. */
 export const disputeChanged = 'payment.dispute-changed';
@@ -82,6 +93,8 @@ export interface ProviderWebhook {
   occurredAt: string;
   /** The id that we gave the refund that this is about, if the provider says it. */
   refundId?: string;
+  /** If `amount` is all the money returned so far: the part that the buyer's bank took back. Absent: none. */
+  chargedBack?: number;
 }
 
 export type WebhookReading = ProviderWebhook | 'bad-signature' | 'malformed';
@@ -245,12 +258,12 @@ export abstract class PaymentProvider {
   async tryCheckout(_device: TrialDevice): Promise<void> {}
 
   /** Null if the payment was never disputed. Throws {@link ProviderUnavailableError}. */
-  async dispute(_paymentId: string): Promise<DisputeState | null> {
+  async dispute(_paymentId: string): Promise<Dispute | null> {
     return null;
   }
 
   /** The current state of the disputes opened since then, by payment ID. Throws {@link ProviderUnavailableError}. */
-  async disputes(_sinceMs: number): Promise<Map<string, DisputeState>> {
+  async disputes(_sinceMs: number): Promise<Map<string, Dispute>> {
     return new Map();
   }
 

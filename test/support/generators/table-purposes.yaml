@@ -83,6 +83,7 @@ order:
   sale_total: Cached totals for the list of sales.
   settlement: Comparisons of a provider's records for one day with ours.
   dispute: The payments that buyers have disputed, with the state last read from the provider.
+  dispute_poll: When any instance last listed each provider's disputes.
   settlement_difference: The payments on which a settlement found a difference, which is open until `settled_at` is set.
   settlement_entry: The provider's records, staged during a settlement.
   shop_terms: A copy of each shop's current terms.

@@ -7,6 +7,16 @@ export const useHoldTexts = textsOf({
       warning: 'The buyer has disputed this payment. Hold on to any goods until the bank decides.',
       advice: 'Respond in your payment provider’s dashboard.',
     },
+    lost: {
+      name: 'Charged back',
+      warning: 'You lost the dispute, and the buyer’s bank has taken back money for this order.',
+      advice: 'Refund the order to cancel it, or ship it despite the hold.',
+    },
+    reversed: {
+      name: 'Chargeback reversed',
+      notice: (kept: string) =>
+        `The bank reversed the chargeback, so you have ${kept} of this payment. The order stays cancelled. If the buyer never received it, refund them in your payment provider’s dashboard.`,
+    },
     household: {
       name: 'Needs review',
       warning: 'This order shares an address or phone number with another, and the sale allows one per household.',
@@ -18,6 +28,16 @@ export const useHoldTexts = textsOf({
       name: '付款争议',
       warning: '买家对这笔付款提出了争议。银行裁定前，请勿发货或交付商品。',
       advice: '请在支付服务商的后台回应。',
+    },
+    lost: {
+      name: '已拒付',
+      warning: '争议已败诉，买家的银行已撤回此订单的款项。',
+      advice: '请退款以取消订单，或确认后照常发货。',
+    },
+    reversed: {
+      name: '拒付已撤销',
+      notice: (kept: string) =>
+        `银行已撤销拒付，这笔付款中的 ${kept} 已归您所有，订单不会恢复。如买家未收到商品，请在支付服务商的后台退款。`,
     },
     household: {
       name: '待审核',

@@ -20,7 +20,7 @@ import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { ChargeRows, PaymentRows } from './money-rows.js';
 import { FailedRefunds, RefundRows } from './order-refunds.js';
-import { HoldWarning } from './hold-warning.js';
+import { HoldWarning, ReversalNotice } from './hold-warning.js';
 import { useOrdersTexts } from './orders-texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { RefundDialog } from './refund-dialog.js';
@@ -65,6 +65,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
         </p>
       )}
       {order && <HoldWarning order={order} withAdvice />}
+      {order && <ReversalNotice order={order} />}
       {order && <FailedRefunds order={order} me={me} />}
       {order && <BuyerWithdrawals order={order} me={me} />}
       {order && <Actions order={order} me={me} place={place} />}

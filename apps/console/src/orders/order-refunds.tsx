@@ -4,31 +4,40 @@ import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { Amount, useLanguage } from '../parts/values.js';
+import { chargedBack } from './chargebacks.js';
 import { failedRefunds, type Order } from './order.js';
 import { useRefundTexts } from './refunds-texts.js';
 
 /** For lists: the price of an order, and what was refunded of it. */
-export function OrderAmount({ order: { amount, money } }: { order: Order }): JSX.Element {
+export function OrderAmount({ order }: { order: Order }): JSX.Element {
   const t = useRefundTexts();
   const language = useLanguage();
+  const { amount, money } = order;
+  const byBank = chargedBack(order);
+  const refunded = money.refunded.amount - byBank;
+  const text = (minorUnits: number): string => formatMoney({ ...amount, amount: minorUnits }, language);
   return (
     <>
       <Amount value={amount} />
-      {money.refunded.amount > 0 && (
-        <small class="refunded-part">{t.ofAmount(formatMoney(money.refunded, language))}</small>
-      )}
+      {refunded > 0 && <small class="refunded-part">{t.ofAmount(text(refunded))}</small>}
+      {byBank > 0 && <small class="refunded-part">{t.chargedBackOf(text(byBank))}</small>}
     </>
   );
 }
 
 /** The rows below the total of an order that has refunds. */
-export function RefundRows({ order: { money } }: { order: Order }): JSX.Element | null {
+export function RefundRows({ order }: { order: Order }): JSX.Element | null {
   const t = useRefundTexts();
+  const { money } = order;
   // Also a returned surplus has a row, so that the rows add up.
   const returned = money.returned.amount + money.waiting.amount;
   if (returned === 0) return null;
+  const byBank = chargedBack(order);
+  const deduction = (name: string, amount: number) =>
+    amount > 0 ? [[name, { ...money.returned, amount: -amount }] as const] : [];
   const rows = [
-    [t.refunded, { ...money.returned, amount: -returned }],
+    ...deduction(t.refunded, returned - byBank),
+    ...deduction(t.chargedBack, byBank),
     [t.kept, money.left],
   ] as const;
   return (

@@ -22,6 +22,8 @@ const texts: Record<RefundReasonKey, Pair> & Record<string, Pair> = {
   'not-collected': ['not picked up in time', '未及时取货'],
   'sale-withdrawn': ['sale cancelled', '活动已取消'],
   'refunded-at-provider': ['issued through the payment provider', '在支付机构发起'],
+  chargeback: ['chargeback', '银行拒付'],
+  'chargeback-reversed': ['still owed after the chargeback was reversed', '拒付撤销后仍应退还'],
   refunded: bySeller,
   'refunded-by-staff': bySeller,
   'refunded-by-shop': bySeller,

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { chargedBack, hasEndedInChargeback, holdKindOf, keptAfterReversal } from './chargebacks.js';
 import { failedRefunds, openWithdrawals, standingOf, type Order } from './order.js';
 import { useHoldTexts } from './hold-texts.js';
 import { useOrdersTexts } from './orders-texts.js';
@@ -9,7 +10,10 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 export function StandingChip({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
   const holds = useHoldTexts();
-  if (order.hold) return <span class="chip bad">{holds[order.hold].name}</span>;
+  if (order.hold) return <span class="chip bad">{holds[holdKindOf(order.hold, order)].name}</span>;
+  if (keptAfterReversal(order)) return <span class="chip released">{holds.reversed.name}</span>;
+  if (hasEndedInChargeback(order) && chargedBack(order) > 0)
+    return <span class="chip refunded">{holds.lost.name}</span>;
   const standing = standingOf(order);
   const hasExpired = standing === 'released' && order.reason === 'payment-timeout';
   return <span class={`chip ${standing}`}>{t.standings[hasExpired ? 'expired' : standing]}</span>;

@@ -1,4 +1,5 @@
 import { formatMoney, type Language, type Money, type ReservationItem } from '@floodgate/client';
+import { hasEndedInChargeback } from './chargebacks.js';
 import { itemsOf, type Order } from './order.js';
 import { refundReasonText } from './refund-reasons-texts.js';
 
@@ -28,6 +29,9 @@ const english = {
   settled: 'Withdrawal accepted',
   refunding: (amount: string, reason: string) => `Refund of ${amount} started: ${reason}`,
   refunded: (amount: string) => `${amount} refunded to the buyer`,
+  chargedBack: (amount: string) => `${amount} charged back by the buyer’s bank`,
+  reversed: (amount: string) => `Chargeback reversed: ${amount} returned to you`,
+  endedInChargeback: 'Cancelled after a chargeback',
   ended: {
     'payment-timeout': 'Expired: not paid in time',
     'payment-declined': 'Cancelled: payment declined',
@@ -68,6 +72,9 @@ const chinese: typeof english = {
   answered: '撤销已标记为已答复',
   refunding: (amount, reason) => `开始退款 ${amount}：${reason}`,
   refunded: (amount) => `已退还买家 ${amount}`,
+  chargedBack: (amount) => `买家的银行拒付 ${amount}`,
+  reversed: (amount) => `拒付已撤销，${amount} 已退回商家`,
+  endedInChargeback: '银行拒付，订单结束',
   ended: {
     'payment-timeout': '未及时付款，订单已释放',
     'payment-declined': '付款被拒绝，订单已释放',
@@ -134,13 +141,12 @@ export function timelineOf(order: Order, language: Language): TimelineEvent[] {
         [refundedAt ?? null, t.settled],
       ],
     ),
-    ...order.refunds.flatMap(({ amount, reason, createdAt, madeAt }): [string | null, string][] => [
-      [createdAt, t.refunding(money(amount), refundReasonText(reason, language))],
-      [madeAt, t.refunded(money(amount))],
-    ]),
+    ...order.refunds.flatMap((refund) => refundEvents(refund, language)),
     [
       order.state === 'RELEASED' ? order.updatedAt : null,
-      t.ended[order.cause ?? ''] ?? t.ended[order.reason ?? 'order-rejected']!,
+      hasEndedInChargeback(order)
+        ? t.endedInChargeback
+        : (t.ended[order.cause ?? ''] ?? t.ended[order.reason ?? 'order-rejected']!),
     ],
   ];
   const events = timeline.flatMap(([at, text]) => (at ? [{ at, text }] : []));
@@ -148,4 +154,22 @@ export function timelineOf(order: Order, language: Language): TimelineEvent[] {
   return [...new Map(events.map((event) => [`${event.at} ${event.text}`, event])).values()].sort(
     (one, other) => Date.parse(one.at) - Date.parse(other.at),
   );
+}
+
+function refundEvents(
+  { amount, reason, createdAt, madeAt, chargeback, reversal }: Order['refunds'][number],
+  language: Language,
+): [at: string | null, text: string][] {
+  const t = words[language];
+  const money = (minorUnits: number): string => formatMoney({ ...amount, amount: minorUnits }, language);
+  const reinstated = reversal?.amount.amount ?? 0;
+  if (chargeback)
+    return [
+      [createdAt, t.chargedBack(money(amount.amount + reinstated))],
+      [reversal?.at ?? null, t.reversed(money(reinstated))],
+    ];
+  return [
+    [createdAt, t.refunding(money(amount.amount), refundReasonText(reason, language))],
+    [madeAt, t.refunded(money(amount.amount))],
+  ];
 }

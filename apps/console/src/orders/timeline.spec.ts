@@ -51,3 +51,19 @@ it.each([
     `Refund of €49.90 started: ${words}`,
   );
 });
+
+it('shows a chargeback and its reversal, and calls neither a refund', () => {
+  const payments = [{ id: 'p', pays: true, provider: 'stripe', state: 'CAPTURED', createdAt: at(2) }];
+  const reversal = { amount: money(4990), at: at(40) };
+  const refunds = [{ paymentId: 'p', amount: money(0), createdAt: at(20), madeAt: at(20), chargeback: true, reversal }];
+  const reversed = { ...order, cause: 'refunded-at-provider', payments, refunds } as unknown as Order;
+  expect(
+    timelineOf(reversed, 'en')
+      .map(({ text }) => text)
+      .slice(-3),
+  ).toEqual([
+    '€49.90 charged back by the buyer’s bank',
+    'Cancelled after a chargeback',
+    'Chargeback reversed: €49.90 returned to you',
+  ]);
+});

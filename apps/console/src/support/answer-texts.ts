@@ -1,4 +1,5 @@
 import { formatMoney, type Language, type Schemas } from '@floodgate/client';
+import { chargebacksOf, chargedBack } from '../orders/chargebacks.js';
 import { remaining, standingOf, type Order, type Standing } from '../orders/order.js';
 import { itemsText } from '../orders/timeline-texts.js';
 import { entryReasons, type Entry } from './entry-texts.js';
@@ -45,6 +46,7 @@ const english = {
     `your refund of ${f.refunded} for ${f.items} is on its way. It can take up to ten working days to arrive.`,
   refunded: (f: Facts) =>
     `we refunded ${f.refunded} for ${f.items}${f.madeAt ? ` on ${f.madeAt}` : ''}. It can take up to ten working days to appear on your statement.`,
+  disputed: (f: Facts) => `your order for ${f.items} was cancelled after you disputed its payment with your bank.`,
   household:
     'This sale is limited to one order per household, and yours shared an address or phone number with another.',
   part: (f: Facts) => `We’ve also issued a partial refund of ${f.refunded}.`,
@@ -97,6 +99,7 @@ const chinese: typeof english = {
   refunding: (f) => `您的订单（${f.items}）的 ${f.refunded} 正在退还给您。银行最多需要十个工作日。`,
   refunded: (f) =>
     `您的订单（${f.items}）的 ${f.refunded} 已${f.madeAt ? `于 ${f.madeAt} ` : ''}退还。银行最多需要十个工作日才能显示。`,
+  disputed: (f) => `您向银行提出付款争议后，订单（${f.items}）已取消。`,
   household: '本场活动每户限购一单，而您的订单与另一订单的地址或电话相同。',
   part: (f) => `此外，我们已退还部分货款 ${f.refunded}。`,
   address: (f) => `您的订单（${f.items}）已付款，只缺收货地址。请在“我的订单”页面填写，商家随后发货。`,
@@ -138,6 +141,7 @@ type Case =
   | 'short'
   | 'repriced'
   | 'withdrawn'
+  | 'disputed'
   | 'address'
   | 'uncollected';
 
@@ -148,11 +152,21 @@ const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
   'sale-withdrawn': 'withdrawn',
 };
 
+const isWhole = ({ refunding, state }: Order): boolean => refunding || state === 'RELEASED';
+
+/** What the shop has refunded or is refunding, in minor units. Chargebacks don't count. */
+function refundedOf(order: Order): number {
+  const { taken, refunded } = order.money;
+  if (chargebacksOf(order).length > 0) return Math.max(0, refunded.amount - chargedBack(order));
+  return (isWhole(order) ? taken : refunded).amount;
+}
+
 /** What the buyer has to know most. @param needsRecipient the sale asks for a recipient, and the buyer has not given it */
 function caseOf(order: Order, needsRecipient: boolean): Case {
   const standing = standingOf(order);
   if (order.cause === 'not-collected') return 'uncollected';
   if (order.cause === 'price-changed') return 'repriced';
+  if (standing === 'refunded' && chargebacksOf(order).length > 0 && refundedOf(order) === 0) return 'disputed';
   if (standing === 'released') return ends[order.reason ?? 'order-rejected'] ?? 'short';
   return (standing === 'open' || standing === 'packed') && needsRecipient ? 'address' : standing;
 }
@@ -181,15 +195,14 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
   const t = words[reader.language];
   const time = timeFor(reader);
   const made = order.refund?.madeAt;
-  const { taken, refunded } = order.money;
-  const isWhole = order.refunding || order.state === 'RELEASED';
+  const refunded = { ...order.money.taken, amount: refundedOf(order) };
   const facts: Facts = {
     items: itemsText(remaining(order), reader.language),
     sale: order.sale.title,
     amount: formatMoney(order.amount, reader.language),
     reserved: time(order.reservedAt),
     payBy: order.payBy ? time(order.payBy) : '',
-    refunded: formatMoney(isWhole ? taken : refunded, reader.language),
+    refunded: formatMoney(refunded, reader.language),
     collected: order.handedOverAt ? time(order.handedOverAt) : '',
     madeAt: made ? time(made) : null,
     tracking: (order.parcels ?? [])
@@ -198,7 +211,7 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
       .join(', '),
   };
   const found = caseOf(order, needsRecipient);
-  const isPart = refunded.amount > 0 && !isWhole;
+  const isPart = refunded.amount > 0 && !isWhole(order);
   const why = order.cause === 'one-per-household' ? [t.household] : [];
   return letter([t[found](facts), ...why, ...(isPart ? [t.part(facts)] : [])], order.recipient?.name ?? null, reader);
 }

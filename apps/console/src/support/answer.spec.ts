@@ -22,6 +22,13 @@ const order = (more: object): Order =>
   }) as unknown as Order;
 const reader = { language: 'en', timeZone: 'Europe/Berlin' } as const;
 
+const chargedBack = (amount: number, refunded: number) => ({
+  state: 'RELEASED',
+  payments: [{ id: 'p', pays: true }],
+  refunds: [{ paymentId: 'p', amount: eur(amount), chargeback: true }],
+  money: { taken: eur(4990), refunded: eur(refunded) },
+});
+
 describe('the answer to a buyer', () => {
   it.each([
     [/didn’t receive payment by.*not charged/, { state: 'RELEASED', paidAt: null, reason: 'payment-timeout' }],
@@ -36,6 +43,9 @@ describe('the answer to a buyer', () => {
     [/find your codes/, { state: 'FULFILLED' }],
     [/partial refund of €2.00/, { money: { taken: eur(4990), refunded: eur(200) } }],
     [/We refunded €7.00/, { state: 'RELEASED', money: { taken: eur(700), refunded: eur(700) } }],
+    [/cancelled after you disputed/, chargedBack(4990, 4990)],
+    [/cancelled after you disputed/, chargedBack(0, 0)],
+    [/We refunded €0.90/, chargedBack(4900, 4990)],
   ])('says %s', (expected, more) => expect(answerFor(order(more), reader)).toMatch(expected));
 
   it("is in the buyer's language and time zone, and asks for a missing address", () => {

@@ -93,6 +93,7 @@ export const chinese: MailTexts = {
   },
   buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单', sale: '前往活动页面' },
   mayDecline: '如果不再需要，可以在订单页面取消订单。',
+  chargedBack: (amount) => `您提出争议后，银行已撤回 ${amount}。如对这笔款项有疑问，请联系您的银行。`,
   noLink: '您可以在商店的订单列表中找到该订单。',
   show: '取货时请出示：',
 };

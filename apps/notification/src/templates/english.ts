@@ -113,6 +113,8 @@ export const english: MailTexts = {
     sale: 'Go to the sale',
   },
   mayDecline: 'No longer want it? To decline, cancel it on your order page.',
+  chargedBack: (amount) =>
+    `Following your dispute, your bank charged back ${amount}. Please contact your bank with any questions about this amount.`,
   noLink: 'You can find this order in the shop, under your orders.',
   show: 'Show this code at pickup:',
 };

@@ -3,6 +3,7 @@ import { chargeFields, moneyView, totalOfCharges, type ItemQuantity, type Money 
 import type { OfferedSale } from '../sale/offer.client.js';
 import type { MailKind, MailTexts, OrderUpdate } from './mail-texts.js';
 import { moneyFor, oneLine, percentFor } from './mail-formats.js';
+import { finalRefundOf } from './order-facts.js';
 import { taxDetails } from './tax-details.js';
 
 /** The items that a mail is about, and their money, in the buyer's language. */
@@ -66,7 +67,8 @@ export function billOf(update: BilledUpdate, texts: MailTexts, language: string)
   if (!withMoney.includes(kind) || order.amount === 0) return listOf(items, texts);
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, language);
   const percent = (rate: number): string => percentFor(rate, language);
-  const tax = taxDetails(kind, order.tax ?? [], language, { money, percent });
+  // The tax figures count a chargeback as refunded.
+  const tax = taxDetails(kind, order.chargedBack ? [] : (order.tax ?? []), language, { money, percent });
   const hasUnstatedTax = kind === 'created' && items.some(({ taxRate }) => taxRate);
   const sums = { texts: texts.bill, language, money };
   return {
@@ -117,10 +119,10 @@ function billedOf({ money, charges, shipping, currency }: OrderUpdate): Billed {
 
 function refundSums({ order, isRefunded }: BilledUpdate, { texts, money }: Writing): Bill['sums'] {
   if (!isRefunded) return [];
-  const { taken = order.amount, returnedBefore = 0 } = order;
+  const { returnedBefore = 0 } = order;
   return [
     ...(returnedBefore > 0 ? [{ name: texts.refundedBefore, value: money(returnedBefore) }] : []),
-    { name: texts.refunded, value: money(taken - returnedBefore), isTotal: true },
+    { name: texts.refunded, value: money(finalRefundOf(order)), isTotal: true },
   ];
 }
 

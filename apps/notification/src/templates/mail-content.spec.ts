@@ -314,6 +314,24 @@ Sale: Autumn`);
     },
   );
 
+  it.each(['en', 'zh-CN', 'de'])('never calls a chargeback a refund: %s', (language) => {
+    const closed = (changes: Partial<OrderUpdate>): string =>
+      text('closed', { language, changes: { cause: 'refunded-at-provider', refunded: true, ...changes } });
+    const aboutRefund = /We refunded|Refunded|退还|退款|erstattet/;
+    expect(closed({ chargedBack: 1_234 })).toMatch(/(dispute|争议|Reklamation).*12[.,]34/);
+    expect(closed({ chargedBack: 1_234 })).not.toMatch(aboutRefund);
+    expect(closed({ chargedBack: 1_034, returnedBefore: 200 })).not.toMatch(aboutRefund);
+    const mixed = closed({ chargedBack: 1_200 });
+    expect(mixed).toMatch(/(We refunded|退还|Betrag von) £?0[.,]34/);
+    expect(mixed).not.toMatch(/the full|全部退还|die gesamten/);
+  });
+
+  it('does not call an ended order unchanged when it is refunded after a reversed chargeback', () => {
+    const changes = { state: 'RELEASED', part: { id: 'pay-1~1', amount: 200 }, returned: 200 } as const;
+    expect(text('part-refunded', { changes })).toContain('We refunded £2.00');
+    expect(text('part-refunded', { changes })).not.toMatch(/unchanged|part/i);
+  });
+
   it('names the parcel, and leaves its address out of what is stored and logged', () => {
     const parcel = { carrier: 'DHL', trackingNumber: '00340434161094000001', to: 'Ann, 01067 Dresden' };
     expect(text('shipped', { changes: { parcel } })).toContain('DHL 00340434161094000001');

@@ -8,7 +8,7 @@ import { english } from './english.js';
 import type { MailKind, MailTexts, OrderUpdate, SaleUpdate, Wording } from './mail-texts.js';
 import { billOf, describeUnits, itemsOf, type Bill } from './mail-bill.js';
 import { dayFor, moneyFor, oneLine, shortTimeFor, timeFor } from './mail-formats.js';
-import { factsOf } from './order-facts.js';
+import { factsOf, finalRefundOf } from './order-facts.js';
 
 /**
  * What a message to a buyer says, in its parts. All of it is plain text. Mails are stored until they are sent, and earlier releases
@@ -192,10 +192,13 @@ function wordsOf(
   });
   const isRefunded = status === 'refunded';
   const taken = order.taken ?? order.amount;
-  const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
-  const returnedInAll = order.returned ?? taken;
+  const returned = order.part?.amount ?? finalRefundOf(order);
+  const isAfterEnd = kind === 'part-refunded' && order.state === 'RELEASED';
+  // The letter for an ended order calls this sum a full refund, which it isn't after a chargeback.
+  const returnedInAll = isAfterEnd ? returned : (order.returned ?? (order.chargedBack ? returned : taken));
+  const texts = mailTexts(reader.language);
   const payBy = order.payByMs === null ? null : timeFor(order.payByMs, reader);
-  const { heading = title.replace(/[.。]$/, ''), sentences } = mailTexts(reader.language).letters[kind]({
+  const { heading = title.replace(/[.。]$/, ''), sentences } = texts.letters[isAfterEnd ? 'closed' : kind]({
     order,
     amount: money(taken),
     returned: money(returned),
@@ -210,7 +213,8 @@ function wordsOf(
   });
   const described = details.map(oneLine);
   // Why an order has ended comes before what happens to its money.
-  const all = kind === 'closed' ? [...described, ...sentences] : [...sentences, ...described];
+  const chargedBack = order.chargedBack ? [texts.chargedBack(money(order.chargedBack))] : [];
+  const all = kind === 'closed' ? [...described, ...chargedBack, ...sentences] : [...sentences, ...described];
   const isToCollect = status === 'to-collect';
   if (order.fromQueue) {
     const { won, checkOutBy } = queueTexts(reader.language);

@@ -82,6 +82,8 @@ export interface MailTexts {
     readonly inclTax: string;
   };
   readonly buttons: Readonly<Record<'pay' | 'address' | 'codes' | 'order' | 'sale', string>>;
+  /** In the email about an order that has ended after a lost dispute. */
+  readonly chargedBack: (amount: string) => string;
   /** Where the buyer finds the order, if the platform has no link to it. */
   readonly noLink: string;
   /** For the winner of a queue or raffle. */

@@ -29,15 +29,23 @@ export function factsOf(kind: MailKind, order: OrderUpdate, sale: SaleFacts | un
     case 'delivered':
       return { ...paid, parcels: [{ carrier: null, trackingNumber: null, ...parcel, state: kind }] };
     case 'part-refunded':
+      // An order that has ended gets another refund only after its chargeback was reversed.
+      if (order.state === 'RELEASED') return { state: 'RELEASED', reason: null, refund };
       return { ...paid, refund: { ...refund, isPart: true } };
     case 'closed':
       return {
         state: 'RELEASED',
         reason: paidBack && !(order.amount === 0 && cause === reason) ? null : reason,
         ...(cause && { cause }),
-        ...(order.amount > 0 && (refunded || paidBack) && { refund }),
+        ...(order.amount > 0 && (refunded || paidBack) && !isOnlyChargedBack(order) && { refund }),
       };
     default:
       return paid;
   }
 }
+
+/** What goes back to the buyer when an order ends, without earlier refunds and chargebacks. */
+export const finalRefundOf = ({ amount, taken = amount, returnedBefore = 0, chargedBack = 0 }: OrderUpdate): number =>
+  taken - returnedBefore - chargedBack;
+
+const isOnlyChargedBack = (order: OrderUpdate): boolean => order.chargedBack !== undefined && finalRefundOf(order) <= 0;

@@ -81,6 +81,7 @@ import { recordWithdrawalRefunds } from './record-withdrawal-refunds.migration.j
 import { reopenWithdrawals } from './reopen-withdrawals.migration.js';
 import { reopenFailedRefunds } from './reopen-failed-refunds.migration.js';
 import { settleDifferences } from './settle-differences.migration.js';
+import { bookChargebacks } from './book-chargebacks.migration.js';
 import { trackDisputes } from './track-disputes.migration.js';
 import { omitWebhookBodies } from './omit-webhook-bodies.migration.js';
 import { packLedger } from './pack-ledger.migration.js';
@@ -217,4 +218,5 @@ export const migrations: readonly Migration[] = [
   addLongTasks,
   listUnemailedWins,
   serveTheFront,
+  bookChargebacks,
 ];

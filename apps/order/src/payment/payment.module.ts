@@ -4,6 +4,7 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import type { Config } from '../config.js';
 import { DisputeTracker } from './check/dispute-tracker.js';
+import { Chargebacks } from './money-records/chargebacks.js';
 import { DisputeStore } from './money-records/dispute.store.js';
 import { NoteRefunds } from './money-records/note-refunds.js';
 import { OutsideMoneyStore } from './money-records/outside-money.store.js';
@@ -124,6 +125,7 @@ const exported = [
   providers: [
     ...exported,
     NoteRefunds,
+    Chargebacks,
     PaymentStore,
     ReacquisitionStore,
     RequestRefund,

@@ -31,10 +31,14 @@ export class StripeHarness {
   provider!: StripeProvider;
   private settings!: StripeSettings;
 
-  async start(limits: CallLimits = { perSecond: 10_000, perEndpoint: 10_000 }): Promise<void> {
+  /** @param startService starts the order service, for tests that combine this harness with another */
+  async start(
+    limits: CallLimits = { perSecond: 10_000, perEndpoint: 10_000 },
+    startService: typeof OrderHarness.start = (...options) => OrderHarness.start(...options),
+  ): Promise<void> {
     const apiUrl = await this.stripe.start();
     this.settings = { secretKey: stripeKey, webhookSecret: stripeWebhookSecret, returnUrl, apiUrl, limits };
-    this.at = await OrderHarness.start(undefined, undefined, (database) => [
+    this.at = await startService(undefined, undefined, (database) => [
       (this.provider = new StripeProvider(this.settings, new StripeSessionStore(database))),
     ]);
   }

@@ -972,6 +972,8 @@ export const mails = {
         : [],
     }),
   },
+  chargedBack: (amount: string) =>
+    `Nach Ihrer Reklamation hat Ihre Bank ${amount} zurückgebucht. Bei Fragen zu diesem Betrag wenden Sie sich bitte an Ihre Bank.`,
   deadlines: {
     pay: (outcome: string, time: string) => `${outcome}! Bitte bis ${time} bezahlen`,
     collect: (outcome: string, time: string) => `${outcome}! Bitte bis ${time} abholen`,

@@ -1,8 +1,8 @@
 import type { Stripe } from 'stripe';
-import type { DisputeState, MovedMoney, Span } from '../payment-provider.js';
+import type { Dispute, MovedMoney, Span } from '../payment-provider.js';
 import { fromStripe } from './stripe-amounts.js';
 import { called, listed, StripeKeyRefusal, type StripeClients } from './stripe-clients.js';
-import { stateOfDispute, stateOfDisputes } from './stripe-disputes.js';
+import { summaryOf } from './stripe-disputes.js';
 import { idOf, idsIn, isLateSuccess } from './stripe-events.js';
 
 const pageSize = 100;
@@ -25,7 +25,7 @@ export class StripeCharges {
   }
 
   /** The state of the disputes opened since then, by our ID of the payment. Stripe can't list disputes by when they changed. */
-  async disputedSince(fromMs: number): Promise<Map<string, DisputeState>> {
+  async disputedSince(fromMs: number): Promise<Map<string, Dispute>> {
     const query = { created: createdIn({ fromMs, untilMs: Infinity }), limit: pageSize, expand: ['data.charge'] };
     const found = new Map<string, Stripe.Dispute[]>();
     for await (const dispute of listed(this.clients.later.disputes.list(query))) {
@@ -33,7 +33,7 @@ export class StripeCharges {
       const ids = idsIn(charge.metadata);
       if (ids) found.set(ids.paymentId, [...(found.get(ids.paymentId) ?? []), dispute]);
     }
-    return new Map([...found].map(([paymentId, disputes]) => [paymentId, stateOfDisputes(disputes)!]));
+    return new Map([...found].map(([paymentId, disputes]) => [paymentId, summaryOf(disputes)!]));
   }
 
   async disputesOf({ id }: Stripe.Charge): Promise<Stripe.Dispute[]> {
@@ -60,26 +60,27 @@ export class StripeCharges {
     const ids = idsIn(charge.metadata);
     if (!ids || !charge.captured) return null;
     const taken = fromStripe(charge.amount_captured, charge.currency);
-    return { ...ids, currency: taken.currency, captured: taken.amount, refunded: await this.returned(charge) };
-  }
-
-  /** What was returned so far, in our minor units. */
-  async returned(charge: Stripe.Charge): Promise<number> {
-    return fromStripe(await this.givenBack(charge), charge.currency).amount;
+    const { returned: refunded, chargedBack } = await this.givenBack(charge);
+    return {
+      ...ids,
+      currency: taken.currency,
+      captured: taken.amount,
+      refunded,
+      ...(chargedBack > 0 && { chargedBack }),
+    };
   }
 
   /**
-   * The refunds that have succeeded, plus the lost disputes. The charge's own fields `amount_refunded` and `refunded` also count refunds
-   * that are pending.
+   * `returned`: the refunds that have succeeded, plus `chargedBack`, the lost disputes. Both are in our minor units, and never exceed the
+   * charge. The charge's own fields `amount_refunded` and `refunded` also count refunds that are pending.
    */
-  private async givenBack(charge: Stripe.Charge): Promise<number> {
+  async givenBack(charge: Stripe.Charge): Promise<{ returned: number; chargedBack: number }> {
+    const ours = (amount: number): number => fromStripe(amount, charge.currency).amount;
     const refunds = charge.amount_refunded === 0 ? [] : await this.refundsOf(charge);
-    const disputes = charge.disputed ? await this.disputesOf(charge) : [];
-    const back = [
-      ...refunds.filter(({ status }) => status === 'succeeded'),
-      ...disputes.filter((one) => stateOfDispute(one) === 'lost'),
-    ];
-    return Math.min(charge.amount_captured, totalOf(back));
+    const refunded = ours(totalOf(refunds.filter(({ status }) => status === 'succeeded')));
+    const dispute = charge.disputed ? summaryOf(await this.disputesOf(charge)) : null;
+    const returned = Math.min(ours(charge.amount_captured), refunded + (dispute?.lostAmount ?? 0));
+    return { returned, chargedBack: Math.max(0, returned - refunded) };
   }
 
   /**

@@ -1,14 +1,22 @@
 import type { Stripe } from 'stripe';
-import type { DisputeState } from '../payment-provider.js';
+import type { Dispute, DisputeState } from '../payment-provider.js';
+import { fromStripe } from './stripe-amounts.js';
 
 const mostUrgentFirst: readonly DisputeState[] = ['open', 'inquiry', 'lost', 'won'];
 
-/** A charge can be disputed more than once. Null: there are no disputes. */
-export const stateOfDisputes = (disputes: readonly Stripe.Dispute[]): DisputeState | null =>
-  mostUrgentFirst.find((state) => disputes.some((one) => stateOfDispute(one) === state)) ?? null;
+/** Sums up the disputes of one charge, which can have several. Null: there are none. */
+export function summaryOf(disputes: readonly Stripe.Dispute[]): Dispute | null {
+  const state = mostUrgentFirst.find((wanted) => disputes.some((one) => stateOfDispute(one) === wanted));
+  if (state === undefined) return null;
+  const lost = disputes.filter((one) => stateOfDispute(one) === 'lost');
+  return {
+    state,
+    lostAmount: lost.reduce((sum, { amount, currency }) => sum + fromStripe(amount, currency).amount, 0),
+  };
+}
 
 /** Any other status, such as an appeal or one that Stripe adds later, counts as undecided. */
-export function stateOfDispute(dispute: Stripe.Dispute): DisputeState {
+function stateOfDispute(dispute: Stripe.Dispute): DisputeState {
   const { status, is_charge_refundable: isRefundable, balance_transactions: transactions } = dispute;
   if (status === 'lost') return 'lost';
   if (status === 'won' || status === 'warning_closed') return 'won';

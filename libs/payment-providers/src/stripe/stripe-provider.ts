@@ -6,8 +6,9 @@ import {
   moneyOf,
   PaymentProvider,
   ProviderUnavailableError,
+  RefundFailedError,
   type AmountRange,
-  type DisputeState,
+  type Dispute,
   type MovedMoney,
   type WebhookReading,
   type PaymentBacklog,
@@ -24,8 +25,8 @@ import type { StripeSessions } from './stripe-sessions.js';
 import { fromStripe, stripeAmounts } from './stripe-amounts.js';
 import { createdIn, StripeCharges } from './stripe-charges.js';
 import { checkStripe } from './stripe-check.js';
-import { called, stripeClients, type StripeClients } from './stripe-clients.js';
-import { stateOfDisputes } from './stripe-disputes.js';
+import { called, stripeClients, StripeRefusal, type StripeClients } from './stripe-clients.js';
+import { summaryOf } from './stripe-disputes.js';
 import { idsIn, webhookOf, readEvent, refundReading, type EventReading } from './stripe-events.js';
 import { StripeRefunds } from './stripe-refunds.js';
 
@@ -114,11 +115,17 @@ export class StripeProvider extends PaymentProvider {
     const payment = await this.paymentOf(session);
     if (payment.state === 'refunded') return payment;
     const metadata = { ...idsIn(session.metadata), refundId };
-    if (!amount) {
+    if (!amount && !payment.chargedBack) {
       await this.refunds.giveRest(charge, metadata);
       return { ...payment, state: 'refunded', returned: payment.amount.amount };
     }
-    await this.refunds.givePart(charge, metadata, { ...amount, amount: Math.min(amount.amount, leftOf(payment)) });
+    const part = { ...payment.amount, amount: Math.min(amount?.amount ?? Infinity, leftOf(payment)) };
+    await this.refunds.givePart(charge, metadata, part).catch((error: unknown) => {
+      // An open dispute can still be won. After a lost one, retrying would only delay the escalation to staff.
+      if (payment.chargedBack && error instanceof StripeRefusal && error.code === 'charge_disputed')
+        throw new RefundFailedError('stripe does not refund a payment that was charged back', { cause: error });
+      throw error;
+    });
     return this.paymentOf(await this.sessions.retrieve(session.id, 'later'));
   }
 
@@ -147,13 +154,13 @@ export class StripeProvider extends PaymentProvider {
     return (charge && (await this.charges.moneyOf(charge))) ?? moneyOf(await this.paymentOf(session));
   }
 
-  override async dispute(paymentId: string): Promise<DisputeState | null> {
+  override async dispute(paymentId: string): Promise<Dispute | null> {
     const session = await this.sessions.read(paymentId);
     const charge = session && chargeOf(session);
-    return charge && stateOfDisputes(await this.charges.disputesOf(charge));
+    return charge && summaryOf(await this.charges.disputesOf(charge));
   }
 
-  override disputes(sinceMs: number): Promise<Map<string, DisputeState>> {
+  override disputes(sinceMs: number): Promise<Map<string, Dispute>> {
     return this.charges.disputedSince(sinceMs);
   }
 
@@ -193,7 +200,9 @@ export class StripeProvider extends PaymentProvider {
     const money = await this.charges.moneyOf(await this.charges.retrieve(chargeId));
     if (!money) return webhookOf(event, reading, null);
     // More may have gone back when Stripe repeats the event, so the total belongs to the webhook's id.
-    return { ...webhookOf(event, refundReading(reading, money), money), id: `${event.id}.${money.refunded}` };
+    const { refunded, chargedBack } = money;
+    const webhook = webhookOf(event, refundReading(reading, money), money);
+    return { ...webhook, id: `${event.id}.${refunded}`, ...(chargedBack && { chargedBack }) };
   }
 
   private async paymentOf(session: Session): Promise<ProviderPayment> {
@@ -201,7 +210,7 @@ export class StripeProvider extends PaymentProvider {
     const amount = fromStripe(session.amount_total ?? 0, session.currency ?? 'xxx');
     const paid = stateOf(session);
     const charge = paid === 'captured' ? chargeOf(session) : null;
-    const returned = charge ? await this.charges.returned(charge) : 0;
+    const { returned, chargedBack } = charge ? await this.charges.givenBack(charge) : { returned: 0, chargedBack: 0 };
     const state = returned > 0 && returned >= amount.amount ? 'refunded' : paid;
     return {
       paymentId: ids?.paymentId ?? session.client_reference_id ?? session.id,
@@ -209,6 +218,7 @@ export class StripeProvider extends PaymentProvider {
       state,
       amount,
       ...(returned > 0 ? { returned } : {}),
+      ...(chargedBack > 0 ? { chargedBack } : {}),
       ...(state === 'open' && session.status === 'complete' ? { isConfirming: true } : {}),
     };
   }

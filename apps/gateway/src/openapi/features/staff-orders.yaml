@@ -305,6 +305,16 @@ components:
         failedAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: Present while the refund needs an operator, because the provider rejected it or the buyer's bank returned it.
+        chargeback:
+          type: boolean
+          description: True if the buyer's bank took this money back in a lost dispute. Absent in a real refund.
+        reversal:
+          type: object
+          required: [amount, at]
+          properties:
+            amount: { $ref: 'common.yaml#/components/schemas/Money' }
+            at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+          description: What the bank gave back by reversing this chargeback. The entry's own `amount` is reduced by as much, usually to 0.
     Codes:
       type: array
       minItems: 1

@@ -1,6 +1,7 @@
-import type { DisputeState } from '@floodgate/payment-providers';
-import { Database, texts, type Transaction } from '@floodgate/platform';
+import type { Dispute } from '@floodgate/payment-providers';
+import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { moneySql } from '../../purchase/money/payment-money.js';
 
 /** Whether the buyer's bank has taken back the money that pays this order, and has yet to decide who keeps it. */
 export async function hasOpenDispute(
@@ -25,27 +26,52 @@ export class DisputeStore {
     return row!.now;
   }
 
-  /** Stores a reading unless a later one is stored, and returns whether the state changed. Call it under the lane's lock. */
-  async put(tx: Transaction, paymentId: string, state: DisputeState, readAt: string): Promise<boolean> {
+  /** Stores a reading, unless a later one is stored. Call it under the lane's lock. */
+  async put(
+    tx: Transaction,
+    paymentId: string,
+    { state, lostAmount }: Dispute,
+    readAt: string,
+  ): Promise<'changed' | 'same' | 'overtaken'> {
     const [row] = await tx.query<{ isChanged: boolean }>(
-      `WITH earlier AS (SELECT state FROM dispute WHERE payment_id = $1)
-       INSERT INTO dispute AS d (payment_id, state, read_at) VALUES ($1, $2, $3::timestamptz)
-       ON CONFLICT (payment_id) DO UPDATE SET state = excluded.state, read_at = excluded.read_at WHERE d.read_at < excluded.read_at
-       RETURNING d.state IS DISTINCT FROM (SELECT state FROM earlier) AS "isChanged"`,
-      [paymentId, state, readAt],
+      `WITH earlier AS (SELECT state, lost_amount FROM dispute WHERE payment_id = $1)
+       INSERT INTO dispute AS d (payment_id, state, lost_amount, read_at) VALUES ($1, $2, $3, $4::timestamptz)
+       ON CONFLICT (payment_id) DO UPDATE SET state = excluded.state, lost_amount = excluded.lost_amount, read_at = excluded.read_at
+         WHERE d.read_at < excluded.read_at
+       RETURNING NOT EXISTS (SELECT FROM earlier e WHERE e.state = $2 AND coalesce(e.lost_amount, $3) = $3) AS "isChanged"`,
+      [paymentId, state, lostAmount, readAt],
     );
-    return row?.isChanged ?? false;
+    if (!row) return 'overtaken';
+    return row.isChanged ? 'changed' : 'same';
   }
 
-  /** The IDs of our payments whose stored state isn't the given one. */
-  async differing(provider: string, states: ReadonlyMap<string, DisputeState>): Promise<string[]> {
-    if (states.size === 0) return [];
+  /** The IDs of our payments whose stored dispute isn't the given one, or which have more chargebacks booked than it explains. */
+  async differing(provider: string, disputes: ReadonlyMap<string, Dispute>): Promise<string[]> {
+    if (disputes.size === 0) return [];
+    const all = [...disputes.values()];
     const rows = await this.database.query<{ paymentId: string }>(
-      `SELECT p.payment_id AS "paymentId" FROM unnest($2::text[], $3::text[]) AS n (payment_id, state)
-       JOIN payment p ON p.payment_id = n.payment_id LEFT JOIN dispute d ON d.payment_id = p.payment_id
-       WHERE p.provider = $1 AND d.state IS DISTINCT FROM n.state`,
-      [provider, texts([...states.keys()]), texts([...states.values()])],
+      `SELECT p.payment_id AS "paymentId" FROM unnest($2::text[], $3::text[], $4::bigint[]) AS n (payment_id, state, lost_amount)
+       JOIN payment p ON p.payment_id = n.payment_id JOIN ${moneySql} LEFT JOIN dispute d ON d.payment_id = p.payment_id
+       WHERE p.provider = $1 AND ((d.state, d.lost_amount) IS DISTINCT FROM (n.state, n.lost_amount)
+         OR n.state <> 'open' AND m."chargedBack" > n.lost_amount)`,
+      [
+        provider,
+        texts([...disputes.keys()]),
+        texts(all.map(({ state }) => state)),
+        numbers(all.map(({ lostAmount }) => lostAmount)),
+      ],
     );
     return rows.map(({ paymentId }) => paymentId);
+  }
+
+  /** Claims the provider's next poll for this instance. False: an instance has claimed one within the last `intervalSeconds`. */
+  async claimPoll(provider: string, intervalSeconds: number): Promise<boolean> {
+    const rows = await this.database.query(
+      `INSERT INTO dispute_poll AS t (provider, polled_at) VALUES ($1, clock_timestamp())
+       ON CONFLICT (provider) DO UPDATE SET polled_at = excluded.polled_at
+         WHERE t.polled_at <= excluded.polled_at - make_interval(secs => $2) RETURNING 1`,
+      [provider, intervalSeconds],
+    );
+    return rows.length === 1;
   }
 }

@@ -5,8 +5,10 @@ import { Injectable } from '@nestjs/common';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
 import { moneySql } from '../../purchase/money/payment-money.js';
 import { refundedByItem } from '../../purchase/order/order-lines.store.js';
+import { isLive } from '../../purchase/order/order-lines.js';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
+import { Chargebacks, type ReturnedTotals } from './chargebacks.js';
 import { refundRestSql } from './refund.store.js';
 
 /** What a provider reports of a refund. `occurredAt` by the provider's clock, `amount` in minor units. */
@@ -17,6 +19,8 @@ export interface RefundUpdate {
   amount: number;
   /** The id under which we requested the refund that this is about. */
   refundId?: string | undefined;
+  /** The part of `amount` that the buyer's bank took back in lost disputes. */
+  chargedBack: number;
 }
 
 /** A part of a payment that the buyer gets back. `items`: the units for which it is returned. */
@@ -38,6 +42,17 @@ export interface KnownRefund {
   /** The buyer's bank sent it back, so it waits for staff. */
   isFailed: boolean;
 }
+
+/** `isAfterEnd`: it returns money from a reversed chargeback, and the order had already ended. */
+type MadeRefund = ReturnedPart & { saleId: string; isPart: boolean; isAfterEnd: boolean };
+
+const madeColumns = (r: string): string =>
+  `${r}.payment_id AS "paymentId", ${r}.number, ${r}.sale_id AS "saleId", ${r}.rid, ${r}.amount::float8 AS amount, ${r}.items,
+   ${r}.shipping::float8 AS shipping, ${r}.is_part AS "isPart",
+   EXISTS (SELECT FROM refund c WHERE c.payment_id = ${r}.payment_id AND c.reinstated > 0)
+     AND EXISTS (SELECT FROM orders o WHERE o.sale_id = ${r}.sale_id AND o.rid = ${r}.rid AND o.state = 'CLOSED') AS "isAfterEnd"`;
+
+const totalsOf = ({ amount, chargedBack }: RefundUpdate): ReturnedTotals => ({ returned: amount, chargedBack });
 
 const atProviderSql = `'${storedRefundReasons['refunded-at-provider']}'`;
 /** Refunds that staff may have made in the provider's dashboard. */
@@ -73,6 +88,7 @@ export class NoteRefunds {
   constructor(
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
+    private readonly chargebacks: Chargebacks,
   ) {}
 
   /**
@@ -81,39 +97,41 @@ export class NoteRefunds {
    */
   async whole(tx: Transaction, updates: readonly RefundUpdate[]): Promise<void> {
     if (updates.length === 0) return;
+    for (const update of updates) await this.chargebacks.book(tx, update.paymentId, totalsOf(update));
     const values = [texts(updates.map((one) => one.paymentId)), texts(updates.map((one) => one.occurredAt))];
-    const made = await tx.query<ReturnedPart & { saleId: string; isPart: boolean }>({
+    const requested = await tx.query<MadeRefund>({
       name: 'refund-made',
       text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp()
         FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
         WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)
-        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount,
-          r.items, r.shipping::float8 AS shipping, r.is_part AS "isPart"`,
+        RETURNING ${madeColumns('r')}`,
       values,
     });
-    await tx.query({
+    const unrequested = await tx.query<MadeRefund>({
       name: 'refund-made-unasked',
-      text: `${refundRestSql(atProviderSql, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
+      text: `${refundRestSql(atProviderSql, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)}
+        ON CONFLICT DO NOTHING RETURNING ${madeColumns('refund')}`,
       values: [values[0]],
     });
-    const parts = Map.groupBy(
-      made.filter(({ isPart }) => isPart),
-      ({ paymentId }) => paymentId,
-    );
-    for (const paymentId of await refundedByItem(tx, [...parts.keys()])) {
-      const own = parts.get(paymentId)!;
+    const made = [...requested, ...unrequested];
+    const parts = made.filter(({ isPart }) => isPart);
+    const goingOn = await refundedByItem(tx, [...new Set(parts.map(({ paymentId }) => paymentId))]);
+    // The others end their orders, which announces them.
+    const toAnnounce = made.filter((one) => one.isAfterEnd || (one.isPart && goingOn.has(one.paymentId)));
+    for (const [paymentId, own] of Map.groupBy(toAnnounce, (one) => one.paymentId))
       await this.notify(tx, own[0]!.saleId, paymentId, own);
-    }
   }
 
   /**
    * A part does not change its order. If the order is being refunded, the buyer hears of the whole refund at its end.
-   * Returns the part that went back without a request of ours, if there is one.
+   * Returns the parts that went back without a request of ours. A chargeback is one of them, but is never announced as a refund.
    */
-  async part(tx: Transaction, saleId: string, update: RefundUpdate): Promise<ReturnedPart | undefined> {
+  async part(tx: Transaction, saleId: string, update: RefundUpdate): Promise<ReturnedPart[]> {
+    const { paymentId } = update;
+    const chargeback = await this.chargebacks.book(tx, paymentId, totalsOf(update));
     const { requested, unrequested } = await this.partMade(tx, update);
-    await this.notify(tx, saleId, update.paymentId, unrequested ? [...requested, unrequested] : requested);
-    return unrequested;
+    await this.notify(tx, saleId, paymentId, [...requested, ...unrequested]);
+    return chargeback ? [{ ...chargeback, paymentId, items: null, shipping: null }, ...unrequested] : unrequested;
   }
 
   private async notify(
@@ -123,17 +141,19 @@ export class NoteRefunds {
     parts: readonly ReturnedPart[],
   ): Promise<void> {
     const [order] = await this.orders.read(tx, saleId, [...new Set(parts.map(({ rid }) => rid))]);
-    if (order?.state !== 'PAID' && order?.state !== 'FULFILLED') return;
+    if (!order) return;
     // Money of a second payment is no refund of the order.
     const money = (await readPayingPayments(tx, [order])).get(order.rid);
-    if (money?.paymentId === paymentId) await this.announcer.partRefunded(tx, order, parts, money.returned);
+    if (money?.paymentId !== paymentId) return;
+    if (isLive(order) || (order.state === 'CLOSED' && money.reinstated > 0))
+      await this.announcer.partRefunded(tx, order, parts, money);
   }
 
   /** Records that a part of a payment was returned. Returns the parts that are new. */
   private async partMade(
     tx: Transaction,
     update: RefundUpdate,
-  ): Promise<{ requested: ReturnedPart[]; unrequested?: ReturnedPart | undefined }> {
+  ): Promise<{ requested: ReturnedPart[]; unrequested: ReturnedPart[] }> {
     const { paymentId, occurredAt, amount, refundId } = update;
     const refunds = await tx.query<KnownRefund & { failedLater: boolean | null }>(
       `SELECT number, amount::float8 AS amount, state, settled_by IS NOT NULL AS "isOutside",
@@ -143,7 +163,7 @@ export class NoteRefunds {
     );
     const confirmed = numberOfProviderRefund(paymentId, refundId);
     // The total of an old notice still contains a refund that has failed since.
-    if (confirmed === null && refunds.some(({ failedLater }) => failedLater)) return { requested: [] };
+    if (confirmed === null && refunds.some(({ failedLater }) => failedLater)) return { requested: [], unrequested: [] };
     const { done, unrequested } = readTotal(refunds, amount, confirmed);
     const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
     const made = await tx.query<ReturnedPart>(
@@ -151,7 +171,7 @@ export class NoteRefunds {
        WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
       [paymentId, numbers(done)],
     );
-    if (unrequested === 0) return { requested: made };
+    if (unrequested === 0) return { requested: made, unrequested: [] };
     const next = refunds.reduce((highest, { number }) => Math.max(highest, number + 1), 0);
     const added = await tx.query<ReturnedPart>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part)
@@ -159,7 +179,7 @@ export class NoteRefunds {
        WHERE payment_id = $1 RETURNING ${columns}`,
       [paymentId, next, unrequested],
     );
-    return { requested: made, unrequested: added[0] };
+    return { requested: made, unrequested: added };
   }
 
   /**
@@ -172,7 +192,7 @@ export class NoteRefunds {
       `UPDATE refund r SET state = 'WAITING', failures = r.failures + 1, failed_at = $2, next_attempt_at = ${neverSql},
           last_error = 'the buyer''s bank sent the money back', updated_at = clock_timestamp()
        WHERE payment_id = $1 AND number = (SELECT number FROM refund WHERE payment_id = $1 AND state = 'DONE' AND settled_by IS NULL
-           AND CASE WHEN $3::int IS NOT NULL THEN number = $3 AND failures = $5 WHEN $6 THEN ${byHandSql} ELSE true END
+           AND NOT is_chargeback AND CASE WHEN $3::int IS NOT NULL THEN number = $3 AND failures = $5 WHEN $6 THEN ${byHandSql} ELSE true END
          ORDER BY amount = $4 DESC, number DESC LIMIT 1) RETURNING number`,
       [
         paymentId,

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { OrderHarness } from '../../support/order-harness.js';
 import { StripeHarness, type StartedPayment } from '../../support/stripe-harness.js';
 import { SettlementService } from '../settlement/settlement.service.js';
 
@@ -60,7 +61,7 @@ describe('a dispute', () => {
     const order = await harness.paid();
     jest.spyOn(harness.provider, 'dispute').mockImplementationOnce(async () => {
       await harness.outcomeOf(stripe.advanceDispute(order.session, 'needs_response'));
-      return 'inquiry';
+      return { state: 'inquiry', lostAmount: 0 };
     });
     await harness.outcomeOf(stripe.dispute(order.session, { isInquiry: true }));
     expect(await seen(order)).toEqual(['PAID', 'dispute', 'open']);
@@ -73,13 +74,27 @@ describe('a dispute', () => {
     expect(await documentOf(order)).toMatchObject({ hold: 'dispute', money: { returned: { amount: 100 } } });
   });
 
-  it('is found by the poll if its webhook fails', async () => {
+  it('is found by the poll if its webhook fails, and no instance polls again for a quarter of an hour', async () => {
     const order = await harness.paid();
     stripe.trouble = 'break';
     expect(await harness.outcomeOf(stripe.dispute(order.session))).toBe('UNAVAILABLE');
     stripe.trouble = 'none';
     await run('dispute-poll');
     expect(await seen(order)).toEqual(['PAID', 'dispute', 'open']);
+
+    const other = await OrderHarness.start(undefined, harness.at, () => [harness.provider]);
+    const lists = jest.spyOn(harness.provider, 'disputes');
+    const pollBoth = () => Promise.all([run('dispute-poll'), other.service.get(Jobs).run('dispute-poll')]);
+    const pass = (minutes: number) =>
+      harness.at.database.query('UPDATE dispute_poll SET polled_at = polled_at - make_interval(mins => $1)', [minutes]);
+    try {
+      await pollBoth();
+      expect(lists).toHaveBeenCalledTimes(0);
+      for (let round = 0; round < 6; round++) await pass(5).then(pollBoth);
+      expect(lists).toHaveBeenCalledTimes(2);
+    } finally {
+      await other.stop();
+    }
   });
 
   it('is found by reconciliation when it is lost weeks later, without any webhook', async () => {

@@ -107,18 +107,21 @@ export class LaneWebhookHandler {
     received: PaymentWebhook,
     outcome: EarlyOutcome,
   ): Promise<EarlyOutcome> {
-    const unrequested = outcome === 'part-refunded' && (await this.refunds.part(tx, saleId, updateOf(received)));
-    if (unrequested) await this.effects.applyUnrequestedPart(tx, saleId, unrequested);
+    const unrequested = outcome === 'part-refunded' ? await this.refunds.part(tx, saleId, updateOf(received)) : [];
+    for (const part of unrequested) await this.effects.applyUnrequestedPart(tx, saleId, part);
     if (outcome === 'refund-failed' && !(await this.refunds.failed(tx, updateOf(received)))) return 'old-news';
     return outcome;
   }
 }
 
-const updateOf = ({ notice: { paymentId, occurredAt, amount, refundId } }: ReceivedWebhook): RefundUpdate => ({
+const updateOf = ({
+  notice: { paymentId, occurredAt, amount, refundId, chargedBack = 0 },
+}: ReceivedWebhook): RefundUpdate => ({
   paymentId,
   occurredAt,
   amount: amount.amount,
   refundId,
+  chargedBack,
 });
 
 /** Events of refunds that leave the payment captured. */

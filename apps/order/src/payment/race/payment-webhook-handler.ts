@@ -105,7 +105,7 @@ export class PaymentWebhookHandler {
 }
 
 const webhookOf = (
-  { paymentId, orderId, amount }: ProviderPayment,
+  { paymentId, orderId, amount, chargedBack }: ProviderPayment,
   event: string,
   occasion: string,
 ): ProviderWebhook => ({
@@ -115,4 +115,5 @@ const webhookOf = (
   orderId,
   amount,
   occurredAt: new Date().toISOString(),
+  ...(chargedBack && { chargedBack }),
 });

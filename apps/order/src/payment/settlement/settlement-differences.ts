@@ -19,6 +19,8 @@ export interface OurPayment {
   made: number;
   owed: number;
   outside: number;
+  /** What the bank gave back by reversing chargebacks. The merchant keeps it even if the order has ended. */
+  reinstated?: number;
 }
 
 const tookMoney = (state: PaymentState): boolean => state === 'CAPTURED' || state === 'REFUNDED';
@@ -35,7 +37,7 @@ export function differencesOf(ours: OurPayment | null, theirs: MovedMoney | null
   found.push(...refundDifferences(ours, theirs));
   const standing = ours.pays && isSold(ours.orderState);
   const given = Math.max(theirs.refunded, ours.made + ours.owed) + ours.outside;
-  if (theirs.captured > given && !standing) found.push('no-order');
+  if (theirs.captured > given + (ours.reinstated ?? 0) && !standing) found.push('no-order');
   const isPaid = ours.pays && (ours.orderState === 'PAID' || ours.orderState === 'FULFILLED');
   if (theirs.refunded > 0 && theirs.refunded >= theirs.captured && isPaid && !ours.isRefundedByItem)
     found.push('paid-and-refunded');

@@ -33,7 +33,7 @@ interface StagedRow extends OurRow {
 /** `orderId` is the order id that the provider has. Late money may pay a different order. */
 const ourColumns = `p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "orderId", ${capturedInStatementSql}::float8 AS amount, p.currency, p.state, p.pays, o.state AS "orderState",
   CASE WHEN m.parts > 0 THEN ${isRefundedByItemSql} ELSE false END AS "isRefundedByItem",
-  ${returnedInStatementSql} AS made, m.waiting AS owed, m."byStaff" AS outside`;
+  ${returnedInStatementSql} AS made, m.waiting AS owed, m."byStaff" AS outside, m.reinstated`;
 const ourJoins = `JOIN orders o USING (sale_id, rid) JOIN ${moneySql}`;
 const pageSize = 500;
 

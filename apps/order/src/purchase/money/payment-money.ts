@@ -6,6 +6,12 @@ export interface PaymentMoney extends PaymentFacts {
   byStaff: number;
   /** Of `returned` and `waiting`: the refunds that did not end the order. */
   parts: number;
+  /** Of `parts`: all but the chargebacks. */
+  refundedParts: number;
+  /** Of `returned`: what the buyer's bank took back in lost disputes. */
+  chargedBack: number;
+  /** What the bank gave back to the merchant by reversing chargebacks. It no longer counts as `returned`. */
+  reinstated: number;
 }
 
 /** What the buyer paid with the payment `p`. A shop's amount in another currency cannot be compared, so the price counts then. */
@@ -20,9 +26,12 @@ const sumWhere = (condition: string): string => `coalesce(sum(f.amount) FILTER (
  */
 export const moneySql = `LATERAL (SELECT (${takenSql})::bigint AS taken, ${sumWhere(`f.state = 'DONE'`)} AS returned,
     ${sumWhere(`f.state = 'WAITING'`)} AS waiting, ${sumWhere('f.settled_by IS NOT NULL')} AS "byStaff", ${sumWhere('f.is_part')} AS parts,
+    ${sumWhere('f.is_part AND NOT f.is_chargeback')} AS "refundedParts", ${sumWhere('f.is_chargeback')} AS "chargedBack",
+    coalesce(sum(f.reinstated), 0)::bigint AS reinstated,
     ${sumWhere('f.items IS NULL AND f.shipping IS NULL')} AS "plainRefunds", coalesce(max(f.number) + 1, 0) AS next
     FROM refund f WHERE f.payment_id = p.payment_id) AS m ON true`;
-export const moneyColumns = 'm.taken, m.returned, m.waiting, m."byStaff", m.parts, m."plainRefunds"';
+export const moneyColumns = `m.taken, m.returned, m.waiting, m."byStaff", m.parts, m."refundedParts", m."chargedBack", m.reinstated,
+  m."plainRefunds"`;
 
 /**
  * The payment `p` that pays the order `o`. Postgres looks it up by its key because of OFFSET 0. With a plain join it may compare every

@@ -196,13 +196,13 @@ export class OrderAnnouncer {
 
   /**
    * Sends order.part-refunded: the buyer gets back parts of the money, and keeps the order.
-   * @param returned all that was returned for this order so far
+   * @param payment the money of the order's payment, including these parts
    */
   async partRefunded(
     tx: Transaction,
     order: OrderRow,
     parts: readonly (RefundKey & { amount: number; items: ItemQuantity[] | null; shipping: number | null })[],
-    returned: number,
+    { returned, chargedBack }: Pick<PaymentMoney, 'returned' | 'chargedBack'>,
   ): Promise<void> {
     const eventOf = await withLines(tx, [order]);
     const money = await this.moneyOf(tx, [order]);
@@ -210,7 +210,8 @@ export class OrderAnnouncer {
       ...eventOf(order),
       ...money.get(order.rid),
       part: { id: refundIdOf(key), amount, items, ...(shipping === null ? {} : { shipping }) },
-      returned,
+      returned: returned - chargedBack,
+      ...(chargedBack > 0 && { chargedBack }),
       returnedAtMs: Date.now(),
     }));
     await this.outbox.add(tx, 'order.part-refunded', [{ saleId: order.saleId, orders }]);
@@ -234,7 +235,7 @@ export class OrderAnnouncer {
   ): Promise<void> {
     const lines = await presentLines(tx, orders);
     const eventOf = (order: OrderRow): OrderEvent => ({
-      ...orderEvent(order, { taken: taken.get(order.rid)!, parts: 0 }),
+      ...orderEvent(order, { taken: taken.get(order.rid)!, refundedParts: 0, chargedBack: 0 }),
       ...lines.get(order.rid),
     });
     await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders, eventOf));
@@ -327,7 +328,10 @@ const isRefunded = ({ state, paidAt, amount }: OrderRow): boolean =>
   state === 'CLOSED' && paidAt !== null && amount > 0;
 
 /** @param money of the payment that goes back */
-function orderEvent(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>): OrderEvent {
+function orderEvent(
+  order: OrderRow,
+  money?: Pick<PaymentMoney, 'taken' | 'refundedParts' | 'chargedBack'>,
+): OrderEvent {
   const cause = causeOf(order);
   const charges = chargesOf(order);
   return {
@@ -349,7 +353,8 @@ function orderEvent(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts
     ...(isPaidBack(order) ? { paidBack: true } : {}),
     ...(isRefunded(order) ? { refunded: true } : {}),
     ...(money && money.taken !== order.amount ? { taken: money.taken } : {}),
-    ...(money?.parts ? { returnedBefore: money.parts } : {}),
+    ...(money?.refundedParts ? { returnedBefore: money.refundedParts } : {}),
+    ...(money?.chargedBack ? { chargedBack: money.chargedBack } : {}),
     ...(cause ? { cause } : {}),
     ...(order.state === 'REFUNDING' ? { refunding: true } : {}),
     ...(order.paidAt === null ? {} : { paidAtMs: order.paidAt.getTime() }),

@@ -36,7 +36,7 @@ export const hasOrderLineSql = (condition: string): string =>
   `EXISTS (SELECT FROM ${orderLinesSql} AS l WHERE ${condition})`;
 
 /** Whether the buyer still waits for goods, or has a voucher that is not used. */
-const owesSql = `(${isLiveSql} AND ${hasOrderLineSql('l.owed > 0')})`;
+export const owesSql = `(${isLiveSql} AND ${hasOrderLineSql('l.owed > 0')})`;
 
 /**
  * Whether all money of the payment `p` goes back in parts, because staff have refunded by item everything that cost

@@ -176,7 +176,8 @@ export class OrderListStore {
             AND (pays OR NOT w.is_paid) OFFSET 0) AS p ON true
           JOIN LATERAL (SELECT sum(amount)::float8 AS amount,
             CASE WHEN bool_and(state = 'DONE') THEN max(updated_at) END AS made_at, max(created_at) AS asked_at
-            FROM refund WHERE payment_id = p.payment_id) AS r ON r.amount IS NOT NULL ORDER BY r.asked_at)`,
+            FROM refund WHERE payment_id = p.payment_id AND NOT is_chargeback
+              AND (amount > 0 OR NOT EXISTS (SELECT FROM refund c WHERE c.payment_id = p.payment_id AND c.is_chargeback))) AS r ON r.amount IS NOT NULL ORDER BY r.asked_at)`,
       values: [
         texts(orders.map((order) => order.saleId)),
         texts(orders.map((order) => order.rid)),

@@ -45,6 +45,8 @@ type RefundRow = MoneyRow &
     madeAt: Date | null;
     failedAt: Date | null;
     shipping: number | null;
+    isChargeback: boolean;
+    reinstated: number;
   };
 
 /** Reads the sales, payments and refunds of a batch of orders. */
@@ -118,7 +120,7 @@ export class OrderDocumentStore {
     const rows = await this.database.query<RefundRow>({
       name: 'document-refunds',
       text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.shipping::float8 AS shipping,
-          r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt",
+          r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt", r.is_chargeback AS "isChargeback", r.reinstated,
           CASE WHEN r.state = 'DONE' THEN r.updated_at END AS "madeAt", CASE WHEN ${hasFailedSql} THEN r.failed_at END AS "failedAt"
         FROM ${paymentsOfOrders} JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id OFFSET 0) AS r ON true
         ORDER BY r.created_at, r.number`,
@@ -132,7 +134,12 @@ export class OrderDocumentStore {
       ...(shipping === null ? {} : { shipping: amountOf({ ...row, amount: shipping }) }),
       reason,
       createdAt: isoTime(createdAt.getTime()),
-      madeAt: madeAt && isoTime(madeAt.getTime()),
+      // A chargeback is made when it's booked, and only its reversal updates it.
+      madeAt: madeAt && isoTime((row.isChargeback ? createdAt : madeAt).getTime()),
+      ...(row.isChargeback && { chargeback: true }),
+      ...(row.reinstated > 0 && {
+        reversal: { amount: amountOf({ ...row, amount: row.reinstated }), at: isoTime(madeAt!.getTime()) },
+      }),
       ...(failedAt && { failedAt: isoTime(failedAt.getTime()) }),
     }));
   }

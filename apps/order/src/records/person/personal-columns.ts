@@ -189,6 +189,7 @@ const money: Declaration = {
     rules: [{ rows: ofPayments, set: { redirect_url: 'NULL', return_url: 'NULL', start_key: 'NULL', mail: 'NULL' } }],
   },
   dispute: { plain: 'payment_id state' },
+  dispute_poll: { plain: 'provider' },
   outside_money: {
     plain: 'payment_id order_id currency paid refunds',
     staff: 'reported_by',

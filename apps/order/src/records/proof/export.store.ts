@@ -82,7 +82,7 @@ const sources = {
       p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
         OR EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = p.payment_id AND q.state = 'WAITING') AS "underWay",
-      CASE WHEN p.state = 'CAPTURED' AND m.returned > 0 THEN m.returned END AS "refunded",
+      CASE WHEN p.state = 'CAPTURED' AND m.returned > 0 THEN m.returned END AS "refunded", m.reinstated,
       CASE WHEN p.opened_for IS NOT NULL AND m.taken < p.amount OR ${needsSurplusSql} THEN m.taken END AS "taken",
       (SELECT sum(r.shipping)::float8 FROM refund r WHERE r.payment_id = p.payment_id) AS "shippingRefunded"
     FROM payment p JOIN ${moneySql} WHERE p.sale_id = $1 ORDER BY p.payment_id`,
@@ -161,6 +161,15 @@ export class ExportStore {
     const rows = await tx.queryLong(
       `SELECT FROM wish WHERE sale_id = $1 AND rank IS NOT NULL AND essential_item_ids IS NOT NULL
        UNION ALL SELECT FROM wish_history WHERE sale_id = $1 AND essential_item_ids IS NOT NULL LIMIT 1`,
+      [saleId],
+      batchTimeoutMs,
+    );
+    return rows.length > 0;
+  }
+
+  async hasReversedChargebacks(tx: Transaction, saleId: string): Promise<boolean> {
+    const rows = await tx.queryLong(
+      `SELECT FROM dispute d JOIN refund r USING (payment_id) WHERE r.sale_id = $1 AND r.reinstated > 0 LIMIT 1`,
       [saleId],
       batchTimeoutMs,
     );

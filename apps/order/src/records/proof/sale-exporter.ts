@@ -36,7 +36,7 @@ import { sealedAtOnceMax, SealStore, type ChainHead, type SealedLedgerEntry } fr
  * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item,
  * the fourth one a shipping fee, the fifth one a raffle, the sixth one a paid order that has given back some of its units, or an
  * order with prices from before its reservation. The seventh one has the limit of a product, the eighth one a raffle of format 2,
- * and the ninth one a queue entry with essential items.
+ * the ninth one a queue entry with essential items, and the tenth one a reversed chargeback.
  */
 const formats = {
   first: 'floodgate-certificate/1',
@@ -48,6 +48,7 @@ const formats = {
   seventh: 'floodgate-certificate/7',
   eighth: 'floodgate-certificate/8',
   ninth: 'floodgate-certificate/9',
+  tenth: 'floodgate-certificate/10',
 } as const;
 const files = {
   ledger: 'ledger.ndjson',
@@ -187,6 +188,7 @@ export class SaleExporter {
     policy: SalePolicy,
     raffle: RaffleRecord | null,
   ): Promise<keyof typeof formats> {
+    if (await this.store.hasReversedChargebacks(tx, policy.saleId)) return 'tenth';
     if (await this.store.hasEssentialItems(tx, policy.saleId)) return 'ninth';
     if (raffle?.terms) return 'eighth';
     if (policy.productLimits) return 'seventh';
@@ -274,6 +276,7 @@ function shown(
     wishedAt,
     waitedSince,
     refunded,
+    reinstated,
     taken,
     shipping,
     shippingRefunded,
@@ -287,6 +290,7 @@ function shown(
     return {
       ...row,
       ...(refunded ? { refunded } : {}),
+      ...(reinstated ? { reinstated } : {}),
       ...(typeof taken === 'number' ? { taken } : {}),
       ...(shippingRefunded ? { shippingRefunded } : {}),
       ...(essentialItemIds ? { essentialItemIds } : {}),

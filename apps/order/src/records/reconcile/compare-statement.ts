@@ -33,9 +33,9 @@ export function compareStatement(
   }
   let lateWebhooks = 0;
   for (const { paymentId, orderId, captured, refunded } of statement) {
-    const returned = refunded + (postgres.byStaff.get(paymentId) ?? 0);
+    const accountedFor = refunded + (postgres.explained.get(paymentId) ?? 0);
     // Payments that are being refunded or reacquire units count as settling.
-    if (standing.has(paymentId) || postgres.underWay.has(paymentId) || captured <= returned) continue;
+    if (standing.has(paymentId) || postgres.underWay.has(paymentId) || captured <= accountedFor) continue;
     if (postgres.polled.has(paymentId)) lateWebhooks++;
     else report(orderId, `the provider captured ${captured} and refunded ${refunded}, no order stands for it`);
   }

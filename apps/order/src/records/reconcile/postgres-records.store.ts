@@ -78,8 +78,8 @@ export interface PostgresRecords {
   polled: Set<string>;
   /** Payments whose money is being refunded or moved to a new order, or was given back outside of the provider. */
   underWay: Set<string>;
-  /** What staff have returned without the provider, by payment. */
-  byStaff: Map<string, number>;
+  /** Money at the provider that needs no order, by payment: staff returned it in another way, or the bank reversed its chargeback. */
+  explained: Map<string, number>;
   settling: {
     grants: number;
     outbox: number;
@@ -238,7 +238,7 @@ export class PostgresRecordsStore {
   private async money(
     tx: Transaction,
     saleId: string,
-  ): Promise<Pick<PostgresRecords, 'paid' | 'payments' | 'polled' | 'underWay' | 'byStaff'>> {
+  ): Promise<Pick<PostgresRecords, 'paid' | 'payments' | 'polled' | 'underWay' | 'explained'>> {
     const paid = await tx.query<PaidOrder>(
       `SELECT o.rid, o.state, greatest(o.amount, ${capturedInStatementSql}) AS amount, p.payment_id AS "paymentId",
          coalesce(p.opened_for, p.rid) AS "openedFor",
@@ -249,7 +249,7 @@ export class PostgresRecordsStore {
     const [counted] = await tx.query<PostgresRecords['payments'] & { polled: string[] | null }>(
       `SELECT count(*) FILTER (WHERE state IN ('CAPTURED', 'REFUNDED')) AS captured, count(*) FILTER (WHERE state = 'REFUNDED') AS refunded,
          count(*) FILTER (WHERE state = 'CAPTURED' AND payment_id IN (SELECT payment_id FROM refund
-             WHERE sale_id = $1 AND state = 'DONE')) AS "partlyRefunded",
+             WHERE sale_id = $1 AND state = 'DONE' AND amount > 0)) AS "partlyRefunded",
          array_agg(payment_id) FILTER (WHERE state NOT IN ('CAPTURED', 'REFUNDED') AND next_ask_at < 'infinity') AS polled
        FROM payment WHERE sale_id = $1`,
       [saleId],
@@ -260,9 +260,9 @@ export class PostgresRecordsStore {
        UNION SELECT payment_id FROM reacquisition WHERE sale_id = $1 AND state = 'WAITING'`,
       [saleId],
     );
-    const settled = await tx.query<{ paymentId: string; byStaff: number }>(
-      `SELECT p.payment_id AS "paymentId", m."byStaff" FROM payment p JOIN ${moneySql}
-       WHERE p.payment_id IN (SELECT payment_id FROM refund WHERE sale_id = $1 AND settled_by IS NOT NULL)`,
+    const explained = await tx.query<{ paymentId: string; amount: number }>(
+      `SELECT p.payment_id AS "paymentId", m."byStaff" + m.reinstated AS amount FROM payment p JOIN ${moneySql}
+       WHERE p.payment_id IN (SELECT payment_id FROM refund WHERE sale_id = $1 AND (settled_by IS NOT NULL OR reinstated > 0))`,
       [saleId],
     );
     return {
@@ -270,7 +270,7 @@ export class PostgresRecordsStore {
       payments,
       polled: new Set(polled),
       underWay: new Set(underWay.map(({ paymentId }) => paymentId)),
-      byStaff: new Map(settled.map(({ paymentId, byStaff }) => [paymentId, byStaff])),
+      explained: new Map(explained.map(({ paymentId, amount }) => [paymentId, amount])),
     };
   }
 

@@ -26,6 +26,9 @@ interface RefundFacts {
   failedAt: Date | null;
   /** The staff who returned the money in another way. */
   settledBy: string | null;
+  isChargeback: boolean;
+  /** What the bank gave back by reversing a chargeback. It's no longer part of `amount`. */
+  reinstated: number;
 }
 
 const ends: Record<ReleaseReason, string> = {
@@ -55,6 +58,9 @@ export function orderTimeline(
   const money = (minor: number): string => moneyText({ amount: minor, currency });
   const goods = (items: OrderRow['items']): string =>
     items.map(({ itemId, quantity }) => `${quantity} x ${titleOf(itemId)}`).join(', ');
+  const isChargedBack =
+    order.cause === 'refunded-at-provider' &&
+    payments.some(({ refunds }) => refunds.some(({ isChargeback, isPart }) => isChargeback && !isPart));
   const timeline: [at: Date | null, text: string][] = [
     [order.reservedAt, `reserved ${goods(order.items)}`],
     [payBy && order.createdAt, `got the order of ${money(amount)}, to be paid by ${payBy && isoTime(payBy.getTime())}`],
@@ -69,7 +75,10 @@ export function orderTimeline(
       ],
     ),
     [state === 'CLOSING' || state === 'REFUNDING' ? order.closingSince : null, `the order began to end: ${why(order)}`],
-    [state === 'CLOSED' ? order.updatedAt : null, `the order ended: ${why(order)}`],
+    [
+      state === 'CLOSED' ? order.updatedAt : null,
+      `the order ended: ${isChargedBack ? 'its payment was charged back' : why(order)}`,
+    ],
   ];
   return timeline
     .flatMap(([at, text]) => (at ? [{ at: isoTime(at.getTime()), saleId, orderId, text }] : []))
@@ -93,13 +102,26 @@ function paymentTimeline(
     [createdAt, `began to pay with ${provider}`],
     [end ? updatedAt : null, `the payment with ${provider} ${end}`],
     [isExtra ? updatedAt : null, `the payment with ${provider} came too late or twice`],
-    ...refunds.flatMap(({ amount, reason, isPart, ...refund }): [Date | null, string][] => [
-      [refund.createdAt, `a refund of ${money(amount)} began${isPart ? `: ${reason}` : ''}`],
-      [refund.failedAt, `the buyer's bank sent ${money(amount)} back`],
-      [
-        refund.state === 'DONE' ? refund.updatedAt : null,
-        refund.settledBy ? `staff returned ${money(amount)} in another way` : `${provider} returned ${money(amount)}`,
-      ],
-    ]),
+    ...refunds.flatMap((refund) => refundTimeline(refund, provider, money)),
+  ];
+}
+
+function refundTimeline(
+  { amount, reason, isPart, reinstated, ...refund }: RefundFacts,
+  provider: string,
+  money: (minor: number) => string,
+): [Date | null, string][] {
+  if (refund.isChargeback)
+    return [
+      [refund.createdAt, `the buyer's bank charged back ${money(amount + reinstated)}`],
+      [reinstated > 0 ? refund.updatedAt : null, `the bank reversed ${money(reinstated)} of the chargeback`],
+    ];
+  return [
+    [refund.createdAt, `a refund of ${money(amount)} began${isPart ? `: ${reason}` : ''}`],
+    [refund.failedAt, `the buyer's bank sent ${money(amount)} back`],
+    [
+      refund.state === 'DONE' ? refund.updatedAt : null,
+      refund.settledBy ? `staff returned ${money(amount)} in another way` : `${provider} returned ${money(amount)}`,
+    ],
   ];
 }

@@ -21,6 +21,8 @@ interface Refund {
   madeAt: Date;
   failedAt: Date | null;
   settledBy: string | null;
+  isChargeback: boolean;
+  reinstated: number;
 }
 
 /** Reads what happened to a person, in words. */
@@ -132,7 +134,8 @@ export class TimelineStore {
     const rows = await this.database.query<Omit<PaymentFacts, 'refunds'> & Refund & { rid: string; paymentId: string }>(
       `SELECT p.rid, p.payment_id AS "paymentId", p.provider, p.state, p.pays, p.created_at AS "createdAt", p.updated_at AS "updatedAt",
          r.amount::float8 AS amount, r.reason, r.state AS "refundState", r.is_part AS "isPart",
-           r.created_at AS "askedAt", r.updated_at AS "madeAt", r.failed_at AS "failedAt", r.settled_by AS "settledBy"
+           r.created_at AS "askedAt", r.updated_at AS "madeAt", r.failed_at AS "failedAt", r.settled_by AS "settledBy",
+           r.is_chargeback AS "isChargeback", r.reinstated
        FROM unnest($1::text[], $2::text[]) AS w (sale_id, rid)
        JOIN LATERAL (SELECT * FROM payment WHERE sale_id = w.sale_id AND rid = w.rid OFFSET 0) AS p ON true
        LEFT JOIN refund r ON r.payment_id = p.payment_id ORDER BY p.created_at, r.number`,
