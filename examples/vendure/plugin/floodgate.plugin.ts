@@ -2,7 +2,7 @@ import { PluginCommonModule, VendurePlugin } from '@vendure/core';
 import type { FulfillmentProcess, OrderItemPriceCalculationStrategy, OrderProcess } from '@vendure/core';
 import { raw } from 'express';
 import { FloodgateController } from './floodgate.controller.js';
-import { floodgate, options, startCheckout, type Drop } from './floodgate.js';
+import { floodgate, options, startCheckout, type Drop, type Options } from './floodgate.js';
 import { OrderSync } from './order-sync.js';
 
 /** Before the customer is charged, holds their win and checks that the basket still matches it. */
@@ -58,8 +58,9 @@ const withDropPrices = (regular: OrderItemPriceCalculationStrategy): OrderItemPr
   },
 })
 export class FloodgatePlugin {
-  static init(given: typeof options): typeof FloodgatePlugin {
-    Object.assign(options, given);
+  static init({ accountPrefix = options.accountPrefix, ...given }: Options): typeof FloodgatePlugin {
+    if (!/^[\w.-]+[-_.]$/.test(accountPrefix)) throw new Error('accountPrefix must look like "corner-shop-"');
+    Object.assign(options, given, { accountPrefix });
     return FloodgatePlugin;
   }
 }

@@ -1,18 +1,17 @@
 import { HttpException } from '@nestjs/common';
 import type { Customer } from '@vendure/core';
 
-export const options = { gatewayUrl: '', apiKey: '', loginSecret: '', webhookSecret: '' };
+/** `accountPrefix` must be unique among the shops on one Floodgate. Its default only keeps existing accounts working. */
+export const options = { gatewayUrl: '', apiKey: '', loginSecret: '', webhookSecret: '', accountPrefix: 'vendure-' };
+
+export type Options = Omit<typeof options, 'accountPrefix'> & { accountPrefix?: string };
 
 export type Money = { amount: number; currency: string };
 /** An order in Floodgate. */
-export interface Drop {
-  state: string;
-  amount: Money;
-  items: { skuId: string; quantity: number; price: Money }[];
-  lines: { dropped: number }[];
-}
+export type Drop = { state: string; amount: Money; items: Item[]; lines: { dropped: number }[] };
+type Item = { skuId: string; quantity: number; price: Money };
 
-export const accountOf = (customer: Customer): string => `vendure-${customer.id}`;
+export const accountOf = (customer: Customer): string => `${options.accountPrefix}${customer.id}`;
 
 /** Throws unless the order is this customer's and can still be paid. */
 export const startCheckout = (id: string, customer: Customer, holdSeconds: number): Promise<Drop> =>

@@ -1,8 +1,10 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { EventBus, JobQueueService, OrderService, RequestContextService } from '@vendure/core';
-import { OrderStateTransitionEvent, RefundStateTransitionEvent } from '@vendure/core';
-import type { JobQueue, Order, Payment, RequestContext } from '@vendure/core';
+import { EventBus, JobQueueService, Order, OrderService, RequestContextService } from '@vendure/core';
+import { OrderStateTransitionEvent, PaymentStateTransitionEvent, RefundStateTransitionEvent } from '@vendure/core';
+import { TransactionalConnection, type JobQueue, type Payment, type RequestContext } from '@vendure/core';
 import { floodgate, type Drop, type Money } from './floodgate.js';
+
+type Change = OrderStateTransitionEvent | PaymentStateTransitionEvent | RefundStateTransitionEvent;
 
 /** Reconciles an order whenever either system changes it. Every step is safe to repeat. */
 @Injectable()
@@ -14,14 +16,15 @@ export class OrderSync implements OnModuleInit {
     private readonly jobs: JobQueueService,
     private readonly events: EventBus,
     private readonly contexts: RequestContextService,
+    private readonly connection: TransactionalConnection,
   ) {}
 
   async onModuleInit(): Promise<void> {
     this.queue = await this.jobs.createQueue({ name: 'floodgate', process: (job) => this.reconcile(job.data.id) });
     // A blocking handler stores the job in the change's own transaction, so a crash can't lose it.
-    this.events.registerBlockingEventHandler<OrderStateTransitionEvent | RefundStateTransitionEvent>({
+    this.events.registerBlockingEventHandler<Change>({
       id: 'floodgate',
-      event: [OrderStateTransitionEvent, RefundStateTransitionEvent],
+      event: [OrderStateTransitionEvent, PaymentStateTransitionEvent, RefundStateTransitionEvent],
       handler: ({ ctx, order }) => this.schedule(order.customFields.floodgateId, ctx),
     });
   }
@@ -51,7 +54,12 @@ export class OrderSync implements OnModuleInit {
       const kept = quantity - drop.lines[index].dropped;
       return line && line.quantity > kept ? [{ orderLineId: line.id, quantity: line.quantity - kept }] : [];
     });
-    if (drop.state === 'RELEASED') orThrow(await this.orders.cancelOrder(ctx, { orderId: order.id }));
+    // A card form that is still open can be paid at any time, and payment plugins record that only in `ArrangingPayment`. So an
+    // unpaid order waits there instead of being cancelled. It holds no stock, and is no longer the customer's basket.
+    const parked = { active: false, state: 'ArrangingPayment' } as const;
+    if (drop.state === 'RELEASED' && !payment && !order.orderPlacedAt)
+      await this.connection.getRepository(ctx, Order).update({ id: order.id, active: true }, parked);
+    else if (drop.state === 'RELEASED') orThrow(await this.orders.cancelOrder(ctx, { orderId: order.id }));
     else if (payment && lines.length > 0) orThrow(await this.orders.cancelOrder(ctx, { orderId: order.id, lines }));
   }
 
@@ -59,6 +67,8 @@ export class OrderSync implements OnModuleInit {
     const report = (body: object): Promise<{ refunds: { id: string; amount: Money }[] }> =>
       floodgate(`orders/${order.customFields.floodgateId}/money`, { reference: `vendure-${payment.id}`, ...body });
     const owed = await report({ state: 'captured', paid: { amount: payment.amount, currency: order.currencyCode } });
+    // Vendure can't refund an underpaid order until it is cancelled, which runs this job again.
+    if (order.state === 'ArrangingPayment') return;
     const returned = payment.refunds.reduce((sum, { state, total }) => sum + (state === 'Settled' ? total : 0), 0);
     for (const { id, amount } of owed.refunds) {
       // The reason identifies the refund, so it is paid once. When it settles, this job runs again and reports it.

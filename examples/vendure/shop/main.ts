@@ -10,7 +10,8 @@ import {
 import express from 'express';
 import { FloodgatePlugin } from '../plugin/floodgate.plugin.js';
 import { connect } from './connect.js';
-import { seed, testCard } from './seed.js';
+import { seed } from './seed.js';
+import { testCard, TestCardPlugin } from './test-card.js';
 
 process.env.VENDURE_DISABLE_TELEMETRY = 'true';
 /** The local gateway allows the origin http://localhost:5173. */
@@ -40,6 +41,7 @@ const app = await bootstrap({
   plugins: [
     DefaultJobQueuePlugin.init({ backoffStrategy: (_queue, attempts) => Math.min(attempts, 30) * 1000 }),
     FloodgatePlugin.init(floodgate),
+    TestCardPlugin,
   ],
 });
 await seed(app);

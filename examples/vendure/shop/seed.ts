@@ -1,30 +1,20 @@
 // What an existing shop already has: a catalogue, customers, shipping and a payment method.
-import { randomUUID } from 'node:crypto';
 import type { INestApplication } from '@nestjs/common';
 import {
   ChannelService,
   CurrencyCode,
   CustomerService,
   LanguageCode,
-  PaymentMethodHandler,
   Populator,
   ProductService,
   ProductVariantService,
   RequestContextService,
 } from '@vendure/core';
+import { testCard } from './test-card.js';
 
 export const sizes = [41, 42, 43];
 export const skuOf = (size: number): string => `COURT-${size}`;
 const languageCode = LanguageCode.en;
-
-export const testCard = new PaymentMethodHandler({
-  code: 'test-card',
-  description: [{ languageCode, value: 'Simulates payments and refunds' }],
-  args: {},
-  createPayment: (_ctx, _order, amount) => ({ amount, state: 'Settled', transactionId: randomUUID() }),
-  settlePayment: () => ({ success: true }),
-  createRefund: () => ({ state: 'Settled', transactionId: randomUUID() }),
-});
 
 export async function seed(app: INestApplication): Promise<void> {
   const context = () => app.get(RequestContextService).create({ apiType: 'admin' });

@@ -24,6 +24,7 @@ let platform: Platform;
 let api: Api;
 let browser: Browser;
 let ann: Session, ben: Session, cleo: Session, staff: Session;
+let forgottenTab: { id: string; pay: () => Promise<void> };
 /** One pair of each size. Size 43 has a sale of its own, with a short payment window. */
 const pairs = {} as Record<41 | 42 | 43, Pair>;
 type Pair = { saleId: string; itemId: string };
@@ -119,17 +120,27 @@ describe('promise: an existing Vendure shop runs a drop', () => {
   it('a winner never pays, and the next in line gets the pair although her payment ends after the deadline', async () => {
     const unpaid = await win(ben, pairs[43]);
     expect(await ben.openCheckout(unpaid)).toBe(201);
+    await ben.ask('mutation { setOrderShippingMethod(shippingMethodId: [1]) { __typename } }');
+    // His card form stays open while the order is in `AddingItems` and its total changes.
+    forgottenTab = { id: unpaid, pay: await ben.openCardForm() };
+    await ben.ask('mutation { addItemToOrder(productVariantId: 1, quantity: 1) { __typename } }');
     await join(cleo, pairs[43]);
     const id = await winOf(cleo, pairs[43]);
     const { payBy } = await merchant('GET', `/orders/${id}`);
-    await beginPayment(cleo, id);
+    const pay = await beginPayment(cleo, id);
     await join(ann, pairs[43]);
-    await agree(unpaid, { state: 'Cancelled', payments: [] }, { state: 'RELEASED', reason: 'payment-timeout' });
+    await agree(unpaid, { active: false, payments: [] }, { state: 'RELEASED', reason: 'payment-timeout' });
     expect(await ben.openCheckout(unpaid)).toBe(409);
 
     await eventually(() => expect(Date.now()).toBeGreaterThan(Date.parse(payBy) + 7_000), patiently);
-    expect(await cleo.pay()).toBe('PaymentSettled');
+    await pay();
     await agree(id, { state: 'PaymentSettled' }, { state: 'PAID', refunds: [] });
+  });
+
+  it('the first winner then pays in a forgotten tab, when his pair is sold, and is refunded', async () => {
+    expect(await unitsOf(pairs[43])).toMatchObject({ left: 0 });
+    await forgottenTab.pay();
+    await refunded(forgottenTab.id);
   });
 
   it('a lost parcel is refunded without being resold', async () => {
@@ -168,31 +179,26 @@ describe('promise: an existing Vendure shop runs a drop', () => {
     await stock(1);
   });
 
-  it('a payment for an order that ended meanwhile goes back', async () => {
+  it('a payment for an order that ended meanwhile goes back, long after the shop has heard of the end', async () => {
     const id = await winOf(cleo, pairs[41]);
-    await beginPayment(cleo, id);
-    await staff.untilSynced();
-    relay.isHolding = true;
+    const pay = await beginPayment(cleo, id);
     await merchant('POST', `/orders/${id}/cancel`, { reason: 'Suspected fraud' });
-    await agree(id, { state: 'ArrangingPayment' }, { state: 'RELEASED' });
-    expect(await cleo.pay()).toBe('PaymentSettled');
-    await agree(
-      id,
-      { state: 'Cancelled', payments: [{ refunds: [{ total: 12_500 }] }] },
-      { payments: [{ state: 'REFUNDED' }] },
-    );
-    relay.isHolding = false;
+    await agree(id, { active: false }, { state: 'RELEASED' });
+    await staff.untilSynced();
+    expect(await cleo.ask('{ activeOrder { id } }')).toBeNull();
+    await pay();
+    await refunded(id);
   });
 
   it('a crash of the shop loses neither a payment nor a refund', async () => {
     const delivered = await winOf(ann, pairs[42]);
     const id = await win(ben, pairs[41]);
-    await beginPayment(ben, id);
+    const pay = await beginPayment(ben, id);
     // A frozen gateway keeps the report from completing before the crash.
     const { pid } = platform.run.services.find(({ name }) => name === 'gateway')!;
     process.kill(pid, 'SIGSTOP');
     try {
-      expect(await ben.pay()).toBe('PaymentSettled');
+      await pay();
       await shop.kill();
     } finally {
       process.kill(pid, 'SIGCONT');
@@ -249,6 +255,16 @@ describe('promise: an existing Vendure shop runs a drop', () => {
         expect(await api.audit(saleId)).toMatchObject({ verdict: 'clean' });
     });
   });
+
+  it("customers' accounts have the shop's own prefix, and a shop without one keeps its accounts", async () => {
+    const accountOfAnn = async (): Promise<string> =>
+      expectStatus(200, await api.call('GET', '/v1/me', { token: await ann.floodgateToken() })).accountId;
+    expect(await accountOfAnn()).toBe('corner-shop-1');
+    await shop.kill();
+    shop.project.write('.data/setup.json', JSON.stringify({ ...shop.setup, accountPrefix: undefined }));
+    await shop.start(platform.run);
+    expect(await accountOfAnn()).toBe('vendure-1');
+  });
 });
 
 async function merchant(method: string, route: string, body?: object): Promise<any> {
@@ -267,7 +283,7 @@ async function unitsOf({ saleId, itemId }: Pair): Promise<unknown> {
 async function vendureOrders(filter: string): Promise<any[]> {
   const { items } =
     await staff.ask(`{ orders(options: { filter: { floodgateId: { ${filter} } }, sort: { id: ASC } }) { items {
-    state customFields { floodgateId } fulfillments { id trackingCode } payments { amount refunds { total } } } } }`);
+    state active customFields { floodgateId } fulfillments { id trackingCode } payments { amount refunds { total } } } } }`);
   return items;
 }
 
@@ -281,6 +297,13 @@ function agree(id: string, vendure: object, floodgate: object): Promise<void> {
     ]);
   });
 }
+
+const refunded = (id: string): Promise<void> =>
+  agree(
+    id,
+    { state: 'Cancelled', payments: [{ amount: 12_500, refunds: [{ total: 12_500 }] }] },
+    { state: 'RELEASED', payments: [{ state: 'REFUNDED' }] },
+  );
 
 async function join(customer: Session, { saleId, itemId }: Pair): Promise<void> {
   const request = { token: await customer.floodgateToken(), body: { items: [{ itemId, quantity: 1 }] } };
@@ -312,8 +335,9 @@ async function win(customer: Session, pair: Pair): Promise<string> {
   return winOf(customer, pair);
 }
 
-async function beginPayment(customer: Session, id: string): Promise<void> {
+async function beginPayment(customer: Session, id: string): Promise<() => Promise<void>> {
   expect([await customer.openCheckout(id), await customer.beginPayment()]).toEqual([201, 'ArrangingPayment']);
+  return customer.openCardForm();
 }
 
 async function ship(id: string, name: string): Promise<void> {

@@ -99,11 +99,13 @@ export class Session {
     return state ?? transitionError;
   }
 
-  async pay(): Promise<string> {
-    const { state, errorCode } =
-      await this.ask(`mutation { addPaymentToOrder(input: { method: "test-card", metadata: {} }) {
-      ... on Order { state } ... on ErrorResult { errorCode } } }`);
-    return state ?? errorCode;
+  /** Opens the card form for the active order. @returns submits it, which charges the card whatever has become of the order */
+  async openCardForm(): Promise<() => Promise<void>> {
+    const { id } = (await (await this.post('/test-card/intents')).json()) as { id: string };
+    return async () => {
+      const response = await this.post(`/test-card/intents/${id}/confirm`);
+      if (!response.ok) throw new Error(await response.text());
+    };
   }
 
   /** Waits until every job of the plugin has succeeded. */

@@ -7,13 +7,11 @@ import { Webhook } from 'standardwebhooks';
 /** Passes Floodgate's webhooks on to a shop, and keeps them so that a test can repeat them. */
 export class WebhookRelay {
   readonly events: { id: string; body: string; status: number }[] = [];
-  /** While true, events are acknowledged, but only reach the shop with `replay`. */
-  isHolding = false;
   private target = '';
   private readonly server = createServer((request, response) => {
     void text(request).then(async (body) => {
       const signed = Object.entries(request.headers).filter(([name]) => name.startsWith('webhook-'));
-      const status = this.isHolding ? 200 : await this.send(body, Object.fromEntries(signed));
+      const status = await this.send(body, Object.fromEntries(signed));
       this.events.push({ id: String(request.headers['webhook-id']), body, status });
       response.writeHead(status).end();
     });
