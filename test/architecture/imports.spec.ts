@@ -41,7 +41,7 @@ const layers: Record<string, string[][]> = {
     ['templates'],
     ['migrations', 'sale'],
   ],
-  order: [['records'], ['delivery', 'parked'], ['payment'], ['purchase'], ['stock'], ['common', 'migrations']],
+  order: [['records'], ['delivery', 'parked'], ['payment'], ['exclusion'], ['queue', 'raffle'], ['purchase'], ['stock'], ['common', 'migrations']],
   promotion: [
     ['activity', 'audience', 'doctor', 'person', 'picture', 'rehearsal', 'staff'],
     ['api-keys', 'block-list', 'shop'],

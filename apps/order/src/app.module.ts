@@ -3,10 +3,13 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import type { Config } from './config.js';
 import { DeliveryModule, type DeliveryConfig } from './delivery/delivery.module.js';
 import { PartnerEntity } from './delivery/partner/account/partner.entity.js';
+import { ExclusionModule } from './exclusion/exclusion.module.js';
 import { migrations } from './migrations/migrations.js';
 import { ParkedModule } from './parked/parked.module.js';
 import { PaymentModule, type PaymentConfig } from './payment/payment.module.js';
-import { PurchaseModule, type PurchaseConfig } from './purchase/purchase.module.js';
+import { PurchaseModule } from './purchase/purchase.module.js';
+import { QueueModule } from './queue/queue.module.js';
+import { RaffleModule, type RaffleConfig } from './raffle/raffle.module.js';
 import { RecordsModule, type RecordsConfig } from './records/records.module.js';
 import { StockModule, type StockConfig } from './stock/stock.module.js';
 
@@ -18,13 +21,13 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
   applicationName: 'order',
 };
 
-/** Everything after a reservation. Each module gets the modules below it, and can use only what they export. */
+/** Each module is given the modules below it, and can inject only what they export. */
 @Module({})
 export class AppModule {
   static with(
     config: Pick<Config, 'DATABASE_URL'> &
       StockConfig &
-      PurchaseConfig &
+      RaffleConfig &
       PaymentConfig &
       DeliveryConfig &
       RecordsConfig,
@@ -34,8 +37,11 @@ export class AppModule {
       codeFingerprint: [config.CODE_FINGERPRINT_KEY],
     };
     const stock = StockModule.with(config);
-    const purchase = PurchaseModule.with([stock], config);
-    const payment = PaymentModule.with([stock, purchase], config);
+    const purchase = PurchaseModule.with([stock]);
+    const queue = QueueModule.with([stock, purchase]);
+    const raffle = RaffleModule.with([stock, purchase], config);
+    const exclusion = ExclusionModule.with([stock, purchase, queue, raffle]);
+    const payment = PaymentModule.with([stock, purchase, exclusion], config);
     return {
       module: AppModule,
       imports: [
@@ -43,7 +49,7 @@ export class AppModule {
         PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres, secrets }),
         OutboxModule,
         DeliveryModule.with([stock, purchase, payment], config),
-        RecordsModule.with([stock, purchase, payment], config),
+        RecordsModule.with([stock, purchase, queue, payment], config),
         ParkedModule.with([purchase]),
       ],
     };

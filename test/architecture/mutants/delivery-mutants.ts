@@ -301,7 +301,7 @@ export const deliveryMutants: readonly Mutant[] = [
     file: 'apps/order/src/stock/codes/pool/missing-codes.store.ts',
     find: 'count(*) - ${promisedSql})',
     replace: 'count(*))',
-    test: { path: 'apps/order/src/purchase/raffle/standing.int-spec.ts', name: 'of a voucher has a code' },
+    test: { path: 'apps/order/src/raffle/standing.int-spec.ts', name: 'of a voucher has a code' },
   },
   {
     name: 'item-id-by-place',

@@ -104,7 +104,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'wish-shows-order-of-other-spelling',
     guard: 'only its own account sees the order of a waitlist entry',
-    file: 'apps/order/src/purchase/queue/state/entry-sql.ts',
+    file: 'apps/order/src/queue/state/entry-sql.ts',
     find: ' AND account_id = wanted.account AND rid IS NOT NULL',
     replace: ' AND rid IS NOT NULL',
     test: {

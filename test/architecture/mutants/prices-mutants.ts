@@ -37,7 +37,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'winner-pays-raised-price',
     guard: 'the winner of a raffle pays no more than was agreed',
-    file: 'apps/order/src/purchase/raffle/grant-units.ts',
+    file: 'apps/order/src/raffle/grant-units.ts',
     find: 'agreementAt(enteredAt, maxTotal)',
     replace: 'agreementAt(enteredAt && new Date(nowMs), maxTotal)',
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'wins the offer of the entry' },
@@ -45,7 +45,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'latecomer-gets-honoured-price',
     guard: 'only earlier entries keep an honoured price',
-    file: 'apps/order/src/purchase/queue/edits/honoured-price.ts',
+    file: 'apps/order/src/queue/edits/honoured-price.ts',
     find: 'atMs <= untilMs',
     replace: 'atMs <= untilMs + editLagMs',
     test: { path: 'test/integration/queue/sale-edits.int-spec.ts', name: 'is honoured only for those' },
@@ -61,7 +61,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'newcomer-joins-closed-sale',
     guard: 'after the close, only waiting entries can change',
-    file: 'apps/order/src/purchase/queue/entry/put-entries.ts',
+    file: 'apps/order/src/queue/entry/put-entries.ts',
     find: '!waiting && queue.nowMs >= sale.closesAtMs',
     replace: 'false',
     test: { path: 'test/integration/queue/sale-edits.int-spec.ts', name: 'after the close, only waiting' },
@@ -69,7 +69,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'waitlist-pays-raised-price',
     guard: 'a buyer on the waitlist pays no more than was agreed',
-    file: 'apps/order/src/purchase/queue/dispatch/eligibility.ts',
+    file: 'apps/order/src/queue/dispatch/eligibility.ts',
     find: 'keepsPrice ? madeAtMs',
     replace: '!keepsPrice ? madeAtMs',
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'the agreed price, if it has risen' },

@@ -25,7 +25,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     find: 'isCounted: false',
     replace: 'isCounted: true',
     test: {
-      path: 'apps/order/src/purchase/queue/outcome/queue-outcome.int-spec.ts',
+      path: 'apps/order/src/queue/outcome/queue-outcome.int-spec.ts',
       name: 'forgives an order that expired unseen',
     },
   },
@@ -36,7 +36,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     find: 'WHERE NOT known.is_forgiven',
     replace: 'WHERE true',
     test: {
-      path: 'apps/order/src/purchase/queue/outcome/queue-outcome.int-spec.ts',
+      path: 'apps/order/src/queue/outcome/queue-outcome.int-spec.ts',
       name: 'forgives an order that expired unseen',
     },
   },

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const queue = 'apps/order/src/purchase/queue';
+const queue = 'apps/order/src/queue';
 const simulation = {
   path: 'test/integration/queue/queue-winners.int-spec.ts',
   name: 'the same winners as the reference model',

@@ -7,7 +7,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'stop-misses-raffles',
     guard: 'a stopped raffle places no orders',
-    file: 'apps/order/src/purchase/raffle/grant-units.ts',
+    file: 'apps/order/src/raffle/grant-units.ts',
     find: "if (this.gate.holdOf('raffle')) return 'stopped';",
     replace: '',
     test: { path, name: 'that outlasts a raffle' },
@@ -15,7 +15,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'stop-misses-queues',
     guard: 'a stopped queue allocates no units',
-    file: 'apps/order/src/purchase/queue/state/queue-settings.ts',
+    file: 'apps/order/src/queue/state/queue-settings.ts',
     find: '!hold && ',
     replace: "hold !== 'unknown' && ",
     test: { path, name: 'keeps the ranks of a queue' },
@@ -71,7 +71,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'new-order-instance-misses-blocks',
     guard: 'a queue allocates nothing before the block list has been read',
-    file: 'apps/order/src/purchase/queue/state/queue-settings.ts',
+    file: 'apps/order/src/queue/state/queue-settings.ts',
     find: 'this.gate.knowsBlocks && ',
     replace: '',
     test: { path: 'apps/order/src/purchase/gate/selling-gate.spec.ts', name: 'sells nothing until' },

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const queue = 'apps/order/src/purchase/queue';
+const queue = 'apps/order/src/queue';
 const windows = `${queue}/outcome/winners-window.int-spec.ts`;
 const afterClose = 'apps/order/src/records/archive/waitlist-after-close.int-spec.ts';
 

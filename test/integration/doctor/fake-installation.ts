@@ -11,7 +11,7 @@ import type { Config as MailConfig } from '../../../apps/notification/src/config
 import { alertFindings } from '../../../apps/notification/src/doctor/doctor.controller.js';
 import { examineMail } from '../../../apps/notification/src/doctor/examine-mail.js';
 import { MailServer } from '../../../apps/notification/src/support/mail-server.js';
-import { examineWitnesses } from '../../../apps/order/src/purchase/raffle/proof/examine-witness.controller.js';
+import { examineWitnesses } from '../../../apps/order/src/raffle/proof/examine-witness.controller.js';
 import { examineServers } from '../../../apps/promotion/src/doctor/examine-servers.js';
 import { BeaconServer, testChain } from '../../../apps/seckill/src/support/beacon-server.js';
 import { BeaconClient } from '../../../apps/seckill/src/beacon/beacon.client.js';

@@ -8,7 +8,7 @@ import { Switches } from '../../../apps/gateway/src/switches/switches.js';
 import { callOperation } from '../../../apps/gateway/src/testing/contract.js';
 import { FakeClient } from '../../../apps/gateway/src/testing/fake.client.js';
 import { aLane, bearer, startBuyersGateway, type Gateway } from '../../../apps/gateway/src/testing/gateway-fixture.js';
-import { Exclusions } from '../../../apps/order/src/purchase/exclusion/exclusions.js';
+import { Exclusions } from '../../../apps/order/src/exclusion/exclusions.js';
 import type { OrderHarness } from '../../../apps/order/src/support/order-harness.js';
 import { PartnerOrder, type Caller, type PartnerStage } from '../partner/partner-stage.js';
 

@@ -1,10 +1,10 @@
 import { eventually, gate } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
 import type { Gateway } from '../../../apps/gateway/src/testing/gateway-fixture.js';
-import { GrantSender } from '../../../apps/order/src/purchase/queue/dispatch/grant-sender.js';
-import { QueueStore } from '../../../apps/order/src/purchase/queue/state/queue.store.js';
-import { EnterRaffle } from '../../../apps/order/src/purchase/raffle/enter-raffle.js';
-import { GrantUnits } from '../../../apps/order/src/purchase/raffle/grant-units.js';
+import { GrantSender } from '../../../apps/order/src/queue/dispatch/grant-sender.js';
+import { QueueStore } from '../../../apps/order/src/queue/state/queue.store.js';
+import { EnterRaffle } from '../../../apps/order/src/raffle/enter-raffle.js';
+import { GrantUnits } from '../../../apps/order/src/raffle/grant-units.js';
 import { holdLock } from '../../../apps/order/src/support/locked-lane.js';
 import { PartnerStage } from '../partner/partner-stage.js';
 import { GateScene, startGatewayFor } from './gate-scene.js';

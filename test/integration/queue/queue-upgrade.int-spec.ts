@@ -2,9 +2,9 @@ import { accept, drawKey, drawnNumber, drawSeed, joinedDigest, pseudonymOf } fro
 import { RequestClient, RequestError, setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Redis } from 'ioredis';
-import { readQueue } from '../../../apps/order/src/purchase/queue/state/queue-row.js';
-import { QueueStore } from '../../../apps/order/src/purchase/queue/state/queue.store.js';
-import { QueueUpgradeJob } from '../../../apps/order/src/purchase/queue/upgrade/queue-upgrade.job.js';
+import { readQueue } from '../../../apps/order/src/queue/state/queue-row.js';
+import { QueueStore } from '../../../apps/order/src/queue/state/queue.store.js';
+import { QueueUpgradeJob } from '../../../apps/order/src/queue/upgrade/queue-upgrade.job.js';
 import { exportOf, findingsOf } from '../../../apps/order/src/support/export-findings.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';
 import { itemsOf, QueueFixture } from '../../../apps/order/src/support/queue-fixture.js';

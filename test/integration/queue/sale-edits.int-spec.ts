@@ -1,9 +1,9 @@
 import { allTerms, namesOf, type PriceRise, type Schema, type TermName } from '@floodgate/contracts';
 import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { DemandController } from '../../../apps/order/src/purchase/queue/demand/demand.controller.js';
-import { EditReview } from '../../../apps/order/src/purchase/queue/edits/edit-review.js';
-import { QueueSales } from '../../../apps/order/src/purchase/queue/state/queue-sales.js';
+import { DemandController } from '../../../apps/order/src/queue/demand/demand.controller.js';
+import { EditReview } from '../../../apps/order/src/queue/edits/edit-review.js';
+import { QueueSales } from '../../../apps/order/src/queue/state/queue-sales.js';
 import { CopySaleConsumer } from '../../../apps/order/src/stock/arming/copy-sale.consumer.js';
 import { StockChangeController } from '../../../apps/order/src/stock/stock-change/stock-change.controller.js';
 import { exportOf, findingsOf } from '../../../apps/order/src/support/export-findings.js';

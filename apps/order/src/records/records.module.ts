@@ -47,8 +47,7 @@ import { SessionBuyersStore } from './sessions/session-buyers.store.js';
 import { Standby, standbyUrlToken } from './standby/standby.js';
 import { TimelineController } from './timeline/timeline.controller.js';
 import { TimelineStore } from './timeline/timeline.store.js';
-import { WaitingLineConsumer } from './waiting-line/waiting-line.consumer.js';
-import { WaitingLineStore } from './waiting-line/waiting-line.store.js';
+import { ExplainRankController } from './entrants/explain-rank.controller.js';
 
 export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABASE_STANDBY_URL'>>;
 
@@ -66,7 +65,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     ResultController,
     SessionBuyersController,
     TimelineController,
-    WaitingLineConsumer,
+    ExplainRankController,
   ],
   providers: [
     ArchiveJob,
@@ -104,7 +103,6 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     SessionBuyersStore,
     Standby,
     TimelineStore,
-    WaitingLineStore,
     AdminActs,
   ],
 })

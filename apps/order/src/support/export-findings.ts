@@ -7,7 +7,7 @@ import { ExportStore } from '../records/proof/export.store.js';
 import { SaleExporter, type Certificate } from '../records/proof/sale-exporter.js';
 import { SealStore } from '../records/proof/seal.store.js';
 import { Standby } from '../records/standby/standby.js';
-import { WaitingLineStore } from '../records/waiting-line/waiting-line.store.js';
+import { DrawRecordStore } from '../queue/draw/draw-record.store.js';
 import type { Row } from './sale-export-harness.js';
 
 const verifier = path.resolve(import.meta.dirname, '../../../../tools/verify.mjs');
@@ -19,7 +19,7 @@ export type ParsedExport = Record<FileName, Row[]> & { certificate: Certificate 
 
 /** Exports a sale from Postgres alone. */
 export async function exportOf(database: Database, saleId: string): Promise<ParsedExport> {
-  const stores = [new SealStore(database), new ExportStore(database), new WaitingLineStore()] as const;
+  const stores = [new SealStore(database), new ExportStore(database), new DrawRecordStore()] as const;
   const exporter = new SaleExporter(database, ...stores, new Standby(database, null));
   const files: Record<string, Row[]> = {};
   const certificate = await database.transaction((tx) =>

@@ -21,7 +21,7 @@ import type { OrderRow } from '../purchase/order/order-row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { isSold, type OrderState } from '../purchase/order/order-transitions.js';
 import { PurchaseService } from '../purchase/place-order/purchase.service.js';
-import type { DrawConfig } from '../purchase/raffle/proof/draw-settings.js';
+import type { DrawConfig } from '../raffle/proof/draw-settings.js';
 import { accepted } from './accepted.js';
 import { FakePromotion } from './fake-promotion.js';
 

@@ -12,12 +12,15 @@ import {
 import { createDatabase } from '@floodgate/platform/testing';
 import { Global, Module, type DynamicModule, type INestApplicationContext, type Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { ExclusionModule } from '../exclusion/exclusion.module.js';
 import { migrations } from '../migrations/migrations.js';
 import type { OrderRow } from '../purchase/order/order-row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { PurchaseService } from '../purchase/place-order/purchase.service.js';
 import { PurchaseSaga } from '../purchase/place-order/purchase.saga.js';
 import { PurchaseModule } from '../purchase/purchase.module.js';
+import { QueueModule } from '../queue/queue.module.js';
+import { RaffleModule } from '../raffle/raffle.module.js';
 import { InventoryStore } from '../stock/inventory/inventory.store.js';
 import type { LedgerEntry } from '../stock/ledger/ledger-entries.js';
 import { lockStock } from '../stock/ledger/lane-stock.js';
@@ -75,11 +78,12 @@ export class PurchaseFixture {
       CODE_KEYS: [{ id: 'k1', secret: 'secret' }],
       CODE_FINGERPRINT_KEY: 'fingerprint',
     });
+    const purchase = PurchaseModule.with([platform, stock]);
+    const queue = QueueModule.with([stock, purchase]);
+    const raffle = RaffleModule.with([stock, purchase], {});
+    const exclusion = ExclusionModule.with([stock, purchase, queue, raffle]);
     const options = { logger: false, abortOnError: false } as const;
-    return new PurchaseFixture(
-      await NestFactory.createApplicationContext(PurchaseModule.with([platform, stock]), options),
-      drop,
-    );
+    return new PurchaseFixture(await NestFactory.createApplicationContext(exclusion, options), drop);
   }
 
   get<T>(provider: Type<T>): T {

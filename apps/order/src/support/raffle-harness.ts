@@ -14,7 +14,7 @@ import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
 import { eventually, fewAtOnce, neverStopping } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
 import { Controller } from '@nestjs/common';
-import { RaffleJob } from '../purchase/raffle/raffle.job.js';
+import { RaffleJob } from '../raffle/raffle.job.js';
 import { accepted } from './accepted.js';
 import { fakeLanes, FakeSeckill } from './fake-seckill.js';
 import { OrderHarness, price } from './order-harness.js';

@@ -1,7 +1,7 @@
 import { RequestError, type Database } from '@floodgate/platform';
 import { expect, it, jest } from '@jest/globals';
 import { FakePromotion } from '../../support/fake-promotion.js';
-import { QueueSettings } from '../queue/state/queue-settings.js';
+import { QueueSettings } from '../../queue/state/queue-settings.js';
 
 const ann = { accountId: 'ann' };
 

@@ -8,9 +8,9 @@ import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order-transitions.js';
 import { immediateSync } from '../order/stock-sync.js';
-import { winsOfGrants } from '../queue/state/grant-sql.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
 import { purchaseOf, type Purchase, type SagaWork } from '../steps/purchase.js';
+import { winsOfGrants } from './queue-wins-sql.js';
 
 type Goal = 'pay' | 'close';
 /** An order that is not locked yet. */

@@ -4,7 +4,7 @@ import { callOf } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture } from '../../support/queue-fixture.js';
-import { WishController } from '../queue/api/wish.controller.js';
+import { WishController } from '../../queue/api/wish.controller.js';
 import { UnpaidController } from './unpaid.controller.js';
 import { UnpaidStore } from './unpaid.store.js';
 

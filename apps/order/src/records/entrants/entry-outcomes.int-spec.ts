@@ -1,7 +1,7 @@
 import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
-import { QueueSales } from '../../purchase/queue/state/queue-sales.js';
+import { QueueSales } from '../../queue/state/queue-sales.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture, type Cart } from '../../support/queue-fixture.js';

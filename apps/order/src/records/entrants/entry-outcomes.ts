@@ -2,18 +2,18 @@ import { isRaffle, personKeyInSale, type Schema } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { EntryCheck } from '../../purchase/queue/edits/entry-check.js';
-import { findEntries, type Entry } from '../../purchase/queue/state/entry-sql.js';
-import { readQueue } from '../../purchase/queue/state/queue-row.js';
+import { EntryCheck } from '../../queue/edits/entry-check.js';
+import { findEntries, type Entry } from '../../queue/state/entry-sql.js';
+import { readQueue } from '../../queue/state/queue-row.js';
 import {
   QueueSales,
   readCopiedSale,
   readOffer,
   servedUntilMs,
   type QueueSale,
-} from '../../purchase/queue/state/queue-sales.js';
-import { readSupply } from '../../purchase/queue/waitlist/supply.js';
-import { findRaffleEntries, raffleEntriesOfPerson } from '../../purchase/raffle/raffle-entries-sql.js';
+} from '../../queue/state/queue-sales.js';
+import { readSupply } from '../../queue/waitlist/supply.js';
+import { findRaffleEntries, raffleEntriesOfPerson } from '../../raffle/raffle-entries-sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import { linePlacesOf } from '../person/person.store.js';

@@ -1,9 +1,9 @@
 import type { EndCause, Schema } from '@floodgate/contracts';
 import type { OrderRow } from '../../purchase/order/order-row.js';
 import { causeOf } from '../../purchase/order/order-transitions.js';
-import type { Entry } from '../../purchase/queue/state/entry-sql.js';
-import { canFill } from '../../purchase/queue/waitlist/chances.js';
-import type { RaffleEntryRow } from '../../purchase/raffle/raffle-entries-sql.js';
+import type { Entry } from '../../queue/state/entry-sql.js';
+import { canFill } from '../../queue/waitlist/chances.js';
+import type { RaffleEntryRow } from '../../raffle/raffle-entries-sql.js';
 
 export type EntryReason = Schema<'EntryReason'>;
 

@@ -1,7 +1,7 @@
 import { letterCaseKeySql, personKeyInSale, personRules, placePseudonymsOf } from '@floodgate/contracts';
 import { texts, type Database } from '@floodgate/platform';
-import { entriesKeptDays, type Entry } from '../../purchase/queue/state/entry-sql.js';
-import type { QueueSale } from '../../purchase/queue/state/queue-sales.js';
+import { entriesKeptDays, type Entry } from '../../queue/state/entry-sql.js';
+import type { QueueSale } from '../../queue/state/queue-sales.js';
 import type { Overtaking } from './entry-reason.js';
 
 /** What someone had asked for when they left. Before the draw, nothing is kept, so it has no rank and no items. */

@@ -1,7 +1,7 @@
 import { accept, may, refuse, type RequestOf, type ResponseOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { QueueSales } from '../../purchase/queue/state/queue-sales.js';
+import { QueueSales } from '../../queue/state/queue-sales.js';
 import { SaleOverviews } from './sale-overviews.js';
 
 @Controller()

@@ -1,8 +1,8 @@
 import type { ItemQuantity, View } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { nextEntries, preferIndexScans, readNeeds } from '../../purchase/queue/dispatch/candidate-sql.js';
-import { isBlockedSql, waitsSql } from '../../purchase/raffle/standing-sql.js';
+import { nextEntries, preferIndexScans, readNeeds } from '../../queue/dispatch/candidate-sql.js';
+import { isBlockedSql, waitsSql } from '../../raffle/standing-sql.js';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { spareUnitsOf, StockPositionStore } from '../../stock/inventory/stock-position.store.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';

@@ -1,8 +1,8 @@
 import { isRaffle, unitsAtOpening, type View } from '@floodgate/contracts';
 import { itemNameOf } from '@floodgate/contracts/products';
 import type { Database, Transaction } from '@floodgate/platform';
-import { countWaiting } from '../../purchase/queue/demand/read-demand.js';
-import type { QueueSale } from '../../purchase/queue/state/queue-sales.js';
+import { countWaiting } from '../../queue/demand/read-demand.js';
+import type { QueueSale } from '../../queue/state/queue-sales.js';
 import { readItemUnits } from './item-units.js';
 
 type Counts = View.Schema<'OverviewFigures'>;

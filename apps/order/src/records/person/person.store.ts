@@ -16,7 +16,7 @@ import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { isBurnedSql } from '../../purchase/order/order-transitions.js';
 import { keptUnitsSql } from '../../purchase/order/refunded-units.js';
 import { ordersOfPersonSql } from '../../purchase/order/orders-of-person-sql.js';
-import { raffleEntriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/raffle-entries-sql.js';
+import { raffleEntriesOfPerson, lockRafflesOf, takeOut } from '../../raffle/raffle-entries-sql.js';
 import { isDeadLetterOfPerson, personalColumns } from './personal-columns.js';
 import { furtherPseudonyms } from './pseudonyms.js';
 import { hasGrant, lockQueuesOf, queueEntriesOf, vacatePlaces, type QueuePlace } from './queue-entries.js';

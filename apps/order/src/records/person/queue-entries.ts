@@ -1,6 +1,6 @@
 import { bindPerson, isPerson, texts, type Database, type Person, type Transaction } from '@floodgate/platform';
-import { lockQueue, saveQueue, type Queue } from '../../purchase/queue/state/queue-row.js';
-import { Places } from '../../purchase/queue/state/places.js';
+import { lockQueue, saveQueue, type Queue } from '../../queue/state/queue-row.js';
+import { Places } from '../../queue/state/places.js';
 
 export interface QueuePlace {
   saleId: string;

@@ -2,10 +2,10 @@ import { accept, type Actor, type AuditView, type Schema } from '@floodgate/cont
 import { RequestClient } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { Exclusions } from '../../purchase/exclusion/exclusions.js';
-import { readProgress } from '../../purchase/queue/queue-progress.js';
-import { QueueSales } from '../../purchase/queue/state/queue-sales.js';
-import { QueueSettings } from '../../purchase/queue/state/queue-settings.js';
+import { Exclusions } from '../../exclusion/exclusions.js';
+import { readProgress } from '../../queue/queue-progress.js';
+import { QueueSales } from '../../queue/state/queue-sales.js';
+import { QueueSettings } from '../../queue/state/queue-settings.js';
 import { accepted } from '../../support/accepted.js';
 import { exportOf, findingsOf, verdictOf, type ParsedExport } from '../../support/export-findings.js';
 import type { OrderHarness } from '../../support/order-harness.js';

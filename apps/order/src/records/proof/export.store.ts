@@ -3,7 +3,7 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { joinItemLanesSql } from '../../stock/sale/item-lanes-sql.js';
 import { moneySql, takenSql } from '../../purchase/money/payment-money.js';
-import { withRound } from '../../purchase/raffle/raffle-row.js';
+import { withRound } from '../../raffle/raffle-row.js';
 import { productLimitsSql } from '../../stock/sale/product-limits-sql.js';
 import { saleColumns, type VersionedSale } from '../../stock/sale/sale.store.js';
 import { passesSql } from '../../stock/stock-change/passes-sql.js';

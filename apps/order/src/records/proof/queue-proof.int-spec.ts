@@ -3,7 +3,7 @@ import { exportOf, findingsOf, type ParsedExport } from '../../support/export-fi
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { itemsOf, QueueFixture, type Cart } from '../../support/queue-fixture.js';
 import type { Row } from '../../support/sale-export-harness.js';
-import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
+import { DrawRecordStore } from '../../queue/draw/draw-record.store.js';
 
 let at: PurchaseFixture;
 let queue: QueueFixture;
@@ -225,7 +225,7 @@ describe('the export of a drawn queue', () => {
   it('is also verified before the draw', async () => expect(await findingsOf(undrawn)).toBe(''));
 
   it('has the ranks that its buyers are told', async () => {
-    const lines = new WaitingLineStore();
+    const lines = new DrawRecordStore();
     for (const accountId of [...buyers, 'late']) {
       const place = (await lines.explain(at.database, saleId, accountId))!;
       expect(drawn.queue).toContainEqual(expect.objectContaining({ account: place.pseudonym, rank: place.rank }));

@@ -18,7 +18,7 @@ import { chunks } from '../../common/chunks.js';
 import type { SaleVersion } from '../../stock/sale/sale-versions.js';
 import { isErased } from '../person/pseudonyms.js';
 import { Standby, type CaughtUp } from '../standby/standby.js';
-import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
+import { DrawRecordStore } from '../../queue/draw/draw-record.store.js';
 import { genesisHash } from './ledger-entry-hash.js';
 import {
   ExportStore,
@@ -99,7 +99,7 @@ export class SaleExporter {
     private readonly database: Database,
     private readonly seals: SealStore,
     private readonly store: ExportStore,
-    private readonly waitingLines: WaitingLineStore,
+    private readonly draws: DrawRecordStore,
     private readonly standby: Standby,
   ) {}
 
@@ -163,7 +163,7 @@ export class SaleExporter {
   ): Promise<Certificate | null> {
     const policy = await this.store.policy(tx, saleId);
     if (!policy) return null;
-    const draw = await this.waitingLines.drawOf(tx, saleId);
+    const draw = await this.draws.drawOf(tx, saleId);
     const toKey = draw && { ...draw, key: drawKey(drawSeed(policy.ridSecret), draw) };
     const digests: Record<string, FileDigest> = {};
     for (const [source, file] of Object.entries(files) as [ExportSource, string][]) {

@@ -15,9 +15,9 @@ import { Answers } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Controller } from '@nestjs/common';
-import { GrantUnits } from '../../purchase/raffle/grant-units.js';
-import { RaffleDraw } from '../../purchase/raffle/raffle-draw.js';
-import { readRaffle } from '../../purchase/raffle/raffle-row.js';
+import { GrantUnits } from '../../raffle/grant-units.js';
+import { RaffleDraw } from '../../raffle/raffle-draw.js';
+import { readRaffle } from '../../raffle/raffle-row.js';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order-harness.js';
 import {

@@ -1,6 +1,6 @@
 import { crashPoint, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockQueue } from '../../purchase/queue/state/queue-row.js';
+import { lockQueue } from '../../queue/state/queue-row.js';
 import { keepUnserved } from '../overview/read-figures.js';
 
 /** Rows per statement. With 50,000 orders the slowest took 0.3 s on a busy machine, and it holds no lock that others wait for. */

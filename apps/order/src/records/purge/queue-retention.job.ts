@@ -1,6 +1,6 @@
 import { Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { entriesKeptDays } from '../../purchase/queue/state/entry-sql.js';
+import { entriesKeptDays } from '../../queue/state/entry-sql.js';
 import { PurgedRowsStore } from './purged-rows.store.js';
 
 /** Excluded entries are not in the counters. */

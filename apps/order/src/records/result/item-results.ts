@@ -1,6 +1,6 @@
 import { isRaffle, type View } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
-import { readRaffle } from '../../purchase/raffle/raffle-row.js';
+import { readRaffle } from '../../raffle/raffle-row.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { ItemUnits } from '../overview/item-units.js';
 import { readFigures, type Figures } from '../overview/read-figures.js';

@@ -4,11 +4,11 @@ import { Injectable } from '@nestjs/common';
 import { excludedAmong } from '../../purchase/gate/excluded-sql.js';
 import { readOrderLines } from '../../purchase/order/order-lines.store.js';
 import type { OrderRow } from '../../purchase/order/order-row.js';
-import { findRaffleEntries } from '../../purchase/raffle/raffle-entries-sql.js';
+import { findRaffleEntries } from '../../raffle/raffle-entries-sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { itemOf } from '../../stock/offer/read-offers.js';
 import { ReportStore } from '../report/report.store.js';
-import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
+import { DrawRecordStore } from '../../queue/draw/draw-record.store.js';
 import { orderTimeline, type PaymentFacts } from './order-timeline.js';
 
 /** The columns of a refund; `amount` is null if there is none. */
@@ -32,7 +32,7 @@ export class TimelineStore {
     private readonly database: Database,
     private readonly lists: OrderListStore,
     private readonly reports: ReportStore,
-    private readonly lines: WaitingLineStore,
+    private readonly draws: DrawRecordStore,
   ) {}
 
   /** What happened to these orders, one after the other. */
@@ -61,7 +61,7 @@ export class TimelineStore {
   ): Promise<View.TimelineEvent[]> {
     const plain = parseMailbox(accountId) ? [accountId.toLowerCase(), personKey(accountId)] : [];
     for (const spelling of new Set([accountId, ...otherAccounts, ...plain])) {
-      const place = await this.lines.explain(this.database, saleId, spelling);
+      const place = await this.draws.explain(this.database, saleId, spelling);
       if (!place) continue;
       if (place.rank) return [this.inQueue(saleId, place.rank, place.draw ? 'the draw' : 'the time of joining')];
       const had = (number: number, reason: string): View.TimelineEvent => {
@@ -81,7 +81,7 @@ export class TimelineStore {
 
   /** How far the waiting line came for each item. */
   async lastPlaces(saleId: string): Promise<View.TimelineEvent[]> {
-    return (await this.lines.lastPlaces(this.database, saleId)).map((lastPlace) => {
+    return (await this.draws.lastPlaces(this.database, saleId)).map((lastPlace) => {
       const { title, number, rank } = lastPlace;
       const text = rank
         ? `the last rank in the queue that got ${title} was ${rank}`

@@ -1,9 +1,9 @@
 import type { ItemQuantity, Schema } from '@floodgate/contracts';
 import { isoTime, numbers, texts, type Database } from '@floodgate/platform';
-import type { Target } from '../../../purchase/exclusion/target.js';
+import type { Target } from '../../../exclusion/target.js';
 import { isAtDomainsSql, isExcludedSql } from '../../../purchase/gate/excluded-sql.js';
-import { readQueue } from '../../../purchase/queue/state/queue-row.js';
-import { readCopiedSale, servedUntilMs } from '../../../purchase/queue/state/queue-sales.js';
+import { readQueue } from '../../../queue/state/queue-row.js';
+import { readCopiedSale, servedUntilMs } from '../../../queue/state/queue-sales.js';
 
 type Forecast = Pick<Schema<'HouseholdSettlementPreview'>, 'units' | 'unitsWanted' | 'reallocatesUntil'>;
 

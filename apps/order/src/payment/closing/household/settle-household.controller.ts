@@ -11,10 +11,10 @@ import {
 import { Answers, Database, InfrastructureError, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unlessDown } from '../../../common/unless-down.js';
-import { ExclusionStore } from '../../../purchase/exclusion/exclusion.store.js';
-import { Exclusions } from '../../../purchase/exclusion/exclusions.js';
-import { parseTarget } from '../../../purchase/exclusion/target.js';
-import { readCopiedSale } from '../../../purchase/queue/state/queue-sales.js';
+import { ExclusionStore } from '../../../exclusion/exclusion.store.js';
+import { Exclusions } from '../../../exclusion/exclusions.js';
+import { parseTarget } from '../../../exclusion/target.js';
+import { readCopiedSale } from '../../../queue/state/queue-sales.js';
 import { forecastFreedUnits } from './freed-units.js';
 import { conflict, SettlementPlanner } from './settlement-planner.js';
 import { addSettlement, findRepeated, isUnderWay, type Decision } from './settlement-sql.js';

@@ -1,7 +1,7 @@
 import { accept, refuse, refuseField, type Outcome, type Refusal, type Schema } from '@floodgate/contracts';
 import { Database, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { isSharedProvider, registrableDomainOf } from '../../../purchase/exclusion/domains.js';
+import { isSharedProvider, registrableDomainOf } from '../../../exclusion/domains.js';
 import { entrantOfSql, mailDomainSql } from '../../../purchase/gate/excluded-sql.js';
 import { isLive } from '../../../purchase/order/order-lines.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';

@@ -1,0 +1,132 @@
+import { randomUUID } from 'node:crypto';
+import type { ResponseOf, Schema } from '@floodgate/contracts';
+import { Database, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { isInForceSql } from '../purchase/gate/excluded-sql.js';
+import type { Target } from './target.js';
+
+export type ExclusionView = Schema<'Exclusion'>;
+type NewExclusion = Target &
+  Pick<ExclusionView, 'saleId' | 'merchantId' | 'reason' | 'entries' | 'refunds' | 'createdBy'>;
+
+interface Filter {
+  merchantId: string | null;
+  saleId?: string | undefined;
+  awaitsApproval?: boolean | undefined;
+  /** The ID of the previous page's last exclusion. */
+  cursor?: string | undefined;
+  limit: number;
+}
+
+const iso = (column: string): string => `to_char(${column} AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`;
+const peopleSql = 'ARRAY(SELECT person FROM excluded_account WHERE exclusion_id = x.exclusion_id ORDER BY person)';
+const isOpenSql = `x.state NOT IN ('rejected', 'undone')`;
+const viewSql = `SELECT exclusion_id AS id, sale_id AS "saleId", merchant_id AS "merchantId", state, domain, ${peopleSql} AS "accountIds",
+    reason, entries, refunds, applied_after_draw OR undone_after_draw AS "afterDraw", created_by AS "createdBy",
+    ${iso('created_at')} AS "createdAt", approved_by AS "approvedBy", ${iso('applied_at')} AS "appliedAt", undo_by AS "undoBy",
+    undo_reason AS "undoReason", ${iso('undone_at')} AS "undoneAt"
+  FROM exclusion x`;
+
+/** An exclusion that takes effect changes the latest time, and an undone one lowers the count. */
+const rulesSql = `
+SELECT sale_id AS "saleId", stamp, CASE WHEN stamp IS DISTINCT FROM $1::jsonb ->> sale_id THEN json_build_object(
+    'domains', domains, 'people', ARRAY(SELECT person FROM excluded_account WHERE exclusion_id = ANY (ids))) END AS rules
+FROM (
+  SELECT sale_id, count(*) || ' ' || extract(epoch FROM max(applied_at)) AS stamp, array_agg(exclusion_id) AS ids,
+    array_remove(array_agg(domain), NULL) AS domains
+  FROM exclusion x WHERE ${isInForceSql('x')} AND NOT EXISTS (SELECT FROM sale WHERE sale_id = x.sale_id AND archived_at IS NOT NULL)
+  GROUP BY sale_id) AS sales`;
+
+/** Stores exclusions. Undone ones stay until their sale is deleted, because its proof counts them. */
+@Injectable()
+export class ExclusionStore {
+  constructor(private readonly database: Database) {}
+
+  /** Serialises changes, even in a sale that has no row to lock yet. Take it before the queue's lock. */
+  async lock(tx: Transaction, saleId: string): Promise<void> {
+    await tx.query(`SELECT pg_advisory_xact_lock(hashtextextended('exclusions ' || $1, 0))`, [saleId]);
+  }
+
+  async find(from: Database | Transaction, saleId: string, id: string): Promise<ExclusionView | undefined> {
+    return (
+      await from.query<ExclusionView>(`${viewSql} WHERE sale_id = $1 AND exclusion_id::text = $2`, [saleId, id])
+    )[0];
+  }
+
+  /** An exclusion of exactly this target that is pending or in force. */
+  async findOpen(tx: Transaction, saleId: string, { domain, accountIds }: Target): Promise<ExclusionView | undefined> {
+    const sql = `${viewSql} WHERE sale_id = $1 AND ${isOpenSql} AND (domain = $2
+      OR exclusion_id IN (SELECT exclusion_id FROM excluded_account WHERE person = ($3::text[])[1]) AND ${peopleSql} = $3)
+      ORDER BY applied_at LIMIT 1`;
+    return (await tx.query<ExclusionView>(sql, [saleId, domain, texts(accountIds)]))[0];
+  }
+
+  async countOpen(tx: Transaction, saleId: string): Promise<{ domains: number; accounts: number }> {
+    const sql = `SELECT count(domain) AS domains, coalesce(sum(accounts), 0) AS accounts FROM exclusion x
+      WHERE sale_id = $1 AND ${isOpenSql}`;
+    return (await tx.query<{ domains: number; accounts: number }>(sql, [saleId]))[0]!;
+  }
+
+  /** Newest first. */
+  list({ merchantId, saleId, awaitsApproval, cursor, limit }: Filter): Promise<ExclusionView[]> {
+    return this.database.query<ExclusionView>(
+      `${viewSql} WHERE ($1::text IS NULL OR merchant_id = $1) AND ($2::text IS NULL OR sale_id = $2)
+         AND ($3::boolean IS NULL OR (state IN ('pending', 'undo-pending')) = $3)
+         AND ($4::uuid IS NULL OR (created_at, exclusion_id) < (SELECT created_at, exclusion_id FROM exclusion WHERE exclusion_id = $4))
+       ORDER BY created_at DESC, exclusion_id DESC LIMIT $5`,
+      [merchantId, saleId ?? null, awaitsApproval ?? null, cursor ?? null, limit],
+    );
+  }
+
+  rules(known: Record<string, string>): Promise<ResponseOf<'list-exclusion-rules'>['sales']> {
+    return this.database.query({ name: 'exclusion-rules', text: rulesSql, values: [JSON.stringify(known)] });
+  }
+
+  /** Adds a pending exclusion, and returns its ID. */
+  async add(tx: Transaction, exclusion: NewExclusion): Promise<string> {
+    const { saleId, merchantId, domain, accountIds, reason, entries, refunds, createdBy } = exclusion;
+    const id = randomUUID();
+    await tx.query(
+      `WITH added AS (
+         INSERT INTO exclusion (exclusion_id, sale_id, merchant_id, domain, accounts, reason, entries, refunds, created_by)
+         VALUES ($1, $2, $3, $4, cardinality($5::text[]), $6, $7, $8, $9) RETURNING exclusion_id, sale_id)
+       INSERT INTO excluded_account (exclusion_id, sale_id, person) SELECT *, unnest($5::text[]) FROM added`,
+      [id, saleId, merchantId, domain, texts(accountIds), reason, entries, refunds, createdBy],
+    );
+    return id;
+  }
+
+  async apply(
+    tx: Transaction,
+    id: string,
+    { afterDraw, entries, approvedBy }: Pick<ExclusionView, 'afterDraw' | 'entries' | 'approvedBy'>,
+  ): Promise<void> {
+    await tx.query(
+      `UPDATE exclusion SET state = 'active', applied_at = clock_timestamp(), applied_clock = nextval('queue_clock'),
+         applied_after_draw = $2, entries = $3, approved_by = $4 WHERE exclusion_id = $1`,
+      [id, afterDraw, entries, approvedBy],
+    );
+  }
+
+  async proposeUndo(tx: Transaction, id: string, author: string, reason: string): Promise<void> {
+    const sql = `UPDATE exclusion SET state = 'undo-pending', undo_by = $2, undo_reason = $3 WHERE exclusion_id = $1`;
+    await tx.query(sql, [id, author, reason]);
+  }
+
+  async undo(tx: Transaction, id: string, afterDraw: boolean): Promise<void> {
+    await tx.query(
+      `UPDATE exclusion SET state = 'undone', undone_at = clock_timestamp(), undone_clock = nextval('queue_clock'), undone_after_draw = $2
+       WHERE exclusion_id = $1`,
+      [id, afterDraw],
+    );
+  }
+
+  /** Discards whichever change is pending. */
+  async reject(tx: Transaction, id: string): Promise<void> {
+    await tx.query(
+      `UPDATE exclusion SET state = CASE state WHEN 'pending' THEN 'rejected' ELSE 'active' END, undo_by = NULL, undo_reason = NULL
+       WHERE exclusion_id = $1`,
+      [id],
+    );
+  }
+}

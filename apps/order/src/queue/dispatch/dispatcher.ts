@@ -1,0 +1,79 @@
+import { Batchers, crashPoint } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { unlessLocked } from '../../stock/ledger/lane-lock.js';
+import { SaleTurns } from '../../purchase/gate/sale-turns.js';
+import { hasSameItems } from '../state/entry-sql.js';
+import { QueueSettings } from '../state/queue-settings.js';
+import { waits, type DirectAttempt, type DirectResult } from './direct-attempts.js';
+import { GrantSender } from './grant-sender.js';
+import { QueueRound, type RoundResult } from './queue-round.js';
+
+interface Answer {
+  state: RoundResult['state'];
+  result: DirectResult;
+  /** Sends the round's grants, once. */
+  send(): Promise<void>;
+}
+
+/** Runs the rounds of each queue, one at a time. Callers that arrive during a round share the next one. */
+@Injectable()
+export class Dispatcher {
+  /** How many queues share the pace. */
+  busyQueues = 0;
+  private readonly rounds = new Batchers<[saleId: string], DirectAttempt | null, Answer>(
+    ([saleId], callers) => this.runRound(saleId, callers),
+    { sizeMax: 1_000, batchesInFlightMax: 1, gathers: true, name: 'queue round' },
+  );
+
+  constructor(
+    private readonly turns: SaleTurns,
+    private readonly settings: QueueSettings,
+    private readonly round: QueueRound,
+    private readonly sender: GrantSender,
+  ) {}
+
+  /** Gives free units to the waiting entries. */
+  async dispatch(saleId: string): Promise<RoundResult['state']> {
+    const answer = await this.rounds.request([saleId], null);
+    await answer.send();
+    return answer.state;
+  }
+
+  /** Decides a direct reservation, after all better ranks. The caller reserves the units of a granted one. */
+  async decide(saleId: string, attempt: DirectAttempt): Promise<DirectResult> {
+    const answer = await this.rounds.request([saleId], attempt);
+    // The buyer does not wait for the grants of entries. If sending them fails, the queue's job does it again and logs the cause.
+    answer.send().catch(() => null);
+    return answer.result;
+  }
+
+  private async runRound(saleId: string, callers: readonly (DirectAttempt | null)[]): Promise<Answer[]> {
+    await this.settings.refresh();
+    const attempts = new Map(callers.flatMap((attempt) => (attempt ? [[attempt.rid, attempt] as const] : [])));
+    const outcome = await unlessLocked(
+      this.turns.transaction(
+        saleId,
+        async (tx) => {
+          const result = await this.round.run(tx, saleId, [...attempts.values()], 1 / Math.max(1, this.busyQueues));
+          if (result.toSend?.grants.length) crashPoint('queue.before-grant-commit');
+          return result;
+        },
+        { attemptsMax: 2 },
+      ),
+    );
+    const toSend = outcome?.toSend;
+    if (toSend?.grants.length) crashPoint('queue.after-grant-commit');
+    let sending: Promise<void> | undefined;
+    const send = (): Promise<void> =>
+      (sending ??= toSend ? this.sender.send(toSend.sale, toSend.grants) : Promise.resolve());
+    return callers.map((attempt) => {
+      // Of two requests with one idempotency key but different items, only one was decided.
+      const isDecided = attempt !== null && hasSameItems(attempt, attempts.get(attempt.rid)!);
+      return {
+        state: outcome?.state ?? 'stalled',
+        result: (isDecided && outcome?.results.get(attempt.rid)) || waits,
+        send,
+      };
+    });
+  }
+}

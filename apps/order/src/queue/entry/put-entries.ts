@@ -1,0 +1,228 @@
+import {
+  accept,
+  personKeyInSale,
+  placePseudonymsOf,
+  queueBatchMax,
+  queueEntriesMax,
+  refuse,
+  refusePrice,
+  refuseProductLimit,
+  refuseUnpaid,
+  type Outcome,
+  type Refusal,
+  type RequestOf,
+} from '@floodgate/contracts';
+import { Batchers, Database, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { readPricedItems, refusalForTotal } from '../../stock/offer/present-prices.js';
+import type { BrokenLimit } from '../../purchase/steps/purchase-limits.js';
+import { BuyerLimits } from '../buyer-limits.js';
+import { pseudonymsWithGrant } from '../state/grant-sql.js';
+import { followOpening, rankedUpTo, readQueue, type Queue } from '../state/queue-row.js';
+import { readOffer, servedUntilMs, type QueueSale } from '../state/queue-sales.js';
+import { QueueStore } from '../state/queue.store.js';
+import { lineNumberOf, Places, type Person } from '../state/places.js';
+import { essentialsOf, findEntries, hasSameItems, writeEntries, type FoundEntry } from '../state/entry-sql.js';
+import { isAllocated } from './entry-views.js';
+
+export type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number] & {
+  /** From the `wishes` routes: the entry keeps today's price, and may follow an order without naming it. */
+  isWish?: boolean;
+};
+
+/** A request after the checks that need no lock. Its `refusal` does not apply if it only repeats an earlier request. */
+interface Checked extends EntryRequest {
+  person: Person;
+  total: number;
+  refusal: Refusal | null;
+}
+
+/** Adds and changes entries. Many share one transaction, so the queue's lock does not limit their rate. */
+@Injectable()
+export class PutEntries {
+  private readonly batchers = new Batchers<[saleId: string], [QueueSale, EntryRequest], Outcome<FoundEntry>>(
+    (_, all) =>
+      this.putAll(
+        all.at(-1)![0],
+        all.map(([, request]) => request),
+      ),
+    { sizeMax: 2 * queueBatchMax, batchesInFlightMax: 1, gathers: true },
+  );
+
+  constructor(
+    private readonly database: Database,
+    private readonly queues: QueueStore,
+  ) {}
+
+  /** Resolves once the entry is committed. */
+  put(sale: QueueSale, request: EntryRequest): Promise<Outcome<FoundEntry>> {
+    return this.batchers.request([sale.saleId], [sale, request]);
+  }
+
+  private async putAll(sale: QueueSale, requests: readonly EntryRequest[]): Promise<Outcome<FoundEntry>[]> {
+    const checked = await this.check(sale, requests);
+    const isClosed = (sale.copy?.readAtMs ?? Date.now()) >= sale.closesAtMs;
+    const isHopeless = isClosed || checked.every(({ refusal, isVerified }) => refusal !== null || !isVerified);
+    // A refused request must not even give the sale a queue.
+    if (isHopeless && !(await readQueue(this.database, sale.saleId)))
+      return checked.map(({ refusal }) => (isClosed ? saleEnded() : (refusal ?? unverified())));
+    await this.queues.open(sale);
+    return this.queues.change(sale.saleId, (tx, queue) => write(tx, queue, sale, checked));
+  }
+
+  private async check(sale: QueueSale, requests: readonly EntryRequest[]): Promise<Checked[]> {
+    const offer = await readOffer(this.database, sale, requests);
+    const nowMs = sale.copy?.readAtMs ?? Date.now();
+    const limits = new BuyerLimits(sale, offer.limits);
+    if (nowMs >= sale.opensAtMs) await limits.load(this.database, requests);
+    const wished = requests.flatMap(({ isWish, items }) => (isWish ? items.map(({ itemId }) => itemId) : []));
+    const wishPrices =
+      wished.length > 0 && sale.copy ? await readPricedItems(this.database, sale.saleId, wished) : null;
+
+    const refusalOf = (request: EntryRequest, total: number): Refusal | null => {
+      const { items, maxTotal = Infinity } = request;
+      if (nowMs >= servedUntilMs(sale)) return saleEnded();
+      const unknown = items.find(({ itemId }) => !offer.limits.ofItem(itemId));
+      if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
+      const broken = limits.brokenBy(request);
+      if (broken) return refuseLimit(broken);
+      if (request.isWish && wishPrices) return refusalForTotal(wishPrices, items, maxTotal, nowMs);
+      return total > maxTotal ? refusePrice(total, maxTotal, sale.currency) : null;
+    };
+    return requests.map((request) => {
+      const total = offer.totalOf(request.items);
+      return {
+        ...request,
+        person: placePseudonymsOf(sale, request.accountId),
+        total,
+        refusal: refusalOf(request, total),
+      };
+    });
+  }
+}
+
+/** Decides the requests in their order of arrival. */
+async function write(
+  tx: Transaction,
+  queue: Queue,
+  sale: QueueSale,
+  requests: readonly Checked[],
+): Promise<Outcome<FoundEntry>[]> {
+  followOpening(queue, sale.opensAtMs);
+  // The prices may have changed since the check. If so, the next round compares them with the entries again.
+  queue.pricedVersion = Math.min(queue.pricedVersion, sale.version);
+  const accountIds = requests.map(({ accountId }) => accountId);
+  const stored = await findEntries(tx, sale, accountIds);
+  const people = [
+    ...requests.map(({ person }) => person),
+    ...stored.flatMap((entry) => (entry ? [[entry.pseudonym]] : [])),
+  ];
+  const places = await Places.load(tx, queue, people);
+  const mayHaveWon = rankedUpTo(queue) > 0 ? people.filter((person) => places.find(person)) : [];
+  const winners = await pseudonymsWithGrant(tx, sale.saleId, mayHaveWon.flat());
+  const written = new Map<string, FoundEntry>();
+
+  const results = requests.map((checked, index): Outcome<FoundEntry> => {
+    const key = personKeyInSale(sale, checked.accountId);
+    const latest = written.get(key) ?? stored[index];
+    const request = latest?.skipReason === 'price-changed' ? atCurrentPrice(checked, sale) : checked;
+    if (latest && isStillWon(latest, request)) {
+      if (hasSameItems(latest, request)) return accept(latest);
+      return request.isWish ? beingOrdered() : hasOrder(latest);
+    }
+    const waiting = latest?.rid === null ? latest : null;
+    if (waiting && isRepeated(waiting, request)) return accept(waiting);
+    // After the close, only those who are still waiting can change their entry or accept a price.
+    if (!waiting && queue.nowMs >= sale.closesAtMs) return saleEnded();
+    if (request.refusal) return request.refusal;
+    // An earlier release has just added this wish, and `QueueUpgradeJob` has yet to give it a place.
+    if (waiting && !waiting.pseudonym) return refuse('UNAVAILABLE', 'waiting-line-unavailable');
+    const person = waiting ? [waiting.pseudonym] : request.person;
+    if (person.some((pseudonym) => winners.has(pseudonym))) return beingOrdered();
+    if (!request.isVerified && !places.unused(person)) return unverified();
+    const place = places.take(person);
+    if (place === 'full') return refuseFullQueue();
+    places.setEntry(place, true);
+    const position = waiting ?? { pseudonym: place.pseudonym, rank: place.rank, lineNumber: lineNumberOf(place) };
+    written.set(key, entryOf(request, position, queue.nowMs));
+    return accept(written.get(key)!);
+  });
+  await places.save(tx);
+  await writeEntries(tx, sale, [...written.values()]);
+  return results;
+}
+
+/** Once a buyer is asked to accept a price, sending a wish again must neither accept it silently nor restore the old one. */
+function atCurrentPrice(request: Checked, { currency }: QueueSale): Checked {
+  const { total, maxTotal = total, refusal } = request;
+  return {
+    ...request,
+    isWish: false,
+    refusal: refusal ?? (total > maxTotal ? refusePrice(total, maxTotal, currency) : null),
+  };
+}
+
+/** Whether the request has to be taken for a retry or a late change of an entry that has won, rather than for a second purchase. */
+function isStillWon(entry: FoundEntry, { after, isWish }: Checked): boolean {
+  return isAllocated(entry) || (entry.order?.isClosed === false && !isWish && after !== entry.rid);
+}
+
+/** A retry changes nothing. In particular, one without `maxTotal` does not accept a price that has risen since. */
+const isRepeated = (entry: FoundEntry, request: Checked): boolean =>
+  hasSameItems(entry, request) &&
+  entry.allowPartial === request.allowPartial &&
+  essentialsOf(entry).sort().join() === essentialsOf(request).sort().join() &&
+  (request.isWish
+    ? entry.keepsPrice && entry.skipReason !== 'part-costs-more'
+    : (request.maxTotal ?? entry.maxTotal) === entry.maxTotal);
+
+function entryOf(
+  {
+    accountId,
+    mailDomain,
+    network,
+    ipHash,
+    items,
+    allowPartial,
+    essentialItemIds,
+    maxTotal,
+    total,
+    isWish = false,
+  }: Checked,
+  { pseudonym, rank, lineNumber }: Pick<FoundEntry, 'pseudonym' | 'rank' | 'lineNumber'>,
+  madeAtMs: number,
+): FoundEntry {
+  return {
+    number: 0, // Postgres assigns it.
+    accountId,
+    mailDomain,
+    network,
+    pseudonym,
+    ipHash,
+    items,
+    allowPartial,
+    essentialItemIds: essentialItemIds?.length ? essentialItemIds : null,
+    maxTotal: maxTotal ?? (isWish ? null : total),
+    keepsPrice: isWish,
+    rank,
+    lineNumber,
+    skipReason: null,
+    madeAtMs,
+    rid: null,
+    grantedItems: null,
+    order: null,
+  };
+}
+
+function refuseLimit({ scope, limit, itemId }: BrokenLimit): Refusal {
+  if (scope === 'unpaid') return refuseUnpaid(limit);
+  if (scope === 'product') return refuseProductLimit(limit, itemId);
+  return refuse('LIMIT_REACHED', 'limit-reached', { limit, scope });
+}
+
+const refuseFullQueue = (): Refusal => refuse('LIMIT_REACHED', 'queue-full', { limit: queueEntriesMax, scope: 'sale' });
+const saleEnded = (): Refusal => refuse('SALE_ENDED', 'sale-ended');
+const unverified = (): Refusal => refuse('CHALLENGE_FAILED', 'solution-needed');
+const beingOrdered = (): Refusal => refuse('UNAVAILABLE', 'order-queued');
+const hasOrder = ({ rid }: FoundEntry): Refusal =>
+  refuse('INVALID_TRANSITION', 'queue-entry-has-order', { reservationId: rid });

@@ -1,0 +1,43 @@
+import { Module, type DynamicModule } from '@nestjs/common';
+import { AdminActs } from '../common/admin-acts.js';
+import { QueueEntryController } from './api/queue-entry.controller.js';
+import { QueuePlacesController } from './api/queue-places.controller.js';
+import { QueueController } from './api/queue.controller.js';
+import { WishController } from './api/wish.controller.js';
+import { DemandController } from './demand/demand.controller.js';
+import { RepriceWaitlist } from './demand/reprice-waitlist.js';
+import { RestockPreview } from './demand/restock-preview.js';
+import { Dispatcher } from './dispatch/dispatcher.js';
+import { GrantSender } from './dispatch/grant-sender.js';
+import { QueueRound } from './dispatch/queue-round.js';
+import { DrawRecordStore } from './draw/draw-record.store.js';
+import { QueueDraw } from './draw/queue-draw.js';
+import { EditReview } from './edits/edit-review.js';
+import { ExclusionMarks } from './edits/exclusion-marks.js';
+import { LeaveQueue } from './entry/leave-queue.js';
+import { PutEntries } from './entry/put-entries.js';
+import { Obstacles } from './obstacles.js';
+import { QueueEmails } from './outcome/queue-emails.js';
+import { UnarmedQueuesJob } from './outcome/unarmed-queues.job.js';
+import { QueueJob } from './queue.job.js';
+import { QueueSales } from './state/queue-sales.js';
+import { QueueSettings } from './state/queue-settings.js';
+import { QueueStore } from './state/queue.store.js';
+import { LineController } from './token-clients/line.controller.js';
+import { QueueUpgradeJob } from './upgrade/queue-upgrade.job.js';
+import { RecordLineConsumer } from './upgrade/record-line.consumer.js';
+import { WaitlistAnnouncer } from './waitlist/waitlist-announcer.js';
+
+const exported = [DrawRecordStore, ExclusionMarks, QueueJob, QueueSales];
+
+/** Stores buyers' entries, ranks them, and grants free units to the best ranks. The purchase module turns grants into orders. */
+@Module({
+  controllers: [QueueEntryController, QueuePlacesController, QueueController, WishController, DemandController, LineController, RecordLineConsumer],
+  providers: [...exported, RepriceWaitlist, RestockPreview, Dispatcher, GrantSender, QueueRound, QueueDraw, EditReview, LeaveQueue, PutEntries, Obstacles, QueueEmails, UnarmedQueuesJob, QueueSettings, QueueStore, QueueUpgradeJob, WaitlistAnnouncer, AdminActs],
+  exports: exported,
+})
+export class QueueModule {
+  static with(imports: DynamicModule[]): DynamicModule {
+    return { module: QueueModule, imports };
+  }
+}

@@ -1,0 +1,201 @@
+import type { ItemQuantity } from '@floodgate/contracts';
+import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
+import type { Agreement, QueueWin } from '../../purchase/steps/order-offer.js';
+import { isRefusedSql } from './entry-sql.js';
+import { nowMsSql, type Queue } from './queue-row.js';
+import { Places } from './places.js';
+
+/** Units that the queue has allocated, and that have no order yet. */
+export interface Grant {
+  rid: string;
+  accountId: string;
+  ipHash: string;
+  items: readonly ItemQuantity[];
+  maxTotal: number | null;
+}
+
+export interface NewGrant extends Grant, Partial<Agreement> {
+  /** These three are null for a direct buyer without a place. */
+  pseudonym: string | null;
+  rank: number | null;
+  lineNumber: number | null;
+  /** The number of the entry, or null for a direct reservation. */
+  wish: number | null;
+}
+
+export interface RoundRecord {
+  atMs: number;
+  /** Before the grants. */
+  free: Record<string, number>;
+  lacking: Record<string, number>;
+  grants: readonly (NewGrant & Pick<QueueWin, 'extraWindowMs'>)[];
+  deferredFrom: number | null;
+}
+
+/** Only one sender has a grant for this long. It exceeds the deadline of a request to Redis, so a refusal from there is final. */
+const leaseMs = 3_000;
+
+const grantColumns = 'rid, account_id AS "accountId", ip_hash AS "ipHash", items, max_total AS "maxTotal"';
+const ledgerLength = '(SELECT coalesce(sum(entries), 0) FROM lane_item WHERE sale_id = $1)';
+const orderOfGrant = 'FROM orders o WHERE o.sale_id = g.sale_id AND o.rid = g.rid';
+
+/** Stores the grants of a round, marks their entries as served, and records the round for the verifier. */
+export async function writeGrants(tx: Transaction, saleId: string, round: RoundRecord): Promise<void> {
+  const { atMs, free, lacking, grants, deferredFrom } = round;
+  const recorded = grants.map(({ rank, pseudonym, rid, items, wish }) => ({
+    rank,
+    pseudonym,
+    rid,
+    items,
+    isEntry: wish !== null,
+  }));
+  const [written] = await tx.query<{ served: number }>({
+    name: 'grants-write',
+    text: `WITH n AS MATERIALIZED (
+        SELECT $1::text AS sale_id, * FROM json_to_recordset($3) AS m (rid text, "accountId" text, "ipHash" text, items jsonb,
+          "maxTotal" bigint, pseudonym text, rank int, wish bigint, "offeredAtMs" bigint, "pricedAtMs" bigint, "extraWindowMs" int)),
+      granted AS (
+        INSERT INTO queue_grant (sale_id, rid, account_id, ip_hash, items, max_total, pseudonym, rank, wish, offered_at_ms, priced_at_ms,
+          extra_window_ms, sent_at_ms)
+        SELECT *, $2 FROM n),
+      served AS (UPDATE wish w SET rid = n.rid FROM n WHERE w.sale_id = n.sale_id AND w.number = n.wish RETURNING 1),
+      recorded AS (INSERT INTO queue_round (sale_id, at_ms, free, grants, deferred_from, lacking, ledger_entries)
+        VALUES ($1, $2, $4, $5, $6, $8, ${ledgerLength})),
+      last AS (
+        INSERT INTO last_place AS p (sale_id, item_id, number, rank)
+        SELECT $1, * FROM json_to_recordset($7) AS m ("itemId" text, number int, rank int)
+        ON CONFLICT (sale_id, item_id) DO UPDATE SET number = greatest(p.number, excluded.number), rank = greatest(p.rank, excluded.rank))
+      SELECT count(*) AS served FROM served`,
+    values: [
+      saleId,
+      atMs,
+      JSON.stringify(grants),
+      JSON.stringify(free),
+      JSON.stringify(recorded),
+      deferredFrom,
+      JSON.stringify(lastPlacesOf(grants)),
+      JSON.stringify(lacking),
+    ],
+  });
+  if (written!.served !== recorded.filter(({ isEntry }) => isEntry).length)
+    throw new Error(`an entry of sale ${saleId} was deleted without the lock of its queue`);
+}
+
+export async function recordRoundWithoutGrants(
+  tx: Transaction,
+  saleId: string,
+  revoked: readonly string[] = [],
+): Promise<void> {
+  await tx.query(
+    `INSERT INTO queue_round (sale_id, at_ms, free, grants, revoked, ledger_entries)
+     VALUES ($1, ${nowMsSql}, '{}', '[]', $2, ${ledgerLength})`,
+    [saleId, JSON.stringify(revoked)],
+  );
+}
+
+/**
+ * Deletes the grants that have become orders, and returns the others. Call it under the locks of all lanes, so that each unit is either
+ * in the ledger or in one of these grants.
+ */
+export async function settleGrants(tx: Transaction, queue: Queue): Promise<Grant[]> {
+  const rows = await tx.query<Grant & { isRefused: boolean | null }>({
+    name: 'grants-settle',
+    text: `WITH seen AS MATERIALIZED (
+        SELECT g.ctid AS address, g.*, (SELECT ${isRefusedSql} ${orderOfGrant}) AS is_refused FROM queue_grant g WHERE sale_id = $1
+        FOR UPDATE OF g),
+      ordered AS (DELETE FROM queue_grant WHERE ctid = ANY (ARRAY(SELECT address FROM seen WHERE NOT is_refused)))
+      SELECT ${grantColumns}, is_refused AS "isRefused" FROM seen WHERE is_refused IS NOT FALSE ORDER BY rank`,
+    values: [queue.saleId],
+  });
+  const refused = rows.filter(({ isRefused }) => isRefused).map(({ rid }) => rid);
+  await revokeGrants(tx, queue, refused);
+  return rows.filter(({ isRefused }) => !isRefused);
+}
+
+/** Takes back grants that cannot become orders. Their buyers get their ranks back. */
+export async function revokeGrants(tx: Transaction, queue: Queue, rids: readonly string[]): Promise<void> {
+  if (rids.length === 0) return;
+  const { saleId } = queue;
+  const revoked = await tx.query<Pick<NewGrant, 'pseudonym' | 'rank' | 'wish'> & { hasLeft: boolean }>(
+    'DELETE FROM queue_grant WHERE sale_id = $1 AND rid = ANY($2) RETURNING pseudonym, rank, wish, has_left AS "hasLeft"',
+    [saleId, texts(rids)],
+  );
+  await recordRoundWithoutGrants(tx, saleId, rids);
+  const entries = (haveLeft: boolean): string =>
+    numbers(revoked.flatMap(({ wish, hasLeft }) => (wish !== null && hasLeft === haveLeft ? wish : [])));
+  await tx.query('DELETE FROM wish WHERE sale_id = $1 AND number = ANY($2)', [saleId, entries(true)]);
+  await tx.query(`UPDATE wish SET rid = NULL, since = nextval('queue_clock') WHERE sale_id = $1 AND number = ANY($2)`, [
+    saleId,
+    entries(false),
+  ]);
+  const ofTokens = revoked.flatMap(({ wish, pseudonym, rank }) =>
+    wish === null && pseudonym ? { person: [pseudonym], rank } : [],
+  );
+  const people = ofTokens.map(({ person }) => person);
+  const places = await Places.load(tx, queue, people);
+  for (const { person, rank } of ofTokens) {
+    const place = places.find(person);
+    if (place?.rank === rank) places.setToken(place, true);
+  }
+  await places.save(tx);
+  queue.pricedVersion = 0; // The prices may have changed while these entries were not waiting.
+  queue.version++;
+}
+
+/** Leases the grants that have waited too long for their order, best rank first. */
+export function leaseOverdueGrants(database: Database, saleId: string): Promise<Grant[]> {
+  return database.query<Grant>({
+    name: 'grants-lease',
+    text: `WITH leased AS (
+        UPDATE queue_grant SET sent_at_ms = ${nowMsSql} WHERE ctid = ANY (ARRAY(
+          SELECT ctid FROM queue_grant g WHERE sale_id = $1 AND sent_at_ms < (SELECT ${nowMsSql}) - ${leaseMs}
+            AND NOT EXISTS (SELECT ${orderOfGrant} OFFSET 0) FOR UPDATE SKIP LOCKED))
+        RETURNING *)
+      SELECT ${grantColumns} FROM leased ORDER BY rank`,
+    values: [saleId],
+  });
+}
+
+/** Ends the leases of grants that Redis has certainly not reserved, so that they are sent again soon. */
+export async function releaseGrants(database: Database, saleId: string, rids: readonly string[]): Promise<void> {
+  if (rids.length === 0) return;
+  await database.transaction((tx) =>
+    tx.query('UPDATE queue_grant SET sent_at_ms = 0 WHERE sale_id = $1 AND rid = ANY($2)', [saleId, texts(rids)]),
+  );
+}
+
+/** The grants that the entries with these ranks have won, by rank. A grant is only kept until shortly after its order exists. */
+export async function grantsOfRanks(
+  database: Database,
+  saleId: string,
+  ranks: readonly number[],
+): Promise<Map<number, Pick<Grant, 'rid' | 'accountId' | 'items'>>> {
+  const rows = await database.query<Pick<Grant, 'rid' | 'accountId' | 'items'> & { rank: number }>(
+    `SELECT rank, rid, account_id AS "accountId", items FROM queue_grant WHERE sale_id = $1 AND wish IS NOT NULL AND rank = ANY($2)`,
+    [saleId, numbers(ranks)],
+  );
+  return new Map(rows.map((grant) => [grant.rank, grant]));
+}
+
+/** Which of these people have an entry that has won, and may still return to the queue. */
+export async function pseudonymsWithGrant(
+  tx: Transaction,
+  saleId: string,
+  pseudonyms: readonly string[],
+): Promise<Set<string>> {
+  if (pseudonyms.length === 0) return new Set();
+  const rows = await tx.query<{ pseudonym: string }>(
+    `SELECT pseudonym FROM queue_grant g WHERE sale_id = $1 AND wish IS NOT NULL AND pseudonym = ANY($2)
+       AND NOT EXISTS (SELECT ${orderOfGrant} AND NOT ${isRefusedSql} OFFSET 0)`,
+    [saleId, texts(pseudonyms)],
+  );
+  return new Set(rows.map(({ pseudonym }) => pseudonym));
+}
+
+function lastPlacesOf(grants: readonly NewGrant[]): { itemId: string; number: number; rank: number }[] {
+  const last = new Map<string, { itemId: string; number: number; rank: number }>();
+  for (const { items, rank, lineNumber } of grants)
+    for (const { itemId } of items)
+      if (rank && rank > (last.get(itemId)?.rank ?? 0)) last.set(itemId, { itemId, number: lineNumber || rank, rank });
+  return [...last.values()];
+}

@@ -1,0 +1,43 @@
+import type { RequestOf, ResponseOf } from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { InventoryStore } from '../../stock/inventory/inventory.store.js';
+import { countAhead } from '../entry/entry-views.js';
+import { findEntries } from '../state/entry-sql.js';
+import { readCopiedSale, servedUntilMs } from '../state/queue-sales.js';
+import { chancesOf } from './chances.js';
+import { readSupply } from './supply.js';
+
+const notWaitlisted = { prospects: null };
+
+/** Tells the notification service where a buyer on the waitlist stands, at the moment their email is written. */
+@Controller()
+export class ProspectsController {
+  constructor(
+    private readonly database: Database,
+    private readonly inventory: InventoryStore,
+  ) {}
+
+  @Answers('get-prospects')
+  async get({ saleId, accountId }: RequestOf<'get-prospects'>): Promise<ResponseOf<'get-prospects'>> {
+    const sale = await readCopiedSale(this.database, saleId);
+    if (!sale || sale.copy.readAtMs >= servedUntilMs(sale)) return notWaitlisted;
+    const [entry] = await findEntries(this.database, sale, [accountId]);
+    if (!entry?.rank || entry.rid !== null || entry.skipReason !== null) return notWaitlisted;
+
+    const { items, rank, madeAtMs } = entry;
+    const positions = items.map(({ itemId }) => ({ itemId, rank }));
+    const ahead = await countAhead(this.database, saleId, positions);
+    const supply = await this.database.transaction((tx) => readSupply(tx, sale.copy, this.inventory));
+    const chances = chancesOf(entry, supply, (itemId) => ahead(itemId, rank));
+    if (!chances) return notWaitlisted;
+
+    const isOpen = sale.state !== 'PAUSED' && sale.copy.readAtMs < sale.closesAtMs;
+    const others = supply.filter(
+      ({ itemId, free }) => isOpen && free > 0 && !items.some((item) => item.itemId === itemId),
+    );
+    return {
+      prospects: { ...chances, items, enteredAtMs: madeAtMs, availableItemIds: others.map(({ itemId }) => itemId) },
+    };
+  }
+}

@@ -1,0 +1,37 @@
+import type { ItemSupply } from '@floodgate/contracts';
+import type { Transaction } from '@floodgate/platform';
+import type { InventoryStore } from '../../stock/inventory/inventory.store.js';
+import type { SaleCopy } from '../../stock/sale/sale.store.js';
+
+/** The units that waiting entries can hope for, in the sale's order of items. It locks no lane, so it doesn't hold up orders. */
+export async function readSupply(tx: Transaction, sale: SaleCopy, inventory: InventoryStore): Promise<ItemSupply[]> {
+  const rows = await tx.query<ItemSupply & { skuId: string; scarce: boolean; granted: number }>({
+    name: 'queue-supply',
+    text: supplySql,
+    values: [sale.saleId, sale.opensAtMs, sale.closesAtMs],
+  });
+  const doubtful = new Set(
+    rows.flatMap(({ skuId, scarce, free }) => (free > 0 && (scarce || sale.stockFreed) ? skuId : [])),
+  );
+  const spare = doubtful.size > 0 ? await inventory.spare(tx, sale, [...doubtful]) : null;
+  return rows.map(({ skuId, scarce: _, granted, ...item }) => ({
+    ...item,
+    free: Math.max(0, Math.min(item.free, spare?.get(skuId) ?? Infinity) - granted),
+    // Orders that are paid at pickup don't expire while the queue is served.
+    unpaid: sale.collectByMs === null ? item.unpaid + granted : 0,
+  }));
+}
+
+/** A grant briefly outlives the creation of its order, which the ledger already counts. An item that staff cut to zero hasn't sold out. */
+const supplySql = `
+SELECT item_id AS "itemId", sku_id AS "skuId", scarce, free, unpaid, coalesce(granted, 0) AS granted, waves.*
+FROM sale_item i
+JOIN (SELECT item_id, sum(allotment - held - sold - burned) AS free, sum(held) AS unpaid
+  FROM lane_item WHERE sale_id = $1 GROUP BY 1) AS ledger USING (item_id)
+LEFT JOIN (SELECT item ->> 'itemId' AS item_id, sum((item ->> 'quantity')::int) AS granted
+  FROM queue_grant g, jsonb_array_elements(g.items) AS item
+  WHERE sale_id = $1 AND NOT EXISTS (SELECT FROM orders WHERE sale_id = g.sale_id AND rid = g.rid OFFSET 0) GROUP BY 1) AS grants USING (item_id),
+LATERAL (SELECT coalesce(sum((wave ->> 'units')::int), 0) AS "inWaves", $2::bigint + min((wave ->> 'afterMs')::bigint) AS "nextWaveAtMs"
+  FROM jsonb_array_elements(later_waves) WITH ORDINALITY AS later (wave, nth)
+  WHERE nth > cardinality(waves_added_at_ms) AND $2::bigint + (wave ->> 'afterMs')::bigint < $3) AS waves
+WHERE i.sale_id = $1 AND quota + later_units > 0 ORDER BY item_no`;
