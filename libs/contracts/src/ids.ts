@@ -1,5 +1,5 @@
 import { createHmac, createSecretKey, hash, type KeyObject } from 'node:crypto';
-import { personKeyInSale, type CountingSale } from './person.js';
+import { personKeyInSale, type CountingSale } from './people/person.js';
 
 /** One item of a request, reservation or order. `quantity` counts units, 1 to 100. */
 export interface ItemQuantity {

@@ -1,20 +1,20 @@
 import { z } from 'zod';
-import { accountSchema } from './account.js';
-import { changedTerms } from './changed-price.js';
-import { idSchema, items, maxTotal, timeMs } from './message-fields.js';
-import { offerMessages } from './offer.js';
-import { orderEvents, orderEventSchema, parcelEvents } from './order-events.js';
-import { personRules } from './person.js';
-import { drawTermsSchema } from './raffle-proof.js';
-import { saleEditsSchema } from './sale-edits.js';
-import { storedSaleStates } from './sale-state.js';
-import { saleFrame } from './shop.js';
-import { switchStateSchema } from './switches.js';
+import { accountSchema } from './people/account.js';
+import { changedTerms } from './sales/changed-price.js';
+import { idSchema, items, maxTotal, timeMs } from './message-parts/message-fields.js';
+import { offerMessages } from './sales/offer.js';
+import { orderEvents, orderEventSchema, parcelEvents } from './message-parts/order-events.js';
+import { personRules } from './people/person.js';
+import { drawTermsSchema } from './draws/raffle-proof.js';
+import { saleEditsSchema } from './sales/sale-edits.js';
+import { storedSaleStates } from './sales/sale-state.js';
+import { saleFrame } from './shop/shop.js';
+import { switchStateSchema } from './operations/switches.js';
 import { productLimitSchema } from './terms/product-limit.js';
 import { itemTerms, saleTerms } from './terms/sale-terms.js';
 import { messageShape } from './terms/term-forms.js';
-import { drawSchema } from './waiting-line.js';
-import { releaseFields, waveFields } from './waves.js';
+import { drawSchema } from './draws/queue-draw.js';
+import { releaseFields, waveFields } from './sales/waves.js';
 
 /** An account as `holderOf` writes it: a character can take three. */
 const holderSchema = z.string().regex(/^[ -{}~]{1,765}$/);

@@ -284,7 +284,7 @@ export const loginsMutants: readonly Mutant[] = [
   {
     name: 'unsigned-virtual-buyers',
     guard: 'only the platform makes virtual buyers',
-    file: 'libs/contracts/src/rehearsal.ts',
+    file: 'libs/contracts/src/sales/rehearsal.ts',
     find: 'given.length === expected.length && timingSafeEqual(given, expected)',
     replace: 'given.length > 0',
     test: {

@@ -166,7 +166,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'salt-of-everybody',
     guard: "an entrant's salt finds no other person in the list",
-    file: 'libs/contracts/src/raffle-proof.ts',
+    file: 'libs/contracts/src/draws/raffle-proof.ts',
     find: ': ${entryKey}',
     replace: '',
     test: { path: 'test/integration/raffle-proof.int-spec.ts', name: 'gives each person a line' },

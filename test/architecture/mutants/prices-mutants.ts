@@ -203,7 +203,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'fee-for-vouchers',
     guard: 'only orders with goods pay for shipping',
-    file: 'libs/contracts/src/shipping.ts',
+    file: 'libs/contracts/src/money/shipping.ts',
     find: '!shipping || !hasGoods(lines)',
     replace: '!shipping',
     test: { path: 'apps/order/src/payment/closing/refund/shipping.int-spec.ts', name: 'is charged once' },

@@ -338,15 +338,15 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'paid-order-cancelled-with-code',
     guard: 'a buyer who has a voucher code cannot cancel the order',
-    file: 'libs/contracts/src/shipping.ts',
+    file: 'libs/contracts/src/money/shipping.ts',
     find: ' && !issued',
     replace: '',
-    test: { path: 'libs/contracts/src/shipping.spec.ts', name: 'when its buyer has a code' },
+    test: { path: 'libs/contracts/src/money/shipping.spec.ts', name: 'when its buyer has a code' },
   },
   {
     name: 'paid-order-cancelled-after-shipping',
     guard: 'a buyer cannot cancel an order of which a part has left',
-    file: 'libs/contracts/src/shipping.ts',
+    file: 'libs/contracts/src/money/shipping.ts',
     find: 'out === 0',
     replace: 'out >= 0',
     test: { path: 'apps/order/src/purchase/country/order-country.int-spec.ts', name: 'is refused' },

@@ -31,7 +31,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'late-payment-skips-block-list',
     guard: "a blocked buyer's late payment buys nothing",
-    file: 'libs/contracts/src/selling-gate.ts',
+    file: 'libs/contracts/src/sales/selling-gate.ts',
     find: "'block-list': ['allocation'],",
     replace: "'block-list': { exempt: '' },",
     test: { path, name: 'refunds a blocked buyer' },

@@ -40,18 +40,18 @@ export const untrustedInputMutants: readonly Mutant[] = [
   {
     name: 'mail-address-with-hidden-recipient',
     guard: 'a mail address cannot hide another recipient',
-    file: 'libs/contracts/src/mail-address.ts',
+    file: 'libs/contracts/src/people/mail-address.ts',
     find: ' || /=\\?.*\\?=/.test(name)',
     replace: '',
     test: {
-      path: 'libs/contracts/src/mail-address.spec.ts',
+      path: 'libs/contracts/src/people/mail-address.spec.ts',
       name: 'refuses an encoded word, which may hide another recipient',
     },
   },
   {
     name: 'any-file-is-a-picture',
     guard: 'only JPEG, PNG, WebP and AVIF are stored and served',
-    file: 'libs/contracts/src/picture-file.ts',
+    file: 'libs/contracts/src/shop/picture-file.ts',
     find: 'formats.find(([signature]) => signature.test(head))',
     replace: 'formats[0]',
     test: { path: 'apps/gateway/src/pictures/pictures.spec.ts', name: 'is refused, and not passed on' },

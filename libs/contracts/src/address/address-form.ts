@@ -1,5 +1,5 @@
-import { isMailAddress } from '../mail-address.js';
-import type { Recipient, RecipientKind } from '../recipient.js';
+import { isMailAddress } from '../people/mail-address.js';
+import type { Recipient, RecipientKind } from '../people/recipient.js';
 import { isLatin } from './address-lines.js';
 import { addressFormatOf, isCountry } from './countries.js';
 import { postalCodeOf } from './postal-code.js';

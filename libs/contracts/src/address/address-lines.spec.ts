@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { Recipient } from '../recipient.js';
+import type { Recipient } from '../people/recipient.js';
 import { addressLines } from './address-lines.js';
 import { countryCodes } from './countries.js';
 

@@ -1,4 +1,4 @@
-import type { Recipient } from '../recipient.js';
+import type { Recipient } from '../people/recipient.js';
 import { addressFormatOf, countryName } from './countries.js';
 
 /** Whether a text has only Latin letters. Signs such as the `º` of `nº 5` belong to them. */

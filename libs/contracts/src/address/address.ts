@@ -1,5 +1,5 @@
 // Pages import this part alone, because it needs no schemas.
-export { parseTypedMailAddress } from '../mail-address.js';
+export { parseTypedMailAddress } from '../people/mail-address.js';
 export type { AddressFormat } from './address-format.js';
 export { errorsOf, recipientOf, regionIn, rowsOf, typedOf } from './address-form.js';
 export type { AddressErrors, Field, Region, Row, Typed } from './address-form.js';

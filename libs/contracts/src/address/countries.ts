@@ -1,4 +1,4 @@
-import type { Recipient } from '../recipient.js';
+import type { Recipient } from '../people/recipient.js';
 import type { AddressFormat } from './address-format.js';
 import { addressFormats } from './formats.generated.js';
 

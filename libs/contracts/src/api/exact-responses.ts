@@ -1,4 +1,4 @@
-import type * as View from '../views.js';
+import type * as View from '../views/views.js';
 
 /** Schemas that leave fields open for later releases, with the views that this release sends. Its own programs may rely on them. */
 export interface ExactResponses {

@@ -1,5 +1,5 @@
-import { moneyText } from '../money.js';
-import type { Money } from '../views.js';
+import { moneyText } from '../money/money.js';
+import type { Money } from '../views/views.js';
 
 /** An item that a check names. Rows count from 1, as in a spreadsheet. */
 export interface NamedItem {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ActivityView } from '../views.js';
+import type { ActivityView } from '../views/views.js';
 import { actor, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
 

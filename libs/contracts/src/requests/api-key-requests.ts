@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { keyChecksMax, keyRights } from '../api-key.js';
-import { accountSchema } from '../account.js';
-import { idSchema } from '../message-fields.js';
-import type * as View from '../views.js';
+import { keyChecksMax, keyRights } from '../people/api-key.js';
+import { accountSchema } from '../people/account.js';
+import { idSchema } from '../message-parts/message-fields.js';
+import type * as View from '../views/views.js';
 import { actor, listOf, ofMerchant } from './fields.js';
 import { toPromotion } from './row.js';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { accountSchema, mailAddressSchema } from '../account.js';
+import { accountSchema, mailAddressSchema } from '../people/account.js';
 import { accountId, listOf } from './fields.js';
 import { toNotification } from './row.js';
 

@@ -1,4 +1,4 @@
-import type * as View from '../views.js';
+import type * as View from '../views/views.js';
 import { toNotification } from './row.js';
 
 /** The team's channels for alerts and digests. */

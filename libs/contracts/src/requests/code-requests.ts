@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { itemQuantitySchema } from '../message-fields.js';
-import type * as View from '../views.js';
+import { itemQuantitySchema } from '../message-parts/message-fields.js';
+import type * as View from '../views/views.js';
 import { accountId, actor, itemId, listOf, reason, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Finding } from '../doctor.js';
+import type { Finding } from '../operations/doctor.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
 
 interface Findings {

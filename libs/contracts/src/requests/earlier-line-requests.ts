@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Draw, NamedRound } from '../waiting-line.js';
+import type { Draw, NamedRound } from '../draws/queue-draw.js';
 import { saleId } from './fields.js';
 import { toSeckill } from './row.js';
 

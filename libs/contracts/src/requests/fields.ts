@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
-import { idSchema } from '../message-fields.js';
-import { personKey } from '../person.js';
+import { accountSchema } from '../people/account.js';
+import { idSchema } from '../message-parts/message-fields.js';
+import { personKey } from '../people/person.js';
 
 /** A list of at least one item. */
 export const listOf = <T extends z.ZodType>(item: T, lengthMax: number) => z.array(item).min(1).max(lengthMax);

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
-import { idSchema } from '../message-fields.js';
+import { accountSchema } from '../people/account.js';
+import { idSchema } from '../message-parts/message-fields.js';
 import { laneLoadSchema, syncRowSchema, type Allotment, type Reservation } from '../messages.js';
-import { skuSchema } from '../sku.js';
+import { skuSchema } from '../sales/sku.js';
 import type { ProductLimit } from '../terms/product-limit.js';
 import { lane, listOf, readsMax, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';

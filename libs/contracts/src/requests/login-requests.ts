@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { mailAddressSchema } from '../account.js';
-import { idSchema, itemQuantitySchema } from '../message-fields.js';
+import { mailAddressSchema } from '../people/account.js';
+import { idSchema, itemQuantitySchema } from '../message-parts/message-fields.js';
 import { messageLanguage } from './buyer-message-requests.js';
 import { toNotification } from './row.js';
 

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
-import { idSchema, itemQuantitySchema } from '../message-fields.js';
-import { reservationStates } from '../sale-state.js';
-import type * as View from '../views.js';
-import type { ReconciliationView } from '../views.js';
+import { accountSchema } from '../people/account.js';
+import { idSchema, itemQuantitySchema } from '../message-parts/message-fields.js';
+import { reservationStates } from '../sales/sale-state.js';
+import type * as View from '../views/views.js';
+import type { ReconciliationView } from '../views/views.js';
 import { actor, listOf, nowMs, page, reason, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { idSchema } from '../message-fields.js';
+import { idSchema } from '../message-parts/message-fields.js';
 import { actor } from './fields.js';
 import { toFulfilment } from './row.js';
 

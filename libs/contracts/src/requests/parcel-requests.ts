@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type * as View from '../views.js';
+import type * as View from '../views/views.js';
 import { actor, listOf, rid } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { PersonalRecords, Remainders } from '../personal-data.js';
+import type { PersonalRecords, Remainders } from '../people/personal-data.js';
 import { accountId, actor, lane, rid, saleId, unfinished } from './fields.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
 

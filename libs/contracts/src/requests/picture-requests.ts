@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { isPictureName } from '../picture-file.js';
-import { isPictureSize, type ServedPictureSize } from '../pictures.js';
-import type * as View from '../views.js';
+import { isPictureName } from '../shop/picture-file.js';
+import { isPictureSize, type ServedPictureSize } from '../shop/pictures.js';
+import type * as View from '../views/views.js';
 import { actor, listOf } from './fields.js';
 import { toPromotion } from './row.js';
 

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
-import { endedLoginsSchema } from '../ended-logins.js';
-import { idSchema } from '../message-fields.js';
+import { accountSchema } from '../people/account.js';
+import { endedLoginsSchema } from '../people/ended-logins.js';
+import { idSchema } from '../message-parts/message-fields.js';
 import { blockSchema } from '../messages.js';
-import { switchStateSchema } from '../switches.js';
-import type * as View from '../views.js';
+import { switchStateSchema } from '../operations/switches.js';
+import type * as View from '../views/views.js';
 import { accountId, actor, nowMs, reason, saleId } from './fields.js';
 import { toOrder, toPromotion } from './row.js';
 

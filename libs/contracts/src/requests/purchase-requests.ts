@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { keyChecksMax } from '../api-key.js';
-import { personRules } from '../person.js';
+import { keyChecksMax } from '../people/api-key.js';
+import { personRules } from '../people/person.js';
 import type { Outcome } from '../errors.js';
-import { itemQuantitySchema, mailDomain, maxTotal, network } from '../message-fields.js';
+import { itemQuantitySchema, mailDomain, maxTotal, network } from '../message-parts/message-fields.js';
 import { reservationSchema } from '../messages.js';
-import type * as View from '../views.js';
+import type * as View from '../views/views.js';
 import { accountId, actor, listOf, webhooksMax, readsMax, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 

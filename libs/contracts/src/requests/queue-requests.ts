@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { Outcome } from '../errors.js';
-import { itemQuantitySchema, mailDomain, maxTotal, network } from '../message-fields.js';
+import { itemQuantitySchema, mailDomain, maxTotal, network } from '../message-parts/message-fields.js';
 import { saleDocumentSchema } from '../messages.js';
-import { waitingLineSchema } from '../stock-update.js';
-import type * as View from '../views.js';
+import { waitingLineSchema } from '../message-parts/stock-update.js';
+import type * as View from '../views/views.js';
 import { accountId, lane, listOf, readsMax, rid, saleId } from './fields.js';
 import type { AttemptResult } from './reserve-requests.js';
 import { toOrder, toSeckill } from './row.js';

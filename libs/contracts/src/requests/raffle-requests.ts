@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { refuse, type Refusal } from '../errors.js';
-import { mailDomain, maxTotal, network } from '../message-fields.js';
-import type { DrawTerms } from '../raffle-proof.js';
+import { mailDomain, maxTotal, network } from '../message-parts/message-fields.js';
+import type { DrawTerms } from '../draws/raffle-proof.js';
 import type { Schema } from '../views/schema.js';
-import type { BeaconRound, BeaconTimes } from '../waiting-line.js';
+import type { BeaconRound, BeaconTimes } from '../draws/queue-draw.js';
 import { accountId, actor, itemId, page, reason, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { recipientSchema, type Recipient, type RecipientKind } from '../recipient.js';
+import { recipientSchema, type Recipient, type RecipientKind } from '../people/recipient.js';
 import { accountId, rid } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { virtualBuyersMax } from '../rehearsal.js';
-import type * as View from '../views.js';
+import { virtualBuyersMax } from '../sales/rehearsal.js';
+import type * as View from '../views/views.js';
 import { actor, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { mailAddressSchema } from '../account.js';
+import { mailAddressSchema } from '../people/account.js';
 import { refuse, type Refusal } from '../errors.js';
-import { idSchema } from '../message-fields.js';
+import { idSchema } from '../message-parts/message-fields.js';
 import type { Schema } from '../views/schema.js';
 import { accountId, saleId } from './fields.js';
 import { toNotification } from './row.js';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { laneUpdateSchema } from '../stock-update.js';
-import { accountSchema } from '../account.js';
-import { idSchema, maxTotal } from '../message-fields.js';
+import { laneUpdateSchema } from '../message-parts/stock-update.js';
+import { accountSchema } from '../people/account.js';
+import { idSchema, maxTotal } from '../message-parts/message-fields.js';
 import { lane, listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 

@@ -1,4 +1,4 @@
-import type { KeyRight } from '../api-key.js';
+import type { KeyRight } from '../people/api-key.js';
 import { refuse, type Refusal } from '../errors.js';
 import { merchantOf, type Actor } from './fields.js';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Outcome } from '../errors.js';
 import type { RequestQueueName } from '../topology.js';
-import type { Page } from '../views.js';
+import type { Page } from '../views/views.js';
 import { page } from './fields.js';
 
 /** A row of the table of requests names the queue, the fields of the request, and the response: `toOrder({ rid }).outcome<OrderView>()`. */

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { priceRiseSchema } from '../sale-edits.js';
+import { priceRiseSchema } from '../sales/sale-edits.js';
 import { saleDocumentSchema } from '../messages.js';
-import { saleTransitions, type SaleAction } from '../sale-state.js';
-import type { ShopProfile } from '../shop.js';
-import type * as View from '../views.js';
+import { saleTransitions, type SaleAction } from '../sales/sale-state.js';
+import type { ShopProfile } from '../shop/shop.js';
+import type * as View from '../views/views.js';
 import { accountId, actor, listOf, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
 

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { itemQuantitySchema } from '../message-fields.js';
-import type { OrderOffer } from '../offer.js';
-import { orderLineSchema } from '../order-lines.js';
-import { soldStates } from '../sold-order.js';
-import type * as View from '../views.js';
+import { itemQuantitySchema } from '../message-parts/message-fields.js';
+import type { OrderOffer } from '../sales/offer.js';
+import { orderLineSchema } from '../orders/order-lines.js';
+import { soldStates } from '../orders/sold-order.js';
+import type * as View from '../views/views.js';
 import { actor, itemId, listOf, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
-import { keyChecksMax } from '../api-key.js';
-import { listedRoles } from '../staff.js';
-import type * as View from '../views.js';
+import { accountSchema } from '../people/account.js';
+import { keyChecksMax } from '../people/api-key.js';
+import { listedRoles } from '../people/staff.js';
+import type * as View from '../views/views.js';
 import { actor, listOf } from './fields.js';
 import { toPromotion } from './row.js';
 

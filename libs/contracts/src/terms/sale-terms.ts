@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
-import { recipientKinds } from '../recipient.js';
-import { skuSchema } from '../sku.js';
+import { accountSchema } from '../people/account.js';
+import { recipientKinds } from '../people/recipient.js';
+import { skuSchema } from '../sales/sku.js';
 import { afterApproval, itemTerm, saleTerm, type ChangeRule, type Terms } from './term.js';
 import * as kind from './term-kinds.js';
 

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { zodRule } from '../reasons/reason.js';
-import { accountSchema } from '../account.js';
+import { accountSchema } from '../people/account.js';
 import { correctedCountry, isCountry } from '../address/countries.js';
-import { currencyDecimals } from '../money.js';
-import { isShownPicture } from '../pictures.js';
-import type { Shipping } from '../shipping.js';
-import { waveFields, type Wave } from '../waves.js';
+import { currencyDecimals } from '../money/money.js';
+import { isShownPicture } from '../shop/pictures.js';
+import type { Shipping } from '../money/shipping.js';
+import { waveFields, type Wave } from '../sales/waves.js';
 import type { Opening } from './term.js';
 
 /** A kind whose responses and messages have the stored value. */

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { SaleState } from '../sale-state.js';
+import type { SaleState } from '../sales/sale-state.js';
 
 export interface Opening {
   opensAtMs: number;

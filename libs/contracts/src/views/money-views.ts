@@ -1,5 +1,5 @@
-import type { Charge } from '../charges.js';
-import { byFigure, type OrderMoney } from '../order-money.js';
+import type { Charge } from '../money/charges.js';
+import { byFigure, type OrderMoney } from '../money/order-money.js';
 import type { Schema } from './schema.js';
 
 export type OrderMoneyView = Schema<'OrderMoney'>;

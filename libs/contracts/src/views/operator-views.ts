@@ -1,4 +1,4 @@
-import type { ReleaseReason } from '../sale-state.js';
+import type { ReleaseReason } from '../sales/sale-state.js';
 import type { Always, Schema } from './schema.js';
 
 /** An order that waits between the steps of its saga. `paymentId` can also be the late payment that waits for units. */

@@ -1,4 +1,4 @@
-import type { EndCause } from '../order-lines.js';
+import type { EndCause } from '../orders/order-lines.js';
 import type { Always, Schema } from './schema.js';
 
 /** `reference` is absent in answers of older services. */

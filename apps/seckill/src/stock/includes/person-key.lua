@@ -1,4 +1,4 @@
--- Defines the key under which a lane counts a person: `personKeyInSale` of libs/contracts/src/person.ts, for an account as `holderOf`
+-- Defines the key under which a lane counts a person: `personKeyInSale` of libs/contracts/src/people/person.ts, for an account as `holderOf`
 -- writes it.
 local function mailboxKey(holder)
   local small = string.lower(holder)

@@ -1,4 +1,4 @@
-import { moneyText } from '../../money.js';
+import { moneyText } from '../../money/money.js';
 import {
   mailRoomText,
   providerText,

@@ -1,4 +1,4 @@
-import { moneyText } from '../../money.js';
+import { moneyText } from '../../money/money.js';
 import { sampleId, sampleMoney, sampleTime, withParams, type Catalogue } from '../entry.js';
 
 /** Why staff cannot refund, hand over, export or erase. */

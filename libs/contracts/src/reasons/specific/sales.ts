@@ -1,4 +1,4 @@
-import { skuRule } from '../../sku-rule.js';
+import { skuRule } from '../../sales/sku-rule.js';
 import { sampleId, sampleTime, withParams, type Catalogue } from '../entry.js';
 
 /** Why a sale, its stock or its codes cannot be changed. */

@@ -1,4 +1,4 @@
-import { megabytesText } from '../../megabytes.js';
+import { megabytesText } from '../../shop/megabytes.js';
 import { withParams, type Catalogue } from '../entry.js';
 
 /** Why pictures, staff, keys, partners or mails are refused. */

@@ -1,0 +1,100 @@
+import { z } from 'zod';
+import { idSchema } from './message-fields.js';
+import { drawSchema } from '../draws/queue-draw.js';
+
+const timeMs = z.int().min(0);
+/** A lane on the stock update that seckill sends to every gateway. All of it comes from one read of Redis. */
+export const laneUpdateSchema = z.object({
+  saleId: idSchema,
+  lane: z.int().min(0),
+  epoch: z.int().min(0),
+  /** Version of the sale's state in Redis. */
+  version: z.int().min(0),
+  state: z.enum(['ARMED', 'PAUSED', 'ENDED', 'WITHDRAWN']),
+  /** False while the lane is loaded or Redis may have lost data. */
+  selling: z.boolean(),
+  /** Redis's clock at the read. */
+  atMs: timeMs,
+  /** True: `items` has all items. False: only those changed since the last message. */
+  whole: z.boolean(),
+  /** itemId, available, unsettled (held by unpaid orders, may return). */
+  items: z.array(z.tuple([idSchema, z.int(), z.int()])),
+  /** The number of admissions before those in `admitted`. A gateway with another count requests the whole stock update. */
+  admittedFrom: z.int().min(0),
+  /** `hash32` of the accounts admitted since. */
+  admitted: z.array(z.int().min(0)),
+  /** The load of the lane into Redis in which these admissions are counted. Another load may have them in another order. */
+  load: z.string().optional(),
+  /** The number of reservations so far, and since when the oldest of them waits for Postgres; null: none waits. */
+  reserved: z.int().min(0).optional(),
+  undecidedSinceMs: timeMs.nullable().optional(),
+});
+export type LaneUpdate = z.infer<typeof laneUpdateSchema>;
+
+/** What may limit the pace of the waiting lines. `demand`: nothing, the called buyers come no faster. */
+export const paceLimits = ['demand', 'gateways', 'postgres', 'operator'] as const;
+export type PaceLimit = (typeof paceLimits)[number];
+
+/** The waiting line of one sale. Each message has all of it; apply only newer versions. */
+export const waitingLineSchema = z.object({
+  saleId: idSchema,
+  version: z.int().min(0),
+  /** Redis's clock at the read. */
+  atMs: timeMs,
+  /** Accounts that join before this time take part in the draw. */
+  drawAtMs: timeMs,
+  opensAtMs: timeMs,
+  closesAtMs: timeMs,
+  /** Accounts that have joined before the draw. */
+  joined: z.int().min(0),
+  /** The round of the public beacon that will decide the draw, named long before it is published. Absent: none. */
+  beacon: z.object({ chain: z.string(), round: z.int().min(1), atMs: timeMs }).optional(),
+  /** See `joinedDigest`. Published before that round is. */
+  digest: z.string().optional(),
+  /** Null before the draw. The seed follows from the sale's secret. */
+  draw: drawSchema.nullable(),
+  /** Numbers up to `counter` may reserve. `validFrom` is 1, except from earlier releases. `last` is the last number that was given. */
+  counter: z.int().min(0),
+  validFrom: z.int().min(1),
+  last: z.int().min(0),
+  /** How many numbers the counter passes in a second. */
+  perSecond: z.number().min(0),
+  /** The speed that the counter has while the stock does not hold it back. */
+  perSecondMax: z.number().min(0).optional(),
+  /** For how long the counter has been moving, without pauses. */
+  movedMs: z.number().min(0).optional(),
+  /** Units sold for each number called, lately. */
+  unitsPerNumber: z.number().min(0),
+  /** Why the counter stands still, if it does: an operator has stopped it, or nothing is left to sell. */
+  stopped: z.enum(['operator', 'sold-out']).nullable(),
+  /** Since when the counter has not moved although the sale sells and buyers wait. */
+  stillSinceMs: timeMs.nullable().optional(),
+  /** Reservations a second for which all lines of the platform together call buyers, and what limits them. */
+  pace: z.object({ perSecond: z.number().min(0), limitedBy: z.enum(paceLimits) }).optional(),
+  /** Absent from a line that the seckill service of an earlier release runs. */
+  queue: z
+    .object({
+      isDrawn: z.boolean(),
+      /** Waiting entries. */
+      waiting: z.int().min(0),
+      /** People who joined with an entry token, and have neither an entry nor an order. */
+      silent: z.int().min(0),
+      /** As in the API. */
+      waitlistUntil: z.string().optional(),
+      exclusions: z.object({ total: z.int(), afterDraw: z.int(), entriesAfterDraw: z.int() }).optional(),
+      items: z.array(z.object({ itemId: idSchema, waiting: z.int().min(0), servedUpToRank: z.int().min(0) })),
+    })
+    .optional(),
+});
+export type WaitingLine = z.infer<typeof waitingLineSchema>;
+
+/** Broadcast after changes and each second, never stored. After a gap in a source's `seq` a gateway requests the whole stock update. */
+export const stockUpdateSchema = z.object({
+  source: z.string(),
+  seq: z.int().min(0),
+  atMs: timeMs,
+  lanes: z.array(laneUpdateSchema),
+  /** Waiting lines, in messages of their own. */
+  lines: z.array(waitingLineSchema).optional(),
+});
+export type StockUpdate = z.infer<typeof stockUpdateSchema>;
