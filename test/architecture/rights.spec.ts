@@ -10,7 +10,7 @@ const mayTouchRoles: Record<string, string> = {
   'libs/contracts/src/requests/rights.ts': 'turns roles into rights',
   'libs/contracts/src/reasons/general/requests.ts': 'names the missing roles in a refusal',
   'libs/contracts/src/reasons/specific/settings.ts': 'names the missing roles in a refusal',
-  'apps/gateway/src/entry/admission.ts': 'names the missing roles in a refusal',
+  'apps/gateway/src/admission/admission.ts': 'names the missing roles in a refusal',
   'apps/gateway/src/openapi/openapi-document.ts': 'reads the roles of each operation',
   'apps/gateway/src/identity/jwt.ts': 'writes roles into a token',
   'apps/gateway/src/identity/me.controller.ts': 'returns the roles of the token',

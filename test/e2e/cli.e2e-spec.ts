@@ -16,7 +16,7 @@ import { deadLetterCases } from '../support/cli-cases/dead-letter-cases.js';
 import { doctorCases } from '../support/cli-cases/doctor-cases.js';
 import { eventCases } from '../support/cli-cases/event-cases.js';
 import { exclusionCases } from '../support/cli-cases/exclusion-cases.js';
-import { waitingLineCases } from '../support/cli-cases/waiting-line-cases.js';
+import { saleQueueCases } from '../support/cli-cases/sale-queue-cases.js';
 import { mailCases } from '../support/cli-cases/mail-cases.js';
 import { orderCases } from '../support/cli-cases/order-cases.js';
 import { raffleCases } from '../support/cli-cases/raffle-cases.js';
@@ -77,7 +77,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...saleCases(() => ({ api, fixtures, ended })),
   ...steerCases(() => ({ api, dir, ended })),
   ...pictureCases(() => ({ api, dir, ended })),
-  ...waitingLineCases(() => ({ api, ended })),
+  ...saleQueueCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
   ...mailCases(() => ({ api, sql, ended })),
   ...doctorCases(() => ({ api, ended })),

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
-import { BlockListRefresher } from '../../apps/gateway/src/entry/block-list-refresher.js';
+import { BlockListRefresher } from '../../apps/gateway/src/admission/block-list-refresher.js';
 import { MailLoginTokens } from '../../apps/gateway/src/identity/mail-login-tokens.js';
 import { writePart } from '../../apps/gateway/src/identity/signature.js';
 import { callOperation, type Given } from '../../apps/gateway/src/testing/contract.js';

@@ -13,7 +13,7 @@ import { eventCommands } from './events/event-commands.js';
 import { webhookCommands } from './events/webhook-commands.js';
 import { exclusionCommands } from './exclusions/exclusion-commands.js';
 import { inventoryCommands } from './inventory/inventory-commands.js';
-import { waitingLineCommands } from './waiting-line/waiting-line-commands.js';
+import { saleQueueCommands } from './sale-queue/sale-queue-commands.js';
 import { mailCommands } from './mails/mail-commands.js';
 import { orderExportCommands } from './orders/export-commands.js';
 import { orderCommands } from './orders/order-commands.js';
@@ -47,7 +47,7 @@ export const commands: readonly Command[] = [
   ...pictureCommands,
   ...rehearseCommands,
   ...tailCommands,
-  ...waitingLineCommands,
+  ...saleQueueCommands,
   ...raffleCommands,
   ...auditCommands,
   ...exportCommands,

@@ -5,7 +5,7 @@ import { SaleCacheModule } from './sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from './config.js';
 import { DirectModule } from './direct/direct.module.js';
 import { DoctorModule } from './doctor/doctor.module.js';
-import { EntryModule } from './entry/entry.module.js';
+import { AdmissionModule } from './admission/admission.module.js';
 import { FiguresModule } from './figures/figures.module.js';
 import { HttpModule } from './http/http.module.js';
 import { DevLoginModule } from './identity/dev-login.module.js';
@@ -31,7 +31,7 @@ import { SwitchesModule } from './switches/switches.module.js';
     AdminModule,
     DirectModule,
     DoctorModule,
-    EntryModule,
+    AdmissionModule,
     FiguresModule,
     HttpModule,
     IdentityModule,

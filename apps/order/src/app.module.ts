@@ -25,12 +25,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
 @Module({})
 export class AppModule {
   static with(
-    config: Pick<Config, 'DATABASE_URL'> &
-      StockConfig &
-      RaffleConfig &
-      PaymentConfig &
-      DeliveryConfig &
-      RecordsConfig,
+    config: Pick<Config, 'DATABASE_URL'> & StockConfig & RaffleConfig & PaymentConfig & DeliveryConfig & RecordsConfig,
   ): DynamicModule {
     const secrets = {
       code: config.CODE_KEYS.map(({ secret }) => secret),

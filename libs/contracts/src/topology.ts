@@ -1,7 +1,7 @@
 import type { MessageName } from './messages.js';
 
 /** A durable quorum queue. */
-export interface Queue {
+export interface BrokerQueue {
   /** Routing keys; a routing key is always a message name. */
   binds: readonly MessageName[];
   /** The most messages that one consumer has unacknowledged. */
@@ -83,7 +83,7 @@ export const queues = {
     prefetch: 50,
     attempts: 10,
   },
-} as const satisfies Record<string, Queue>;
+} as const satisfies Record<string, BrokerQueue>;
 export type QueueName = keyof typeof queues;
 
 /**

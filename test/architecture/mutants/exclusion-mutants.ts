@@ -1,7 +1,7 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const purchase = 'apps/order/src/purchase';
-const path = `${purchase}/exclusion/exclusions.int-spec.ts`;
+const path = 'apps/order/src/exclusion/exclusions.int-spec.ts';
 
 /** An exclusion holds in its own sale only, and can't steer a draw unnoticed. */
 export const exclusionMutants: readonly Mutant[] = [
@@ -24,7 +24,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'merchant-excludes-in-any-sale',
     guard: 'a merchant previews and excludes only in their own sales',
-    file: `${purchase}/exclusion/exclusions.ts`,
+    file: 'apps/order/src/exclusion/exclusions.ts',
     find: 'rights.some((right) => may(actor, right, sale))',
     replace: 'rights.length > 0',
     test: { path, name: 'no merchant sees' },
@@ -32,7 +32,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'merchant-lists-all-exclusions',
     guard: 'a merchant lists only their own exclusions',
-    file: `${purchase}/exclusion/exclusion.controller.ts`,
+    file: 'apps/order/src/exclusion/exclusion.controller.ts',
     find: 'seesAllSales(actor) ? null : merchantOf(actor)',
     replace: 'null',
     test: { path, name: 'no merchant sees' },
@@ -40,7 +40,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'exclusion-reached-through-own-sale',
     guard: 'an exclusion is found only in its own sale',
-    file: `${purchase}/exclusion/exclusion.store.ts`,
+    file: 'apps/order/src/exclusion/exclusion.store.ts',
     find: 'sale_id = $1 AND exclusion_id::text',
     replace: '$1::text IS NOT NULL AND exclusion_id::text',
     test: { path, name: 'no merchant sees' },
@@ -56,7 +56,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'exclusion-steers-the-draw',
     guard: 'excluding and undoing need approval after the draw',
-    file: `${purchase}/exclusion/exclusions.ts`,
+    file: 'apps/order/src/exclusion/exclusions.ts',
     find: "isAlone ? 'alone' : 'proposed'",
     replace: "'alone'",
     test: { path, name: 'each wait for an approver' },
@@ -64,7 +64,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'author-approves-exclusion',
     guard: 'the approver of an exclusion is a second person',
-    file: `${purchase}/exclusion/exclusions.ts`,
+    file: 'apps/order/src/exclusion/exclusions.ts',
     find: '!isAlone && isAuthor(',
     replace: 'false && isAuthor(',
     test: { path, name: 'their own key' },
@@ -72,7 +72,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'queue-serves-excluded-buyer',
     guard: 'exclusions are checked again at the allocation',
-    file: `${purchase}/queue/dispatch/eligibility.ts`,
+    file: 'apps/order/src/queue/dispatch/allocation-checks.ts',
     find: 'await this.loadExcluded(entries);',
     replace: '',
     test: { path, name: 'a stale gateway admits' },
@@ -80,7 +80,7 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'undo-passes-over-a-rank',
     guard: 'nothing is allocated while some marks are outdated',
-    file: `${purchase}/queue/dispatch/queue-round.ts`,
+    file: 'apps/order/src/queue/dispatch/queue-round.ts',
     find: ' && !queue.isReadmitting',
     replace: '',
     test: { path, name: 'all pages of a long queue' },
@@ -88,17 +88,17 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'groups-of-another-merchant',
     guard: 'a merchant sees only their own groups of entrants',
-    file: `${purchase}/exclusion/groups/entrant-groups.ts`,
+    file: 'apps/order/src/exclusion/groups/entrant-groups.ts',
     find: " || !may(actor, 'see', sale)",
     replace: '',
-    test: { path: `${purchase}/exclusion/groups/entrant-groups.int-spec.ts`, name: 'shows no merchant' },
+    test: { path: 'apps/order/src/exclusion/groups/entrant-groups.int-spec.ts', name: 'shows no merchant' },
   },
   {
     name: 'entrants-of-another-merchant',
     guard: 'a merchant lists only their own entrants',
-    file: `${purchase}/exclusion/groups/entrant-groups.ts`,
+    file: 'apps/order/src/exclusion/groups/entrant-groups.ts',
     find: " || !may(actor, 'sell', sale)",
     replace: '',
-    test: { path: `${purchase}/exclusion/groups/entrant-groups.int-spec.ts`, name: 'shows no merchant' },
+    test: { path: 'apps/order/src/exclusion/groups/entrant-groups.int-spec.ts', name: 'shows no merchant' },
   },
 ];

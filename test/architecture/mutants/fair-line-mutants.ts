@@ -23,21 +23,21 @@ export const fairLineMutants: readonly Mutant[] = [
   {
     name: 'early-turns',
     guard: 'a number that is not called yet gets nothing',
-    file: 'apps/gateway/src/entry/waiting-line/turns.ts',
+    file: 'apps/gateway/src/admission/token-clients/turns.ts',
     find: 'number > 0 && number <= counter + perSecond',
     replace: 'number > 0',
     test: {
-      path: 'apps/gateway/src/entry/waiting-line/waiting-line.spec.ts',
+      path: 'apps/gateway/src/admission/token-clients/line.spec.ts',
       name: 'that is not called yet gets nothing, and is told when to come',
     },
   },
   {
     name: 'waitlist-place-of-another',
     guard: "another account's entry token does not get a wish past the challenge",
-    file: 'apps/gateway/src/queue/waitlist.controller.ts',
+    file: 'apps/gateway/src/queue/wish.controller.ts',
     find: ' && claims.accountId === accountId',
     replace: '',
-    test: { path: 'apps/gateway/src/queue/waitlist.controller.spec.ts', name: 'own token' },
+    test: { path: 'apps/gateway/src/queue/wish.controller.spec.ts', name: 'own token' },
   },
   {
     name: 'beacon-not-verified',

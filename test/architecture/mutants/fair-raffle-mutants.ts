@@ -53,7 +53,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-grant-to-highest',
     guard: 'units go to the lowest numbers',
-    file: 'apps/order/src/raffle/grant-units.ts',
+    file: 'apps/order/src/raffle/place-winners-orders.ts',
     find: 'ORDER BY e.number LIMIT',
     replace: 'ORDER BY e.number DESC LIMIT',
     test: {
@@ -64,7 +64,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-grant-missing-units',
     guard: 'only units that exist are granted',
-    file: 'apps/order/src/raffle/grant-units.ts',
+    file: 'apps/order/src/raffle/place-winners-orders.ts',
     find: 'await this.inventory.existing(work, 0, free)',
     replace: 'free',
     test: { path: 'apps/order/src/raffle/raffle.int-spec.ts', name: 'cost no entry its chance' },

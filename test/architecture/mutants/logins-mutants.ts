@@ -16,7 +16,7 @@ export const loginsMutants: readonly Mutant[] = [
   {
     name: 'staff-login-by-buyers-link',
     guard: "the gateway takes no buyer's link for a staff login",
-    file: 'apps/gateway/src/entry/mail-login/staff-login.controller.ts',
+    file: 'apps/gateway/src/admission/mail-login/staff-login.controller.ts',
     find: "this.flow.useLink(request, body, 'staff')",
     replace: 'this.flow.useLink(request, body)',
     test: { path: 'test/browser/staff-login.int-spec.ts', name: "with no code or link of a buyer's login" },
@@ -48,7 +48,7 @@ export const loginsMutants: readonly Mutant[] = [
   {
     name: 'shop-logs-staff-out',
     guard: "a shop's token ends no logins",
-    file: 'apps/gateway/src/entry/logout.controller.ts',
+    file: 'apps/gateway/src/admission/logout.controller.ts',
     find: 'this.tokens.isShopLogin(token)',
     replace: 'false',
     test: { path: 'apps/gateway/src/identity/shop-login.spec.ts', name: 'cannot log anyone out' },
@@ -68,7 +68,7 @@ export const loginsMutants: readonly Mutant[] = [
     find: '!this.keys.hasSigned(keyId, `${header}.${payload}`, signature)',
     replace: 'false',
     test: {
-      path: 'apps/gateway/src/entry/mail-login/mail-login.spec.ts',
+      path: 'apps/gateway/src/admission/mail-login/mail-login.spec.ts',
       name: 'cannot be changed, and its secret makes no token of staff',
     },
   },

@@ -5,11 +5,11 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'winner-refused-early',
     guard: 'an admitted account gets its replay',
-    file: 'apps/gateway/src/entry/admission.ts',
+    file: 'apps/gateway/src/admission/admission.ts',
     find: 'return account !== null && this.sales',
     replace: 'return account === 0 && this.sales',
     test: {
-      path: 'apps/gateway/src/entry/early-refusal.spec.ts',
+      path: 'apps/gateway/src/admission/early-refusal.spec.ts',
       name: 'is never given to an account that was admitted',
     },
   },

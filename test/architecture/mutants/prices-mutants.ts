@@ -37,7 +37,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'winner-pays-raised-price',
     guard: 'the winner of a raffle pays no more than was agreed',
-    file: 'apps/order/src/raffle/grant-units.ts',
+    file: 'apps/order/src/raffle/place-winners-orders.ts',
     find: 'agreementAt(enteredAt, maxTotal)',
     replace: 'agreementAt(enteredAt && new Date(nowMs), maxTotal)',
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'wins the offer of the entry' },
@@ -69,7 +69,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'waitlist-pays-raised-price',
     guard: 'a buyer on the waitlist pays no more than was agreed',
-    file: 'apps/order/src/queue/dispatch/eligibility.ts',
+    file: 'apps/order/src/queue/dispatch/allocation-checks.ts',
     find: 'keepsPrice ? madeAtMs',
     replace: '!keepsPrice ? madeAtMs',
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'the agreed price, if it has risen' },

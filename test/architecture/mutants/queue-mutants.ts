@@ -12,8 +12,8 @@ export const queueMutants: readonly Mutant[] = [
     name: 'queue-entry-forgets-its-total',
     guard: 'an entry holds the total that its buyer accepted',
     file: `${queue}/entry/put-entries.ts`,
-    find: 'maxTotal ?? (isWish ? null : total)',
-    replace: 'maxTotal ?? (isWish ? total : null)',
+    find: 'maxTotal ?? (viaDeprecatedApi ? null : total)',
+    replace: 'maxTotal ?? (viaDeprecatedApi ? total : null)',
     test: { path: `${queue}/entry/entry.int-spec.ts`, name: 'a price rise is shown at once' },
   },
   {
@@ -77,7 +77,7 @@ export const queueMutants: readonly Mutant[] = [
     guard: 'every free unit goes to the best rank that it can satisfy',
     file: `${queue}/dispatch/candidate-sql.ts`,
     find: 'ORDER BY best.rank',
-    replace: 'ORDER BY best.wish',
+    replace: 'ORDER BY best.entry_id',
     test: simulation,
   },
   {
@@ -147,7 +147,7 @@ export const queueMutants: readonly Mutant[] = [
   {
     name: 'queue-serves-blocked-buyer',
     guard: 'the block list is checked again at the allocation',
-    file: `${queue}/dispatch/eligibility.ts`,
+    file: `${queue}/dispatch/allocation-checks.ts`,
     find: "? 'buyer-blocked'",
     replace: '? null',
     test: { path: `${queue}/dispatch/dispatch.int-spec.ts`, name: 'its person is blocked' },
@@ -155,7 +155,7 @@ export const queueMutants: readonly Mutant[] = [
   {
     name: 'queue-passes-address-limit',
     guard: 'limits count grants that have no order yet',
-    file: `${queue}/dispatch/eligibility.ts`,
+    file: `${queue}/dispatch/allocation-checks.ts`,
     find: 'for (const grant of pending)',
     replace: 'for (const grant of pending.slice(0, 0))',
     test: { path: `${queue}/dispatch/dispatch.int-spec.ts`, name: 'its address has reached the limit' },
@@ -163,7 +163,7 @@ export const queueMutants: readonly Mutant[] = [
   {
     name: 'queue-serves-hoarder',
     guard: 'the limit of unpaid reservations is checked again at the allocation',
-    file: `${queue}/dispatch/eligibility.ts`,
+    file: `${queue}/dispatch/allocation-checks.ts`,
     find: 'this.hasDirectOrders || ',
     replace: '',
     test: { path: `${queue}/dispatch/dispatch.int-spec.ts`, name: 'abandoned too many orders' },

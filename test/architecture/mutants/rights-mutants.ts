@@ -40,7 +40,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'every-role-gives-scope',
     guard: 'only the roles that permit an operation give its scope',
-    file: 'apps/gateway/src/entry/admission.ts',
+    file: 'apps/gateway/src/admission/admission.ts',
     find: 'request.actor = actor ?? { ...identity, roles: [] };',
     replace: 'request.actor = { ...identity, eachRolePermits: true };',
     test: { path: 'test/e2e/rights/rights.e2e-spec.ts', name: 'strangers see and change nothing of another merchant' },

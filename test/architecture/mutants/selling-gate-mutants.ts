@@ -7,7 +7,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'stop-misses-raffles',
     guard: 'a stopped raffle places no orders',
-    file: 'apps/order/src/raffle/grant-units.ts',
+    file: 'apps/order/src/raffle/place-winners-orders.ts',
     find: "if (this.gate.holdOf('raffle')) return 'stopped';",
     replace: '',
     test: { path, name: 'that outlasts a raffle' },
@@ -39,7 +39,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'outsider-takes-a-number',
     guard: 'only buyers who may buy get a place in the queue',
-    file: 'apps/gateway/src/entry/issue-entry-token.ts',
+    file: 'apps/gateway/src/admission/issue-entry-token.ts',
     find: "!this.eligibility.check('entry-token', document, actor.accountId)",
     replace: '!notReady',
     test: { path, name: 'gives an outsider no place' },
@@ -47,7 +47,7 @@ export const sellingGateMutants: readonly Mutant[] = [
   {
     name: 'new-gateway-misses-a-stop',
     guard: 'a gateway sells nothing before it has read the switches',
-    file: 'apps/gateway/src/entry/eligibility.ts',
+    file: 'apps/gateway/src/admission/eligibility.ts',
     find: ' || !this.switches.isLoaded',
     replace: '',
     test: { path, name: 'a new gateway sells nothing' },

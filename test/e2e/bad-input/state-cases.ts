@@ -215,8 +215,8 @@ export const stateCases: readonly BadCase[] = [
 ];
 
 export const statesNotHere: readonly NotHere[] = [
-  { n: 89, why: "Proof-of-work: apps/gateway/src/entry (the challenge's specs)." },
-  { n: 90, why: "Proof-of-work: apps/gateway/src/entry (the challenge's specs)." },
+  { n: 89, why: "Proof-of-work: apps/gateway/src/admission (the challenge's specs)." },
+  { n: 90, why: "Proof-of-work: apps/gateway/src/admission (the challenge's specs)." },
   { n: 97, why: 'Tested to the millisecond, also with wrong clocks: test/drills/running-sales.drill-spec.ts.' },
   { n: 98, why: 'test/e2e/refusals.e2e-spec.ts (paused) and test/drills/faults.drill-spec.ts (a rebuild).' },
   { n: 99, why: 'test/e2e/refusals.e2e-spec.ts.' },

@@ -198,7 +198,7 @@ export const tokenCases: readonly BadCase[] = [
 export const tokensNotHere: readonly NotHere[] = [
   {
     n: 75,
-    why: 'iss, aud and typ are checked only if they are configured. A development platform does not configure them: apps/gateway/src/entry.',
+    why: 'iss, aud and typ are checked only if they are configured. A development platform does not configure them: apps/gateway/src/admission.',
   },
   {
     n: 77,
@@ -207,7 +207,7 @@ export const tokensNotHere: readonly NotHere[] = [
   { n: 84, why: 'Not before the opening: number 97.' },
   {
     n: 85,
-    why: 'An entry token lasts 120 s: apps/gateway/src/entry/entry-token.spec.ts, with a fake clock.',
+    why: 'An entry token lasts 120 s: apps/gateway/src/admission/entry-token.spec.ts, with a fake clock.',
   },
   { n: 91, why: 'The API never uses the clock of a client.' },
   { n: 93, why: 'Limits per address are switched off in development: apps/gateway/src/limits.' },

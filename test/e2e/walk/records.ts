@@ -142,7 +142,7 @@ export interface ExpectedQueueEntry {
   readonly buyer: string;
   readonly session: Session;
   /** It was made through the waitlist's routes. */
-  readonly isWish: boolean;
+  readonly viaDeprecatedApi: boolean;
   product: Product;
   offer: Offer;
   isWaiting: boolean;

@@ -3,7 +3,7 @@ import type { GateCheck, SaleDocument, Schema } from '@floodgate/contracts';
 import { BlockList } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
-import { ExcludedBuyers } from '../../../apps/gateway/src/entry/excluded-buyers.js';
+import { ExcludedBuyers } from '../../../apps/gateway/src/admission/excluded-buyers.js';
 import { Switches } from '../../../apps/gateway/src/switches/switches.js';
 import { callOperation } from '../../../apps/gateway/src/testing/contract.js';
 import { FakeClient } from '../../../apps/gateway/src/testing/fake.client.js';

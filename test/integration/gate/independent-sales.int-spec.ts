@@ -4,7 +4,7 @@ import type { Gateway } from '../../../apps/gateway/src/testing/gateway-fixture.
 import { GrantSender } from '../../../apps/order/src/queue/dispatch/grant-sender.js';
 import { QueueStore } from '../../../apps/order/src/queue/state/queue.store.js';
 import { EnterRaffle } from '../../../apps/order/src/raffle/enter-raffle.js';
-import { GrantUnits } from '../../../apps/order/src/raffle/grant-units.js';
+import { PlaceWinnersOrders } from '../../../apps/order/src/raffle/place-winners-orders.js';
 import { holdLock } from '../../../apps/order/src/support/locked-lane.js';
 import { PartnerStage } from '../partner/partner-stage.js';
 import { GateScene, startGatewayFor } from './gate-scene.js';
@@ -60,9 +60,9 @@ it('a queue whose visit hangs holds up no other', async () => {
 
 it('a raffle whose grants hang holds up no other', async () => {
   const [slow, other] = [await entered('raffle'), await entered('raffle')];
-  const grants = slow.at.service.get(GrantUnits);
+  const winnersOrders = slow.at.service.get(PlaceWinnersOrders);
   const [hanging, released] = [gate(), gate()];
-  jest.spyOn(grants, 'grant').mockImplementationOnce(async () => {
+  jest.spyOn(winnersOrders, 'run').mockImplementationOnce(async () => {
     hanging.open();
     await released.opened;
     return 'stopped';

@@ -1,7 +1,7 @@
 import { unpackItems } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
-import { limitResult } from '../../../apps/order/src/queue/dispatch/eligibility.js';
+import { limitResult } from '../../../apps/order/src/queue/dispatch/allocation-checks.js';
 import { PurchaseLimits } from '../../../apps/order/src/purchase/steps/purchase-limits.js';
 import { LaneFixture } from '../../../apps/seckill/src/support/lane-fixture.js';
 import { redis } from '../../../apps/seckill/src/support/test-lane.js';

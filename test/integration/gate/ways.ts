@@ -2,7 +2,7 @@ import { reacquiredId, type SaleDocument, type SellingWay } from '@floodgate/con
 import { Jobs } from '@floodgate/platform';
 import { eventually, neverStopping } from '@floodgate/platform/testing';
 import { expect, jest } from '@jest/globals';
-import { WaitingLineClient } from '../../../apps/gateway/src/entry/waiting-line/waiting-line.client.js';
+import { LineClient } from '../../../apps/gateway/src/admission/token-clients/line.client.js';
 import { PaymentWebhookHandler } from '../../../apps/order/src/payment/race/payment-webhook-handler.js';
 import { Dispatcher } from '../../../apps/order/src/queue/dispatch/dispatcher.js';
 import { RaffleJob } from '../../../apps/order/src/raffle/raffle.job.js';
@@ -51,7 +51,7 @@ export const ways: Record<SellingWay, Way> = {
   },
   'entry-token': {
     ask(scene) {
-      jest.spyOn(scene.gateway.app.get(WaitingLineClient), 'mustWait').mockReturnValueOnce(true);
+      jest.spyOn(scene.gateway.app.get(LineClient), 'mustWait').mockReturnValueOnce(true);
       return queueUp(scene, `SELECT FROM queue WHERE sale_id = $1 AND (calls->>'counter')::float8 >= 1`, async () => {
         expect((await scene.call('createEntryToken', { join: true })).status).toBe(200);
         return scene.has('SELECT FROM line_place WHERE sale_id = $1');

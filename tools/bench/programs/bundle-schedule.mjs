@@ -10,8 +10,8 @@ const source = [
   'queue/estimate.ts',
   'queue/next-check.ts',
   'queue/progress.ts',
-  'waiting-line/pace.ts',
-  'waiting-line/place.ts',
+  'token-clients/pace.ts',
+  'token-clients/place.ts',
   'session/stock-pace.ts',
 ]
   .map((name) => path.join(checkout, 'libs/client/src', name))

@@ -1,6 +1,6 @@
 import * as rule from '@floodgate/scenario/verdict/check-rules.js';
 import type { Evidence, Violation, Rule } from '@floodgate/scenario/verdict/evidence.js';
-import { waitingLineRules } from '@floodgate/scenario/verdict/waiting-line-rules.js';
+import { queueRules } from '@floodgate/scenario/verdict/queue-rules.js';
 import { raffleRules } from '@floodgate/scenario/verdict/raffle-rules.js';
 import { isUncertain, outcomeOf } from '@floodgate/scenario/buyers/history.js';
 import * as ranked from './ranked/ranked-rules.js';
@@ -33,7 +33,7 @@ export const classOf: ReadonlyMap<Rule, ClassName> = new Map<Rule, ClassName>([
   [rule.limitsHold, 'wrong'],
   [rule.paidOrdersAreCaptured, 'wrong'],
   [rule.lastViewMatchesOrder, 'wrong'],
-  ...[...waitingLineRules, ...raffleRules].map((one): [Rule, ClassName] => [one, 'wrong']),
+  ...[...queueRules, ...raffleRules].map((one): [Rule, ClassName] => [one, 'wrong']),
 ]);
 
 const rankedClassOf = new Map<ranked.RankedRule, ClassName>([

@@ -1,5 +1,5 @@
 import { Admission } from './buyers/admission.js';
-import { playWaitingLine } from './waiting-line/play-waiting-line.js';
+import { playQueue } from './queue/play-queue.js';
 import { makeSale, makeShoeSale, logInStaff, waitForOpening } from './make-sale.js';
 import { press } from './buyers/press.js';
 import { Progress } from './report/progress.js';
@@ -63,7 +63,7 @@ export async function holdSale(
   progress.queueDepth = () => depth.current;
   const siege = besiege?.({ stage, sale, entry });
   try {
-    const line = rule.rule === 'wait-in-line' ? await playWaitingLine({ stage, sale }, progress) : undefined;
+    const line = rule.rule === 'wait-in-line' ? await playQueue({ stage, sale }, progress) : undefined;
     const draw = isRaffle ? await playRaffle({ stage, sale, staff, hasBeacon: rule.beacon }, progress) : undefined;
     if (!line && !draw) await playRush({ stage, sale, entry }, progress);
     await siege?.end();

@@ -1,7 +1,7 @@
 import type { Language, Schemas } from '@floodgate/client';
 import type { OperationName } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
-import type { Place } from './place.js';
+import type { AreaPlace } from './place.js';
 
 /** The roles that work in the console. They are only shown: `may` decides what a person can do. */
 export const roles = ['merchant', 'approver', 'operator', 'support', 'auditor'] as const;
@@ -12,7 +12,7 @@ export type Me = Omit<Schemas['Me'], 'roles'> & { roles: Role[] };
 
 export interface PageProps {
   me: Me;
-  place: Place;
+  place: AreaPlace;
 }
 
 /** A part of the console. Its code loads when somebody opens it. */

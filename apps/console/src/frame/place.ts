@@ -5,7 +5,7 @@ import { useBrowserValue } from '../parts/browser-value.js';
 export type QueryChange = Readonly<Record<string, string | null | undefined>>;
 
 /** The part of the address that belongs to an area. It has everything that a reload, Back and a sent link must keep. */
-export interface Place {
+export interface AreaPlace {
   /** The first part of the address, such as `orders`. */
   readonly area: string;
   /** What follows the area's path: `['ID']` for `#/orders/ID?state=PAID`. */
@@ -34,7 +34,7 @@ export function addressOf(area: string, parts: readonly string[] = [], query: Qu
 }
 
 /** These values of an address, as the query of an operation. They are sent as they are: the gateway refuses wrong ones. */
-export const queryIn = <Query>(query: Place['query'], names: readonly (keyof Query & string)[]): Query =>
+export const queryIn = <Query>(query: AreaPlace['query'], names: readonly (keyof Query & string)[]): Query =>
   Object.fromEntries(names.flatMap((name) => (query[name] ? [[name, query[name]]] : []))) as Query;
 
 function readAddress(hash: string): Address {
@@ -52,8 +52,8 @@ function decoded(part: string): string {
 }
 
 /** The place of an address, for its area. */
-export function placeAt({ area, parts, query }: Address): Place {
-  const link: Place['link'] = (to, change = {}) =>
+export function placeAt({ area, parts, query }: Address): AreaPlace {
+  const link: AreaPlace['link'] = (to, change = {}) =>
     Array.isArray(to)
       ? addressOf(area, to as readonly string[], { ...query, ...change })
       : addressOf(area, parts, { ...query, ...(to as QueryChange) });

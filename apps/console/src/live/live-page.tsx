@@ -16,7 +16,7 @@ import { Curves } from './curves.js';
 import { Figures } from './figures.js';
 import { useLiveSale } from './follow-sale.js';
 import { Items } from './items.js';
-import { WaitingLinePanel } from './waiting-line.js';
+import { SaleQueuePanel } from './sale-queue.js';
 import './live.css';
 import './wall.css';
 import { useLiveTexts } from './live-texts.js';
@@ -108,7 +108,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
       {!isBefore && <Figures sale={sale} overview={overview} />}
       <Items sale={sale} overview={overview} isOperator={isOperator} />
       <div class="live-parts">
-        <WaitingLinePanel sale={sale} isOperator={isOperator} />
+        <SaleQueuePanel sale={sale} isOperator={isOperator} />
         {isRacing && <Curves sale={sale} />}
         {isRacing && hasAttempts && <Refusals sale={sale} />}
       </div>

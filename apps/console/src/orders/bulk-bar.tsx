@@ -1,7 +1,7 @@
 import type { Refusal } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
@@ -17,7 +17,7 @@ interface Props {
   orders: readonly Order[];
   /** All orders that match these are selected. Null: only `orders`. */
   filters: Filters | null;
-  place: Place;
+  place: AreaPlace;
   mayShip: boolean;
   onClear: () => void;
   children: ComponentChildren;

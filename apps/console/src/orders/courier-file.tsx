@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
@@ -28,7 +28,7 @@ interface Options {
 const rowsMax = 100_000;
 
 /** Ships the orders in a courier's file: first its questions, then a preview, then a result for each row. */
-export function CourierFile({ place }: { place: Place }): JSX.Element {
+export function CourierFile({ place }: { place: AreaPlace }): JSX.Element {
   const t = useCourierTexts();
   const list = useList(courierLayout, rowsMax);
   const [options, setOptions] = useState<Options>({

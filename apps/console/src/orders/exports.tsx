@@ -3,7 +3,7 @@ import type { BodyOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { open } from '../frame/api.js';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
@@ -21,7 +21,7 @@ const filtersOf = ({ filters: { waiting, ...filters } }: Export) =>
   waiting ? { ...filters, state: 'ORDERED' as const } : filters;
 
 /** Files with orders: starts one with the present filters, shows how far each is, and downloads it. */
-export function Exports({ place }: { place: Place }): JSX.Element {
+export function Exports({ place }: { place: AreaPlace }): JSX.Element {
   const t = useExportTexts();
   const { run, isBusy, error } = useAction();
   const [isMoving, setMoving] = useState(true);

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Place, QueryChange } from '../frame/place.js';
+import type { AreaPlace, QueryChange } from '../frame/place.js';
 import { useQuery } from '../parts/use-query.js';
 import { Dialog } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
@@ -16,7 +16,7 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 const latestSales = { query: { brief: true, limit: 100 } };
 
 /** The search field, the active filters as chips that remove themselves, and a dialog with all filters. */
-export function FilterBar({ place }: { place: Place }): JSX.Element {
+export function FilterBar({ place }: { place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
   const [isOpen, setOpen] = useState(false);
@@ -75,7 +75,7 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   };
 }
 
-function FilterDialog({ place, onClose }: { place: Place; onClose: () => void }): JSX.Element {
+function FilterDialog({ place, onClose }: { place: AreaPlace; onClose: () => void }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
   const { value: sales } = useQuery('listAdminSales', latestSales);

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { useQuery, usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -27,7 +27,7 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 const rowsMax = 100;
 
 /** Paid and unpaid orders, newest first, with everything that can be done with many of them. */
-export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element {
+export function OrderList({ me, place }: { me: Me; place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
   const query = { ...filters, unpaid: true, limit: rowsMax };
@@ -116,7 +116,7 @@ function useColumns(): Column<Order>[] {
 }
 
 /** The filters that merchants use every day, and their own. */
-function DailyFilters({ place }: { place: Place }): JSX.Element {
+function DailyFilters({ place }: { place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
   const given: { name: string; query: Record<string, string> }[] = [
     { name: t.all, query: {} },
@@ -155,7 +155,7 @@ function Matching({
   );
 }
 
-function NoOrders({ filters, place }: { filters: Filters; place: Place }): JSX.Element {
+function NoOrders({ filters, place }: { filters: Filters; place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
   if (Object.keys(filters).length === 0) return <Empty next={t.noneHint}>{t.noneYet}</Empty>;
   const isToShip = filters.delivery === 'open' && Object.keys(filters).length === 2;

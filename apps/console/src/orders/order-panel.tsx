@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
-import { addressOf, type Place } from '../frame/place.js';
+import { addressOf, type AreaPlace } from '../frame/place.js';
 import { OrderMails } from '../mails/mail-list.js';
 import { useAction } from '../parts/action.js';
 import { useQuery } from '../parts/use-query.js';
@@ -33,7 +33,7 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 interface Props {
   id: string;
   me: Me;
-  place: Place;
+  place: AreaPlace;
 }
 
 /** Another till can hand the goods over while the order is open here. */
@@ -74,7 +74,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
   );
 }
 
-function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): JSX.Element {
+function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
   const { run, isBusy, error } = useAction();
   const [open, setOpen] = useState<'ship' | 'parcel' | 'refund' | 'address' | null>(null);

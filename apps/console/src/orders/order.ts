@@ -1,6 +1,6 @@
 import { currencyDecimals, type Schemas } from '@floodgate/client';
 import type { QueryOf } from '@floodgate/contracts/api';
-import { queryIn, type Place } from '../frame/place.js';
+import { queryIn, type AreaPlace } from '../frame/place.js';
 
 export type Order = Schemas['OrderDocument'];
 export type Parcel = NonNullable<Order['parcels']>[number];
@@ -109,4 +109,4 @@ export const filterNames = [
 ] as const;
 export type Filters = Pick<QueryOf<'listSoldOrders'>, (typeof filterNames)[number]>;
 
-export const filtersIn = (query: Place['query']): Filters => queryIn<Filters>(query, filterNames);
+export const filtersIn = (query: AreaPlace['query']): Filters => queryIn<Filters>(query, filterNames);

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Place, QueryChange } from '../frame/place.js';
+import type { AreaPlace, QueryChange } from '../frame/place.js';
 import { Dialog } from './confirm.js';
 import { Input } from './field.js';
 import { Form, Submit, type Entered } from './form.js';
@@ -12,7 +12,7 @@ interface Filter {
 }
 
 interface Props {
-  place: Place;
+  place: AreaPlace;
   /** Filters that everybody has, such as "To ship". The first one may have an empty query: everything. */
   given: readonly Filter[];
 }

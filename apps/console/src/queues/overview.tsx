@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { useQuery } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -70,7 +70,7 @@ export function TimeLeft({ until }: { until: string }): JSX.Element {
 
 const secondsUntil = (time: string): number => Math.max(0, Math.round((Date.parse(time) - Date.now()) / 1_000));
 
-function Groups({ groups, place }: { groups: readonly Group[]; place: Place }): JSX.Element {
+function Groups({ groups, place }: { groups: readonly Group[]; place: AreaPlace }): JSX.Element {
   const t = useQueueTexts();
   const language = useLanguage();
   const columns: Column<Group>[] = [
@@ -100,7 +100,7 @@ function Groups({ groups, place }: { groups: readonly Group[]; place: Place }): 
   );
 }
 
-export function GroupForecast({ group, place }: { group: Group; place: Place }): JSX.Element {
+export function GroupForecast({ group, place }: { group: Group; place: AreaPlace }): JSX.Element {
   const t = useQueueTexts();
   if (group.runId) return <a href={place.link(['run', group.runId])}>{t.running}</a>;
   const { forecast } = forecastOf(group.replay);
@@ -119,7 +119,7 @@ export function QueueName({ name }: { name: string }): JSX.Element {
   );
 }
 
-function Queues({ place }: { place: Place }): JSX.Element {
+function Queues({ place }: { place: AreaPlace }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
   const { value, error, reload } = useQuery('listQueues', {}, { everyMs });

@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { Confirm } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
@@ -12,7 +12,7 @@ import { useQueueTexts } from './queues-texts.js';
 type Stuck = Schemas['StuckSaga'];
 
 /** Orders that wait for money or units. Those that wait for a decision about their message are in the list of messages. */
-export function StuckOrders({ place }: { place: Place }): JSX.Element {
+export function StuckOrders({ place }: { place: AreaPlace }): JSX.Element {
   const t = useQueueTexts();
   return (
     <ListSection

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Place } from '../frame/place.js';
+import type { AreaPlace } from '../frame/place.js';
 import { Input } from '../parts/field.js';
 import { Form } from '../parts/form.js';
 import { useSectionTexts } from './sections-texts.js';
@@ -15,7 +15,7 @@ export interface FilterRow {
 }
 
 /** Fields that select what a page shows. The address changes when somebody presses Enter or the button. */
-export function Filters({ rows, place }: { rows: readonly FilterRow[]; place: Place }): JSX.Element {
+export function Filters({ rows, place }: { rows: readonly FilterRow[]; place: AreaPlace }): JSX.Element {
   const t = useSectionTexts();
   return (
     <Form

@@ -1,7 +1,7 @@
 import type { QueryOf } from '@floodgate/contracts/api';
 import type { ComponentChildren, JSX } from 'preact';
 import type { ListName, RowOf } from '../frame/api.js';
-import { queryIn, type Place } from '../frame/place.js';
+import { queryIn, type AreaPlace } from '../frame/place.js';
 import { usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -19,7 +19,7 @@ interface Props<N extends ListName, Row = RowOf<N>> {
   linkOf?: (row: Row) => string;
   /** Fields whose values are in the address, and are sent as the query. */
   filters?: readonly (FilterRow & { name: keyof QueryOf<N> })[];
-  place: Place;
+  place: AreaPlace;
   everyMs?: number;
   /** Leaves out rows that another part of the page shows. */
   keep?: (row: Row) => boolean;

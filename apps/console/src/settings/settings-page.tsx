@@ -12,7 +12,7 @@ import { Channels } from './channels.js';
 import { Installation } from './installation.js';
 import { useInstallationTexts } from './installation-texts.js';
 import { Inventory } from './inventory.js';
-import { WaitingLineSettings } from './waiting-lines.js';
+import { SaleQueueSettings } from './sale-queues.js';
 import { Rehearsal } from './rehearsal.js';
 import { useSettingsTexts } from './settings-texts.js';
 import { Switches } from './switches.js';
@@ -29,7 +29,7 @@ export default function SettingsPage(props: PageProps): JSX.Element {
     { path: 'switches', title: t.switches, about: t.switchesAbout, show: Switches },
     { path: 'staff', title: staff.title, about: staff.about, show: StaffList },
     { path: 'publishing', title: publishing.title, about: publishing.about, show: SelfPublishers },
-    { path: 'lines', title: t.lines, about: t.linesAbout, show: WaitingLineSettings },
+    { path: 'lines', title: t.lines, about: t.linesAbout, show: SaleQueueSettings },
     { path: 'blocks', title: t.blocks, about: t.blocksAbout, show: BlockList },
     { path: 'inventory', title: t.inventory, about: t.inventoryAbout, show: Inventory },
     { path: 'channels', title: t.channels, about: t.channelsAbout, show: Channels },

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { exactAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { addressOf, type Place } from '../frame/place.js';
+import { addressOf, type AreaPlace } from '../frame/place.js';
 import { OrderMails, SaleMails } from '../mails/mail-list.js';
 import { CancelOrder, Timeline } from '../orders/order-panel.js';
 import type { Order } from '../orders/order.js';
@@ -25,7 +25,7 @@ import { UnpaidCard } from './unpaid-card.js';
 type PersonEvents = Schemas['Story'];
 
 /** A buyer's entries and orders, newest first, each with what can be done and what to answer. */
-export function PersonTimeline({ person, place }: { person: Person; place: Place }): JSX.Element {
+export function PersonTimeline({ person, place }: { person: Person; place: AreaPlace }): JSX.Element {
   const t = useSupportTexts();
   const pageLanguage = useLanguage();
   const { accountId } = person;
@@ -158,7 +158,7 @@ function SaleChoice({
   reader,
   isNeeded,
 }: {
-  place: Place;
+  place: AreaPlace;
   timeline: PersonEvents;
   reader: Reader;
   isNeeded: boolean;

@@ -12,7 +12,7 @@ export function cellOf(parcels: readonly Label[]): Label {
   return { carrier: joined('carrier'), trackingNumber: joined('trackingNumber') };
 }
 
-/** A wish for each parcel that a row names. Its cells may list several, as those of {@link cellOf} do. */
+/** A request for each parcel that a row names. Its cells may list several, as those of {@link cellOf} do. */
 export function requestsIn(parcels: Parcels, request: ParcelRequest): ParcelRequest[] {
   if (request.parcel) return [request];
   const known = [...parcels.values()];

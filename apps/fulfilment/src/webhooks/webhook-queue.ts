@@ -98,7 +98,7 @@ export class WebhookQueue {
     return { events, position: reached, isMore: wanted.length > room || seen.length === readMax };
   }
 
-  /** Ends a round. An event is tried for three days, counted from its time or from the wish to get it again. */
+  /** Ends a round. An event is tried for three days, counted from its time or from the request to resend it. */
   async finish(
     { feed, ...webhook }: DueWebhook,
     { events, position, isMore }: Round,

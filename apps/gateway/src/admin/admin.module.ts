@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { FiguresModule } from '../figures/figures.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { ServicesModule } from '../services.module.js';
@@ -25,11 +25,19 @@ import { SaleAdminController } from './sale-admin.controller.js';
 import { SingleOrdersController } from './single-orders.controller.js';
 import { StockController } from './stock.controller.js';
 import { Uploads } from './uploads/uploads.js';
-import { WaitingLinesController } from './waiting-lines.controller.js';
+import { SaleQueuesController } from './sale-queues.controller.js';
 
 /** The operations for staff. Most are forwarded to the service that has the data. */
 @Module({
-  imports: [EntryModule, FiguresModule, IdentityModule, SaleCacheModule, ServicesModule, StatusModule, SwitchesModule],
+  imports: [
+    AdmissionModule,
+    FiguresModule,
+    IdentityModule,
+    SaleCacheModule,
+    ServicesModule,
+    StatusModule,
+    SwitchesModule,
+  ],
   controllers: [
     ActivityController,
     AudienceAdminController,
@@ -47,7 +55,7 @@ import { WaitingLinesController } from './waiting-lines.controller.js';
     SingleOrdersController,
     StockController,
     UnsoldCodesController,
-    WaitingLinesController,
+    SaleQueuesController,
   ],
   providers: [LiveSales, LiveStreams, Uploads],
 })

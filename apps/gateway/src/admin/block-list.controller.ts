@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import type { BlockView } from '@floodgate/contracts';
-import { BlockListRefresher } from '../entry/block-list-refresher.js';
+import { BlockListRefresher } from '../admission/block-list-refresher.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 

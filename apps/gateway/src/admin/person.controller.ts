@@ -1,6 +1,6 @@
 import { accept, joinRecords, joinRemainders, parseMailAddress, type TimelineView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
-import { BlockListRefresher } from '../entry/block-list-refresher.js';
+import { BlockListRefresher } from '../admission/block-list-refresher.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { createLogger, currentSpan, partOf, served, workFor } from '@floodgate/platform';
-import { Admission, invalid } from '../entry/admission.js';
+import { Admission, invalid } from '../admission/admission.js';
 import { waitMembers } from '../http/problem.js';
 import { limitedRoute } from '../limits/request-class.js';
 import { operationOf } from '../openapi/openapi-document.js';

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { HttpModule } from '../http/http.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
@@ -9,7 +9,7 @@ import { EntryTokenRoute } from './entry-token-route.js';
 
 /** Serves the most frequent requests without Fastify. */
 @Module({
-  imports: [EntryModule, HttpModule, LimitsModule, SwitchesModule],
+  imports: [AdmissionModule, HttpModule, LimitsModule, SwitchesModule],
   providers: [ResponseWriter, DirectEndpoints, EntryTokenRoute],
   exports: [ResponseWriter, DirectEndpoints, EntryTokenRoute],
 })

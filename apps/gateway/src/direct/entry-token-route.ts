@@ -3,10 +3,10 @@ import { Injectable } from '@nestjs/common';
 import { DirectEndpoints } from './direct-endpoints.js';
 import { DirectRequest } from './direct-request.js';
 import { DirectRoute } from './direct-route.js';
-import type { Arrival, Patient, RushRoute, Served } from './rush-route.js';
+import type { Arrival, LowPriority, RushRoute, Served } from './rush-route.js';
 import { unreadableStatus } from '../http/readable-request.js';
 import { Switches } from '../switches/switches.js';
-import { IssueEntryToken } from '../entry/issue-entry-token.js';
+import { IssueEntryToken } from '../admission/issue-entry-token.js';
 
 const entryTokens = new DirectRoute('createEntryToken');
 
@@ -27,7 +27,7 @@ export class EntryTokenRoute implements RushRoute {
     return entryTokens.saleIdOf(raw);
   }
 
-  patienceOf(): Patient {
+  lowPriorityOf(): LowPriority {
     return 'newcomers';
   }
 

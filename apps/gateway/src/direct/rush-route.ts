@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
 /** Requests that can wait: polls and pages, and buyers who need an entry token. */
-export type Patient = 'reads' | 'newcomers';
+export type LowPriority = 'reads' | 'newcomers';
 
 /**
  * What a route has done with a request. `refused`: from memory, without reading it. `unusual`: the request was neither
@@ -20,8 +20,8 @@ export interface Arrival {
 export interface RushRoute {
   /** The sale in the path of a request. Null for requests to other routes. */
   saleIdOf(raw: IncomingMessage): string | null;
-  /** Null for a request that should be served soon. */
-  patienceOf(arrival: Arrival): Patient | null;
+  /** The kind of a request that can give way to others, or null if it should be served soon. */
+  lowPriorityOf(arrival: Arrival): LowPriority | null;
   /** @param waitedMs Infinity if the request is late, or too many others wait */
   serve(arrival: Arrival, waitedMs: number): Served;
 }

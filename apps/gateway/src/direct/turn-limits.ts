@@ -23,8 +23,8 @@ export const turnLimits = {
   latePerServed: 4,
   /** The memory limit in k8s/base allows for this many. */
   waitingMax: 10_000,
-  /** What waits patiently while reservations or queue entries wait. */
-  patient: {
+  /** Requests that give way while reservations or queue entries are waiting. */
+  lowPriority: {
     /** Polls and pages, only while reservations wait. They take at most a fifth of the gateway's time, even if they ignore its pace. */
     reads: { perMs: 4, waitingMax: 2_000 },
     /** Buyers who need an entry token. They take about a tenth of the gateway's time. */

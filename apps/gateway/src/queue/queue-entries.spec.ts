@@ -2,7 +2,7 @@ import { accept, refuse, type QueueEntryView, type SaleDocument } from '@floodga
 import { BlockList } from '@floodgate/platform';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { turnLimits } from '../direct/turn-limits.js';
-import { Audiences } from '../entry/audience/audiences.js';
+import { Audiences } from '../admission/audience/audiences.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { Receipts } from '../reservation/reserve-items.js';
 import { Switches } from '../switches/switches.js';

@@ -10,7 +10,7 @@ import {
   type Shop,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { SolutionCheck } from '../entry/challenge/solution-check.js';
+import { SolutionCheck } from '../admission/challenge/solution-check.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import type { DirectCall } from '../openapi/operation.decorator.js';
@@ -39,8 +39,8 @@ export class QueueEntries {
   async put({ path, actor, body, request }: DirectCall<'putQueueEntry'>): Promise<Outcome<QueueEntryView>> {
     const { accountId } = actor;
     const { items, allowPartial = false, essentialItemIds, maxTotal, solution, after } = body;
-    const stray = essentialItemIds?.findIndex((id) => !items.some(({ itemId }) => itemId === id)) ?? -1;
-    if (stray >= 0) return refuseField(`/essentialItemIds/${stray}`, 'item-not-requested');
+    const strayIndex = essentialItemIds?.findIndex((id) => !items.some(({ itemId }) => itemId === id)) ?? -1;
+    if (strayIndex >= 0) return refuseField(`/essentialItemIds/${strayIndex}`, 'item-not-requested');
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const refusal =
@@ -62,21 +62,22 @@ export class QueueEntries {
       after,
       isVerified,
     });
-    return stored.ok ? accept(await this.handOut(stored.value, accountId, document.shop)) : stored;
+    return stored.ok ? accept(await this.viewFor(stored.value, accountId, document.shop)) : stored;
   }
 
   async get({ path, actor: { accountId } }: DirectCall<'getQueueEntry'>): Promise<Outcome<QueueEntryView>> {
     const document = await this.sales.catalogue.find(path.saleId);
     const found = isRefusal(document) ? document : await this.queue.get(document.saleId, accountId);
     const shop = isRefusal(document) ? undefined : document.shop;
-    if (found.ok) return accept(await this.handOut(found.value, accountId, shop));
+    if (found.ok) return accept(await this.viewFor(found.value, accountId, shop));
     if (found.code !== 'SALE_NOT_FOUND' && found.code !== 'NOT_FOUND') return found;
     // This is the first request of a new visitor's page, which needs the time for its countdown.
     const nowMs = this.sales.clock.nowMs();
     return refuse('NOT_FOUND', 'queue-entry-not-found', nowMs === null ? {} : { now: isoTime(nowMs) });
   }
 
-  private async handOut(
+  /** Adds what only the gateway knows: how a waiting buyer will hear of a win, or a winner's signed receipt. */
+  private async viewFor(
     { entry, order }: QueueEntryWithOrder,
     accountId: string,
     shop?: Shop,

@@ -4,11 +4,12 @@ import {
   isVirtualBuyer,
   refuse,
   type ItemQuantity,
+  type QueueWay,
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
-import { Eligibility } from '../entry/eligibility.js';
-import { refusalAt } from '../entry/gates.js';
+import { Eligibility } from '../admission/eligibility.js';
+import { refusalAt } from '../admission/gates.js';
 import { rateLimited } from '../http/rate-limited.js';
 import { AttemptLimits } from '../limits/attempt-limits.js';
 
@@ -22,7 +23,7 @@ export class QueueEntryChecks {
 
   /** Checks in the same order as for a reservation. A request that passes counts towards the sale's rate limits. */
   async refusal(
-    way: 'queue' | 'wish',
+    way: QueueWay,
     document: SaleDocument,
     accountId: string,
     items: readonly ItemQuantity[],

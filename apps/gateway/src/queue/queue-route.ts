@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { DirectEndpoints } from '../direct/direct-endpoints.js';
 import { DirectRequest } from '../direct/direct-request.js';
 import { DirectRoute } from '../direct/direct-route.js';
-import type { Arrival, Patient, RushRoute, Served } from '../direct/rush-route.js';
+import type { Arrival, LowPriority, RushRoute, Served } from '../direct/rush-route.js';
 import { unreadableStatus } from '../http/readable-request.js';
 import { itemsOnce } from '../reservation/reservation-request.js';
 import { QueueEntries } from './queue-entries.js';
@@ -32,7 +32,7 @@ export class QueueRoute implements RushRoute {
     return puts.saleIdOf(raw) ?? reads.saleIdOf(raw);
   }
 
-  patienceOf({ raw }: Arrival): Patient | null {
+  lowPriorityOf({ raw }: Arrival): LowPriority | null {
     return raw.method === 'GET' ? 'reads' : null;
   }
 

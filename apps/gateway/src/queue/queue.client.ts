@@ -10,7 +10,7 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import { Batchers } from '@floodgate/platform';
-import { WaitingLines } from '../sale-cache/waiting-lines.js';
+import { QueueSnapshots } from '../sale-cache/queue-snapshots.js';
 import { isRefusal, Services } from '../services.js';
 
 type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number];
@@ -40,11 +40,11 @@ export class QueueClient {
 
   constructor(
     private readonly services: Services,
-    private readonly waitingLines: WaitingLines,
+    private readonly snapshots: QueueSnapshots,
   ) {}
 
   private get isCrowded(): boolean {
-    return this.waitingLines.openPages > crowdedPages;
+    return this.snapshots.openPages > crowdedPages;
   }
 
   put({ saleId, version }: SaleDocument, entry: EntryRequest): Promise<Result> {

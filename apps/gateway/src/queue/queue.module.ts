@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { DirectModule } from '../direct/direct.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ReservationModule } from '../reservation/reservation.module.js';
@@ -12,20 +12,20 @@ import { QueueEntryChecks } from './queue-entry-checks.js';
 import { QueueEntryController } from './queue-entry.controller.js';
 import { QueueRoute } from './queue-route.js';
 import { QueueClient } from './queue.client.js';
-import { WaitlistController } from './waitlist.controller.js';
+import { WishController } from './wish.controller.js';
 
 /** Entries in the queue of a sale. The queue itself is in the order service. */
 @Module({
   imports: [
     DirectModule,
-    EntryModule,
+    AdmissionModule,
     IdentityModule,
     LimitsModule,
     ReservationModule,
     SaleCacheModule,
     ServicesModule,
   ],
-  controllers: [QueueEntryController, WaitlistController],
+  controllers: [QueueEntryController, WishController],
   providers: [BuyerReach, QueueClient, QueueEntries, QueueEntryChecks, QueueRoute],
   exports: [QueueRoute],
 })

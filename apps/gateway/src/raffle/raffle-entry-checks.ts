@@ -2,9 +2,9 @@ import { Injectable } from '@nestjs/common';
 import { isRaffle, refuse, refuseNoRaffle, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
 import { refusalOutsideWindow } from '../sale-cache/sale-window.js';
 import { Sales } from '../sale-cache/sales.js';
-import { Eligibility } from '../entry/eligibility.js';
-import { EntryTokens } from '../entry/entry-token.js';
-import { refusalAt } from '../entry/gates.js';
+import { Eligibility } from '../admission/eligibility.js';
+import { EntryTokens } from '../admission/entry-token.js';
+import { refusalAt } from '../admission/gates.js';
 import { rateLimited } from '../http/rate-limited.js';
 import { AttemptLimits } from '../limits/attempt-limits.js';
 

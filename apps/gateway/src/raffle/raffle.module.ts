@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ReservationModule } from '../reservation/reservation.module.js';
@@ -13,7 +13,7 @@ import { Raffles } from './raffles.js';
 
 /** Raffle entries, their lists and their proofs. */
 @Module({
-  imports: [EntryModule, IdentityModule, LimitsModule, ReservationModule, SaleCacheModule, ServicesModule],
+  imports: [AdmissionModule, IdentityModule, LimitsModule, ReservationModule, SaleCacheModule, ServicesModule],
   controllers: [RaffleController, RaffleEntryController],
   providers: [Entrants, RaffleEntryChecks, Raffles],
   exports: [Raffles],

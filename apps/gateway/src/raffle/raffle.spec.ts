@@ -14,7 +14,7 @@ import {
   type Schema,
 } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
-import { WaitingLines } from '../sale-cache/waiting-lines.js';
+import { QueueSnapshots } from '../sale-cache/queue-snapshots.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { readPart } from '../identity/signature.js';
 import { Receipts } from '../reservation/reserve-items.js';
@@ -212,7 +212,7 @@ describe('a raffle', () => {
     const counts = { joined: 9, counter: 0, validFrom: 1, last: 9, perSecond: 0, unitsPerNumber: 1 };
     // An earlier release of the gateway has made this line.
     gateway.app
-      .get(WaitingLines)
+      .get(QueueSnapshots)
       .apply([{ saleId: 'paused', version: 1, ...times, ...counts, draw: null, stopped: null }]);
     expect((await call('createEntryToken', 'upcoming', 'ann', { join: true })).json.code).toBe('SALE_NOT_OPEN');
     expect((await call('createEntryToken', 'paused', 'ann', { join: true })).json).toMatchObject({ line: null });

@@ -19,7 +19,7 @@ import { isoTime } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 import { refusalOutsideWindow } from '../sale-cache/sale-window.js';
 import { Sales } from '../sale-cache/sales.js';
-import { seedHashOf } from '../sale-cache/waiting-lines.js';
+import { seedHashOf } from '../sale-cache/queue-snapshots.js';
 import { cachedForASecond, type Recent } from '../sale-cache/recent-responses.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { preparedJson, tagged, type Tagged } from '../openapi/tagged-response.js';

@@ -9,8 +9,8 @@ import {
 } from '@floodgate/contracts';
 import { cachedFor } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
-import { Eligibility } from '../entry/eligibility.js';
-import { refusalAt } from '../entry/gates.js';
+import { Eligibility } from '../admission/eligibility.js';
+import { refusalAt } from '../admission/gates.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';

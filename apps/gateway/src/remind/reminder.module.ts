@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { ServicesModule } from '../services.module.js';
 import { ReminderController } from './reminder.controller.js';
@@ -8,7 +8,7 @@ import { StopLinkController } from './stop-link.controller.js';
 
 /** Reminders that a sale opens soon. */
 @Module({
-  imports: [EntryModule, IdentityModule, SaleCacheModule, ServicesModule],
+  imports: [AdmissionModule, IdentityModule, SaleCacheModule, ServicesModule],
   controllers: [ReminderController, StopLinkController],
 })
 export class ReminderModule {}

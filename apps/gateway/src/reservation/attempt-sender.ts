@@ -8,7 +8,7 @@ import {
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
-import { Turns } from '../entry/waiting-line/turns.js';
+import { Turns } from '../admission/token-clients/turns.js';
 import type { DirectCall } from '../openapi/operation.decorator.js';
 import { HeldAttempts } from './held-attempts.js';
 import { SeckillClient } from './seckill.client.js';
@@ -42,7 +42,7 @@ export class AttemptSender {
         ? null
         : this.seckill.reserve(saleId, lane, attempt, {
             waitedMs: isFirst ? request.waitedMs : 0,
-            fromWaitingLine: number !== null,
+            hasLineNumber: number !== null,
           }),
     );
     request.heldMs = heldMs;

@@ -4,7 +4,7 @@ import { AttemptCounts } from '../figures/attempt-counts.js';
 import { DirectEndpoints } from '../direct/direct-endpoints.js';
 import { DirectRequest } from '../direct/direct-request.js';
 import type { Arrival, RushRoute, Served } from '../direct/rush-route.js';
-import { EarlyRefusal } from '../entry/admission.js';
+import { EarlyRefusal } from '../admission/admission.js';
 import { rawHeader, requestId, unreadableStatus } from '../http/readable-request.js';
 import { Switches } from '../switches/switches.js';
 import { reservations } from './reservation-request.js';
@@ -46,7 +46,7 @@ export class ReservationRoute implements RushRoute {
     return reservations.saleIdOf(raw);
   }
 
-  patienceOf(): null {
+  lowPriorityOf(): null {
     return null;
   }
 

@@ -2,7 +2,7 @@ import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { DirectModule } from '../direct/direct.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { FiguresModule } from '../figures/figures.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
@@ -15,7 +15,15 @@ import { SeckillClient } from './seckill.client.js';
 
 /** Direct reservations. */
 @Module({
-  imports: [DirectModule, EntryModule, FiguresModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
+  imports: [
+    DirectModule,
+    AdmissionModule,
+    FiguresModule,
+    LimitsModule,
+    SaleCacheModule,
+    ServicesModule,
+    SwitchesModule,
+  ],
   controllers: [ReservationController],
   providers: [
     AttemptSender,

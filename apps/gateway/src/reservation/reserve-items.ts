@@ -17,7 +17,7 @@ import {
 } from '@floodgate/contracts';
 import { currentSpan, isoTime } from '@floodgate/platform';
 import { ClientAddresses } from '../limits/client-address.js';
-import { Gates, type GateVerdict } from '../entry/gates.js';
+import { Gates, type GateVerdict } from '../admission/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
 import { nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
 import { Sales } from '../sale-cache/sales.js';
@@ -32,7 +32,7 @@ export type ReservationCall = DirectCall<'createReservation'>;
 interface ReceiptContent {
   rid: string;
   accountId: string;
-  /** As {@link packItems} writes them. The receipt has them sorted, so that a replay in another sequence gets the same one. */
+  /** As {@link packItems} writes them. The receipt sorts them, so a retry that lists them in another order gets the same receipt. */
   items: string;
   number: number;
   reservedAtMs: number;
@@ -67,7 +67,7 @@ export class Receipts {
 /** The order usually exists after this time. A constant, so that a replay gets the same response, byte for byte. */
 const pollAfterMs = 500;
 
-/** Reserves the items of a validated request: checks the sale and the gates, asks seckill, and makes the response. */
+/** Reserves the items of a validated request: checks the sale and the buyer, asks seckill, and builds the response. */
 @Injectable()
 export class ReserveItems {
   constructor(
@@ -78,7 +78,7 @@ export class ReserveItems {
     private readonly receipts: Receipts,
   ) {}
 
-  /** Checked requests that wait until seckill can decide them. */
+  /** How many checked requests are waiting to be sent to seckill. */
   get waitingCount(): number {
     return this.sender.waitingCount;
   }
@@ -90,7 +90,7 @@ export class ReserveItems {
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
     if (isRefusal(document)) return document;
     const notReady = this.gates.ready(document, call.actor.accountId);
-    // No `await` for null: only sales with an audience may have to wait.
+    // Only a sale with an audience can return a promise here. The others skip the cost of an `await`.
     const refusal =
       refusalForCurrency(document, call.body.maxTotal) ??
       (notReady instanceof Promise ? await notReady : notReady) ??
@@ -103,10 +103,10 @@ export class ReserveItems {
       request: { limited },
     } = call;
     const checked = this.gates.check(document, { accountId, entryToken, limited });
-    const refusedHere = this.refusalHere(document, call, checked);
-    if (refusedHere) {
+    const localRefusal = this.localRefusal(document, call, checked);
+    if (localRefusal) {
       this.gates.refused(document, accountId, checked.gate);
-      return refusedHere;
+      return localRefusal;
     }
     const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
     const attempt = this.attemptOf(document, call, verdict);
@@ -121,13 +121,13 @@ export class ReserveItems {
    * Returns the refusal that seckill would give, without asking it, so that forged tokens and floods cost no message.
    * Returns null if the sale may not be selling, or if the request may be a replay. A forged token gets no replay.
    */
-  private refusalHere(
+  private localRefusal(
     document: SaleDocument,
     { actor, body }: ReservationCall,
     { gate, refusal }: GateVerdict,
   ): Refusal | null {
     if (gate === 'clear' || !this.sales.sellsForSure(document)) return null;
-    if (gate !== 'entry-token-forged' && this.mayHold(document.saleId, actor.accountId)) return null;
+    if (gate !== 'entry-token-forged' && this.mayHaveReserved(document.saleId, actor.accountId)) return null;
     const unknown =
       gate === 'not-called' || gate.startsWith('rate-')
         ? body.items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId))
@@ -146,7 +146,7 @@ export class ReserveItems {
     return { gate: 'price-changed', refusal: refusePrice(amount, maxTotal.amount, document.currency) };
   }
 
-  private mayHold(saleId: string, accountId: string): boolean {
+  private mayHaveReserved(saleId: string, accountId: string): boolean {
     return this.sales.saleCache.isAdmitted(saleId, hash32(accountId));
   }
 
@@ -167,7 +167,8 @@ export class ReserveItems {
   }
 
   private respond(document: SaleDocument, attempt: BuyerAttempt, result: CheckedResult): OperationResult {
-    if (mayHoldAfter.has(result.word)) this.sales.saleCache.noteAdmitted(document.saleId, hash32(attempt.accountId));
+    if (resultsThatMayHoldUnits.has(result.word))
+      this.sales.saleCache.noteAdmitted(document.saleId, hash32(attempt.accountId));
     if (result.word === 'reserved' || result.word === 'replayed') return this.accepted(attempt, result);
     return refusalOf(document, attempt, result, this.sales.clock.nowOrLocalMs());
   }
@@ -191,8 +192,12 @@ interface CheckedResult extends AttemptResult {
   verdict: GateVerdict;
 }
 
-/** After these results, a repeated request may have to get a replay. */
-const mayHoldAfter: ReadonlySet<AttemptResult['word']> = new Set(['reserved', 'replayed', 'outcome-unknown']);
+/** After one of these results, a retry must reach seckill, which replays the original response. */
+const resultsThatMayHoldUnits: ReadonlySet<AttemptResult['word']> = new Set([
+  'reserved',
+  'replayed',
+  'outcome-unknown',
+]);
 
 const statusUrl = (rid: string): string => `/v1/reservations/${rid}`;
 

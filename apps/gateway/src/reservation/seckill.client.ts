@@ -43,7 +43,7 @@ export const batching = {
 const lanesMax = 1_000;
 const logger = createLogger('seckill-client');
 
-/** An attempt, and the id and the arrival of its request. */
+/** An attempt, with the ID and arrival time of its HTTP request. */
 interface Sent {
   attempt: Attempt;
   requestId: string | undefined;
@@ -54,7 +54,7 @@ interface Sent {
 @Injectable()
 export class SeckillClient {
   private readonly lanes = new Map<string, Batcher<Sent, AttemptResult>>();
-  /** Time until the last batch was answered. */
+  /** The round-trip time of the last batch. */
   private tookMs = 0;
 
   constructor(
@@ -73,17 +73,17 @@ export class SeckillClient {
    * Never rejects. Without a response the result is `outcome-unknown` if the attempt may have been carried out,
    * otherwise `unavailable` or `overloaded`.
    * @param waitedMs time that the request has already waited in this gateway
-   * @param fromWaitingLine whether the buyer had to wait for a turn
+   * @param hasLineNumber an entry-token client whose number was called may wait longer, because a refusal could cost it its turn
    */
   reserve(
     saleId: string,
     lane: number,
     attempt: Attempt,
-    { waitedMs = 0, fromWaitingLine = false } = {},
+    { waitedMs = 0, hasLineNumber = false } = {},
   ): Promise<AttemptResult> {
     const batcher = this.batcherOf(saleId, lane);
     if (batcher.waitingCount >= batching.attemptsWaitingMax) return Promise.resolve({ word: 'overloaded' });
-    const countedMs = fromWaitingLine ? waitedMs - turnLimits.firstExtraMs : waitedMs;
+    const countedMs = hasLineNumber ? waitedMs - turnLimits.firstExtraMs : waitedMs;
     // Sending never rejects, so the attempt has waited too long: seckill is slow or does not answer.
     return batcher
       .request({ attempt, requestId: currentWork()?.requestId, sinceMs: performance.now() - waitedMs }, countedMs)

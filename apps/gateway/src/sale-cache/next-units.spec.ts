@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
-import { WaitingLines } from './waiting-lines.js';
+import { QueueSnapshots } from './queue-snapshots.js';
 import { callOperation } from '../testing/contract.js';
 import { aSale, hour } from '../testing/gateway-fixture.js';
 import { codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
@@ -45,10 +45,10 @@ describe('while a wave is to come', () => {
     expect(codeOf(refused)).toEqual([409, 'SOLD_OUT']);
     expect(refused.json).toMatchObject({ mayReturn: true, nextUnitsAt: at(1.5) });
     const { opensAtMs, closesAtMs, saleId } = sale;
-    const waitingLine = { saleId, version: 1, atMs: Date.now(), drawAtMs: opensAtMs, opensAtMs, closesAtMs, joined: 9 };
-    test.gateway.app.get(WaitingLines, { strict: false }).apply([
+    const snapshot = { saleId, version: 1, atMs: Date.now(), drawAtMs: opensAtMs, opensAtMs, closesAtMs, joined: 9 };
+    test.gateway.app.get(QueueSnapshots, { strict: false }).apply([
       {
-        ...waitingLine,
+        ...snapshot,
         draw: null,
         counter: 4,
         validFrom: 1,

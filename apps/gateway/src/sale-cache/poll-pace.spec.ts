@@ -1,10 +1,10 @@
 import { expect, it } from '@jest/globals';
-import type { WaitingLine } from '@floodgate/contracts';
+import type { QueueSnapshot } from '@floodgate/contracts';
 import { PollPace } from './poll-pace.js';
-import { WaitingLines } from './waiting-lines.js';
+import { QueueSnapshots } from './queue-snapshots.js';
 
 /** Simulates pages that open within ten seconds, and poll again after the pause that they were told. */
-function play(pages: number, seconds: number, { pace = new PollPace(new WaitingLines()) } = {}) {
+function play(pages: number, seconds: number, { pace = new PollPace(new QueueSnapshots()) } = {}) {
   const startMs = pace.now();
   let nowMs = startMs;
   pace.now = () => nowMs;
@@ -39,8 +39,10 @@ it.each([
   ['at the opening', 0, 9_600],
   ['half an hour later', 1_800_000, 1_200],
 ])('behind a cache, the length of the line sets the pause %s', (_when, atMs, pauseMs) => {
-  const lines = new WaitingLines();
-  lines.apply([{ saleId: 'S', joined: 8_000, last: 9_000, opensAtMs: 0, closesAtMs: 3_600_000, atMs } as WaitingLine]);
+  const lines = new QueueSnapshots();
+  lines.apply([
+    { saleId: 'S', joined: 8_000, last: 9_000, opensAtMs: 0, closesAtMs: 3_600_000, atMs } as QueueSnapshot,
+  ]);
   expect(play(0, 11, { pace: new PollPace(lines) }).pauseMs).toBe(pauseMs);
 });
 
@@ -49,7 +51,7 @@ it('the pause is at most 30 s, however many polls come', () => {
 });
 
 it('pages poll often again when most of the crowd has left', () => {
-  const pace = new PollPace(new WaitingLines());
+  const pace = new PollPace(new QueueSnapshots());
   expect(play(10_000, 60, { pace }).pauseMs).toBeGreaterThan(10_000);
   expect(play(100, 60, { pace }).pauseMs).toBe(1_200);
 });

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { WaitingLines } from './waiting-lines.js';
+import { QueueSnapshots } from './queue-snapshots.js';
 
 /** Even if each poll comes on a new connection, so many take less than a fifth of a gateway's time. */
 const wantedPerSecond = 1_000;
@@ -30,7 +30,7 @@ export class PollPace {
   private steppedMs = 0;
   private currentPauseMs = pauseMinMs;
 
-  constructor(private readonly waitingLines: WaitingLines) {}
+  constructor(private readonly snapshots: QueueSnapshots) {}
 
   /** Counts a poll. */
   polled(): void {
@@ -53,7 +53,7 @@ export class PollPace {
       if (step * stepMs < nowMs) this.pagesByStep.delete(step);
       else pages += count;
     }
-    const wantedMs = (Math.max(pages, this.waitingLines.openPages) * 1_000) / wantedPerSecond;
+    const wantedMs = (Math.max(pages, this.snapshots.openPages) * 1_000) / wantedPerSecond;
     // Only the double, half and so on, because each new pause changes the ETag of the responses.
     const doublings = Math.max(0, Math.ceil(Math.log2(wantedMs / pauseMinMs)));
     this.currentPauseMs = Math.min(pauseMaxMs, pauseMinMs * 2 ** doublings);

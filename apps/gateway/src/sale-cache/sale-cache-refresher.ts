@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Shutdown } from '@floodgate/platform';
-import { WaitingLines } from './waiting-lines.js';
+import { QueueSnapshots } from './queue-snapshots.js';
 import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
 import { SaleCache } from './sale-cache.js';
@@ -30,7 +30,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     private readonly saleCache: SaleCache,
     private readonly catalogue: SaleCatalogue,
     private readonly shutdown: Shutdown,
-    readonly waitingLines: WaitingLines,
+    readonly snapshots: QueueSnapshots,
   ) {}
 
   onApplicationBootstrap(): void {
@@ -98,7 +98,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     if (this.mustPoll || !this.hasListedQueues) {
       const response = await this.services.request('list-sale-queues', {});
       this.hasListedQueues = !isRefusal(response);
-      if (!isRefusal(response)) this.waitingLines.apply(response.lines);
+      if (!isRefusal(response)) this.snapshots.apply(response.lines);
     }
     return { pauseMs: pollMs };
   }
@@ -116,7 +116,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     const listed = await this.catalogue.refresh();
     this.catalogue.forgetPast();
     this.saleCache.forgetOld();
-    this.waitingLines.forgetOld(Date.now());
+    this.snapshots.forgetOld(Date.now());
     return { pauseMs: listed ? listingMs : retryMs };
   }
 }

@@ -7,12 +7,21 @@ import { PollPace } from './poll-pace.js';
 import { RecentLanes } from './recent-lanes.js';
 import { SaleCatalogue } from './sale-catalogue.js';
 import { Sales } from './sales.js';
-import { WaitingLines } from './waiting-lines.js';
+import { QueueSnapshots } from './queue-snapshots.js';
 
 /** The gateway's copy of the sales, their stock and their waiting lines. */
 @Module({
   imports: [ServicesModule],
-  providers: [SaleCache, SaleCacheRefresher, PlatformClock, PollPace, RecentLanes, SaleCatalogue, Sales, WaitingLines],
-  exports: [SaleCache, SaleCacheRefresher, PlatformClock, PollPace, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+  providers: [
+    SaleCache,
+    SaleCacheRefresher,
+    PlatformClock,
+    PollPace,
+    RecentLanes,
+    SaleCatalogue,
+    Sales,
+    QueueSnapshots,
+  ],
+  exports: [SaleCache, SaleCacheRefresher, PlatformClock, PollPace, RecentLanes, SaleCatalogue, Sales, QueueSnapshots],
 })
 export class SaleCacheModule {}

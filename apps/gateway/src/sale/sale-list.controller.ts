@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { refuse, refuseField, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { cachedFor, neverCached } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
-import { Audiences } from '../entry/audience/audiences.js';
+import { Audiences } from '../admission/audience/audiences.js';
 import { sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
 import { Operation, type OperationResult, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';

@@ -27,9 +27,9 @@ export interface SalePage {
 /** The public list, by opening time. It is sorted again only after the order has changed, because there may be a hundred thousand sales. */
 @Injectable()
 export class SaleList {
-  private sorted: Place[] = [];
-  private ofMerchants = new Map<string | undefined, Place[]>();
-  private ofActivities = new Map<string | undefined, Place[]>();
+  private sorted: SortKey[] = [];
+  private ofMerchants = new Map<string | undefined, SortKey[]>();
+  private ofActivities = new Map<string | undefined, SortKey[]>();
   private revision = -1;
 
   constructor(private readonly catalogue: SaleCatalogue) {}
@@ -38,24 +38,24 @@ export class SaleList {
   page({ merchantId, activityId, found, own, limit, cursor }: PageRequest, nowMs: number): SalePage | null {
     const from = cursor === null ? null : readCursor(cursor);
     if (cursor !== null && from === null) return null;
-    const places = this.placesOf(merchantId, activityId, found);
+    const keys = this.placesOf(merchantId, activityId, found);
     const isListed = (document: SaleDocument): boolean =>
       !document.neverOpened &&
       document.closesAtMs > nowMs - listedAfterEndMs &&
       (!document.audience || own.has(document)) &&
       (merchantId === null || document.merchantId === merchantId) &&
       (activityId === null || document.activity?.id === activityId);
-    const sales = this.take(places, from ? firstAfter(places, from) : 0, limit + 1, isListed);
-    const upcoming = firstAfter(places, { opensAtMs: nowMs, saleId: '~' });
-    const [next = null] = this.take(places, upcoming, 1, isListed);
+    const sales = this.take(keys, from ? firstAfter(keys, from) : 0, limit + 1, isListed);
+    const upcoming = firstAfter(keys, { opensAtMs: nowMs, saleId: '~' });
+    const [next = null] = this.take(keys, upcoming, 1, isListed);
     const shown = sales.slice(0, limit);
     return { sales: shown, nextCursor: sales.length > limit ? writeCursor(shown.at(-1)!) : null, next };
   }
 
-  private take(places: readonly Place[], from: number, count: number, isListed: (sale: SaleDocument) => boolean) {
+  private take(keys: readonly SortKey[], from: number, count: number, isListed: (sale: SaleDocument) => boolean) {
     const sales: SaleDocument[] = [];
-    for (let at = from; at < places.length && sales.length < count; at++) {
-      const sale = this.catalogue.get(places[at]!.saleId);
+    for (let at = from; at < keys.length && sales.length < count; at++) {
+      const sale = this.catalogue.get(keys[at]!.saleId);
       if (sale && isListed(sale)) sales.push(sale);
     }
     return sales;
@@ -65,7 +65,7 @@ export class SaleList {
     merchantId: string | null,
     activityId: string | null,
     found: readonly string[] | null,
-  ): readonly Place[] {
+  ): readonly SortKey[] {
     if (found) return found.flatMap((saleId) => this.catalogue.get(saleId) ?? []).sort(compare);
     if (this.revision !== this.catalogue.orderRevision) this.sort();
     if (activityId !== null) return this.ofActivities.get(activityId) ?? [];
@@ -88,32 +88,32 @@ export class SaleList {
   }
 }
 
-interface Place {
+interface SortKey {
   opensAtMs: number;
   saleId: string;
   merchantId?: string;
   activityId?: string | undefined;
 }
 
-const compare = (a: Place, b: Place): number =>
+const compare = (a: SortKey, b: SortKey): number =>
   a.opensAtMs - b.opensAtMs || (a.saleId < b.saleId ? -1 : Number(a.saleId !== b.saleId));
 
 /** The index of the first place behind this one, by binary search. */
-function firstAfter(places: readonly Place[], from: Place): number {
+function firstAfter(keys: readonly SortKey[], from: SortKey): number {
   let low = 0;
-  let high = places.length;
+  let high = keys.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (compare(places[middle]!, from) > 0) high = middle;
+    if (compare(keys[middle]!, from) > 0) high = middle;
     else low = middle + 1;
   }
   return low;
 }
 
-const writeCursor = ({ opensAtMs, saleId }: Place): string =>
+const writeCursor = ({ opensAtMs, saleId }: SortKey): string =>
   Buffer.from(`${opensAtMs}:${saleId}`).toString('base64url');
 
-function readCursor(cursor: string): Place | null {
+function readCursor(cursor: string): SortKey | null {
   const [, opensAtMs, saleId] =
     /^(\d{1,15}):([A-Za-z0-9._~-]{1,64})$/.exec(Buffer.from(cursor, 'base64url').toString('latin1')) ?? [];
   return opensAtMs === undefined || saleId === undefined ? null : { opensAtMs: Number(opensAtMs), saleId };

@@ -6,7 +6,7 @@ import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { RecentLanes } from '../sale-cache/recent-lanes.js';
 import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '../sale-cache/recent-responses.js';
-import { WaitingLines } from '../sale-cache/waiting-lines.js';
+import { QueueSnapshots } from '../sale-cache/queue-snapshots.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { PollPace } from '../sale-cache/poll-pace.js';
 import { preparedJson, tagged } from '../openapi/tagged-response.js';
@@ -39,7 +39,7 @@ export class SaleParts {
   constructor(
     private readonly clock: PlatformClock,
     private readonly lanes: RecentLanes,
-    private readonly waitingLines: WaitingLines,
+    private readonly snapshots: QueueSnapshots,
     private readonly pace: PollPace,
     private readonly switches: Switches,
   ) {
@@ -94,7 +94,7 @@ export class SaleParts {
 
   private drawAt(document: SaleDocument, nowMs: number): string | undefined {
     if (isRaffle(document) || nowMs >= document.opensAtMs) return undefined;
-    return isoTime(this.waitingLines.drawAtMs(document, this.switches.values['line.draw-seconds']));
+    return isoTime(this.snapshots.drawAtMs(document, this.switches.values['line.draw-seconds']));
   }
 
   private stockContent(
@@ -118,12 +118,12 @@ export class SaleParts {
     document: SaleDocument,
     itemIds: ReadonlySet<string> | null,
   ): Schema<'QueueProgress'> | undefined {
-    const waitingLine = this.waitingLines.of(document.saleId);
-    if (!waitingLine?.queue) return undefined;
-    const { isDrawn, waiting, waitlistUntil, exclusions, items } = waitingLine.queue;
-    const draw = isDrawn && this.waitingLines.drawOf(document, waitingLine);
+    const snapshot = this.snapshots.of(document.saleId);
+    if (!snapshot?.queue) return undefined;
+    const { isDrawn, waiting, waitlistUntil, exclusions, items } = snapshot.queue;
+    const draw = isDrawn && this.snapshots.drawOf(document, snapshot);
     return {
-      drawAt: isoTime(waitingLine.drawAtMs),
+      drawAt: isoTime(snapshot.drawAtMs),
       isDrawn,
       ...(draw && { draw: { key: draw.key, joined: draw.joined } }),
       waiting,

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { ServicesModule } from '../services.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
 import { PricesController } from './prices.controller.js';
@@ -13,7 +13,7 @@ import { SaleController } from './sale.controller.js';
 
 /** Sales as buyers see them: list, search, description, prices and stock. */
 @Module({
-  imports: [EntryModule, SaleCacheModule, ServicesModule, SwitchesModule],
+  imports: [AdmissionModule, SaleCacheModule, ServicesModule, SwitchesModule],
   controllers: [PricesController, SaleController, SaleListController, SalePartsController],
   providers: [SaleList, SaleParts, SaleSearch],
   exports: [SaleParts],

@@ -1,32 +1,32 @@
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
-import { WaitingLines } from '../sale-cache/waiting-lines.js';
+import { QueueSnapshots } from '../sale-cache/queue-snapshots.js';
 import { EntryTokenRoute } from '../direct/entry-token-route.js';
 import { requestsWaiting } from '../metrics.js';
 import { ReservationRoute } from '../reservation/reservation-route.js';
 import type { ResponseWriter } from '../direct/response-writer.js';
-import type { Patient, RushRoute } from '../direct/rush-route.js';
+import type { LowPriority, RushRoute } from '../direct/rush-route.js';
 import { turnLimits } from '../direct/turn-limits.js';
-import { TurnQueue } from '../direct/turn-queue.js';
+import { RequestScheduler } from '../direct/request-scheduler.js';
 import { PaymentRoutes } from '../order/payment-routes.js';
 import { QueueRoute } from '../queue/queue-route.js';
 import { PublicReads } from './public-reads.js';
 
-/** Serves a request that has waited. @returns false if that took hardly any time, as a refusal from memory does */
-type Waiting = (waitedMs: number) => boolean;
-type Queue = TurnQueue<Waiting, Patient>;
+/** Serves a request when its turn comes. @returns false if that took almost no time, as with a refusal from memory */
+type PendingRequest = (waitedMs: number) => boolean;
+type Scheduler = RequestScheduler<PendingRequest, LowPriority>;
 
 /**
- * Serves the requests of a rush before Fastify sees them: reservations, queue entries, entry tokens, payments, and all that is the same for
- * everybody. Fastify's hooks and serializers would double their cost. Admission, validation and decisions are the same as
- * for Fastify's routes. Requests in an unusual form (no length, another content type, a path with escapes) are passed on
- * to Fastify untouched.
+ * A fast path in front of Nest and Fastify, whose hooks and serializers would double the cost of the busiest requests: reservations,
+ * queue entries, entry tokens, payments and public reads. Each also has an ordinary Nest controller that calls the same code, such as
+ * `QueueEntryController`, so you can skip this file on a first reading. Unusual requests (no Content-Length, another content type, or an
+ * escaped path) are passed on to those controllers untouched.
  *
- * Under overload, this is the order:
- * 1. Buyers who have a unit, their payments, and providers' webhooks. They never wait here.
- * 2. Reservations and queue entries of a sale that is calling entry-token numbers.
+ * Under overload, requests are served in this order:
+ * 1. Payments and providers' webhooks, which never wait here.
+ * 2. Reservations and queue entries for a sale whose entry-token clients are being called, because their turn soon expires.
  * 3. Other reservations and queue entries.
- * 4. Polls and pages, and newcomers who need an entry token, each at a limited rate.
+ * 4. Polls, pages and requests for entry tokens, each at a limited rate.
  */
 @Injectable()
 export class RushListener {
@@ -36,7 +36,7 @@ export class RushListener {
 
   constructor(
     private readonly payments: PaymentRoutes,
-    private readonly waitingLines: WaitingLines,
+    private readonly snapshots: QueueSnapshots,
     private readonly reservations: ReservationRoute,
     queueEntries: QueueRoute,
     entryTokens: EntryTokenRoute,
@@ -46,51 +46,53 @@ export class RushListener {
     this.responses = payments.responses;
   }
 
-  /** Takes the place of the server's present listeners, and passes on to them the requests that it does not serve. */
+  /** Replaces the server's request listeners, and passes on to them whatever it doesn't serve itself. */
   listen(server: Server): void {
     this.responses.server = server;
-    const others = server.listeners('request') as RequestListener[];
+    const fastifyListeners = server.listeners('request') as RequestListener[];
     server.removeAllListeners('request');
     this.passOn = (raw, response) => {
-      for (const other of others) other.call(server, raw, response);
+      for (const listener of fastifyListeners) listener.call(server, raw, response);
     };
-    const queue: Queue = new TurnQueue(turnLimits, (serve, waitedMs) => serve(waitedMs));
-    server.on('connection', () => queue.connected());
-    requestsWaiting.read = () => [[{}, queue.waitingCount]];
-    this.responses.backlog.waitingHere = () => queue.waitingCount + this.reservations.waitingForSeckill;
+    const scheduler: Scheduler = new RequestScheduler(turnLimits, (serve, waitedMs) => serve(waitedMs));
+    server.on('connection', () => scheduler.connected());
+    requestsWaiting.read = () => [[{}, scheduler.waitingCount]];
+    this.responses.backlog.waitingHere = () => scheduler.waitingCount + this.reservations.waitingForSeckill;
     server.on('request', (raw, response) => {
-      const isTaken = this.reads.accepts(raw) ? this.read(queue, raw, response) : this.enter(queue, raw, response);
+      const isTaken = this.reads.accepts(raw)
+        ? this.scheduleRead(scheduler, raw, response)
+        : this.scheduleRoute(scheduler, raw, response);
       if (!isTaken) this.passOn(raw, response);
     });
   }
 
-  private read(queue: Queue, raw: IncomingMessage, response: ServerResponse): boolean {
+  private scheduleRead(scheduler: Scheduler, raw: IncomingMessage, response: ServerResponse): boolean {
     const read = this.reads.find(raw);
-    // The time never waits, because a page would set its clock wrong.
+    // A request for the server's time is answered at once, because any delay would skew the page's countdown.
     if (!read) return this.reads.sales.serveTime(raw, response);
-    if (queue.waitingCount === 0) read(response);
+    if (scheduler.waitingCount === 0) read(response);
     else
-      queue.enterPatiently('reads', () => {
+      scheduler.enterLowPriority('reads', () => {
         if (!raw.destroyed) read(response);
         return false;
       });
     return true;
   }
 
-  private enter(queue: Queue, raw: IncomingMessage, response: ServerResponse): boolean {
+  private scheduleRoute(scheduler: Scheduler, raw: IncomingMessage, response: ServerResponse): boolean {
     for (const route of this.routes) {
       const saleId = route.saleIdOf(raw);
       if (saleId === null) continue;
       const arrival = { raw, response, saleId };
-      const serve: Waiting = (waitedMs) => {
+      const serve: PendingRequest = (waitedMs) => {
         if (raw.destroyed) return false; // The client has disconnected.
         const served = route.serve(arrival, waitedMs);
         if (served === 'unusual') this.passOn(raw, response);
         return served !== 'refused';
       };
-      const patience = route.patienceOf(arrival);
-      if (patience) queue.enterPatiently(patience, serve);
-      else queue.enter(serve, { isFirst: this.waitingLines.isCalling(saleId) });
+      const lowPriority = route.lowPriorityOf(arrival);
+      if (lowPriority) scheduler.enterLowPriority(lowPriority, serve);
+      else scheduler.enter(serve, { isFirst: this.snapshots.isCalling(saleId) });
       return true;
     }
     return this.payments.serve(raw, response);

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import type { StockUpdate, MessageBody } from '@floodgate/contracts';
 import { BlockList, ConsumeStockUpdates, ConsumeInstance, type InstanceDeliveryOf } from '@floodgate/platform';
-import { ExcludedBuyers } from '../entry/excluded-buyers.js';
+import { ExcludedBuyers } from '../admission/excluded-buyers.js';
 import { OrderEvents } from '../status/order-events.js';
 import { Switches } from '../switches/switches.js';
 import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';
@@ -23,7 +23,7 @@ export class SaleCacheConsumer {
   onStockUpdate(message: StockUpdate): void {
     if (message.lines) {
       // These messages carry Postgres's time, so they must not set the platform's clock.
-      this.refresher.waitingLines.apply(message.lines);
+      this.refresher.snapshots.apply(message.lines);
       return;
     }
     if (!this.sales.saleCache.apply(message)) void this.refresher.closeGap();

@@ -6,7 +6,7 @@ import type { Recent } from '../sale-cache/recent-responses.js';
 import { Sales } from '../sale-cache/sales.js';
 import { DirectEndpoints } from '../direct/direct-endpoints.js';
 import { DirectRequest } from '../direct/direct-request.js';
-import { PublicWaitingLines } from '../entry/waiting-line/public-waiting-lines.js';
+import { LineResponses } from '../admission/token-clients/line-responses.js';
 import { Raffles } from '../raffle/raffles.js';
 import { SaleParts } from '../sale/sale-parts.js';
 
@@ -31,12 +31,12 @@ export class SaleReads {
     private readonly endpoints: DirectEndpoints,
     private readonly sales: Sales,
     parts: SaleParts,
-    waitingLines: PublicWaitingLines,
+    lineResponses: LineResponses,
     raffles: Raffles,
   ) {
     this.parts = {
       stock: { serve: this.serving('getSaleStock'), prepare: (document) => parts.stock(document) },
-      line: { serve: this.serving('getSaleLine'), prepare: (document) => waitingLines.of(document) },
+      line: { serve: this.serving('getSaleLine'), prepare: (document) => lineResponses.of(document) },
       raffle: { serve: this.serving('getRaffle'), prepare: ({ saleId }) => raffles.prepared(saleId) },
       description: {
         serve: this.serving('getSaleDescription'),

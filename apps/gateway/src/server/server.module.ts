@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { DirectModule } from '../direct/direct.module.js';
-import { EntryModule } from '../entry/entry.module.js';
+import { AdmissionModule } from '../admission/admission.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { OrderModule } from '../order/order.module.js';
 import { PagesModule } from '../pages/pages.module.js';
@@ -22,7 +22,7 @@ import { SaleReads } from './sale-reads.js';
 @Module({
   imports: [
     DirectModule,
-    EntryModule,
+    AdmissionModule,
     IdentityModule,
     OrderModule,
     PagesModule,

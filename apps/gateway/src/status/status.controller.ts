@@ -5,7 +5,7 @@ import {
   refuse,
   saleOfReservation,
   type Actor,
-  type WaitingLineExplanationView,
+  type RankExplanationView,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
@@ -58,7 +58,7 @@ export class StatusController {
       accountId: actor.accountId,
     });
     if (explained.ok)
-      return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
+      return { ok: true, value: { ...explained.value, ...(await this.explainRank(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
     if (hasRight(actor, 'see')) {
       const reported = await this.explainToStaff(rid, actor);
@@ -82,12 +82,12 @@ export class StatusController {
     const { accountId, events } = reported.value;
     const explained = await this.services.request('explain-reservation', { rid, accountId });
     if (!explained.ok) return explained;
-    const line = await this.waitingLineOf(rid, accountId);
+    const line = await this.explainRank(rid, accountId);
     return { ok: true, value: { ...explained.value, ...line, accountId, events } };
   }
 
   /** Returns the account's place in the waiting line. If no response comes, the explanation lacks only this part. */
-  private async waitingLineOf(rid: string, accountId: string): Promise<{ line?: WaitingLineExplanationView }> {
+  private async explainRank(rid: string, accountId: string): Promise<{ line?: RankExplanationView }> {
     const found = await this.services.request('explain-line', {
       saleId: saleOfReservation(rid) ?? '',
       accountId,

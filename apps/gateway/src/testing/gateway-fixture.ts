@@ -3,7 +3,7 @@ import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fa
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import inject, { type DispatchFunc, type InjectOptions } from 'light-my-request';
-import { EntryTokens } from '../entry/entry-token.js';
+import { EntryTokens } from '../admission/entry-token.js';
 import { issueJwt } from '../identity/jwt.js';
 import { SaleCache } from '../sale-cache/sale-cache.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';

@@ -8,7 +8,7 @@ import { gatewayModule } from '../app.module.js';
 import { SaleCache } from '../sale-cache/sale-cache.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { GatewayConfig } from '../config.js';
-import { EntryTokens } from '../entry/entry-token.js';
+import { EntryTokens } from '../admission/entry-token.js';
 import { issueJwt, JwtVerifier } from '../identity/jwt.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { ClientAddresses } from '../limits/client-address.js';

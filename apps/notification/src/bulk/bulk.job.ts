@@ -42,9 +42,9 @@ export class BulkJob {
 
   /** Each list with the number of its mails that may leave now. The results of raffles come last, because they have no deadline. */
   private async dueLists(): Promise<[MailQueue, number][]> {
-    const { lists, hasWaitingLineMails, hasWaitlistMails, hasRaffleMails, queueKinds } = await this.queue.plan();
+    const { lists, hasQueueUpdates, hasWaitlistMails, hasRaffleMails, queueKinds } = await this.queue.plan();
     const due: [MailQueue, number][] = [];
-    if (hasWaitingLineMails) due.push([this.messages.queueOf('bulk'), Infinity]);
+    if (hasQueueUpdates) due.push([this.messages.queueOf('bulk'), Infinity]);
     due.push(...this.reminders.dueQueues(lists));
     for (const kind of queueKinds) due.push([this.pace.limit(kind, this.entries.mailQueue(kind)), Infinity]);
     if (hasWaitlistMails) due.push([this.pace.limit('waitlist', this.waitlist.mailQueue()), Infinity]);

@@ -31,7 +31,7 @@ export interface BuyerMessage {
 }
 
 /** The kinds of messages that go to all buyers in a waiting line. They are bulk mails. */
-export const waitingLineUpdateKinds: readonly string[] = ['moved', 'called-off'] satisfies SaleUpdate['kind'][];
+export const queueUpdateKinds: readonly string[] = ['moved', 'called-off'] satisfies SaleUpdate['kind'][];
 
 /** Delivers messages to buyers: to a log in development, by mail elsewhere. */
 export abstract class Channel {

@@ -1,6 +1,6 @@
 import { parseMailAddress } from '@floodgate/contracts';
 import type { MailComposer } from '../compose/mail-composer.js';
-import { Channel, waitingLineUpdateKinds, type BuyerMessage } from './channel.js';
+import { Channel, queueUpdateKinds, type BuyerMessage } from './channel.js';
 import { DeliveryError } from './delivery-error.js';
 import { LogChannel } from './log-channel.js';
 import type { Mailer } from './mailer.js';
@@ -37,7 +37,7 @@ export class MailChannel extends Channel {
       ...content,
       to,
       id,
-      priority: waitingLineUpdateKinds.includes(kind) ? 'bulk' : 'order',
+      priority: queueUpdateKinds.includes(kind) ? 'bulk' : 'order',
       until,
     });
   }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Database, numbers, stateIs, texts } from '@floodgate/platform';
-import { waitingLineUpdateKinds, type BuyerMessage } from '../channels/channel.js';
+import { queueUpdateKinds, type BuyerMessage } from '../channels/channel.js';
 import type { MailStream } from '../channels/smtp/outage.store.js';
 import type { OrderUpdate } from '../templates/mail-texts.js';
 import { claimSetSql, MailRows, noProblemSql } from './mail-rows.js';
@@ -167,7 +167,7 @@ export class BuyerMessageStore {
 const isPending = stateIs('state', 'pending');
 
 /** The first column of the index `buyer_message_due`. */
-const streamSql = `(CASE WHEN kind IN (${waitingLineUpdateKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk'
+const streamSql = `(CASE WHEN kind IN (${queueUpdateKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk'
     ELSE 'transactional' END)`;
 export const isPendingIn = (stream: MailStream): string => `state = 'pending' AND ${streamSql} = '${stream}'`;
 

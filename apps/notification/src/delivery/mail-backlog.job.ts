@@ -17,7 +17,7 @@ export interface MailBacklog {
   orders: number;
   withoutAddress: number;
   oldestSeconds: number;
-  waitingLineMails: number;
+  queueMails: number;
   reminders: number;
   remindersDropped: number;
   raffles: number;
@@ -42,7 +42,7 @@ export class MailBacklogJob {
     const backlog = await this.measure();
     mailsWaiting.read = () => [
       [{ queue: 'orders' }, backlog.orders],
-      [{ queue: 'waiting-line' }, backlog.waitingLineMails],
+      [{ queue: 'waiting-line' }, backlog.queueMails],
       [{ queue: 'reminders' }, backlog.reminders],
       [{ queue: 'raffles' }, backlog.raffles],
     ];
@@ -75,7 +75,7 @@ SELECT coalesce(sum(mails), 0)::int AS orders, coalesce(sum(mails) FILTER (WHERE
   coalesce(extract(epoch FROM clock_timestamp() - min(since) FILTER (WHERE waits_for_buyer IS NOT TRUE)), 0)::float8 AS "oldestSeconds",
   (SELECT count(*)::int FROM buyer_message WHERE ${isPendingIn('bulk')})
     + (SELECT count(*)::int FROM waitlist_mail WHERE state = 'waiting')
-    + (SELECT count(*)::int FROM queue_mail WHERE state = 'waiting') AS "waitingLineMails",
+    + (SELECT count(*)::int FROM queue_mail WHERE state = 'waiting') AS "queueMails",
   (SELECT coalesce(sum(mails), 0)::int FROM lists WHERE NOT is_late) AS reminders,
   (SELECT coalesce(sum(mails), 0)::int FROM lists WHERE is_late) AS "remindersDropped",
   (SELECT count(*)::int FROM raffle_mail WHERE state = 'waiting') AS raffles

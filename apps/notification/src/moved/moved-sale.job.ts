@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { saleReader } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
-import { WaitingLineUpdates } from './waiting-line-updates.js';
+import { QueueUpdates } from './queue-updates.js';
 import { MovedSaleStore, type MovedSale } from './moved-sale.store.js';
 
 /**
@@ -16,7 +16,7 @@ export class MovedSaleJob {
     private readonly sales: MovedSaleStore,
     private readonly client: RequestClient,
     private readonly team: TeamMessageStore,
-    private readonly line: WaitingLineUpdates,
+    private readonly line: QueueUpdates,
     private readonly settings: Settings,
   ) {}
 

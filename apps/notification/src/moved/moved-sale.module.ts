@@ -4,13 +4,13 @@ import { ContactModule } from '../contact/contact.module.js';
 import { DeliveryModule } from '../delivery/delivery.module.js';
 import { ReminderModule } from '../remind/reminder.module.js';
 import { TeamModule } from '../team/team.module.js';
-import { WaitingLineUpdates } from './waiting-line-updates.js';
+import { QueueUpdates } from './queue-updates.js';
 import { MovedSaleJob } from './moved-sale.job.js';
 import { MovedSaleStore } from './moved-sale.store.js';
 
 /** Notifies the team and the waiting line when a sale is moved or called off. */
 @Module({
   imports: [ChannelsModule, ContactModule, DeliveryModule, ReminderModule, TeamModule],
-  providers: [WaitingLineUpdates, MovedSaleJob, MovedSaleStore],
+  providers: [QueueUpdates, MovedSaleJob, MovedSaleStore],
 })
 export class MovedSaleModule {}

@@ -12,7 +12,7 @@ import { leadMaxMs, type ReminderList } from './schedule.js';
 
 interface Plan {
   lists: ReminderList[];
-  hasWaitingLineMails: boolean;
+  hasQueueUpdates: boolean;
   hasWaitlistMails: boolean;
   hasRaffleMails: boolean;
   queueKinds: QueueMailKind[];
@@ -129,7 +129,7 @@ FROM digest_sale s WHERE ${isCurrent}`;
 const planSql = `
 SELECT coalesce(json_agg(list), '[]') AS lists, (SELECT true ${dueRaffleMailsSql} LIMIT 1) IS TRUE AS "hasRaffleMails",
   ${dueQueueKindsSql} AS "queueKinds", (SELECT true ${dueWaitlistMailSql}) IS TRUE AS "hasWaitlistMails",
-  (SELECT true ${dueMessagesSql('bulk')} LIMIT 1) IS TRUE AS "hasWaitingLineMails"
+  (SELECT true ${dueMessagesSql('bulk')} LIMIT 1) IS TRUE AS "hasQueueUpdates"
 FROM (${listsSql}) AS list`;
 
 /** The sale is read in subqueries, so that Postgres reads the index in its order and stops at the first row. */

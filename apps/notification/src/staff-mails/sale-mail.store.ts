@@ -47,7 +47,7 @@ const resultsSql = [
   .join(' UNION ALL ');
 
 /** The condition is that of the index `buyer_message_line_news`. */
-const waitingLineUpdatesSql = `
+const queueUpdatesSql = `
 SELECT kind, split_part(rid, '.', 1),
   CASE state WHEN 'pending' THEN 'waiting' WHEN 'delivered' THEN 'sent' WHEN 'given-up' THEN 'failed' ELSE 'skipped' END,
   problem, last_error, coalesce(delivered_at, created_at)
@@ -57,4 +57,4 @@ const mailsSql = `
 SELECT kind, sale_id AS "saleId", (SELECT title FROM digest_sale s WHERE s.sale_id = mail.sale_id) AS "saleTitle",
   state, problem, last_error AS "lastError",
   CASE WHEN state = 'sent' AND at <= statement_timestamp() THEN (extract(epoch FROM at) * 1000)::bigint END AS "sentAtMs"
-FROM (${remindersSql} UNION ALL ${resultsSql} UNION ALL ${waitingLineUpdatesSql}) AS mail ORDER BY at DESC LIMIT ${mailsMax}`;
+FROM (${remindersSql} UNION ALL ${resultsSql} UNION ALL ${queueUpdatesSql}) AS mail ORDER BY at DESC LIMIT ${mailsMax}`;

@@ -69,7 +69,6 @@ const exported = [
     OrderCountryController,
     UnpaidController,
     DeadlineController,
-    ProspectsController,
     DeclareBuyerWithdrawalController,
     AnswerBuyerWithdrawalController,
   ],

@@ -1,4 +1,4 @@
-import type { WaitingLine } from '@floodgate/contracts';
+import type { QueueSnapshot } from '@floodgate/contracts';
 import type { Queue } from './state/queue-row.js';
 
 /** Times on this process's monotonic clock. */
@@ -30,8 +30,8 @@ export class DispatcherLag {
   }
 
   /** Forgets all other queues. Until a queue has been broadcast, its opening is estimated from its draw. */
-  track(running: readonly Queue[], lines: readonly WaitingLine[]): void {
-    const openings = new Map(lines.map(({ saleId, opensAtMs }) => [saleId, opensAtMs]));
+  track(running: readonly Queue[], snapshots: readonly QueueSnapshot[]): void {
+    const openings = new Map(snapshots.map(({ saleId, opensAtMs }) => [saleId, opensAtMs]));
     const nowMs = performance.now();
     this.sales = new Map(
       running.map((queue) => {

@@ -33,7 +33,7 @@ export class Obstacles {
     return exclusiveActivityId !== null && !(await areOtherSessionsSettled(this.database, exclusiveActivityId, saleId));
   }
 
-  /** Changes whenever an obstacle may have gone. It has to cover everything that `Eligibility` reads, apart from the queue and the sale. */
+  /** Changes whenever an obstacle may have gone. It has to cover everything that `AllocationChecks` reads, apart from the queue and the sale. */
   async fingerprint(sale: QueueSale): Promise<string> {
     const copy = sale.copy!;
     const sessions = await this.database.query<{ saleId: string; entries: number | null; prices: number }>({

@@ -1,4 +1,4 @@
-import { paceLimits, type WaitingLine } from '@floodgate/contracts';
+import { paceLimits, type QueueSnapshot } from '@floodgate/contracts';
 import { gaugeFrom } from '@floodgate/platform';
 import type { DispatcherLag } from './dispatcher-lag.js';
 import type { QueueSettings } from './state/queue-settings.js';
@@ -33,17 +33,18 @@ const stalled = gaugeFrom(
 );
 
 /** Serves the metrics from the queues' latest broadcasts. */
-export function showQueues(lines: () => WaitingLine[], lag: DispatcherLag, settings: QueueSettings): void {
-  const total = (of: (line: WaitingLine) => number): number => lines().reduce((sum, line) => sum + of(line), 0);
+export function showQueues(snapshots: () => QueueSnapshot[], lag: DispatcherLag, settings: QueueSettings): void {
+  const total = (of: (snapshot: QueueSnapshot) => number): number =>
+    snapshots().reduce((sum, snapshot) => sum + of(snapshot), 0);
   const stalledMs = (): number =>
-    Math.max(0, ...lines().map(({ atMs, stillSinceMs }) => atMs - (stillSinceMs ?? atMs)));
+    Math.max(0, ...snapshots().map(({ atMs, stillSinceMs }) => atMs - (stillSinceMs ?? atMs)));
   length.read = () => [[{}, total(({ queue }) => queue!.waiting + queue!.silent)]];
   called.read = () => [[{}, total(({ atMs, opensAtMs, counter }) => (atMs < opensAtMs ? 0 : counter))]];
   pace.read = () => [[{}, settings.callPace]];
   // A queue whose rounds fail or hang broadcasts nothing, so its last broadcast still looks healthy.
   const unattendedSeconds = (): number[] => lag.read().map(({ unattendedMs }) => Math.floor(unattendedMs / 1_000));
   stalled.read = () => [[{}, Math.max(stalledMs() / 1_000, ...unattendedSeconds())]];
-  entries.read = () => largest(lines().map(({ saleId, queue }) => [saleId, queue!.waiting]));
+  entries.read = () => largest(snapshots().map(({ saleId, queue }) => [saleId, queue!.waiting]));
   lagSeconds.read = () => largest(lag.read().map(({ saleId, lagMs }) => [saleId, Math.floor(lagMs / 1_000)]));
   limit.read = () => {
     const automatic = stalledMs() > 0 ? 'postgres' : 'demand';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { hasLastingWaitlist, type WaitingLine } from '@floodgate/contracts';
+import { hasLastingWaitlist, type QueueSnapshot } from '@floodgate/contracts';
 import { Database, inTurn, Job, Jobs, Publisher, type ForEach } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Dispatcher } from './dispatch/dispatcher.js';
@@ -10,7 +10,7 @@ import { EditReview } from './edits/edit-review.js';
 import { ExclusionMarks } from './edits/exclusion-marks.js';
 import { QueueEmails } from './outcome/queue-emails.js';
 import { showQueues } from './queue-metrics.js';
-import { readProgress } from './queue-progress.js';
+import { readSnapshot } from './queue-snapshot.js';
 import { Obstacles } from './obstacles.js';
 import { queueColumns, type Queue } from './state/queue-row.js';
 import { QueueSales, servedUntilMs, type QueueSale } from './state/queue-sales.js';
@@ -53,11 +53,14 @@ interface Visit {
   obstacles: string | null;
   /** Since when the queue has had work without the stock changing. */
   stuckSinceMs: number | null;
-  line: WaitingLine | null;
+  snapshot: QueueSnapshot | null;
   isCopyComplete: boolean;
 }
 
-/** Moves every queue on, and tells the gateways about it. All state is in Postgres, so any number of instances can run it. */
+/**
+ * Drives every running queue: it schedules the draw, starts the dispatcher's rounds, sends overdue grants again, and broadcasts a
+ * snapshot to the gateways. It works from what Postgres has stored, so any instance picks up where a crashed one left off.
+ */
 @Injectable()
 export class QueueJob {
   private readonly visits = new Map<string, Visit>();
@@ -81,19 +84,19 @@ export class QueueJob {
     private readonly publisher: Publisher,
     private readonly jobs: Jobs,
   ) {
-    showQueues(() => this.lines, this.lag, settings);
+    showQueues(() => this.snapshots, this.lag, settings);
   }
 
   /** The running queues as they were last broadcast. */
-  get lines(): WaitingLine[] {
-    return [...this.visits.values()].flatMap(({ line }) => line ?? []);
+  get snapshots(): QueueSnapshot[] {
+    return [...this.visits.values()].flatMap(({ snapshot }) => snapshot ?? []);
   }
 
   /** For how long a queue has had work without progress, or has not been attended to. */
   stalledMs(saleId: string): number {
-    const line = this.visits.get(saleId)?.line;
+    const snapshot = this.visits.get(saleId)?.snapshot;
     const unattendedMs = this.lag.read().find((lag) => lag.saleId === saleId)?.unattendedMs ?? 0;
-    return Math.max(unattendedMs, line?.stillSinceMs ? line.atMs - line.stillSinceMs : 0);
+    return Math.max(unattendedMs, snapshot?.stillSinceMs ? snapshot.atMs - snapshot.stillSinceMs : 0);
   }
 
   /** Each queue is visited in a task of its own, so a slow or failing one delays no other. */
@@ -102,7 +105,7 @@ export class QueueJob {
     const running = await this.database.query<RunningQueue>({ name: 'running-queues', text: runningSql });
     const saleIds = new Set(running.map(({ saleId }) => saleId));
     for (const saleId of this.visits.keys()) if (!saleIds.has(saleId)) this.visits.delete(saleId);
-    this.lag.track(running, this.lines);
+    this.lag.track(running, this.snapshots);
     this.dispatcher.busyQueues = [...this.visits.values()].filter(({ state }) => pauseMs[state] === 0).length;
     await forEach(
       running,
@@ -123,7 +126,7 @@ export class QueueJob {
     const last = this.visits.get(saleId);
     const hasWork = last?.fingerprint !== fingerprint || nowMs >= last.nextRoundAtMs || hasGrants;
     const isWatching = last?.state === 'skipping';
-    if (!hasWork && nowMs < (last.line?.atMs ?? 0) + (isWatching ? watchEveryMs : broadcastEveryMs)) return;
+    if (!hasWork && nowMs < (last.snapshot?.atMs ?? 0) + (isWatching ? watchEveryMs : broadcastEveryMs)) return;
     const sale = await this.sales.find(saleId);
     if (!sale) return;
     await this.settings.refreshOldSwitches();
@@ -139,14 +142,14 @@ export class QueueJob {
       if (state === 'more') this.jobs.wake('queues');
       const moments = [queue.drawAtMs, sale.opensAtMs, sale.closesAtMs].filter((atMs) => atMs > nowMs);
       nextRoundAtMs = Math.min(nowMs + pauseMs[state], ...moments);
-      // Winners come first. One page per beat leaves the queue's lock free most of the time.
+      // Winners come first. One page per visit leaves the queue's lock free most of the time.
       const hasPositions = queue.hasEntries && queue.exclusionsMarkedTo === null;
       const mayAnnounce = hasPositions && queue.hasUnannounced && !hasGrants && state !== 'more' && state !== 'stalled';
       if (mayAnnounce && (await this.waitlist.announceNextPage(sale)) === 'more') nextRoundAtMs = nowMs;
     }
     const isStuck = (state === 'stalled' || hasGrants) && last?.stock === stock;
     const stuckSinceMs = isStuck ? (last.stuckSinceMs ?? nowMs) : null;
-    const line = await this.broadcast(sale, stuckSinceMs);
+    const snapshot = await this.broadcast(sale, stuckSinceMs);
     this.visits.set(saleId, {
       fingerprint,
       stock,
@@ -154,7 +157,7 @@ export class QueueJob {
       nextRoundAtMs,
       obstacles,
       stuckSinceMs,
-      line,
+      snapshot,
       isCopyComplete,
     });
   }
@@ -166,7 +169,7 @@ export class QueueJob {
     return isHeld ? 'skipping' : state;
   }
 
-  /** Everything but the allocation itself. */
+  /** Does whatever must precede a round, or ends the queue once its time is up. */
   private async prepare(queue: RunningQueue, sale: QueueSale): Promise<void> {
     // Nobody can join after the close, so an empty waitlist stays empty.
     const isDeserted = hasLastingWaitlist(sale) && !queue.hasEntries && !queue.isReadmitting;
@@ -191,18 +194,19 @@ export class QueueJob {
     });
   }
 
-  private async broadcast(sale: QueueSale, stuckSinceMs: number | null): Promise<WaitingLine | null> {
-    const line = await readProgress(this.database, sale, this.settings);
-    if (!line) return null;
-    line.stillSinceMs = stuckSinceMs !== null && line.atMs - stuckSinceMs > broadcastEveryMs ? stuckSinceMs : null;
+  private async broadcast(sale: QueueSale, stuckSinceMs: number | null): Promise<QueueSnapshot | null> {
+    const snapshot = await readSnapshot(this.database, sale, this.settings);
+    if (!snapshot) return null;
+    snapshot.stillSinceMs =
+      stuckSinceMs !== null && snapshot.atMs - stuckSinceMs > broadcastEveryMs ? stuckSinceMs : null;
     this.publisher.publishStockUpdate({
       source: this.source,
       seq: this.seq++,
-      atMs: line.atMs,
+      atMs: snapshot.atMs,
       lanes: [],
-      lines: [line],
+      lines: [snapshot],
     });
-    return line;
+    return snapshot;
   }
 }
 

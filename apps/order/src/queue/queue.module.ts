@@ -26,14 +26,43 @@ import { QueueStore } from './state/queue.store.js';
 import { LineController } from './token-clients/line.controller.js';
 import { QueueUpgradeJob } from './upgrade/queue-upgrade.job.js';
 import { RecordLineConsumer } from './upgrade/record-line.consumer.js';
+import { ProspectsController } from './waitlist/prospects.controller.js';
 import { WaitlistAnnouncer } from './waitlist/waitlist-announcer.js';
 
 const exported = [DrawRecordStore, ExclusionMarks, QueueJob, QueueSales];
 
 /** Stores buyers' entries, ranks them, and grants free units to the best ranks. The purchase module turns grants into orders. */
 @Module({
-  controllers: [QueueEntryController, QueuePlacesController, QueueController, WishController, DemandController, LineController, RecordLineConsumer],
-  providers: [...exported, RepriceWaitlist, RestockPreview, Dispatcher, GrantSender, QueueRound, QueueDraw, EditReview, LeaveQueue, PutEntries, Obstacles, QueueEmails, UnarmedQueuesJob, QueueSettings, QueueStore, QueueUpgradeJob, WaitlistAnnouncer, AdminActs],
+  controllers: [
+    QueueEntryController,
+    QueuePlacesController,
+    ProspectsController,
+    QueueController,
+    WishController,
+    DemandController,
+    LineController,
+    RecordLineConsumer,
+  ],
+  providers: [
+    ...exported,
+    RepriceWaitlist,
+    RestockPreview,
+    Dispatcher,
+    GrantSender,
+    QueueRound,
+    QueueDraw,
+    EditReview,
+    LeaveQueue,
+    PutEntries,
+    Obstacles,
+    QueueEmails,
+    UnarmedQueuesJob,
+    QueueSettings,
+    QueueStore,
+    QueueUpgradeJob,
+    WaitlistAnnouncer,
+    AdminActs,
+  ],
   exports: exported,
 })
 export class QueueModule {

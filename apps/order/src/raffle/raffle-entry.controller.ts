@@ -63,7 +63,7 @@ export class RaffleEntryController {
     return this.withdrawing.withdraw(request, await this.finder.request(request));
   }
 
-  /** A blocked entry stays in the list, and counts again when its block ends. It is out only if its turn comes before: see `GrantUnits`. */
+  /** A blocked entry stays in the list, and counts again when its block ends. It is out only if its turn comes before: see `PlaceWinnersOrders`. */
   @Consume('order.bar-entries')
   async bar([message]: DeliveryOf<'order.bar-entries'>[]): Promise<void> {
     const entries: (RaffleEntryPlace & { block: Block })[] = [];

@@ -1,6 +1,6 @@
 import { Database, gaugeFrom, inTurn, Job, type ForEach } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { GrantUnits } from './grant-units.js';
+import { PlaceWinnersOrders } from './place-winners-orders.js';
 import { RaffleDraw } from './raffle-draw.js';
 import { takesNoEntries, unfinishedRaffles, type Raffle } from './raffle-row.js';
 import { NotifyLosers } from './notify-losers.js';
@@ -22,7 +22,7 @@ export class RaffleJob {
   constructor(
     private readonly database: Database,
     private readonly draws: RaffleDraw,
-    private readonly grants: GrantUnits,
+    private readonly winnersOrders: PlaceWinnersOrders,
     private readonly losers: NotifyLosers,
   ) {}
 
@@ -44,13 +44,13 @@ export class RaffleJob {
     if (!takesNoEntries(raffle)) return;
     if (!raffle.closedAt) return this.draws.close(raffle);
     if (!raffle.drawnAt && !(await this.draws.draw(raffle))) return;
-    let result = await this.grants.grant(saleId);
+    let result = await this.winnersOrders.run(saleId);
     for (
       let batches = 1;
-      ['granted', 'skipped'].includes(result) && batches < batchesMax && !stopping.aborted;
+      ['placed', 'skipped'].includes(result) && batches < batchesMax && !stopping.aborted;
       batches++
     )
-      result = await this.grants.grant(saleId);
+      result = await this.winnersOrders.run(saleId);
     // An entry that is about to win must not be told that it has lost.
     if (result === 'none' && raffle.toldUntil !== null) await this.notify(saleId, 'drawn', stopping);
   }

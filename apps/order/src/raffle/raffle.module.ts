@@ -2,7 +2,7 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import { DueRafflesJob } from './due-raffles.job.js';
 import { EnterRaffle } from './enter-raffle.js';
-import { GrantUnits } from './grant-units.js';
+import { PlaceWinnersOrders } from './place-winners-orders.js';
 import { NotifyLosers } from './notify-losers.js';
 import { ExamineWitnessController } from './proof/examine-witness.controller.js';
 import { RaffleProofController } from './proof/proof.controller.js';
@@ -19,8 +19,17 @@ export type RaffleConfig = DrawConfig;
 /** Stores raffle entries, draws them verifiably, and places the winners' orders through the purchase module. */
 @Module({
   controllers: [ExamineWitnessController, RaffleProofController, RaffleEntryController, RaffleController],
-  providers: [DueRafflesJob, EnterRaffle, GrantUnits, NotifyLosers, RaffleWitness, RaffleDraw, RaffleJob, WithdrawRaffleEntry, AdminActs],
-
+  providers: [
+    DueRafflesJob,
+    EnterRaffle,
+    PlaceWinnersOrders,
+    NotifyLosers,
+    RaffleWitness,
+    RaffleDraw,
+    RaffleJob,
+    WithdrawRaffleEntry,
+    AdminActs,
+  ],
 })
 export class RaffleModule {
   static with(imports: DynamicModule[], config: RaffleConfig): DynamicModule {

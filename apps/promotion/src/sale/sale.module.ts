@@ -16,7 +16,7 @@ import { CopyController } from './draft/copy.controller.js';
 import { DraftCodes } from './draft/draft-codes.js';
 import { DraftController } from './draft/draft.controller.js';
 import { LostData } from './draft/lost-data.js';
-import { WaitingLineController } from './waiting-line.controller.js';
+import { QueueLookupController } from './queue-lookup.controller.js';
 import { CodeShortageController } from './preflight/code-shortage.controller.js';
 import { PreflightFacts } from './preflight/preflight-facts.js';
 import { SaleUpdates } from './sale-updates.js';
@@ -43,7 +43,7 @@ import { SaleUnits } from './units/sale-units.js';
     CopyController,
     DraftController,
     EarlierProductsController,
-    WaitingLineController,
+    QueueLookupController,
     ProposalController,
     SaleController,
     SaleUnitsController,

@@ -9,8 +9,7 @@ import { ConfirmedRelayEntries } from '../relay/confirmed-relay-entries.js';
 import { publishReservations } from '../relay/publish-reservations.js';
 import { StockStore, type LaneResult, type ReserveAttempt, type BatchReply } from '../stock/stock.store.js';
 
-// A batch is a request with up to 256 attempts. A process that handles more than this many at a time (16,384 attempts) could answer none
-// of them in time.
+// A batch has up to 256 attempts. With more batches in progress than this (16,384 attempts), none would be answered in time.
 const batchesMax = 64;
 // The broker usually confirms within milliseconds. After this time the outcome counts as unknown, and the relay publishes the message
 // again.
@@ -23,10 +22,9 @@ const outcomeUnknown: AttemptResult = Object.freeze({ word: 'outcome-unknown' })
 export type ReserveBatch = Omit<RequestOf<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
 
 /**
- * Reserves units in one lane. First Redis decides, then the broker confirms the message to the order service, and then
- * the attempts get their responses. If publishing fails, the reservation is not undone, because the broker may have the
- * message. While the broker is away, the message goes by HTTP, and the commit of the order service takes the place of
- * the confirm.
+ * Reserves units in one lane (a shard of a sale). Redis decides, the broker confirms the `place-order` message, and only then do the
+ * buyers get their responses. A failed publish never undoes a reservation, because the broker may have received the message. While the
+ * broker is down, the message is sent over HTTP, and the order service's commit stands in for the confirm.
  */
 @Injectable()
 export class LaneReserver {
@@ -59,7 +57,7 @@ export class LaneReserver {
 
   private async decide({ saleId, lane: number, deadlineAtMs, attempts }: ReserveBatch): Promise<LaneResult[]> {
     const all = (result: AttemptResult): AttemptResult[] => attempts.map(() => result);
-    // While the message has no way to the order service, nothing may be reserved, so no command is sent to Redis.
+    // If `place-order` can't reach the order service, a reservation would only block units, so Redis isn't asked.
     if (this.inFlight > batchesMax || !this.publisher.hasTransport('place-order')) return all(unavailable);
     const lane = await this.fence.findLane(saleId, number).catch(() => undefined); // Redis is down
     if (!lane?.open) return all(unavailable);
@@ -75,10 +73,9 @@ export class LaneReserver {
     return results;
   }
 
-  /** Publishes the reservations. @returns whether the broker has confirmed them, and the lane was not closed or loaded again meanwhile */
+  /** Publishes the reservations. @returns whether the broker confirmed them, and the lane was neither closed nor reloaded in the meantime */
   private async confirm(lane: Lane, epoch: number, reservations: Reservation[], relayId: string): Promise<boolean> {
-    // Reservations of an older epoch are not published, and buyers get no confirmation of them. Redis may have lost them, and only the
-    // rebuild shows that.
+    // A new epoch means that the lane was reloaded, and Redis may have lost these reservations. They must not be published or confirmed.
     const isCurrent = (): boolean => lane.open && lane.epoch === epoch;
     if (!isCurrent()) return false;
     crashPoint('reserve.before-publish');

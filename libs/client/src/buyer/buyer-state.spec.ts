@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { canReserveIn, mineIn, phaseOf, type SaleView } from '../session/sale-view.js';
 import { buyerLanguages, loadLanguage } from '../texts/buyer-language.js';
-import { isAhead } from '../waiting-line/place.js';
+import { isAhead } from '../token-clients/place.js';
 import { allowanceOf } from './allowance.js';
 import { buyerState, type BuyerFacts, type BuyerState } from './buyer-state.js';
 import { describeState } from './describe-state.js';

@@ -3,7 +3,7 @@ import { isPending } from '../queue/queue-entry.js';
 import { totalOf } from '../reserve/total.js';
 import { hasWaitlist, isRaffle, nextUnitsAt, type SaleView } from '../session/sale-view.js';
 import type { Money, MyReservation, QueueEntry, ReservationItem, Sale, SaleItem, Wish } from '../types.js';
-import { isAhead, type Place } from '../waiting-line/place.js';
+import { isAhead, type Place } from '../token-clients/place.js';
 import { allowanceOf } from './allowance.js';
 
 /** What only the page knows about its buyer. Leave out what your page does not have. */

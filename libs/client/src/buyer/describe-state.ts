@@ -4,7 +4,7 @@ import { withBuiltIn } from '../texts/built-in.js';
 import type { BuyerLanguage } from '../texts/buyer-language.js';
 import { formatTime } from '../texts/format.js';
 import { joined, texts } from '../texts/texts.js';
-import type { Place } from '../waiting-line/place.js';
+import type { Place } from '../token-clients/place.js';
 import type { BuyerState } from './buyer-state.js';
 import { describeWait } from './describe-wait.js';
 import { returnedText, stateSentence } from './state-sentence.js';

@@ -3,7 +3,7 @@ import { notWanted, type Refusal, type Result } from '../http/refusal.js';
 import { getReservation } from '../orders.js';
 import { isSame } from '../reserve/attempt.js';
 import type { QueueEntry, QueueExit, Reservation, ReservationItem, Sale } from '../types.js';
-import { spread } from '../waiting-line/pace.js';
+import { spread } from '../token-clients/pace.js';
 import type { Estimate } from './estimate.js';
 import { mayHaveWon, nextCheck, shouldEstimate, type Check, type Waiting } from './next-check.js';
 import { progressOf } from './progress.js';

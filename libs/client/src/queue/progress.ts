@@ -1,7 +1,7 @@
 import { totalOf } from '../reserve/total.js';
 import { nextUnitsAt, type SalePhase } from '../session/sale-view.js';
 import type { QueueEntry, Sale, SaleItem } from '../types.js';
-import { oddsOf, type Place } from '../waiting-line/place.js';
+import { oddsOf, type Place } from '../token-clients/place.js';
 
 const itemOf = (sale: Sale, itemId: string): SaleItem | undefined => sale.items.find(({ id }) => id === itemId);
 

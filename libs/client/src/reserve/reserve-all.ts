@@ -57,7 +57,7 @@ async function reserveEach(
   wanted: readonly Wanted[],
   options: BasketOptions,
 ): Promise<AllReserved> {
-  const progress = readProgress(client, name);
+  const progress = readSnapshot(client, name);
   const save = (): void => client.storage.setItem(name, JSON.stringify(progress));
   // An earlier call was interrupted while it gave everything back.
   await giveBack(client, progress, save);
@@ -94,7 +94,7 @@ async function giveBack(client: Client, progress: Progress, save: () => void): P
   save();
 }
 
-function readProgress({ storage }: Client, name: string): Progress {
+function readSnapshot({ storage }: Client, name: string): Progress {
   try {
     const { own, returning } = JSON.parse(storage.getItem(name) ?? '{}') as Partial<Progress>;
     return { own: Array.isArray(own) ? own : [], returning: Array.isArray(returning) ? returning : [] };

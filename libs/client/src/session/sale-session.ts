@@ -6,7 +6,7 @@ import { MyEntry } from '../queue/my-entry.js';
 import { untilDecided } from '../queue/outcome.js';
 import { placeOfEntry } from '../queue/progress.js';
 import { isPending, lacksQueue } from '../queue/queue-entry.js';
-import { secondaryFactor, spread } from '../waiting-line/pace.js';
+import { secondaryFactor, spread } from '../token-clients/pace.js';
 import { isSame } from '../reserve/attempt.js';
 import { submit, type Joined } from '../reserve/submit.js';
 import { totalOf } from '../reserve/total.js';

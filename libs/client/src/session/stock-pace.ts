@@ -1,5 +1,5 @@
-import { followsLine, secondaryFactor, spread } from '../waiting-line/pace.js';
-import type { Place } from '../waiting-line/place.js';
+import { followsLine, secondaryFactor, spread } from '../token-clients/pace.js';
+import type { Place } from '../token-clients/place.js';
 import type { SalePhase, SaleView } from './sale-view.js';
 
 /** What decides how often a page polls the stock. */

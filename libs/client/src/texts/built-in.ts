@@ -1,6 +1,6 @@
 import type { Refusal } from '../http/refusal.js';
 import { reservationTexts } from '../order/reservation-texts.js';
-import type { Place } from '../waiting-line/place.js';
+import type { Place } from '../token-clients/place.js';
 import type { SaleView } from '../session/sale-view.js';
 import type { BuyerLanguage } from './buyer-language.js';
 import { chinese } from './chinese.js';

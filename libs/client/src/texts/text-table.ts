@@ -1,5 +1,5 @@
 import type { Refusal, RefusalCode } from '../http/refusal.js';
-import type { Odds, Place, PlaceState } from '../waiting-line/place.js';
+import type { Odds, Place, PlaceState } from '../token-clients/place.js';
 import type { SalePhase } from '../session/sale-view.js';
 
 /** All texts in one language. If a code or a state has no text, the code does not compile. */

@@ -1,5 +1,5 @@
 import type { Refusal } from '../http/refusal.js';
-import type { Place } from '../waiting-line/place.js';
+import type { Place } from '../token-clients/place.js';
 import type { BuyerLanguage } from './buyer-language.js';
 import type { Language } from './language.js';
 import type { TextTable } from './text-table.js';

@@ -35,8 +35,8 @@ export type LaneUpdate = z.infer<typeof laneUpdateSchema>;
 export const paceLimits = ['demand', 'gateways', 'postgres', 'operator'] as const;
 export type PaceLimit = (typeof paceLimits)[number];
 
-/** The waiting line of one sale. Each message has all of it; apply only newer versions. */
-export const waitingLineSchema = z.object({
+/** The state of one sale's queue, as the order service broadcasts it. Each snapshot is complete, so apply only newer versions. */
+export const queueSnapshotSchema = z.object({
   saleId: idSchema,
   version: z.int().min(0),
   /** Redis's clock at the read. */
@@ -86,7 +86,7 @@ export const waitingLineSchema = z.object({
     })
     .optional(),
 });
-export type WaitingLine = z.infer<typeof waitingLineSchema>;
+export type QueueSnapshot = z.infer<typeof queueSnapshotSchema>;
 
 /** Broadcast after changes and each second, never stored. After a gap in a source's `seq` a gateway requests the whole stock update. */
 export const stockUpdateSchema = z.object({
@@ -95,6 +95,6 @@ export const stockUpdateSchema = z.object({
   atMs: timeMs,
   lanes: z.array(laneUpdateSchema),
   /** Waiting lines, in messages of their own. */
-  lines: z.array(waitingLineSchema).optional(),
+  lines: z.array(queueSnapshotSchema).optional(),
 });
 export type StockUpdate = z.infer<typeof stockUpdateSchema>;

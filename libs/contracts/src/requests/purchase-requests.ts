@@ -36,7 +36,7 @@ export const purchaseRequests = {
    * The place of an account in the waiting line of a sale, and how it follows from the draw. Null: the account had no place, or the place
    * is not recorded yet.
    */
-  'explain-line': toOrder({ saleId, accountId }).response<{ place: View.WaitingLineExplanationView | null }>(),
+  'explain-line': toOrder({ saleId, accountId }).response<{ place: View.RankExplanationView | null }>(),
   /**
    * The people who have bought in the other sessions of an activity, and whose orders are not closed: hashes of their
    * keys by `personRule` (`audienceHash` with the activity's id), packed by `packHashes`. `isSettled` is false, and the

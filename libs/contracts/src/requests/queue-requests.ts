@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Outcome } from '../errors.js';
 import { itemQuantitySchema, mailDomain, maxTotal, network } from '../message-parts/message-fields.js';
 import { saleDocumentSchema } from '../messages.js';
-import { waitingLineSchema } from '../message-parts/stock-update.js';
+import { queueSnapshotSchema } from '../message-parts/stock-update.js';
 import type * as View from '../views/views.js';
 import { accountId, lane, listOf, readsMax, rid, saleId } from './fields.js';
 import type { AttemptResult } from './reserve-requests.js';
@@ -95,7 +95,7 @@ export const queueRequests = {
   /** Whom it would affect if the sale, which is still at `edited.version`, became `edited`. */
   'preview-queue-impact': toOrder({ edited: saleDocumentSchema }).response<View.Schema<'QueueImpact'>>(),
   /** The queues that are not over, for a gateway that has missed their broadcasts. */
-  'list-sale-queues': toOrder({}).checkedResponse({ lines: z.array(waitingLineSchema) }),
+  'list-sale-queues': toOrder({}).checkedResponse({ lines: z.array(queueSnapshotSchema) }),
   /** Sets how many entry-token clients are called per second, unless an operator has set a pace. */
   'set-call-pace': toOrder({ reservationsPerSecond: z.int().min(1).max(1_000_000) }).outcome<null>(),
 

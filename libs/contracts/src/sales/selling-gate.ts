@@ -28,6 +28,7 @@ export const sellingGate = {
     audience: ['admission'],
     'one-session': ['admission', 'allocation'],
   },
+  // The deprecated waitlist API, whose routes are named `wishes`.
   wish: {
     stop: ['allocation'],
     exclusion: ['admission', 'allocation'],
@@ -68,6 +69,8 @@ export const sellingGate = {
 } as const satisfies Record<string, Record<GateCheck, Rule>>;
 
 export type SellingWay = keyof typeof sellingGate;
+/** The ways that create a queue entry. */
+export type QueueWay = 'queue' | 'wish';
 
 type StagesOf<R> = R extends readonly (infer Stage)[] ? Stage : never;
 type RequiredChecks<W extends SellingWay, S extends GateStage> = {

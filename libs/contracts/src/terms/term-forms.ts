@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { itemTerms, saleTerms } from './sale-terms.js';
-import type { Opening, Place, Term, Terms } from './term.js';
+import type { Opening, Visibility, Term, Terms } from './term.js';
 
 /* Everything that follows from a table of terms. */
 
@@ -67,16 +67,16 @@ export const allTerms: Record<TermName, Term> = {
   ]),
 };
 
-type PublicTerms<Where extends Place> = Fields<{
+type PublicTerms<Where extends Visibility> = Fields<{
   [K in keyof Sale as Sale[K]['buyers'] extends Where ? ApiName<K> : never]:
     | ReturnType<Sale[K]['show']>
     | (HasDefault<Sale[K]> extends true ? undefined : never);
 }>;
 
 /** The terms that buyers see in a place. A term that has its default is absent, as it is in answers of releases before the term. */
-export function publicTerms<Where extends Place>(sale: Opening, where: Where): PublicTerms<Where> {
+export function publicTerms<Where extends Visibility>(sale: Opening, where: Where): PublicTerms<Where> {
   const defaults: Record<string, unknown> = termDefaults;
-  return mapTerms(saleTerms, sale, (term: Term & { buyers: Place }, name, all) =>
+  return mapTerms(saleTerms, sale, (term: Term & { buyers: Visibility }, name, all) =>
     term.buyers === where && all[name] !== undefined && all[name] !== defaults[name]
       ? [apiName(name), term.show(all[name], sale)]
       : null,

@@ -53,7 +53,7 @@ export interface CopyRule<Value> {
 }
 
 /** Where buyers see a term: in the `list` of sales and on the sale's page, only on its `page`, or not at all. */
-export type Place = 'list' | 'page' | 'hidden';
+export type Visibility = 'list' | 'page' | 'hidden';
 
 export interface Term extends TermKind, CopyRule<unknown> {
   change: ChangeRule;
@@ -66,7 +66,7 @@ export const itemTerm = <Kind extends TermKind>(
   copies: CopyRule<NoInfer<ReturnType<Kind['read']>>>,
 ) => ({ ...kind, change, ...copies });
 
-export const saleTerm = <Kind extends TermKind, Buyers extends Place>(
+export const saleTerm = <Kind extends TermKind, Buyers extends Visibility>(
   kind: Kind,
   change: ChangeRule,
   copies: CopyRule<NoInfer<ReturnType<Kind['read']>>>,

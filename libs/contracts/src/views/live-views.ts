@@ -35,6 +35,6 @@ export type SaleSecond = Schema<'SaleSecond'>;
 /** `unpaid`: units of orders that are not paid yet, and may come back. */
 export type LiveItemView = Schema<'LiveItem'>;
 /** All waiting lines, with the pace that they share. */
-export type WaitingLinesView = Schema<'Lines'>;
-export type WaitingLineStatusView = Schema<'LineStatus'>;
-export type WaitingLineState = WaitingLineStatusView['state'];
+export type SaleQueuesView = Schema<'Lines'>;
+export type QueueStatusView = Schema<'LineStatus'>;
+export type QueueStatusState = QueueStatusView['state'];

@@ -5,7 +5,7 @@ export interface ExplanationView extends Always<'Explanation', 'id' | 'state' | 
   events?: TimelineEvent[];
 }
 /** The number of an account in a waiting line. `draw` has everything from which it can be computed again; null: it came after the draw. */
-export type WaitingLineExplanationView = Always<'Explanation'>['line'];
+export type RankExplanationView = Always<'Explanation'>['line'];
 /** The highest number of a waiting line that reserved an item. */
 export type LastPlaceView = Schema<'LastPlace'>;
 

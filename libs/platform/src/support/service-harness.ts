@@ -14,7 +14,7 @@ import { MessagingHarness, testUrl } from './messaging-harness.js';
 import { createDatabase, databaseUrlOf, newDatabaseName } from './test-database.js';
 
 /** The database and the broker namespace of a service. */
-export interface Place {
+export interface ServicePlace {
   readonly databaseUrl: string;
   readonly namespace: string;
 }
@@ -29,7 +29,7 @@ export interface RunningService {
   /** Every message of the namespace since the start, in the order of arrival. */
   heard: Heard[];
   /** Pass it as `beside` to start another instance of the service. */
-  readonly place: Place;
+  readonly place: ServicePlace;
   get<T>(token: Type<T> | (abstract new (...args: never[]) => T)): T;
   /** Waits for a run that starts after this call. `Jobs.run` may join one that began before the test's last change. */
   runJob(name: string): Promise<void>;
@@ -46,7 +46,7 @@ export interface RunningService {
 export async function startService(
   appModule: (urls: { DATABASE_URL: string }) => Type | DynamicModule,
   configure?: (builder: TestingModuleBuilder) => TestingModuleBuilder,
-  beside?: Place,
+  beside?: ServicePlace,
 ): Promise<RunningService> {
   const databaseName = newDatabaseName();
   const databaseUrl = beside?.databaseUrl ?? databaseUrlOf(databaseName);

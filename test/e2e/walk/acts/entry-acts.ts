@@ -11,7 +11,7 @@ import { soldOut } from './buyer-acts.js';
 
 const waiting = ({ records }: World): ExpectedQueueEntry[] => records.queue.filter(({ isWaiting }) => isWaiting);
 const changeable = (world: World): ExpectedQueueEntry[] =>
-  waiting(world).filter(({ isWish, session }) => !isWish && openSessions(world).includes(session));
+  waiting(world).filter(({ viaDeprecatedApi, session }) => !viaDeprecatedApi && openSessions(world).includes(session));
 
 export const entryActs = [
   act({
@@ -77,10 +77,10 @@ async function send(
 async function join(scene: Scene, session: Session, product: Product, operation: Operation): Promise<string> {
   const request = { buyer: newBuyer(scene), session, product };
   const { response, offer } = await send(scene, request, operation);
-  const isWish = operation === 'createWish';
-  const name = `${isWish ? 'wish' : 'queue entry'} ${scene.records.queue.length + 1}`;
+  const viaDeprecatedApi = operation === 'createWish';
+  const name = `${viaDeprecatedApi ? 'wish' : 'queue entry'} ${scene.records.queue.length + 1}`;
   if (response.isAccepted || response.isRepeated)
-    scene.records.queue.push({ ...request, name, offer, isWish, isWaiting: true });
+    scene.records.queue.push({ ...request, name, offer, viaDeprecatedApi, isWaiting: true });
   return response.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(response);
 }
 
@@ -105,7 +105,7 @@ function readEntry({ caller }: Scene, { buyer, session, name }: ExpectedQueueEnt
 }
 
 export async function lookAtEntry(scene: Scene, entry: ExpectedQueueEntry): Promise<string> {
-  const shown = entry.isWish
+  const shown = entry.viaDeprecatedApi
     ? (await scene.caller.send(asBuyer(entry.buyer), 'getWish', { at: [entry.session.id] })).body
     : await readEntry(scene, entry);
   if (shown?.state === 'WAITING') return shown.skipReason ? `it is skipped (${shown.skipReason})` : 'it waits';
@@ -116,7 +116,7 @@ export async function lookAtEntry(scene: Scene, entry: ExpectedQueueEntry): Prom
 
 /** The entry may be served until the last moment. */
 export async function leaveQueue(scene: Scene, entry: ExpectedQueueEntry): Promise<string> {
-  const operation = entry.isWish ? 'deleteWish' : 'leaveQueue';
+  const operation = entry.viaDeprecatedApi ? 'deleteWish' : 'leaveQueue';
   const exit = await scene.caller.must(asBuyer(entry.buyer), operation, { at: [entry.session.id] });
   entry.isWaiting = false;
   const orderId = (await readEntry(scene, entry))?.reservationId;

@@ -114,11 +114,13 @@ async function sendBadChange(scene: QueueScene): Promise<string | null> {
 async function leave({ caller, dice, records, reached, saleId }: QueueScene): Promise<string | null> {
   const buyer = dice.pick(records.waiting);
   if (!buyer) return null;
-  const isWish = buyer.request.maxTotal === Infinity;
-  const { result } = await caller.must(asAccount(buyer), isWish ? 'deleteWish' : 'leaveQueue', { at: [saleId] });
+  const viaDeprecatedApi = buyer.request.maxTotal === Infinity;
+  const { result } = await caller.must(asAccount(buyer), viaDeprecatedApi ? 'deleteWish' : 'leaveQueue', {
+    at: [saleId],
+  });
   // If the response was lost, the retry reports the buyer's earlier order.
   const hasOrder = records.orders.some(({ person }) => person === buyer.account);
-  demand(isWish || hasOrder || result === 'left', 'a waiting buyer can leave', `${buyer.name}: ${result}`);
+  demand(viaDeprecatedApi || hasOrder || result === 'left', 'a waiting buyer can leave', `${buyer.name}: ${result}`);
   records.leave(buyer);
   reached.add('a buyer leaves');
   return `${buyer.name} leaves`;

@@ -1,7 +1,7 @@
 import { hoardingLine } from '../hoarding/hoarding-report.js';
 import { raffleRows } from '../raffle/raffle-report.js';
 import { bySize, number } from './counts.js';
-import { waitingLineRows } from './waiting-line-report.js';
+import { queueRows } from './queue-report.js';
 import type { Report, SiegeReport } from './report.js';
 
 const meaning = {
@@ -51,7 +51,7 @@ export function reportLines(report: Report): string[] {
       `${report.oversold} oversold, ${report.lost} lost, ${report.duplicated} duplicated, ${report.unexplained} unexplained`,
     ],
   ];
-  if (details.line) rows.push(...waitingLineRows(details.line));
+  if (details.line) rows.push(...queueRows(details.line));
   if (details.raffle) rows.push(...raffleRows(details.raffle));
   if (details.siege) rows.push(...siegeRows(details.siege));
   if (details.siege?.hoarding) rows.push(['hoarding', hoardingLine(details.siege.hoarding)]);

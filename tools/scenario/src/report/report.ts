@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
-import type { ViolationKind, SeenWaitingLine } from '../verdict/evidence.js';
+import type { ViolationKind, SeenQueue } from '../verdict/evidence.js';
 import type { BotKind } from '../bots/bot-requests.js';
 import { isUncertain, outcomeOf } from '../buyers/history.js';
 import type { RaffleReport } from '../raffle/raffle-report.js';
@@ -10,7 +10,7 @@ import type { Records } from '../verdict/records.js';
 import type { StagedSale, Stage } from '../stage.js';
 import type { Evaluation, Verdict } from '../verdict/verdict.js';
 import { count } from './counts.js';
-import { waitingLineReport, type WaitingLineReport } from './waiting-line-report.js';
+import { queueReport, type QueueReport } from './queue-report.js';
 
 /** The report of a run. Programs read its fields, so only `details` may get new ones. */
 export interface Report extends Record<ViolationKind, number> {
@@ -47,7 +47,7 @@ export interface Report extends Record<ViolationKind, number> {
     /** The most attempts in one second: planned, and really sent (the player's connections are limited). */
     peakPerSecond: { due: number; sent: number };
     /** Only for sales with a waiting line. */
-    line?: WaitingLineReport;
+    line?: QueueReport;
     /** Only for raffles. */
     raffle?: RaffleReport;
     /** Only for scenarios with bots. */
@@ -105,7 +105,7 @@ export function makeReport(
     records: Records;
     evaluation: Evaluation;
     startedAtMs: number;
-    line?: SeenWaitingLine;
+    line?: SeenQueue;
     raffle?: RaffleReport;
   },
 ): Report {
@@ -152,7 +152,7 @@ export function makeReport(
         due: peak(stage.plan.presses.map((press) => press.atMs)),
         sent: peak(exchanges.map(({ sentAtMs }) => sentAtMs)),
       },
-      ...(line ? { line: waitingLineReport(line, sale) } : {}),
+      ...(line ? { line: queueReport(line, sale) } : {}),
       ...(raffle ? { raffle } : {}),
       findings: evaluation.findings.slice(0, 200),
     },

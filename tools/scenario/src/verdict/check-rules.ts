@@ -1,7 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { isRefusal, isUncertain, outcomeOf, type Purchase } from '../buyers/history.js';
 import { violation, type Evidence, type Violation, type Rule } from './evidence.js';
-import { waitingLineRules } from './waiting-line-rules.js';
+import { queueRules } from './queue-rules.js';
 import { raffleRules } from './raffle-rules.js';
 
 const isPaid = (order: View.OrderView): boolean => order.state === 'PAID' || order.state === 'FULFILLED';
@@ -23,7 +23,7 @@ export const rules: readonly Rule[] = [
   limitsHold,
   paidOrdersAreCaptured,
   lastViewMatchesOrder,
-  ...waitingLineRules,
+  ...queueRules,
   ...raffleRules,
 ];
 

@@ -53,7 +53,7 @@ export interface QueueLook {
 }
 
 /** What the buyers have learned about the queue. */
-export interface SeenWaitingLine {
+export interface SeenQueue {
   /** By account. */
   entries: ReadonlyMap<string, SeenEntry>;
   /** At most one per second. */
@@ -94,7 +94,7 @@ export interface Evidence {
   /** People could buy in the browser. Their orders have no attempts here. */
   visitors?: boolean;
   /** Only for a sale with a waiting line. */
-  line?: SeenWaitingLine;
+  line?: SeenQueue;
   /** Only for a raffle. */
   raffle?: SeenRaffle;
   attempts: ReadonlyMap<string, Attempt>;

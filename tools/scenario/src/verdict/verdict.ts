@@ -1,7 +1,7 @@
 import { countViolations, findViolations } from './check.js';
 import type { Evidence, Violation, ViolationKind } from './evidence.js';
 import { outcomeOf } from '../buyers/history.js';
-import { drawIn } from './waiting-line-rules.js';
+import { drawIn } from './queue-rules.js';
 import type { Records } from './records.js';
 
 export type Verdict = 'clean' | 'broken' | 'unknown';

@@ -1,7 +1,7 @@
 import { orderNumber, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Place } from '../../frame/place.js';
+import type { AreaPlace } from '../../frame/place.js';
 import { Empty } from '../../parts/empty.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { List } from '../../parts/list.js';
@@ -14,7 +14,7 @@ export const countHeld = ({ orders }: Schemas['HouseholdReview']): number =>
   orders.filter(({ status }) => status === 'held').length;
 
 /** The pending reviews. With `order` in the address, it goes straight to that order's review. */
-export function ReviewList({ place }: { place: Place }): JSX.Element {
+export function ReviewList({ place }: { place: AreaPlace }): JSX.Element {
   const t = useHouseholdTexts();
   const { saleId, order } = place.query;
   const { items, isLoading, error, reload, more } = usePages('listHouseholdReviews', { saleId, limit: 100 });

@@ -15,7 +15,7 @@ import { SaleCourses } from '../../figures/sale-courses.js';
 import { nextUnits } from '../../sale-cache/next-units.js';
 import { publicState } from '../../sale-cache/sale-window.js';
 import { Sales } from '../../sale-cache/sales.js';
-import { demandOf, WaitingLines } from '../../sale-cache/waiting-lines.js';
+import { demandOf, QueueSnapshots } from '../../sale-cache/queue-snapshots.js';
 import { stockOf } from '../../sale/public-sale.js';
 import { Switches } from '../../switches/switches.js';
 import { conditionOf } from './sale-condition.js';
@@ -28,7 +28,7 @@ const refusalSeconds = 10;
 export class LiveSales {
   constructor(
     private readonly sales: Sales,
-    private readonly waitingLines: WaitingLines,
+    private readonly snapshots: QueueSnapshots,
     private readonly switches: Switches,
     private readonly attempts: AttemptCounts,
     private readonly courses: SaleCourses,
@@ -103,7 +103,7 @@ export class LiveSales {
   }
 
   private lineOf({ saleId, opensAtMs }: SaleDocument, nowMs: number): LiveSaleView['line'] {
-    const line = this.waitingLines.of(saleId);
+    const line = this.snapshots.of(saleId);
     if (!line) return null;
     // The first numbers are called a little before the opening, but nobody can buy yet.
     const counter = nowMs < opensAtMs ? 0 : line.counter;

@@ -20,15 +20,12 @@ import { PurchaseService } from './purchase.service.js';
  * The most reservations in one transaction. More would hold the lane's lock for too long; with fewer, the fixed cost of
  * a transaction would dominate.
  */
-const reservationsMax = 1_000;
-/**
- * If this many reservations fail one after another, the reservations are not the cause. Trying each of them alone would
- * then block the consumer.
- */
+const reservationsPerTransactionMax = 1_000;
+/** After this many failures in a row, the fault is unlikely to lie with the reservations. Trying the rest one by one would only block the consumer. */
 const failuresInRowMax = 16;
 
-/** The schema of the message allows no more. */
-const reservationsOfMessageMax = 256;
+/** The limit in the message's schema. */
+const reservationsPerMessageMax = 256;
 
 type Message = DeliveryOf<'order.place-order'>;
 type Body = Message['body'];
@@ -53,10 +50,10 @@ export class PlaceOrderConsumer {
     private readonly purchaseService: PurchaseService,
   ) {}
 
-  /** A reservation that fails does not stop the others: it is tried again as a message of its own. */
+  /** A failing reservation doesn't hold up the others. It is split off and retried as a message of its own. */
   @Consume('order.place-order', {
     batch: { sizeMax: 64, waitMs: 100, rushWaitMs: 250 },
-    byLane: { sizeOf: ({ reservations }) => reservations.length, sizeMax: reservationsMax, join },
+    byLane: { sizeOf: ({ reservations }) => reservations.length, sizeMax: reservationsPerTransactionMax, join: merge },
   })
   async place(messages: Message[]): Promise<Verdict[]> {
     const verdicts = new Map<Message, Verdict>();
@@ -67,7 +64,7 @@ export class PlaceOrderConsumer {
           group.reservations,
           (reservations) => this.commit(group, reservations),
           (reservation, error) => failures.set(reservation, error),
-          { namedBy, failuresInRowMax },
+          { namedBy: culpritsOf, failuresInRowMax },
         );
         for (const message of group.messages) verdicts.set(message, verdictOn(message, failures));
       }
@@ -85,20 +82,20 @@ export class PlaceOrderConsumer {
           await this.purchaseService.place(tx, saleId, lane, reservations, epoch);
           crashPoint('place.before-commit');
         },
-        // The next attempt comes through the broker, so no connection and no prefetch is occupied meanwhile.
+        // Retries go through the broker, so that waiting for one occupies neither a connection nor a prefetch slot.
         { attemptsMax: 1 },
       );
     } catch (error) {
-      // Also locks of rows and tables, and deadlocks: no reservation is their cause.
+      // Lock timeouts and deadlocks are no reservation's fault, so they postpone the message without counting as an attempt.
       throw isRetryable(error) && !(error instanceof BusyError) ? new BusyError(errorText(error)) : error;
     }
     crashPoint('place.after-commit');
   }
 }
 
-/** One message with the reservations of two of a lane. */
-function join(one: Body, other: Body): Body | null {
-  const fits = one.reservations.length + other.reservations.length <= reservationsOfMessageMax;
+/** Merges two messages of the same lane, so that they are postponed as one. Returns null if they are too large or their epochs differ. */
+function merge(one: Body, other: Body): Body | null {
+  const fits = one.reservations.length + other.reservations.length <= reservationsPerMessageMax;
   return fits && one.epoch === other.epoch
     ? { ...one, reservations: [...one.reservations, ...other.reservations] }
     : null;
@@ -115,7 +112,7 @@ function groupsOf(messages: readonly Message[]): Group[] {
     const { saleId, lane, epoch, reservations } = message.body;
     const key = `${saleId}/${lane}/${epoch}/${message.attempt > 1}`;
     let group = open.get(key);
-    if (!group || group.reservations.length + reservations.length > reservationsMax) {
+    if (!group || group.reservations.length + reservations.length > reservationsPerTransactionMax) {
       group = { saleId, lane, epoch, messages: [], reservations: [] };
       open.set(key, group);
       all.push(group);
@@ -130,7 +127,7 @@ function groupsOf(messages: readonly Message[]): Group[] {
  * The reservations that caused the error: all of them if the sale is missing, otherwise those whose id is in the error.
  * Postgres adds the row to an error about a violated constraint.
  */
-function namedBy(error: unknown, reservations: readonly Reservation[]): readonly Reservation[] {
+function culpritsOf(error: unknown, reservations: readonly Reservation[]): readonly Reservation[] {
   if (error instanceof SaleMissingError) return reservations;
   const { detail } = error as { detail?: unknown };
   return typeof detail === 'string' ? reservations.filter(({ rid }) => detail.includes(rid)) : [];
@@ -144,7 +141,7 @@ function verdictOn({ body }: Message, failures: ReadonlyMap<Reservation, unknown
   const failed = body.reservations.filter((reservation) => failures.has(reservation));
   if (failed.length === 0) return 'done';
   const errors = [...new Set(failed.map((reservation) => failures.get(reservation)))];
-  // A piece would count an attempt, so the whole message waits. The purchase service then skips the orders that exist.
+  // Splitting would use up an attempt, so the whole message is postponed. Its existing orders are skipped when it returns.
   const busy = errors.find((error) => error instanceof BusyError);
   if (busy) return { failed: busy };
   const [error, ...others] = errors;

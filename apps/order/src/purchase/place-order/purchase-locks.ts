@@ -14,7 +14,7 @@ import { winsOfGrants } from './queue-wins-sql.js';
 
 type Goal = 'pay' | 'close';
 /** An order that is not locked yet. */
-export type Candidate = Pick<OrderRow, 'rid' | 'lane' | 'items'>;
+export type OrderToLock = Pick<OrderRow, 'rid' | 'lane' | 'items'>;
 
 interface LockedOrders {
   work: SagaWork;
@@ -39,8 +39,8 @@ export class PurchaseLocks {
   ) {}
 
   /**
-   * Locks the lane. Returns the orders that exist already, and as `fresh` the reservations without an order. Until the
-   * transaction ends, no other instance can create orders for these.
+   * Locks the lane. Returns the orders that already exist, and the `fresh` reservations that have none. No other instance
+   * can create their orders until the transaction ends.
    */
   async lockReservations(
     tx: Transaction,
@@ -69,14 +69,14 @@ export class PurchaseLocks {
     return this.lockCandidates(tx, saleId, await this.candidates(tx, saleId, rids, to), to);
   }
 
-  async candidates(tx: Transaction, saleId: string, rids: readonly string[], to: Goal): Promise<Candidate[]> {
+  async candidates(tx: Transaction, saleId: string, rids: readonly string[], to: Goal): Promise<OrderToLock[]> {
     return (await this.orders.read(tx, saleId, rids)).filter(({ state }) => startStates[to].includes(state));
   }
 
   async lockCandidates(
     tx: Transaction,
     saleId: string,
-    candidates: readonly Candidate[],
+    candidates: readonly OrderToLock[],
     to: Goal,
   ): Promise<LockedOrders | null> {
     if (candidates.length === 0) return null;

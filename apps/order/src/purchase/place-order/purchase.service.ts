@@ -21,7 +21,7 @@ import {
   type Purchase,
   type SagaWork,
 } from '../steps/purchase.js';
-import { PurchaseLocks, type Candidate } from './purchase-locks.js';
+import { PurchaseLocks, type OrderToLock } from './purchase-locks.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
 export interface RaffleWinners {
@@ -52,11 +52,12 @@ export class PurchaseService {
   }
 
   /**
-   * Decides reservations of one lane in message order. Returns the new orders: PENDING, PAID if the order costs
-   * nothing, or CLOSED with a reason. A reservation that has an order already is not decided again, but a STUCK order
-   * becomes PENDING. Writes nothing and throws if this service does not have the sale yet, or if a reservation names an
-   * item that the sale does not have. A raffle refuses every reservation.
-   * @param epoch the lane's epoch in which Redis had all these reservations, if it sent them
+   * Turns one lane's reservations into orders, in message order. Each new order is PENDING, PAID if it is free, or CLOSED with the
+   * reason for its refusal. A raffle refuses every reservation.
+   *
+   * Redelivery is safe: a reservation that already has an order is skipped, except that a STUCK order becomes PENDING again.
+   * @param epoch the lane's epoch when Redis made these reservations. Omit it if they don't come straight from Redis
+   * @throws if this service has no copy of the sale yet, or a reservation names an unknown item. Nothing is written then
    */
   async place(
     tx: Transaction,
@@ -66,7 +67,7 @@ export class PurchaseService {
     epoch?: number,
   ): Promise<OrderRow[]> {
     const { work, fresh, existing } = await this.locks.lockReservations(tx, saleId, lane, reservations);
-    // In a later epoch, Redis was loaded again, perhaps without these reservations.
+    // A later epoch means that Redis has been reloaded since, possibly without these reservations.
     const isCurrent = epoch !== undefined && (await this.sales.holdEpoch(tx, saleId, lane)) === epoch;
     const origin: Origin = isCurrent ? { kind: 'reservation', epoch } : delayed;
     if (epoch !== undefined) await this.saga.order.repeat(work, existing);
@@ -127,7 +128,7 @@ export class PurchaseService {
   async markKnownPaid(
     tx: Transaction,
     saleId: string,
-    orders: readonly Candidate[],
+    orders: readonly OrderToLock[],
     { arePaidExactly } = { arePaidExactly: false },
   ): Promise<OrderRow[]> {
     const locked = await this.locks.lockCandidates(tx, saleId, orders, 'pay');
@@ -139,9 +140,9 @@ export class PurchaseService {
   }
 
   /**
-   * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and frees the units that are in the house. CLOSING and REFUNDING
-   * orders have a reason already and keep it; the others get `reason`. Ignores orders in other states, and returns the
-   * changed ones.
+   * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and frees the units that haven't been shipped or handed over.
+   * CLOSING and REFUNDING orders keep the reason that they already have, and the others get `reason`. Ignores orders in other states,
+   * and returns the changed ones.
    */
   async closeOrders(
     tx: Transaction,
@@ -159,9 +160,9 @@ export class PurchaseService {
   }
 
   /**
-   * Closes a PENDING order of which some units do not exist, and writes these off. The new order `rid` gets the others, which no
-   * other buyer can take in between. Returns the new order, which is CLOSED if it could not get them, or null if the old one is not
-   * PENDING any more.
+   * Replaces a PENDING order whose `missing` units turned out not to exist, and writes those off. The remaining units move to the new
+   * order `rid` in the same transaction, so no other buyer can take them. Returns the new order, which is CLOSED if it couldn't get
+   * them, or null if the old order is no longer PENDING.
    */
   async shorten(
     tx: Transaction,
@@ -194,10 +195,10 @@ export class PurchaseService {
   }
 
   /**
-   * Makes the orders of the winners of a raffle, which has one lane.
+   * Places the orders of a raffle's winners. A raffle always has one lane.
    * @param choose picks the winners, if there are any, while the lane and these items are locked
    */
-  async grant(
+  async placeRaffleOrders(
     tx: Transaction,
     saleId: string,
     itemIds: readonly string[],
@@ -222,7 +223,7 @@ export class PurchaseService {
       await this.runner.undoFrom('await payment', work, group, { ...closing, reason });
   }
 
-  /** Runs `change`, and reports all that it did to Redis in one message. */
+  /** Runs `change`, and reports all of its stock changes to Redis in a single message. */
   private async inOneSync<T>(work: SagaWork, lane: number, change: (work: SagaWork) => Promise<T>): Promise<T> {
     const sync = new CombinedSync(this.announcer);
     const result = await change({ ...work, sync });

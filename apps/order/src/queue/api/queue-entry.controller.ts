@@ -23,7 +23,7 @@ import { listWaitingEntries } from '../entry/waiting-entries.js';
 /** How long a new entry's response waits for the dispatcher, so that with enough stock it already names the reservation. */
 const firstRoundMs = 300;
 
-/** The queue's API: put my entry, read it, leave. */
+/** Answers the gateway's requests to store, read and remove buyers' entries. */
 @Controller()
 export class QueueEntryController {
   constructor(

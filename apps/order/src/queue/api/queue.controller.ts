@@ -30,7 +30,7 @@ export class QueueController {
 
   @Answers('list-sale-queues')
   list(): ResponseOf<'list-sale-queues'> {
-    return { lines: this.job.lines };
+    return { lines: this.job.snapshots };
   }
 
   /** Each round asks promotion for new blocks. This message also reaches a round that is waiting for its locks. */

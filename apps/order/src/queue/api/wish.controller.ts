@@ -24,7 +24,7 @@ export class WishController {
   async make({ saleId, ...wish }: RequestOf<'make-wish'>): Promise<ResponseOf<'make-wish'>> {
     const sale = await readCopiedSale(this.database, saleId);
     if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
-    const result = await this.putEntries.put(sale, { ...wish, allowPartial: false, isWish: true });
+    const result = await this.putEntries.put(sale, { ...wish, allowPartial: false, viaDeprecatedApi: true });
     return result.ok ? accept(await this.viewOf(sale, result.value)) : result;
   }
 

@@ -96,7 +96,7 @@ describe('the demand', () => {
 describe('a restock', () => {
   it('previews the orders that it then leads to, even during a pause', async () => {
     const saleId = await soldOutSale();
-    await queues.put(saleId, 'wisher', [1], { isWish: true });
+    await queues.put(saleId, 'wisher', [1], { viaDeprecatedApi: true });
     await queues.put(saleId, 'asked');
     await queues.put(saleId, 'blocked', [0, 1]);
     await queues.put(saleId, 'cart', [1, 1], { maxTotal: 20_000 });
@@ -160,10 +160,10 @@ describe('a waitlist that is asked to accept a corrected price', () => {
   it('gets one email, keeps its ranks, and sells nothing at the mistyped price', async () => {
     const saleId = await soldOutSale();
     const wish = (accountId: string, maxTotal?: number): Promise<string> =>
-      queues.put(saleId, accountId, [1], { isWish: true, maxTotal });
+      queues.put(saleId, accountId, [1], { viaDeprecatedApi: true, maxTotal });
     await wish('ann');
     await wish('bob', 179);
-    await queues.put(saleId, 'other-size', [0, 1], { isWish: true });
+    await queues.put(saleId, 'other-size', [0, 1], { viaDeprecatedApi: true });
     await correctPrice(saleId);
     await wish('late');
     expect(accepted(await demand(saleId))).toMatchObject({ waiting: 4, atOldPrice: 2, askedToAccept: 0 });
@@ -191,7 +191,7 @@ describe('a waitlist that is asked to accept a corrected price', () => {
 
   it('waits for the correction to arrive, but not for it to apply to orders', async () => {
     const saleId = await soldOutSale();
-    await queues.put(saleId, 'ann', [1], { isWish: true });
+    await queues.put(saleId, 'ann', [1], { viaDeprecatedApi: true });
     publish({ items: [{ itemId: `${saleId}-1`, price: 17_900 }] });
     expect(await reprice(saleId)).toMatchObject({ code: 'UNAVAILABLE' });
     await correctPrice(saleId, Date.now() + 3_600_000);

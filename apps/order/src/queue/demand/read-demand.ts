@@ -1,19 +1,19 @@
 import type { View } from '@floodgate/contracts';
 import type { Database, Transaction } from '@floodgate/platform';
 import { waitlistUntilOf, type QueueSale } from '../state/queue-sales.js';
-import { atOldPrices, type Wish } from './old-prices.js';
+import { atOldPrices, type PricedEntry } from './old-prices.js';
 
-type Group = Wish & { keepsPrice: boolean; entries: number };
+type Group = PricedEntry & { keepsPrice: boolean; entries: number };
 
 /** The queue's own counters, and how many entries a price change has affected. */
 export async function readDemand(database: Database, sale: QueueSale): Promise<View.Schema<'SaleDemand'>> {
   const groups = await database.query<Group>(groupsSql, [sale.saleId]);
-  const wishes = groups.filter(({ keepsPrice }) => keepsPrice);
+  const keepingPrice = groups.filter(({ keepsPrice }) => keepsPrice);
   return {
     ...(await countWaiting(database, sale.saleId)),
     ...waitlistUntilOf(sale, sale.copy?.readAtMs ?? Date.now()),
-    atOldPrice: entriesOf(await atOldPrices(database, sale, wishes)),
-    askedToAccept: entriesOf(groups) - entriesOf(wishes),
+    atOldPrice: entriesOf(await atOldPrices(database, sale, keepingPrice)),
+    askedToAccept: entriesOf(groups) - entriesOf(keepingPrice),
   };
 }
 
@@ -33,7 +33,7 @@ const entriesOf = (groups: readonly Group[]): number => groups.reduce((sum, { en
 const countersSql = `SELECT item_id AS "itemId", entries AS waiting FROM queue_demand
   WHERE sale_id = $1 AND block = -1 AND entries > 0 ORDER BY item_id`;
 
-/** Equal wishes made between the same two price changes cost the same. The filter is that of the index `wish_with_old_price`. */
+/** Equal entries made between the same two price changes cost the same. The filter is that of the index `wish_with_old_price`. */
 const groupsSql = `
 SELECT keeps_price AS "keepsPrice", items, max_total AS "maxTotal", count(*) AS entries,
   floor(extract(epoch FROM max(made_at)) * 1000)::bigint AS "madeAtMs"

@@ -10,9 +10,9 @@ import { readCopiedSale, servedUntilMs, type QueueSale } from '../state/queue-sa
 import { unlessDown } from '../../common/unless-down.js';
 import { atOldPrices } from './old-prices.js';
 
-const wishesAtOnce = 5_000;
+const entriesAtOnce = 5_000;
 
-/** Turns wishes with an old price into ordinary entries that have accepted only that price, so the queue asks them for the new one. */
+/** Turns entries that keep an old price into ordinary ones that have accepted only that price, so the queue asks them for the new one. */
 @Injectable()
 export class RepriceWaitlist {
   constructor(
@@ -56,20 +56,20 @@ export class RepriceWaitlist {
   ): Promise<{ asked: number; next: number | undefined }> {
     await lockQueue(tx, saleId);
     const sale = (await readCopiedSale(tx, saleId))!;
-    const wishes = await tx.query<Entry>(pageSql, [saleId, after]);
-    const entries = (await atOldPrices(tx, sale, wishes)).map((wish) => ({ ...wish, keepsPrice: false }));
-    await tx.query(askSql, [saleId, JSON.stringify(entries, ['number', 'maxTotal'])]);
+    const page = await tx.query<Entry>(pageSql, [saleId, after]);
+    const entries = (await atOldPrices(tx, sale, page)).map((entry) => ({ ...entry, keepsPrice: false }));
+    await tx.query(askSql, [saleId, JSON.stringify(entries, ['entryId', 'maxTotal'])]);
     await this.edits.review(tx, sale, entries);
     const asked = entries.length;
     await this.acts.note(tx, { accountId, action: 'reprice-waitlist', subject: saleId, after: { asked } });
-    return { asked, next: wishes[wishesAtOnce - 1]?.number };
+    return { asked, next: page[entriesAtOnce - 1]?.entryId };
   }
 }
 
 const pageSql = `SELECT ${entryColumns} FROM wish w
-  WHERE sale_id = $1 AND number > $2 AND rid IS NULL AND pseudonym IS NOT NULL AND keeps_price ORDER BY number LIMIT ${wishesAtOnce}`;
+  WHERE sale_id = $1 AND number > $2 AND rid IS NULL AND pseudonym IS NOT NULL AND keeps_price ORDER BY number LIMIT ${entriesAtOnce}`;
 
 const askSql = `
 UPDATE wish w SET keeps_price = false, max_total = n."maxTotal", since = nextval('queue_clock')
-FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m (number bigint, "maxTotal" bigint) OFFSET 0) AS n
-WHERE w.sale_id = n.sale_id AND w.number = n.number`;
+FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m ("entryId" bigint, "maxTotal" bigint) OFFSET 0) AS n
+WHERE w.sale_id = n.sale_id AND w.number = n."entryId"`;

@@ -15,10 +15,13 @@ interface Answer {
   send(): Promise<void>;
 }
 
-/** Runs the rounds of each queue, one at a time. Callers that arrive during a round share the next one. */
+/**
+ * Runs the rounds of each queue, one at a time, and sends their grants after the commit. Callers that arrive during a round share the
+ * next one. `QueueRound` shows what a round does.
+ */
 @Injectable()
 export class Dispatcher {
-  /** How many queues share the pace. */
+  /** How many queues have work now. If an operator limits the reservations per second, each of them gets an equal share. */
   busyQueues = 0;
   private readonly rounds = new Batchers<[saleId: string], DirectAttempt | null, Answer>(
     ([saleId], callers) => this.runRound(saleId, callers),

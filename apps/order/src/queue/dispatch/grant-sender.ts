@@ -10,13 +10,13 @@ import { leaseOverdueGrants, releaseGrants, revokeGrants, type Grant } from '../
 import { lockRoundStock } from './round-stock.js';
 
 const batchMax = 256;
-/** The time for all requests. With the second that seckill adds, it stays within the grants' lease. */
+/** The deadline for all requests together. Seckill allows Redis one more second, which still ends within the grants' lease. */
 const deadlineMs = 2_000;
 
 /** Results that no retry can change. */
-const hopeless: ReadonlySet<string> = new Set(['ended', 'item-not-found', 'key-reused']);
+const permanentRefusals: ReadonlySet<string> = new Set(['ended', 'item-not-found', 'key-reused']);
 /** Results that usually only mean that Redis lags behind Postgres, or that the units are in another lane. */
-const early: ReadonlySet<string> = new Set(['sold-out', 'not-open', 'overloaded']);
+const temporaryRefusals: ReadonlySet<string> = new Set(['sold-out', 'not-open', 'overloaded']);
 
 /** Feeds grants to the normal order path: the Lua script deducts their units, and `place-order` brings them back as orders. */
 @Injectable()
@@ -35,7 +35,7 @@ export class GrantSender {
   /** Sends grants again until they have an order. This is harmless, because Redis knows a reservation by its ID. */
   async resend(sale: QueueSale): Promise<void> {
     const results = await this.reserve(sale, await leaseOverdueGrants(this.database, sale.saleId));
-    if (results.values().some(({ word }) => word === 'sold-out' || hopeless.has(word)))
+    if (results.values().some(({ word }) => word === 'sold-out' || permanentRefusals.has(word)))
       await this.revoke(sale, results);
     await this.retrySoon(sale, results);
   }
@@ -66,7 +66,7 @@ export class GrantSender {
   }
 
   private retrySoon({ saleId }: QueueSale, results: ReadonlyMap<string, AttemptResult>): Promise<void> {
-    const rids = [...results].flatMap(([rid, { word }]) => (early.has(word) ? rid : []));
+    const rids = [...results].flatMap(([rid, { word }]) => (temporaryRefusals.has(word) ? rid : []));
     return releaseGrants(this.database, saleId, rids);
   }
 
@@ -77,7 +77,7 @@ export class GrantSender {
       const revoked: string[] = [];
       for (const { rid, items } of pending.toReversed()) {
         const word = results.get(rid)?.word ?? '';
-        if (!hopeless.has(word) && !(word === 'sold-out' && items.some(({ itemId }) => free.get(itemId)! < 0)))
+        if (!permanentRefusals.has(word) && !(word === 'sold-out' && items.some(({ itemId }) => free.get(itemId)! < 0)))
           continue;
         revoked.push(rid);
         for (const { itemId, quantity } of items) free.set(itemId, free.get(itemId)! + quantity);

@@ -16,13 +16,13 @@ import {
   type DirectAttempt,
   type DirectResults,
 } from './direct-attempts.js';
-import { Eligibility } from './eligibility.js';
+import { AllocationChecks } from './allocation-checks.js';
 import { RankWalk } from './rank-walk.js';
 import { recordRound } from './record-round.js';
 import { budgetOf, grantsPerRound, isSelling } from './round-budget.js';
 import { lockRoundStock, type RoundStock } from './round-stock.js';
 
-/** Grants without an order. This keeps the order path busy, and stops the dispatcher while that path is down. */
+/** The most grants that may wait for their orders: enough to keep the order path busy, but a limit for when that path is down. */
 const pendingMax = 4_000;
 
 export interface RoundResult {
@@ -39,7 +39,7 @@ export interface RoundResult {
 
 /**
  * One transaction of the dispatcher. It decides from Postgres alone, so neither load nor an outage can change who wins.
- * `TokenClients` serves the older waiting-room API, and you can skip it on a first reading.
+ * `TokenClients` serves the deprecated entry-token API, and you can skip it on a first reading.
  */
 @Injectable()
 export class QueueRound {
@@ -49,7 +49,7 @@ export class QueueRound {
     private readonly orders: OrderStore,
   ) {}
 
-  /** @param share this queue's part of the pace that all queues have together */
+  /** @param share this queue's fraction of the reservations per second that all queues share */
   async run(tx: Transaction, saleId: string, attempts: readonly DirectAttempt[], share: number): Promise<RoundResult> {
     // 1. Lock the queue, so that nobody joins, leaves or wins in the meantime.
     await preferIndexScans(tx);
@@ -91,14 +91,14 @@ export class QueueRound {
     attempts: readonly DirectAttempt[],
     claims: TokenClaims,
   ): Promise<RankWalk> {
-    const eligibility = Eligibility.ofRound(stock, this.settings.blockList, queue.hasDirectOrders);
-    await eligibility.loadAttempts(attempts);
+    const checks = AllocationChecks.ofRound(stock, this.settings.blockList, queue.hasDirectOrders);
+    await checks.loadAttempts(attempts);
     // The entries that a long draw has yet to reach may want any number of units.
     const lastKnown = isOver(stock) ? Infinity : rankedUpTo(queue);
     const allocation = new Allocation(new Map(stock.free), (itemId, rank) =>
       rank > lastKnown ? Infinity : claims.unitsAhead(itemId, rank),
     );
-    const walk = new RankWalk(queue.saleId, allocation, eligibility, await budgetOf(queue, stock, this.settings));
+    const walk = new RankWalk(queue.saleId, allocation, checks, await budgetOf(queue, stock, this.settings));
     const ranked = rankAttempts(attempts, claims.places);
     await walk.run(stock.work.tx, isOver(stock) ? [] : needs, [...ranked, ...claims.attempts]);
     return walk;

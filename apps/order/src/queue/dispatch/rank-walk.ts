@@ -5,18 +5,21 @@ import { lineNumberOf } from '../state/places.js';
 import type { Allocation, Candidate } from './allocation.js';
 import { nextEntries, type Need, type RankedEntry } from './candidate-sql.js';
 import { waits, type DirectResult, type RankedAttempt } from './direct-attempts.js';
-import type { Eligibility } from './eligibility.js';
+import type { AllocationChecks } from './allocation-checks.js';
 import type { NewGrant } from '../state/grant-sql.js';
 
 const pageMax = 1_000;
 /** A round ends once it has this many excluded entries to mark. The next one no longer reads them. */
 const excludedMax = 1_000;
 
-/** Rule of the queue: every free unit goes to the best-ranked eligible candidate that it can satisfy. */
+/**
+ * Applies the queue's one rule: every free unit goes to the best-ranked eligible candidate that it can satisfy. A walk only decides, and
+ * `recordRound` stores the result. Start with `decideEntry`; an attempt is a direct reservation in a sale that has a queue.
+ */
 export class RankWalk {
   readonly grants: NewGrant[] = [];
   readonly skipped = new Map<RankedEntry, SkipReason>();
-  /** By reservation. */
+  /** The answers to the direct attempts, by reservation ID. */
   readonly results = new Map<string, DirectResult>();
   /** Whether entries were left for the next round only because of the budget, or of `excludedMax`. */
   isCutShort = false;
@@ -29,7 +32,7 @@ export class RankWalk {
   constructor(
     private readonly saleId: string,
     readonly allocation: Allocation,
-    private readonly eligibility: Eligibility,
+    private readonly checks: AllocationChecks,
     readonly budget: number,
   ) {
     this.budgetLeft = budget;
@@ -37,12 +40,13 @@ export class RankWalk {
 
   /** The grants of entries. Direct buyers reserve their units themselves. */
   get winners(): NewGrant[] {
-    return this.grants.filter(({ wish }) => wish !== null);
+    return this.grants.filter(({ entryId }) => entryId !== null);
   }
 
   /**
-   * Merges the stored entries with the direct attempts. It reads only entries that the remaining units can satisfy.
-   * @param attempts a mere `Candidate` is about to repeat its request, so it can't win now, but its units are set aside
+   * Decides the stored entries and the direct attempts together, in rank order. Entries are read in growing pages, and only those that
+   * the remaining units can satisfy, so a million people waiting for a sold-out item cost nothing.
+   * @param attempts an attempt without a reservation ID was told to retry. It can't win in this round, but its units are set aside
    */
   async run(
     tx: Transaction,
@@ -50,7 +54,8 @@ export class RankWalk {
     attempts: readonly (RankedAttempt | Candidate)[],
   ): Promise<void> {
     const { allocation } = this;
-    const waiting = attempts.toSorted((one, other) => one.rank - other.rank || 0).reverse();
+    // Worst rank first, so that `pop` returns the best. `|| 0` covers two ranks of Infinity, whose difference is NaN.
+    const undecided = attempts.toSorted((one, other) => one.rank - other.rank || 0).reverse();
     let needs = allNeeds;
     let limit = Math.min(this.budgetLeft, this.unitsFor(needs));
     for (let after = 0; ; limit = Math.min(2 * limit, pageMax)) {
@@ -58,9 +63,9 @@ export class RankWalk {
       if (needs.length === 0) break;
       if (this.budgetLeft < 1) limit = Math.min(needs.length, pageMax);
       const entries = await nextEntries(tx, this.saleId, { needs, after, limit });
-      await this.eligibility.loadEntries(entries);
+      await this.checks.loadEntries(entries);
       for (const entry of entries) {
-        while (waiting.length > 0 && waiting.at(-1)!.rank < entry.rank) this.decideAttempt(waiting.pop()!);
+        while (undecided.length > 0 && undecided.at(-1)!.rank < entry.rank) this.decideAttempt(undecided.pop()!);
         this.decideEntry(entry);
       }
       if (entries.length < limit) break;
@@ -71,14 +76,14 @@ export class RankWalk {
         break;
       }
     }
-    for (const attempt of waiting.reverse()) this.decideAttempt(attempt);
+    for (const attempt of undecided.reverse()) this.decideAttempt(attempt);
   }
 
   private decideEntry(entry: RankedEntry): void {
-    const { allocation, eligibility } = this;
+    const { allocation, checks } = this;
     const items = allocation.partOf(entry);
     if (!items) return;
-    const reason = eligibility.skipReasonOf(entry, items);
+    const reason = checks.skipReasonOf(entry, items);
     if (reason) {
       this.skipped.set(entry, reason);
       if (reason === 'excluded') this.excluded++;
@@ -94,10 +99,22 @@ export class RankWalk {
       return allocation.deferAll(items, entry.rank);
     }
     this.budgetLeft--;
-    const { accountId, ipHash, maxTotal, pseudonym, rank, lineNumber, number: wish } = entry;
-    const { offeredAtMs, pricedAtMs } = eligibility.agreementOf(entry);
+    const { accountId, ipHash, maxTotal, pseudonym, rank, lineNumber, entryId } = entry;
+    const { offeredAtMs, pricedAtMs } = checks.agreementOf(entry);
     const rid = newRid(this.saleId);
-    this.grant({ rid, accountId, ipHash, items, maxTotal, pseudonym, rank, lineNumber, wish, offeredAtMs, pricedAtMs });
+    this.grant({
+      rid,
+      accountId,
+      ipHash,
+      items,
+      maxTotal,
+      pseudonym,
+      rank,
+      lineNumber,
+      entryId,
+      offeredAtMs,
+      pricedAtMs,
+    });
   }
 
   private decideAttempt(attempt: RankedAttempt | Candidate): void {
@@ -108,7 +125,7 @@ export class RankWalk {
   private resultOf(attempt: RankedAttempt): DirectResult {
     const { allocation } = this;
     const { rid, accountId, ipHash, items, maxTotal = null, rank, place } = attempt;
-    const refusal = this.eligibility.refusalOf(attempt);
+    const refusal = this.checks.refusalOf(attempt);
     if (refusal) return refusal;
     for (const { itemId, quantity } of items) {
       const remaining = Math.max(0, allocation.free.get(itemId) ?? 0);
@@ -118,19 +135,19 @@ export class RankWalk {
       allocation.defer(items, rank);
       return waits;
     }
-    const position = {
+    const ranking = {
       pseudonym: place?.pseudonym ?? null,
       rank: place && rank,
       lineNumber: place && lineNumberOf(place),
     };
-    this.grant({ rid, accountId, ipHash, items, maxTotal, wish: null, ...position });
+    this.grant({ rid, accountId, ipHash, items, maxTotal, entryId: null, ...ranking });
     return { word: 'granted' };
   }
 
   private grant(grant: NewGrant): void {
     this.grants.push(grant);
     this.allocation.take(grant.items);
-    this.eligibility.limits.count(grant);
+    this.checks.limits.count(grant);
     // A cart that was over a limit may qualify now that one of its items has run out.
     const shrunk = [...this.skippedCarts].flatMap(([entry, itemCount]) =>
       this.allocation.partOf(entry)?.length === itemCount ? [] : entry,
@@ -139,7 +156,7 @@ export class RankWalk {
       if (this.skippedCarts.delete(entry)) this.decideEntry(entry);
   }
 
-  /** No more entries than this can win, so a single returned unit costs a single row. */
+  /** The free units that anyone needs. No more entries than that can win, so one returned unit reads only one entry. */
   private unitsFor(needs: readonly Need[]): number {
     const itemIds = new Set(needs.flatMap(({ items }) => items.map(({ itemId }) => itemId)));
     return itemIds.values().reduce((sum, itemId) => sum + Math.max(0, this.allocation.free.get(itemId) ?? 0), 0);

@@ -12,7 +12,7 @@ import type { RoundStock } from './round-stock.js';
 export async function recordRound(queue: Queue, stock: RoundStock, walk: RankWalk): Promise<void> {
   const { tx, sale, nowMs } = stock.work;
   const newlySkipped = [...walk.skipped].flatMap(([entry, skipReason]) =>
-    skipReason === entry.skipReason ? [] : { number: entry.number, skipReason },
+    skipReason === entry.skipReason ? [] : { entryId: entry.entryId, skipReason },
   );
   await writeSkipReasons(tx, sale.saleId, newlySkipped);
   if (walk.grants.length === 0) return;
@@ -36,7 +36,7 @@ async function withTimeToPay(
 ): Promise<RoundRecord['grants']> {
   const round = { nowMs, winners: winners.length, free: winners.length === grantsPerRound ? free : null };
   const crowdMs = await bookCheckoutTime(tx, sale.saleId, round);
-  const entries = winners.map(({ wish }) => wish!);
-  const waitedMs = await giveWinnersWindow(tx, sale, entries);
-  return grants.map((grant) => ({ ...grant, extraWindowMs: crowdMs + (waitedMs.get(grant.wish!) ?? 0) }));
+  const entryIds = winners.map(({ entryId }) => entryId!);
+  const waitedMs = await giveWinnersWindow(tx, sale, entryIds);
+  return grants.map((grant) => ({ ...grant, extraWindowMs: crowdMs + (waitedMs.get(grant.entryId!) ?? 0) }));
 }

@@ -6,7 +6,7 @@ import {
   type Draw,
   type View,
   type PersonRule,
-  type WaitingLineExplanationView,
+  type RankExplanationView,
   type MessageBody,
 } from '@floodgate/contracts';
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
@@ -45,7 +45,7 @@ export class DrawRecordStore {
   }
 
   /** The account's newest number and how it was computed. Null: it was not in the line, or its place is not recorded yet. */
-  async explain(database: Database, saleId: string, accountId: string): Promise<WaitingLineExplanationView | null> {
+  async explain(database: Database, saleId: string, accountId: string): Promise<RankExplanationView | null> {
     const [sale] = await database.query<{ ridSecret: string; personRule: PersonRule }>(
       'SELECT rid_secret AS "ridSecret", person_rule AS "personRule" FROM sale WHERE sale_id = $1',
       [saleId],

@@ -10,10 +10,10 @@ const entriesPerBatch = 3_000;
 
 /** Entries with their ranks. The lists are array literals, which go back to Postgres unparsed. */
 export interface RankBatch {
-  numbers: string;
+  entryIds: string;
   ranks: string;
   lineNumbers: string;
-  lastNumber: number;
+  lastEntryId: number;
 }
 
 /**
@@ -31,8 +31,8 @@ export async function readRankBatches(
     'SET LOCAL enable_nestloop = off; SET LOCAL enable_mergejoin = off; SET LOCAL enable_hashagg = off; SET LOCAL jit = off',
   );
   return tx.queryLong<RankBatch>(
-    `SELECT array_agg(w.number)::text AS numbers, array_agg(p.rank)::text AS ranks,
-       array_agg(coalesce(p.number, p.drawn_number))::text AS "lineNumbers", max(w.number) AS "lastNumber"
+    `SELECT array_agg(w.number)::text AS "entryIds", array_agg(p.rank)::text AS ranks,
+       array_agg(coalesce(p.number, p.drawn_number))::text AS "lineNumbers", max(w.number) AS "lastEntryId"
      FROM (SELECT number, pseudonym, row_number() OVER (ORDER BY number) - 1 AS position FROM wish
        WHERE sale_id = $1 AND number > $2 AND rank IS NULL AND pseudonym IS NOT NULL ORDER BY number LIMIT $3) AS w
      JOIN line_place p ON p.sale_id = $1 AND p.pseudonym = w.pseudonym
@@ -48,8 +48,8 @@ export type FrontBatch = RankBatch & { lastRank: number };
 /** The unranked entries with the best ranks, in order. They are scattered over the table, so this is too slow for a whole queue. */
 export function readFrontBatches(tx: Transaction, saleId: string, ranks: number): Promise<FrontBatch[]> {
   return tx.queryLong<FrontBatch>(
-    `SELECT array_agg(w.number)::text AS numbers, array_agg(p.rank)::text AS ranks,
-       array_agg(coalesce(p.number, p.drawn_number))::text AS "lineNumbers", max(w.number) AS "lastNumber", max(p.rank) AS "lastRank"
+    `SELECT array_agg(w.number)::text AS "entryIds", array_agg(p.rank)::text AS ranks,
+       array_agg(coalesce(p.number, p.drawn_number))::text AS "lineNumbers", max(w.number) AS "lastEntryId", max(p.rank) AS "lastRank"
      FROM line_place p, LATERAL (SELECT number FROM wish
        WHERE pseudonym = p.pseudonym AND sale_id || '' = p.sale_id AND rid IS NULL AND rank IS NULL OFFSET 0) AS w
      WHERE p.sale_id = $1 AND p.rank <= $2 GROUP BY p.rank / $3 ORDER BY p.rank / $3`,
@@ -76,6 +76,6 @@ export async function writeRankBatch(tx: Transaction, saleId: string, batch: Ran
        FROM (SELECT $1::text AS sale_id, unnest($2::bigint[]) AS number, unnest($3::int[]) AS rank,
          unnest($4::int[]) AS line_number OFFSET 0) AS m OFFSET 0) AS n
      WHERE w.ctid = n.address AND w.rank IS NULL`,
-    [saleId, batch.numbers, batch.ranks, batch.lineNumbers],
+    [saleId, batch.entryIds, batch.ranks, batch.lineNumbers],
   );
 }

@@ -38,8 +38,11 @@ const draws = counter(
 );
 
 /**
- * Ranks everyone who joined before the draw. The digest of their list and a round of the public beacon determine the ranks. That round
- * is announced before the list closes but published after it, so nobody can influence the result. Any instance can resume any step.
+ * Ranks everyone who joined before the draw, in three steps: publish a digest of their list, rank their places, and copy the ranks to
+ * their entries. Each step is stored before the next begins, so any instance can resume after a crash.
+ *
+ * The ranks follow from the digest and from one round of a public randomness beacon. The round is named before the list closes, but its
+ * value only exists afterwards, so nobody can influence the result.
  */
 @Injectable()
 export class QueueDraw {
@@ -94,7 +97,7 @@ export class QueueDraw {
   /** A round that is published before the digest would prove nothing, so the draw then does without it. */
   private async publishDigest(seen: Queue, sale: QueueSale): Promise<Queue> {
     if (seen.beaconRound === 'unknown') await this.schedule(seen, sale);
-    const digest = await this.overWholeList(seen.joined, (tx) => digestOfList(tx, sale.saleId));
+    const digest = await this.inListTransaction(seen.joined, (tx) => digestOfList(tx, sale.saleId));
     return this.queues.change(sale.saleId, async (_, queue) => {
       if (queue.digest !== null) return queue;
       queue.digest = digest;
@@ -116,9 +119,9 @@ export class QueueDraw {
     if (typeof beaconRound !== 'string' && !beacon && leftMs > 0) return false;
     const draw = { joined, digest: digest!, beacon };
     const key = drawKey(drawSeed(sale.ridSecret), draw);
-    if (!(await this.overWholeList(joined, (tx) => rankPlaces(tx, saleId, draw, key)))) return false;
+    if (!(await this.inListTransaction(joined, (tx) => rankPlaces(tx, saleId, draw, key)))) return false;
     this.log.info({ saleId, joined, round: beacon?.round }, 'drawn');
-    if (!isRehearsal(saleId)) await this.count(saleId, beacon);
+    if (!isRehearsal(saleId)) await this.countDraw(saleId, beacon);
     return true;
   }
 
@@ -127,15 +130,15 @@ export class QueueDraw {
     // Waits for a change that read its places before they had ranks. Every later entry is stored with its rank.
     await this.queues.change(saleId, async () => {});
     if (joined > frontFirstAbove)
-      for (const batch of await this.overWholeList(joined, (tx) => readFrontBatches(tx, saleId, frontRanks)))
+      for (const batch of await this.inListTransaction(joined, (tx) => readFrontBatches(tx, saleId, frontRanks)))
         await this.queues.change(saleId, (tx) => writeFrontBatch(tx, saleId, batch));
     for (let after = 0; ;) {
-      const batches = await this.overWholeList(joined, (tx) => readRankBatches(tx, saleId, { joined, after }));
+      const batches = await this.inListTransaction(joined, (tx) => readRankBatches(tx, saleId, { joined, after }));
       if (batches.length === 0) break;
       for (const batch of batches) {
         if (stopping.aborted) return;
         await this.queues.change(saleId, (tx) => writeRankBatch(tx, saleId, batch));
-        after = Math.max(after, batch.lastNumber);
+        after = Math.max(after, batch.lastEntryId);
       }
     }
     await this.queues.change(saleId, async (_, queue) => {
@@ -143,13 +146,13 @@ export class QueueDraw {
     });
   }
 
-  private async overWholeList<T>(joined: number, work: (tx: Transaction) => Promise<T>): Promise<T> {
+  private async inListTransaction<T>(joined: number, work: (tx: Transaction) => Promise<T>): Promise<T> {
     if (joined <= shortListMax) return this.database.transaction(work);
     await this.longLists.acquire();
     return this.database.transaction(work).finally(() => this.longLists.release());
   }
 
-  private async count(saleId: string, beacon: BeaconRound | null): Promise<void> {
+  private async countDraw(saleId: string, beacon: BeaconRound | null): Promise<void> {
     if (beacon) return draws.inc({ beacon: 'used' });
     const isOn = (await unlessDown(this.client.request('get-beacon-chain', {})))?.isOn ?? true;
     if (isOn) this.log.warn({ saleId }, 'drawn without the public beacon: this draw cannot be proven');

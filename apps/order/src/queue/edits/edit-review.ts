@@ -36,12 +36,12 @@ export class EditReview {
       const told = [...changes].flatMap(([key, { kind }]) => (kind === 'opening' ? [] : key));
       const isNewlyAsked = skipReason === 'price-changed' && entry.skipReason !== skipReason;
       const hasNews = isNewlyAsked || told.some((key) => !entry.told?.includes(key));
-      return { entry, number: entry.number, skipReason, told, hasNews };
+      return { entry, entryId: entry.entryId, skipReason, told, hasNews };
     });
     const marked = results.filter(({ entry, skipReason }) => skipReason !== entry.skipReason);
     await writeSkipReasons(tx, sale.saleId, marked);
     const changed = results.filter(({ entry, told }) => !isDeepStrictEqual(told, entry.told ?? []));
-    if (changed.length > 0) await tx.query(toldSql, [sale.saleId, JSON.stringify(changed, ['number', 'told'])]);
+    if (changed.length > 0) await tx.query(toldSql, [sale.saleId, JSON.stringify(changed, ['entryId', 'told'])]);
     const affected = results.flatMap(({ entry, hasNews }) => (hasNews ? entry : []));
     if (affected.length > 0) await this.emails.announceEdit(tx, sale, affected);
   }
@@ -54,7 +54,7 @@ export class EditReview {
       const page = await tx.query<ReviewedEntry & { rid: string | null }>(pageSql, [sale.saleId, after, entriesAtOnce]);
       const waiting = page.filter(({ rid }) => rid === null);
       await this.review(tx, sale, waiting);
-      if (page.length === entriesAtOnce) return page.at(-1)!.number;
+      if (page.length === entriesAtOnce) return page.at(-1)!.entryId;
       queue.pricedVersion = sale.version;
       return null;
     });
@@ -68,5 +68,5 @@ FROM wish w WHERE sale_id = $1 AND number > $2 ORDER BY number LIMIT $3`;
 
 const toldSql = `
 UPDATE wish w SET told = n.told
-FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m (number bigint, told jsonb) OFFSET 0) AS n
-WHERE w.sale_id = n.sale_id AND w.number = n.number`;
+FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m ("entryId" bigint, told jsonb) OFFSET 0) AS n
+WHERE w.sale_id = n.sale_id AND w.number = n."entryId"`;

@@ -49,7 +49,7 @@ async function remove(tx: Transaction, sale: QueueSale, accountIds: readonly str
   await tx.query(
     `WITH removed AS (DELETE FROM wish WHERE sale_id = $1 AND number = ANY($2))
      UPDATE queue_grant SET has_left = true WHERE sale_id = $1 AND rid = ANY($3)`,
-    [sale.saleId, numbers(waiting.map(({ number }) => number)), texts(found.map(({ rid }) => rid))],
+    [sale.saleId, numbers(waiting.map(({ entryId }) => entryId)), texts(found.map(({ rid }) => rid))],
   );
   if (!queue) return entries;
   const people = waiting.map(({ pseudonym }) => [pseudonym]);

@@ -26,18 +26,18 @@ import { essentialsOf, findEntries, hasSameItems, writeEntries, type FoundEntry 
 import { isAllocated } from './entry-views.js';
 
 export type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number] & {
-  /** From the `wishes` routes: the entry keeps today's price, and may follow an order without naming it. */
-  isWish?: boolean;
+  /** The deprecated waitlist API promises today's price, and lets a buyer who has an order enter again without naming it in `after`. */
+  viaDeprecatedApi?: boolean;
 };
 
-/** A request after the checks that need no lock. Its `refusal` does not apply if it only repeats an earlier request. */
+/** A request after the checks that need no lock. Its `refusal` is held back, because a retry of a stored entry must still succeed. */
 interface Checked extends EntryRequest {
   person: Person;
   total: number;
   refusal: Refusal | null;
 }
 
-/** Adds and changes entries. Many share one transaction, so the queue's lock does not limit their rate. */
+/** Adds and changes entries. Concurrent requests share one transaction, so the queue's lock is taken once per batch, not per buyer. */
 @Injectable()
 export class PutEntries {
   private readonly batchers = new Batchers<[saleId: string], [QueueSale, EntryRequest], Outcome<FoundEntry>>(
@@ -62,9 +62,9 @@ export class PutEntries {
   private async putAll(sale: QueueSale, requests: readonly EntryRequest[]): Promise<Outcome<FoundEntry>[]> {
     const checked = await this.check(sale, requests);
     const isClosed = (sale.copy?.readAtMs ?? Date.now()) >= sale.closesAtMs;
-    const isHopeless = isClosed || checked.every(({ refusal, isVerified }) => refusal !== null || !isVerified);
+    const areAllRefused = isClosed || checked.every(({ refusal, isVerified }) => refusal !== null || !isVerified);
     // A refused request must not even give the sale a queue.
-    if (isHopeless && !(await readQueue(this.database, sale.saleId)))
+    if (areAllRefused && !(await readQueue(this.database, sale.saleId)))
       return checked.map(({ refusal }) => (isClosed ? saleEnded() : (refusal ?? unverified())));
     await this.queues.open(sale);
     return this.queues.change(sale.saleId, (tx, queue) => write(tx, queue, sale, checked));
@@ -75,9 +75,11 @@ export class PutEntries {
     const nowMs = sale.copy?.readAtMs ?? Date.now();
     const limits = new BuyerLimits(sale, offer.limits);
     if (nowMs >= sale.opensAtMs) await limits.load(this.database, requests);
-    const wished = requests.flatMap(({ isWish, items }) => (isWish ? items.map(({ itemId }) => itemId) : []));
-    const wishPrices =
-      wished.length > 0 && sale.copy ? await readPricedItems(this.database, sale.saleId, wished) : null;
+    const keepingPrice = requests.flatMap(({ viaDeprecatedApi, items }) =>
+      viaDeprecatedApi ? items.map(({ itemId }) => itemId) : [],
+    );
+    const pricesToKeep =
+      keepingPrice.length > 0 && sale.copy ? await readPricedItems(this.database, sale.saleId, keepingPrice) : null;
 
     const refusalOf = (request: EntryRequest, total: number): Refusal | null => {
       const { items, maxTotal = Infinity } = request;
@@ -86,7 +88,7 @@ export class PutEntries {
       if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
       const broken = limits.brokenBy(request);
       if (broken) return refuseLimit(broken);
-      if (request.isWish && wishPrices) return refusalForTotal(wishPrices, items, maxTotal, nowMs);
+      if (request.viaDeprecatedApi && pricesToKeep) return refusalForTotal(pricesToKeep, items, maxTotal, nowMs);
       return total > maxTotal ? refusePrice(total, maxTotal, sale.currency) : null;
     };
     return requests.map((request) => {
@@ -101,7 +103,7 @@ export class PutEntries {
   }
 }
 
-/** Decides the requests in their order of arrival. */
+/** Decides the requests in order of arrival, and stores the accepted ones. Runs under the queue's lock. */
 async function write(
   tx: Transaction,
   queue: Queue,
@@ -128,14 +130,14 @@ async function write(
     const request = latest?.skipReason === 'price-changed' ? atCurrentPrice(checked, sale) : checked;
     if (latest && isStillWon(latest, request)) {
       if (hasSameItems(latest, request)) return accept(latest);
-      return request.isWish ? beingOrdered() : hasOrder(latest);
+      return request.viaDeprecatedApi ? beingOrdered() : hasOrder(latest);
     }
     const waiting = latest?.rid === null ? latest : null;
     if (waiting && isRepeated(waiting, request)) return accept(waiting);
     // After the close, only those who are still waiting can change their entry or accept a price.
     if (!waiting && queue.nowMs >= sale.closesAtMs) return saleEnded();
     if (request.refusal) return request.refusal;
-    // An earlier release has just added this wish, and `QueueUpgradeJob` has yet to give it a place.
+    // An earlier release has just added this entry, and `QueueUpgradeJob` has yet to give it a place.
     if (waiting && !waiting.pseudonym) return refuse('UNAVAILABLE', 'waiting-line-unavailable');
     const person = waiting ? [waiting.pseudonym] : request.person;
     if (person.some((pseudonym) => winners.has(pseudonym))) return beingOrdered();
@@ -143,8 +145,8 @@ async function write(
     const place = places.take(person);
     if (place === 'full') return refuseFullQueue();
     places.setEntry(place, true);
-    const position = waiting ?? { pseudonym: place.pseudonym, rank: place.rank, lineNumber: lineNumberOf(place) };
-    written.set(key, entryOf(request, position, queue.nowMs));
+    const ranking = waiting ?? { pseudonym: place.pseudonym, rank: place.rank, lineNumber: lineNumberOf(place) };
+    written.set(key, entryOf(request, ranking, queue.nowMs));
     return accept(written.get(key)!);
   });
   await places.save(tx);
@@ -152,19 +154,19 @@ async function write(
   return results;
 }
 
-/** Once a buyer is asked to accept a price, sending a wish again must neither accept it silently nor restore the old one. */
+/** Once a buyer is asked to accept a price, repeating a request to the deprecated API must neither accept it silently nor restore the old one. */
 function atCurrentPrice(request: Checked, { currency }: QueueSale): Checked {
   const { total, maxTotal = total, refusal } = request;
   return {
     ...request,
-    isWish: false,
+    viaDeprecatedApi: false,
     refusal: refusal ?? (total > maxTotal ? refusePrice(total, maxTotal, currency) : null),
   };
 }
 
-/** Whether the request has to be taken for a retry or a late change of an entry that has won, rather than for a second purchase. */
-function isStillWon(entry: FoundEntry, { after, isWish }: Checked): boolean {
-  return isAllocated(entry) || (entry.order?.isClosed === false && !isWish && after !== entry.rid);
+/** Whether the buyer's last entry has won and still counts. The request is then a retry or a late change, not a second purchase. */
+function isStillWon(entry: FoundEntry, { after, viaDeprecatedApi }: Checked): boolean {
+  return isAllocated(entry) || (entry.order?.isClosed === false && !viaDeprecatedApi && after !== entry.rid);
 }
 
 /** A retry changes nothing. In particular, one without `maxTotal` does not accept a price that has risen since. */
@@ -172,7 +174,7 @@ const isRepeated = (entry: FoundEntry, request: Checked): boolean =>
   hasSameItems(entry, request) &&
   entry.allowPartial === request.allowPartial &&
   essentialsOf(entry).sort().join() === essentialsOf(request).sort().join() &&
-  (request.isWish
+  (request.viaDeprecatedApi
     ? entry.keepsPrice && entry.skipReason !== 'part-costs-more'
     : (request.maxTotal ?? entry.maxTotal) === entry.maxTotal);
 
@@ -187,13 +189,13 @@ function entryOf(
     essentialItemIds,
     maxTotal,
     total,
-    isWish = false,
+    viaDeprecatedApi = false,
   }: Checked,
   { pseudonym, rank, lineNumber }: Pick<FoundEntry, 'pseudonym' | 'rank' | 'lineNumber'>,
   madeAtMs: number,
 ): FoundEntry {
   return {
-    number: 0, // Postgres assigns it.
+    entryId: 0, // Postgres assigns it.
     accountId,
     mailDomain,
     network,
@@ -202,8 +204,8 @@ function entryOf(
     items,
     allowPartial,
     essentialItemIds: essentialItemIds?.length ? essentialItemIds : null,
-    maxTotal: maxTotal ?? (isWish ? null : total),
-    keepsPrice: isWish,
+    maxTotal: maxTotal ?? (viaDeprecatedApi ? null : total),
+    keepsPrice: viaDeprecatedApi,
     rank,
     lineNumber,
     skipReason: null,

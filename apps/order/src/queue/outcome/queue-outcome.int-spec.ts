@@ -145,7 +145,7 @@ describe('an entry without an order', () => {
     await win(saleId, 'winner');
     await queues.put(saleId, 'ann');
     await queues.put(saleId, 'generous', [1], { maxTotal: 999 });
-    await queues.put(saleId, 'wisher', [1], { isWish: true });
+    await queues.put(saleId, 'wisher', [1], { viaDeprecatedApi: true });
     const counts = [];
     for (const price of [300, 300, 400, 250, 400]) {
       await queues.change(saleId, { prices: [{ itemId: `${saleId}-1`, price, listPrice: null, fromMs: Date.now() }] });

@@ -7,23 +7,27 @@ export const entriesKeptDays = 30;
 
 export type SkipReason = NonNullable<QueueEntryView['skipReason']> | 'excluded';
 
-/** A row of `wish`: what a person wants, and at which rank. */
+/** One buyer's request: what they want, and at which rank. Entries are stored in the table `wish`, whose name predates the queue. */
 export interface Entry {
-  number: number;
+  /** Rises by arrival across all sales. It has no bearing on who wins. */
+  entryId: number;
   accountId: string;
   pseudonym: string;
   ipHash: string;
-  /** Only written, for SQL to match exclusions. */
+  /** Stored so that SQL can match excluded domains, and never read back. */
   mailDomain?: string | undefined;
-  /** Only written, for SQL to group entrants. */
+  /** Stored so that SQL can group entrants, and never read back. */
   network?: string | undefined;
   items: ItemQuantity[];
   allowPartial: boolean;
-  /** The items that a part must include. */
+  /** With `allowPartial`, the items that the buyer can't do without. */
   essentialItemIds: string[] | null;
   maxTotal: number | null;
+  /** The entry pays the price at the time it was made. Only the deprecated waitlist API promises that. */
   keepsPrice: boolean;
+  /** Rank 1 is served first. Null until the draw. */
   rank: number | null;
+  /** What entry-token clients see instead of the rank. */
   lineNumber: number;
   skipReason: SkipReason | null;
   madeAtMs: number;
@@ -46,14 +50,14 @@ export const hasSameItems = (one: Cart, other: Cart): boolean =>
     other.items.some(({ itemId, quantity }) => itemId === item.itemId && quantity === item.quantity),
   );
 
-/** In the order of `items`. */
+/** A cart's essential items, in the order of `items`. */
 export const essentialsOf = ({
   items,
   essentialItemIds,
 }: Cart & { essentialItemIds?: string[] | null | undefined }): string[] =>
   items.map(({ itemId }) => itemId).filter((itemId) => essentialItemIds?.includes(itemId));
 
-export const entryColumns = `w.number, w.account_id AS "accountId", w.pseudonym, w.ip_hash AS "ipHash", w.items,
+export const entryColumns = `w.number AS "entryId", w.account_id AS "accountId", w.pseudonym, w.ip_hash AS "ipHash", w.items,
   w.allow_partial AS "allowPartial", w.max_total AS "maxTotal", w.keeps_price AS "keepsPrice", w.rank, w.line_number AS "lineNumber",
   w.essential_item_ids AS "essentialItemIds", w.skip_reason AS "skipReason",
   floor(extract(epoch FROM w.made_at) * 1000)::bigint AS "madeAtMs"`;
@@ -61,19 +65,22 @@ export const entryColumns = `w.number, w.account_id AS "accountId", w.pseudonym,
 /** Whether Postgres refused to give the order `o` its units. The entry then waits again. */
 export const isRefusedSql = `(o.state = 'CLOSED' AND o.version = 1 AND o.reason <> 'cancelled-by-buyer')`;
 
-/** For each account, its person's waiting entry, or else its own latest served one: other spellings may not see its orders. */
+/**
+ * For each account, the waiting entry of the same person under any spelling of their address, or else the latest entry that has won.
+ * The latter must be the account's own, because one spelling may not see the orders of another.
+ */
 export async function findEntries(
   from: Database | Transaction,
   sale: QueueSale,
   accountIds: readonly string[],
 ): Promise<(FoundEntry | null)[]> {
-  const rows = await from.query<FoundEntry & { position: number }>({
+  const rows = await from.query<FoundEntry & { nth: number }>({
     name: 'entries-find',
     text: findSql,
     values: [sale.saleId, texts(accountIds), texts(accountIds.map((accountId) => personKeyInSale(sale, accountId)))],
   });
   const found = accountIds.map((): FoundEntry | null => null);
-  for (const row of rows) found[row.position - 1] = row;
+  for (const row of rows) found[row.nth - 1] = row;
   return found;
 }
 
@@ -103,25 +110,25 @@ export async function writeEntries(tx: Transaction, sale: QueueSale, entries: re
 export async function writeSkipReasons(
   tx: Transaction,
   saleId: string,
-  changes: readonly Pick<Entry, 'number' | 'skipReason'>[],
+  changes: readonly Pick<Entry, 'entryId' | 'skipReason'>[],
 ): Promise<void> {
   if (changes.length === 0) return;
   await tx.query(
     `UPDATE wish w SET skip_reason = n."skipReason", since = nextval('queue_clock')
-     FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m (number bigint, "skipReason" text) OFFSET 0) AS n
-     WHERE w.sale_id = n.sale_id AND w.number = n.number`,
-    [saleId, JSON.stringify(changes, ['number', 'skipReason'])],
+     FROM (SELECT $1::text AS sale_id, * FROM json_to_recordset($2) AS m ("entryId" bigint, "skipReason" text) OFFSET 0) AS n
+     WHERE w.sale_id = n.sale_id AND w.number = n."entryId"`,
+    [saleId, JSON.stringify(changes, ['entryId', 'skipReason'])],
   );
 }
 
 /** The two conditions are the expressions of the indexes `wish_of_key` and `wish_with_order`. */
 const findSql = `
-SELECT wanted.position, ${entryColumns}, w.rid,
+SELECT wanted.nth, ${entryColumns}, w.rid,
   (SELECT items FROM queue_grant WHERE sale_id = w.sale_id AND rid = w.rid) AS "grantedItems",
   (SELECT json_build_object('items', o.items, 'number', o.number, 'reservedAtMs', floor(extract(epoch FROM o.reserved_at) * 1000),
      'isClosed', o.state = 'CLOSED')
    FROM orders o WHERE o.sale_id = w.sale_id AND o.rid = w.rid AND NOT ${isRefusedSql}) AS "order"
-FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS u (account, key, position) OFFSET 0) AS wanted,
+FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS u (account, key, nth) OFFSET 0) AS wanted,
 LATERAL (
   SELECT * FROM (
     SELECT * FROM wish WHERE sale_id = wanted.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = wanted.key AND rid IS NULL

@@ -19,20 +19,24 @@ export interface NewGrant extends Grant, Partial<Agreement> {
   pseudonym: string | null;
   rank: number | null;
   lineNumber: number | null;
-  /** The number of the entry, or null for a direct reservation. */
-  wish: number | null;
+  /** Null for a direct reservation. */
+  entryId: number | null;
 }
 
 export interface RoundRecord {
   atMs: number;
-  /** Before the grants. */
+  /** The free units of each item before the grants. */
   free: Record<string, number>;
+  /** The units that the ledger has free, but the real inventory lacks. */
   lacking: Record<string, number>;
   grants: readonly (NewGrant & Pick<QueueWin, 'extraWindowMs'>)[];
   deferredFrom: number | null;
 }
 
-/** Only one sender has a grant for this long. It exceeds the deadline of a request to Redis, so a refusal from there is final. */
+/**
+ * After a grant is sent, no other instance sends it for this long. The lease outlasts the request's deadline in Redis, so a grant can't
+ * be revoked while an earlier request may still reserve its units.
+ */
 const leaseMs = 3_000;
 
 const grantColumns = 'rid, account_id AS "accountId", ip_hash AS "ipHash", items, max_total AS "maxTotal"';
@@ -42,23 +46,23 @@ const orderOfGrant = 'FROM orders o WHERE o.sale_id = g.sale_id AND o.rid = g.ri
 /** Stores the grants of a round, marks their entries as served, and records the round for the verifier. */
 export async function writeGrants(tx: Transaction, saleId: string, round: RoundRecord): Promise<void> {
   const { atMs, free, lacking, grants, deferredFrom } = round;
-  const recorded = grants.map(({ rank, pseudonym, rid, items, wish }) => ({
+  const recorded = grants.map(({ rank, pseudonym, rid, items, entryId }) => ({
     rank,
     pseudonym,
     rid,
     items,
-    isEntry: wish !== null,
+    isEntry: entryId !== null,
   }));
   const [written] = await tx.query<{ served: number }>({
     name: 'grants-write',
     text: `WITH n AS MATERIALIZED (
         SELECT $1::text AS sale_id, * FROM json_to_recordset($3) AS m (rid text, "accountId" text, "ipHash" text, items jsonb,
-          "maxTotal" bigint, pseudonym text, rank int, wish bigint, "offeredAtMs" bigint, "pricedAtMs" bigint, "extraWindowMs" int)),
+          "maxTotal" bigint, pseudonym text, rank int, "entryId" bigint, "offeredAtMs" bigint, "pricedAtMs" bigint, "extraWindowMs" int)),
       granted AS (
         INSERT INTO queue_grant (sale_id, rid, account_id, ip_hash, items, max_total, pseudonym, rank, wish, offered_at_ms, priced_at_ms,
           extra_window_ms, sent_at_ms)
         SELECT *, $2 FROM n),
-      served AS (UPDATE wish w SET rid = n.rid FROM n WHERE w.sale_id = n.sale_id AND w.number = n.wish RETURNING 1),
+      served AS (UPDATE wish w SET rid = n.rid FROM n WHERE w.sale_id = n.sale_id AND w.number = n."entryId" RETURNING 1),
       recorded AS (INSERT INTO queue_round (sale_id, at_ms, free, grants, deferred_from, lacking, ledger_entries)
         VALUES ($1, $2, $4, $5, $6, $8, ${ledgerLength})),
       last AS (
@@ -116,20 +120,20 @@ export async function settleGrants(tx: Transaction, queue: Queue): Promise<Grant
 export async function revokeGrants(tx: Transaction, queue: Queue, rids: readonly string[]): Promise<void> {
   if (rids.length === 0) return;
   const { saleId } = queue;
-  const revoked = await tx.query<Pick<NewGrant, 'pseudonym' | 'rank' | 'wish'> & { hasLeft: boolean }>(
-    'DELETE FROM queue_grant WHERE sale_id = $1 AND rid = ANY($2) RETURNING pseudonym, rank, wish, has_left AS "hasLeft"',
+  const revoked = await tx.query<Pick<NewGrant, 'pseudonym' | 'rank' | 'entryId'> & { hasLeft: boolean }>(
+    'DELETE FROM queue_grant WHERE sale_id = $1 AND rid = ANY($2) RETURNING pseudonym, rank, wish AS "entryId", has_left AS "hasLeft"',
     [saleId, texts(rids)],
   );
   await recordRoundWithoutGrants(tx, saleId, rids);
-  const entries = (haveLeft: boolean): string =>
-    numbers(revoked.flatMap(({ wish, hasLeft }) => (wish !== null && hasLeft === haveLeft ? wish : [])));
-  await tx.query('DELETE FROM wish WHERE sale_id = $1 AND number = ANY($2)', [saleId, entries(true)]);
+  const entryIds = (haveLeft: boolean): string =>
+    numbers(revoked.flatMap(({ entryId, hasLeft }) => (entryId !== null && hasLeft === haveLeft ? entryId : [])));
+  await tx.query('DELETE FROM wish WHERE sale_id = $1 AND number = ANY($2)', [saleId, entryIds(true)]);
   await tx.query(`UPDATE wish SET rid = NULL, since = nextval('queue_clock') WHERE sale_id = $1 AND number = ANY($2)`, [
     saleId,
-    entries(false),
+    entryIds(false),
   ]);
-  const ofTokens = revoked.flatMap(({ wish, pseudonym, rank }) =>
-    wish === null && pseudonym ? { person: [pseudonym], rank } : [],
+  const ofTokens = revoked.flatMap(({ entryId, pseudonym, rank }) =>
+    entryId === null && pseudonym ? { person: [pseudonym], rank } : [],
   );
   const people = ofTokens.map(({ person }) => person);
   const places = await Places.load(tx, queue, people);

@@ -2,15 +2,17 @@ import { queueEntriesMax } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import { rankedUpTo, type Queue } from './queue-row.js';
 
-/** A person's newest rank in a queue. */
+/** The record of a person's latest rank in a queue. It is separate from their entry, so changing the entry never changes the rank. */
 export interface Place {
   readonly pseudonym: string;
+  /** The person joined before the draw, which assigns their rank. */
   readonly inDraw: boolean;
   /** Null until the draw. */
   rank: number | null;
-  /** The number that entry-token clients know: by arrival, or else from the draw. */
-  number: number | null;
-  readonly drawnNumber: number | null;
+  /** What entry-token clients see instead of the rank, if the person joined after the draw. Otherwise they see the drawn one. */
+  lineNumber: number | null;
+  readonly drawnLineNumber: number | null;
+  /** Set while an entry token holds the rank. `silent`: its owner has yet to say what they want. `entered`: they also have an entry. */
   token: 'silent' | 'entered' | null;
   hasEntry: boolean;
 }
@@ -18,7 +20,7 @@ export interface Place {
 /** The pseudonyms under which a person may have a place, from `placePseudonymsOf`. A new place gets the last one. */
 export type Person = readonly string[];
 
-/** The places of some people, loaded and changed under the queue's lock. This is the only code that gives out ranks. */
+/** The places of some people, loaded and changed under the queue's lock. Apart from the draw, only this class assigns ranks. */
 export class Places {
   private readonly changed = new Set<Place>();
 
@@ -29,9 +31,11 @@ export class Places {
 
   static async load(tx: Transaction, queue: Queue, people: readonly Person[]): Promise<Places> {
     if (people.length === 0) return new Places(queue, new Map());
+    // `OFFSET 0` and `sale_id || ''` make Postgres look each person up by pseudonym, instead of reading the whole sale. See
+    // "Planner hints" in docs/understand/data-model.md.
     const places = await tx.query<Place>({
       name: 'places-read',
-      text: `SELECT p.pseudonym, p.in_draw AS "inDraw", p.rank, p.number, p.drawn_number AS "drawnNumber", p.token,
+      text: `SELECT p.pseudonym, p.in_draw AS "inDraw", p.rank, p.number AS "lineNumber", p.drawn_number AS "drawnLineNumber", p.token,
           EXISTS (SELECT FROM wish WHERE pseudonym = p.pseudonym AND sale_id || '' = p.sale_id AND rid IS NULL OFFSET 0) AS "hasEntry"
         FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS pseudonym OFFSET 0) AS wanted,
           LATERAL (SELECT * FROM line_place WHERE sale_id = wanted.sale_id AND pseudonym = wanted.pseudonym OFFSET 0) AS p`,
@@ -62,7 +66,7 @@ export class Places {
     const place = this.find(person) ?? newPlace(person.at(-1)!, inDraw);
     queue.lastRank++;
     if (inDraw) queue.joined++;
-    else place.rank = place.number = queue.lastRank;
+    else place.rank = place.lineNumber = queue.lastRank;
     this.known.set(place.pseudonym, place);
     this.changed.add(place);
     return place;
@@ -73,7 +77,7 @@ export class Places {
     this.setToken(place, place.token !== null);
   }
 
-  /** Says whether the rank belongs to an entry token. It stops doing so when it is used. */
+  /** Records whether an entry token holds the rank. It stops holding it once the rank has won. */
   setToken(place: Place, hasToken: boolean): void {
     const state = place.hasEntry ? 'entered' : 'silent';
     const token = hasToken ? state : null;
@@ -90,7 +94,7 @@ export class Places {
     await tx.query({
       name: 'places-save',
       text: `INSERT INTO line_place AS p (sale_id, pseudonym, in_draw, rank, number, token)
-        SELECT $1, * FROM json_to_recordset($2) AS n (pseudonym text, "inDraw" boolean, rank int, number int, token text)
+        SELECT $1, * FROM json_to_recordset($2) AS n (pseudonym text, "inDraw" boolean, rank int, "lineNumber" int, token text)
         ON CONFLICT (sale_id, pseudonym) DO UPDATE
         SET rank = coalesce(excluded.rank, p.rank), number = excluded.number, token = excluded.token`,
       values: [this.queue.saleId, JSON.stringify([...this.changed])],
@@ -130,15 +134,15 @@ export async function readRanks(
   return new Map(rows.map(({ pseudonym, rank }) => [pseudonym, rank]));
 }
 
-/** The number of a place in the waiting-line API, which is 0 before the draw. */
-export const lineNumberOf = ({ number, drawnNumber }: Place): number => number ?? drawnNumber ?? 0;
+/** The number that an entry-token client sees, which is 0 before the draw. */
+export const lineNumberOf = (place: Place): number => place.lineNumber ?? place.drawnLineNumber ?? 0;
 
 const newPlace = (pseudonym: string, inDraw: boolean): Place => ({
   pseudonym,
   inDraw,
   rank: null,
-  number: null,
-  drawnNumber: null,
+  lineNumber: null,
+  drawnLineNumber: null,
   token: null,
   hasEntry: false,
 });

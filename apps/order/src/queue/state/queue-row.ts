@@ -2,7 +2,7 @@ import type { NamedRound } from '@floodgate/contracts';
 import { counter, type Database, type Transaction } from '@floodgate/platform';
 import type { Calls } from './stored-calls.js';
 
-/** A row of `queue`. Its migration explains the columns. */
+/** A row of `queue`. apps/order/schema.sql describes its columns. */
 export interface Queue {
   readonly saleId: string;
   version: number;

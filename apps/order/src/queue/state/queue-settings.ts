@@ -38,7 +38,7 @@ export class QueueSettings {
 
   /** False while an operator has stopped the queues, or may have. */
   get mayAllocate(): boolean {
-    // Entries and wishes share one ranking, so neither can go ahead without the other.
+    // Entries from the current and the deprecated API share one ranking, so neither kind can go ahead without the other.
     const hold = this.gate.holdOf('queue') ?? this.gate.holdOf('wish');
     return !hold && this.areKnown && this.switches['line.calling'];
   }

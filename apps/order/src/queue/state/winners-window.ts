@@ -8,27 +8,27 @@ const waitedAfterMs = 60_000;
 /**
  * Gives the winners' window to those of these winning entries that have waited, once per person. The place remembers the rank that got
  * it, so an entry whose grant is revoked gets it again.
- * @returns how much longer than the checkout window they have, by the number of the entry
+ * @returns how much longer than the checkout window they have, by entry ID
  */
 export async function giveWinnersWindow(
   tx: Transaction,
   sale: SaleCopy,
-  entries: readonly number[],
+  entryIds: readonly number[],
 ): Promise<Map<number, number>> {
   const extraMs = (sale.winnersWindowSeconds ?? 0) * 1_000 - sale.paymentWindowMs;
   // Buyers who pay at pickup already have until the last pickup time.
-  if (extraMs <= 0 || sale.collectByMs !== null || entries.length === 0) return new Map();
-  const given = await tx.query<{ number: number }>({
+  if (extraMs <= 0 || sale.collectByMs !== null || entryIds.length === 0) return new Map();
+  const given = await tx.query<{ entryId: number }>({
     name: 'winners-window-give',
     text: `UPDATE line_place p SET winners_window_rank = won.rank
       FROM (SELECT w.number, w.rank, (SELECT ctid FROM line_place WHERE sale_id = w.sale_id AND pseudonym = w.pseudonym) AS address
         FROM (SELECT $1::text AS sale_id, unnest($2::bigint[]) AS number OFFSET 0) AS n,
           LATERAL (SELECT * FROM wish WHERE sale_id = n.sale_id AND number = n.number OFFSET 0) AS w
         WHERE w.joined_at < to_timestamp($3 / 1000.0) OFFSET 0) AS won
-      WHERE p.ctid = won.address AND coalesce(p.winners_window_rank, won.rank) = won.rank RETURNING won.number`,
-    values: [sale.saleId, numbers(entries), Math.max(sale.opensAtMs, sale.readAtMs - waitedAfterMs)],
+      WHERE p.ctid = won.address AND coalesce(p.winners_window_rank, won.rank) = won.rank RETURNING won.number AS "entryId"`,
+    values: [sale.saleId, numbers(entryIds), Math.max(sale.opensAtMs, sale.readAtMs - waitedAfterMs)],
   });
-  return new Map(given.map(({ number }) => [number, extraMs]));
+  return new Map(given.map(({ entryId }) => [entryId, extraMs]));
 }
 
 /** The entries whose buyers have already had the winners' window for an earlier entry. */

@@ -62,14 +62,14 @@ it('calls everyone again when a sold-out item gets a unit', async () => {
 
 it.each(['reservation', 'wish'])('uses a rank once, for a %s', async (how) => {
   const sale = await lineOf(['ann', 'bob'], 1);
-  await (how === 'wish' ? queue.put(sale, 'ann', [1], { isWish: true }) : queue.attempt(sale, 'ann'));
+  await (how === 'wish' ? queue.put(sale, 'ann', [1], { viaDeprecatedApi: true }) : queue.attempt(sale, 'ann'));
   await queue.settle(sale);
   expect([await queue.winners(sale), await queue.join(sale, 'ann')]).toEqual([['ann'], 3]);
 });
 
 it('keeps the rank of an entry token when its wish is removed', async () => {
   const sale = await lineOf(['ann', 'bob'], 0);
-  await queue.put(sale, 'ann', [1], { isWish: true });
+  await queue.put(sale, 'ann', [1], { viaDeprecatedApi: true });
   await queue.leave(sale, 'ann');
   expect(await queue.join(sale, 'ann')).toBe(1);
 });

@@ -41,7 +41,7 @@ export class WaitlistAnnouncer {
       const decided = firstUndecided < 0 ? page : page.slice(0, firstUndecided);
       if (decided.length === 0) return 'done';
 
-      await tx.query('UPDATE queue SET waitlisted_up_to = $2 WHERE sale_id = $1', [saleId, decided.at(-1)!.number]);
+      await tx.query('UPDATE queue SET waitlisted_up_to = $2 WHERE sale_id = $1', [saleId, decided.at(-1)!.entryId]);
       const accountIds = decided.filter(({ isCompeting }) => isCompeting).map(({ accountId }) => accountId);
       if (accountIds.length > 0) await this.outbox.add(tx, 'queue.waitlisted', [{ saleId, accountIds }]);
       return decided.length === pageSize ? 'more' : 'done';

@@ -5,13 +5,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { EntryCheck } from '../../queue/edits/entry-check.js';
 import { findEntries, type Entry } from '../../queue/state/entry-sql.js';
 import { readQueue } from '../../queue/state/queue-row.js';
-import {
-  QueueSales,
-  readCopiedSale,
-  readOffer,
-  servedUntilMs,
-  type QueueSale,
-} from '../../queue/state/queue-sales.js';
+import { QueueSales, readCopiedSale, readOffer, servedUntilMs, type QueueSale } from '../../queue/state/queue-sales.js';
 import { readSupply } from '../../queue/waitlist/supply.js';
 import { findRaffleEntries, raffleEntriesOfPerson } from '../../raffle/raffle-entries-sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
@@ -106,7 +100,7 @@ export class EntryOutcomes {
       .map((order) => order.accountId)
       .filter((spelling) => personKeyInSale(sale, spelling) === personKeyInSale(sale, accountId));
     const found = await findEntries(this.database, sale, [...new Set([accountId, ...orderedAs])]);
-    const [entry] = found.filter((one) => one !== null).sort((one, other) => other.number - one.number);
+    const [entry] = found.filter((one) => one !== null).sort((one, other) => other.entryId - one.entryId);
     if (entry?.rid === null) return { ...entry, ...(await this.withoutOrder(sale, entry, nowMs)) };
 
     const left = await findLeftEntry(this.database, sale, accountId);

@@ -42,8 +42,8 @@ export async function findLeftEntry(database: Database, sale: QueueSale, account
   return left ?? null;
 }
 
-export const readOvertakings = (database: Database, saleId: string, { number }: Entry): Promise<Overtaking[]> =>
-  database.query<Overtaking>(overtakingsSql, [saleId, number]);
+export const readOvertakings = (database: Database, saleId: string, { entryId }: Entry): Promise<Overtaking[]> =>
+  database.query<Overtaking>(overtakingsSql, [saleId, entryId]);
 
 /** The units that were free when the queue ended. Orders that ended afterwards were of no use to it. */
 export function readLeftovers(

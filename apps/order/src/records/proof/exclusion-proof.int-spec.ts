@@ -3,7 +3,7 @@ import { RequestClient } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Exclusions } from '../../exclusion/exclusions.js';
-import { readProgress } from '../../queue/queue-progress.js';
+import { readSnapshot } from '../../queue/queue-snapshot.js';
 import { QueueSales } from '../../queue/state/queue-sales.js';
 import { QueueSettings } from '../../queue/state/queue-settings.js';
 import { accepted } from '../../support/accepted.js';
@@ -100,7 +100,7 @@ describe('a queue with an exclusion before its draw and one after it, both undon
 
   it('still counts both in public', async () => {
     const sale = (await at.get(QueueSales).find(saleId))!;
-    const progress = await readProgress(at.database, sale, at.get(QueueSettings));
+    const progress = await readSnapshot(at.database, sale, at.get(QueueSettings));
     expect(progress!.queue!.exclusions).toEqual({ total: 2, afterDraw: 2, entriesAfterDraw: 2 });
   });
 

@@ -15,7 +15,7 @@ import { Answers } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Controller } from '@nestjs/common';
-import { GrantUnits } from '../../raffle/grant-units.js';
+import { PlaceWinnersOrders } from '../../raffle/place-winners-orders.js';
 import { RaffleDraw } from '../../raffle/raffle-draw.js';
 import { readRaffle } from '../../raffle/raffle-row.js';
 import { accepted } from '../../support/accepted.js';
@@ -87,7 +87,7 @@ async function draw(): Promise<void> {
     await at.service.get(RaffleDraw).draw({ ...raffle, nowMs: raffle.round!.atMs });
     expect(raffle.drawnAt).not.toBeNull();
   });
-  await at.service.get(GrantUnits).grant(saleId);
+  await at.service.get(PlaceWinnersOrders).run(saleId);
   const { entry } = accepted(await at.service.client.request('get-raffle-entry', { saleId, accountId: cancelled! }));
   await at.database.transaction(async (tx) => {
     await at.purchaseService.closeOrders(
@@ -100,7 +100,7 @@ async function draw(): Promise<void> {
     // This reservation is refused, so it has an order without an entry.
     await at.purchaseService.place(tx, saleId, 0, [at.reserved(sale).reservation]);
   });
-  await at.service.get(GrantUnits).grant(saleId);
+  await at.service.get(PlaceWinnersOrders).run(saleId);
   await erase(cancelled!);
 }
 

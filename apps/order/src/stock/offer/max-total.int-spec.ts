@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { isAbandoned } from '../../purchase/order/abandoned.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { EnterRaffle } from '../../raffle/enter-raffle.js';
-import { GrantUnits } from '../../raffle/grant-units.js';
+import { PlaceWinnersOrders } from '../../raffle/place-winners-orders.js';
 import { reservationView } from '../../purchase/view/order-views.js';
 import { WishController } from '../../queue/api/wish.controller.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
@@ -104,7 +104,7 @@ describe.each([
         enter: (maxTotal?: number) => at.get(EnterRaffle).enter({ ...entry, maxTotal }),
         serve: async () => {
           await at.database.query('UPDATE raffle_entry SET number = 1 WHERE sale_id = $1', [saleId]);
-          await at.get(GrantUnits).grant(saleId);
+          await at.get(PlaceWinnersOrders).run(saleId);
         },
       };
     },

@@ -8,7 +8,7 @@ import { migrations } from '../../migrations/migrations.js';
 import { descriptionSql } from '../../payment/money-records/payment-description.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { EnterRaffle } from '../../raffle/enter-raffle.js';
-import { GrantUnits } from '../../raffle/grant-units.js';
+import { PlaceWinnersOrders } from '../../raffle/place-winners-orders.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture } from '../../support/queue-fixture.js';
 import { ShopTermsConsumer } from '../sale/shop-terms.consumer.js';
@@ -177,7 +177,7 @@ describe('a buyer who has waited', () => {
   ])('on the waitlist keeps the offer, and pays %s', async (_, newPrice, shipping, price) => {
     const sale = await newSale({ returns: 'list', ...(shipping && { shipping }) }, 1);
     const holder = await order(sale, first);
-    await queue.put(sale, 'ann', [1], { isWish: true });
+    await queue.put(sale, 'ann', [1], { viaDeprecatedApi: true });
     await at.database.query('UPDATE wish SET made_at = $2 WHERE sale_id = $1', [sale, new Date(second)]);
     await changeOffer(sale, newPrice);
     await at.close(sale, [holder.rid]);
@@ -193,7 +193,7 @@ describe('a buyer who has waited', () => {
       new Date(second),
     ]);
     await changeOffer(sale, 750);
-    await at.get(GrantUnits).grant(sale);
+    await at.get(PlaceWinnersOrders).run(sale);
     expect(await seenIn(await newestOrder(sale, 'ann'))).toMatchObject({ ...oldOffer, price: 250, amount: 250 });
   });
 

@@ -6,7 +6,7 @@ import {
   retryDelaysMs,
   retryQueue,
   type InstanceQueueName,
-  type Queue,
+  type BrokerQueue,
   type QueueName,
   type RequestQueueName,
 } from '@floodgate/contracts';
@@ -94,7 +94,7 @@ export async function declareExchanges(channel: Channel, names: BrokerNames): Pr
  * the work queue. Each delay needs its own queue, because a broker expires messages only at the head of a queue.
  */
 export async function declareQueue(channel: Channel, names: BrokerNames, name: QueueName): Promise<void> {
-  const row: Queue = queues[name];
+  const row: BrokerQueue = queues[name];
   await channel.assertQueue(names.dead(name), { durable: true, arguments: { 'x-queue-type': 'quorum', ...endless } });
   await channel.assertQueue(names.queue(name), {
     durable: true,

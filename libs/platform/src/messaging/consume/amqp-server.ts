@@ -3,7 +3,7 @@ import {
   queues,
   requests,
   type MessageName,
-  type Queue,
+  type BrokerQueue,
   type QueueName,
   type RequestName,
   type RequestQueueName,
@@ -130,7 +130,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     const { broker, publisher, probes } = this;
     const { names } = broker;
     if (kind.kind === 'consume') {
-      const row: Queue = queues[kind.queue];
+      const row: BrokerQueue = queues[kind.queue];
       const { batch, concurrency, byLane } = kind.options;
       const { replies } = this;
       const runner = new PromiseRunner(kind.queue, names, publisher.confirmed, handler, (to, body) =>

@@ -1,4 +1,4 @@
-import { queues, type Queue, type QueueName } from '@floodgate/contracts';
+import { queues, type BrokerQueue, type QueueName } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import type { ConsumeMessage } from 'amqplib';
 import { isolateFailures } from '../../batching/isolate-failures.js';
@@ -35,7 +35,7 @@ const warnEveryMs = 10_000;
 export class PromiseRunner {
   readonly failures = new RepeatedFailures();
   private readonly logger: Logger;
-  private readonly row: Queue;
+  private readonly row: BrokerQueue;
   private lanes: { scheduler: LaneScheduler<Item>; options: LaneOptions } | undefined;
   private warnedAtMs = -Infinity;
 

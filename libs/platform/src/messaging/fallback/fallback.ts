@@ -4,7 +4,7 @@ import {
   queues,
   requests,
   type MessageName,
-  type Queue,
+  type BrokerQueue,
   type QueueName,
   type RequestName,
 } from '@floodgate/contracts';
@@ -32,7 +32,7 @@ const restMs = 1_000;
 const outageTimeoutMs = 800;
 
 const queuesOf = (name: MessageName): QueueName[] =>
-  (Object.entries(queues) as [QueueName, Queue][])
+  (Object.entries(queues) as [QueueName, BrokerQueue][])
     .filter(([, { binds }]) => binds.includes(name))
     .map(([queue]) => queue);
 const targets = new Map(

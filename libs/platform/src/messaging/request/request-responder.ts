@@ -15,9 +15,9 @@ import { presence } from './request.client.js';
 import { parseBy } from '../schema-check.js';
 import { declareRequestQueue } from '../connection/topology-declaration.js';
 
-/** How long a stopping instance still accepts requests from callers that did not know yet that it stops. */
+/** How long a stopping instance keeps accepting requests, for callers that haven't yet heard that it is stopping. */
 const leavingMs = 100;
-/** A stopping instance informs the callers that have called within this time. A caller calls every second. */
+/** A stopping instance notifies the callers that it has heard from within this time. Callers poll for live instances every second. */
 const requestersKeptMs = 5_000;
 
 const responding = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq' } } as const;
@@ -25,16 +25,15 @@ const responding = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq
 export type RequestHandler = (request: unknown) => Promise<unknown>;
 
 /**
- * Answers requests of one kind, and replies to calls for instances. Requests are not acknowledged: if this instance
- * dies, the caller repeats its request if it still needs the response. There is no limit of parallel requests here; the
- * caller limits them.
+ * Answers the requests in one RabbitMQ queue, and the presence polls with which callers discover live instances. Requests are consumed
+ * without acknowledgements, so if this instance dies, it is up to the caller to retry. Callers also limit the concurrency.
  */
 export class RequestResponder {
   private readonly logger: Logger;
   private readonly requests: KeptChannel;
   private tag: string | undefined;
   private address = '';
-  /** Where callers expect replies to their calls, with the time of their last call. */
+  /** Each caller's reply address, with the time of its last presence poll. */
   private readonly requesters = new Map<string, number>();
   private readonly bundles = new Bundles<{ replyTo: string; json: string }>((all) =>
     this.send(
@@ -64,7 +63,7 @@ export class RequestResponder {
           await channel.consume(
             this.address,
             (message) => {
-              if (message?.properties.type === presence) this.present(message);
+              if (message?.properties.type === presence) this.answerPresencePoll(message);
               else if (message) this.receive(message);
               else this.requests.reopen();
             },
@@ -82,7 +81,7 @@ export class RequestResponder {
     return this.tag !== undefined && this.replies.channel !== undefined;
   }
 
-  /** Accepts no more requests, and answers those it has within `deadlineMs`. */
+  /** Stops accepting requests, and waits up to `deadlineMs` for those in progress. */
   async stop(deadlineMs: number): Promise<void> {
     const deadline = delay(deadlineMs, undefined, { ref: false });
     await Promise.race([this.leave().catch(() => undefined), deadline]); // without a channel no requests arrive
@@ -93,7 +92,7 @@ export class RequestResponder {
     await Promise.race([this.requests.close(), deadline]);
   }
 
-  private present(message: ConsumeMessage): void {
+  private answerPresencePoll(message: ConsumeMessage): void {
     const now = performance.now();
     for (const [requester, calledAtMs] of this.requesters)
       if (now - calledAtMs > requestersKeptMs) this.requesters.delete(requester);
@@ -101,7 +100,7 @@ export class RequestResponder {
     this.send(requesterOf(message), encode({ value: this.address }));
   }
 
-  /** The broker drops requests that arrive while it deletes a queue. So all callers must use other instances first. */
+  /** The broker drops requests that arrive while it is deleting a queue, so callers are first told to switch to other instances. */
   private async leave(): Promise<void> {
     const { channel } = this.requests;
     if (!channel || !this.tag) return;

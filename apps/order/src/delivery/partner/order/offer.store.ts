@@ -3,7 +3,7 @@ import { Batcher, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Partner } from '../account/partner.store.js';
 import type { OrderCall } from '../dialect/dialect.js';
-import type { Place } from './partner-order.js';
+import type { VoucherPlace } from './partner-order.js';
 
 interface Wanted {
   merchantId: string;
@@ -21,7 +21,7 @@ interface Offer extends Wanted {
 
 /** `accounts`: the buyer's account in each session, if the sale's activity allows each buyer one session. */
 export interface Placed {
-  place: Place;
+  place: VoucherPlace;
   rids: string[];
   accounts: string[];
 }

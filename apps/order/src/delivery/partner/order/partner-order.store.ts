@@ -11,14 +11,14 @@ import {
   keyValues,
   type OrderKey,
   type PartnerOrder,
-  type Place,
+  type VoucherPlace,
   type Voucher,
 } from './partner-order.js';
 
 /** An order as the first call about it creates it. */
 export interface NewOrder extends Pick<PartnerOrder, 'partner' | 'orderId' | 'state' | 'skuId' | 'quantity'> {
   reason?: PartnerOrder['reason'];
-  place?: Place;
+  place?: VoucherPlace;
   rids: string[];
   paid?: Money | null;
 }

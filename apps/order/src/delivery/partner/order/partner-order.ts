@@ -23,7 +23,7 @@ export function keyValues(keys: readonly OrderKey[]): string[] {
 }
 
 /** Where the vouchers of a partner's order are sold. */
-export interface Place {
+export interface VoucherPlace {
   saleId: string;
   itemId: string;
   lane: number;
@@ -40,7 +40,7 @@ export interface PartnerOrder extends OrderKey {
   skuId: string | null;
   quantity: number;
   /** Null if no sale has the SKU, or if the order was cancelled before any other call. Then it has no vouchers. */
-  place: Place | null;
+  place: VoucherPlace | null;
   paid: Money | null;
   askedSecondsAgo: number | null;
   renewedSecondsAgo: number | null;

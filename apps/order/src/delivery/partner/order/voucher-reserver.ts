@@ -2,7 +2,7 @@ import { packItems, type Attempt, type AttemptResult, type View } from '@floodga
 import { Batchers, InfrastructureError, RequestClient, RequestError, type LaneKey } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SellingGate } from '../../../purchase/gate/selling-gate.js';
-import type { Place } from './partner-order.js';
+import type { VoucherPlace } from './partner-order.js';
 
 /** `held`: the unit is reserved, and its order is being created. `unknown`: repeat the attempt. */
 export type Reserved = 'held' | 'unknown' | View.PartnerReason;
@@ -42,7 +42,7 @@ export class VoucherReserver {
   ) {}
 
   /** @param isPaid the buyer has paid, so the sale's window and a pause do not apply, and a stop only delays the order */
-  async reserve({ saleId, lane, itemId, accountId }: Place, rid: string, isPaid: boolean): Promise<Reserved> {
+  async reserve({ saleId, lane, itemId, accountId }: VoucherPlace, rid: string, isPaid: boolean): Promise<Reserved> {
     const verdict = await this.gate.check('partner', { accountId }, isPaid ? 'allocation' : 'admission');
     if (verdict === 'unknown' || (verdict === 'stopped' && isPaid)) return 'unknown';
     const admitted = isPaid ? 'readmitted' : 'clear';

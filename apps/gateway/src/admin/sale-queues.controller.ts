@@ -1,0 +1,43 @@
+import { Controller } from '@nestjs/common';
+import { accept, type QueueStatusView, type SaleQueuesView } from '@floodgate/contracts';
+import { Sales } from '../sale-cache/sales.js';
+import { queueStatusView } from '../admission/token-clients/line-view.js';
+import { QueueSnapshots } from '../sale-cache/queue-snapshots.js';
+import { Operation, type OperationResult } from '../openapi/operation.decorator.js';
+import { Switches } from '../switches/switches.js';
+
+/**
+ * Shows the waiting lines to operators. Reads only memory, because operators need this when other services may not
+ * answer.
+ */
+@Controller()
+export class SaleQueuesController {
+  constructor(
+    private readonly sales: Sales,
+    private readonly snapshots: QueueSnapshots,
+    private readonly switches: Switches,
+  ) {}
+
+  @Operation('listLines')
+  listLines(): OperationResult<SaleQueuesView> {
+    const nowMs = this.sales.clock.nowOrLocalMs();
+    const snapshots = this.snapshots
+      .all()
+      .filter(({ closesAtMs }) => closesAtMs > nowMs)
+      .toSorted((a, b) => a.opensAtMs - b.opensAtMs);
+    const { pace } = snapshots.toSorted((a, b) => b.atMs - a.atMs)[0] ?? {};
+    const items = snapshots.flatMap((snapshot): QueueStatusView[] => {
+      const document = this.sales.catalogue.get(snapshot.saleId);
+      if (!document) return [];
+      const lanes = this.sales.saleCache.lanesOf(snapshot.saleId);
+      const draw = this.snapshots.drawOf(document, snapshot);
+      return [queueStatusView({ document, snapshot, draw, lanes, drawAtMs: snapshot.drawAtMs, nowMs })];
+    });
+    return accept({
+      reservationsPerSecond: pace?.perSecond ?? null,
+      limitedBy: pace?.limitedBy ?? null,
+      calling: this.switches.values['line.calling'],
+      items,
+    });
+  }
+}
