@@ -27,6 +27,6 @@ describe('audit', () => {
     [['verify', 'a', '--out', 'b']],
     [['verify', 'a', '--earlier', 'b', 'c']],
   ])('refuses %j', (args) => {
-    expect(() => readArguments(args)).toThrow(/say what: npm run audit/);
+    expect(() => readArguments(args)).toThrow(/missing or unknown command. Usage: npm run audit/);
   });
 });

@@ -45,5 +45,5 @@ export function readArguments(args: readonly string[]): AuditArguments {
     return { verb: 'verify', dir: second, earlier: option === '' ? null : optionValue };
   if (isName(first) && first !== 'export' && first !== 'verify' && second === '')
     return { verb: 'verdict', saleId: first };
-  throw new Error(`say what: ${usage}`);
+  throw new Error(`missing or unknown command. Usage: ${usage}`);
 }

@@ -59,7 +59,7 @@ function readArguments(args: readonly string[]): CodesArguments {
   ) {
     return { verb, orders: number(first), codes: number(second), wipeRedis: third !== '' };
   }
-  throw new Error(`say what: ${usage}`);
+  throw new Error(`missing or unknown command. Usage: ${usage}`);
 }
 
 async function drill(plan: Extract<CodesArguments, { verb: 'drill' }>, note: (line: string) => void): Promise<number> {

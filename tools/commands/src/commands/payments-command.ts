@@ -27,7 +27,7 @@ export async function paymentsCommand({ args, ...context }: CommandContext): Pro
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): PaymentsArguments {
   const [verb, ...rest] = args;
-  if (verb !== 'reconcile') throw new Error(`say what: ${usage}`);
+  if (verb !== 'reconcile') throw new Error(`missing or unknown command. Usage: ${usage}`);
   const options: PaymentsArguments = { provider: 'sandbox', day: null, json: false };
   for (let at = 0; at < rest.length; at++) {
     const [name = '', inline] = rest[at]!.split('=', 2);
@@ -35,10 +35,11 @@ export function readArguments(args: readonly string[]): PaymentsArguments {
     if (name === '--json' && inline === undefined) options.json = true;
     else if (name === '--provider') options.provider = value();
     else if (name === '--day') options.day = value();
-    else throw new Error(`${rest[at]} is no option: ${usage}`);
+    else throw new Error(`unknown option ${rest[at]}. Usage: ${usage}`);
   }
   if (options.provider === '') throw new Error(`which provider? ${usage}`);
-  if (options.day !== null && !isDay(options.day)) throw new Error(`${options.day || 'nothing'} is no day: ${usage}`);
+  if (options.day !== null && !isDay(options.day))
+    throw new Error(`--day needs a date such as 2026-11-11, but got ${options.day || 'nothing'}. Usage: ${usage}`);
   return options;
 }
 

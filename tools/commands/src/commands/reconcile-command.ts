@@ -48,7 +48,7 @@ export function readArguments(args: readonly string[]): ReconcileArguments {
     if (what === 'a sale') saleId = args[at]!;
     else if (name === '--reason') reason = inline ?? args[++at] ?? '';
     else if (!['--list', '--fix', '--json'].includes(name) || inline !== undefined)
-      throw new Error(`${args[at]} is no option: ${usage}`);
+      throw new Error(`unknown option ${args[at]}. Usage: ${usage}`);
   }
   if (saleId === '') throw new Error(`which sale? ${usage}`);
   const fix = seen.has('--fix');
