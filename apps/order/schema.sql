@@ -41,7 +41,9 @@ CREATE TABLE buyer_withdrawal (
 
 -- The admission rate that the last rehearsal measured, in one row.
 CREATE TABLE call_pace (
+  -- Always true, which limits the table to one row.
   is_only boolean NOT NULL DEFAULT true,
+  -- How many entry-token clients are called per second.
   per_second integer NOT NULL,
   PRIMARY KEY (is_only),
   CHECK (is_only)
@@ -322,9 +324,11 @@ CREATE TABLE lane_item (
 );
 CREATE INDEX lane_item_for_wishes ON lane_item (sale_id) WHERE for_wishes > 0;
 
--- The last queue position that got each item.
+-- The last rank that won each item.
 CREATE TABLE last_place (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- An item that has been won at least once.
   item_id text COLLATE "C" NOT NULL,
   -- The highest number, as entry-token clients see it, that has won the item.
   number integer NOT NULL,
@@ -437,8 +441,11 @@ CREATE UNIQUE INDEX letter_run_waiting ON letter_run (queue, cause) WHERE state 
 
 -- Each buyer's rank in a queue, by pseudonym. What they want is in wish.
 CREATE TABLE line_place (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- Identifies the person within the sale, without revealing their account.
   pseudonym text COLLATE "C" NOT NULL,
+  -- The person joined before the draw.
   in_draw boolean NOT NULL,
   -- What entry-token clients see after joining late, or again. If null, they see drawn_number.
   number integer,
@@ -446,9 +453,11 @@ CREATE TABLE line_place (
   rank integer,
   -- What entry-token clients compute from the draw. Ordered like the ranks, but not unique.
   drawn_number integer,
+  -- Set while an entry token holds the unused rank. silent: the request is unknown. entered: the person also has an entry.
   token text,
   -- The rank with which the person used the longer payment window for winners.
   winners_window_rank integer,
+  -- True once the person's data has been erased.
   is_erased boolean,
   PRIMARY KEY (sale_id, pseudonym),
   CHECK (number > 0)
@@ -873,29 +882,51 @@ CREATE TRIGGER forget_session AFTER DELETE ON purged_payment REFERENCING OLD TAB
 
 -- The phase and draw of a sale's queue. Every change to the queue locks this row.
 CREATE TABLE queue (
+  -- The sale, which may not have been copied to this service yet.
   sale_id text COLLATE "C" NOT NULL,
+  -- Rises with every change, so that the dispatcher can skip queues in which nothing has happened.
   version bigint NOT NULL DEFAULT 0,
+  -- joining: newcomers enter the draw. drawing: its list is closed. ranked: everyone has a rank. over: nothing more is allocated.
   phase text NOT NULL DEFAULT 'joining',
+  -- When the first buyer joined.
   created_at timestamptz NOT NULL DEFAULT clock_ms(),
+  -- How long before the opening the draw takes place.
   draw_lead_ms integer NOT NULL,
+  -- When the list for the draw closes. Until then, it moves with the opening.
   draw_at_ms bigint NOT NULL,
+  -- The announced round of the public beacon: JSON null if the draw uses none, SQL null until that is known.
   beacon_round jsonb,
+  -- The hash of the closed list, published before the beacon round.
   digest text,
+  -- How many people are in the draw.
   joined integer NOT NULL DEFAULT 0,
   -- How many ranks have been given out, including those that await the draw.
   last_rank integer NOT NULL DEFAULT 0,
+  -- Redis sends direct buyers through the queue, and Postgres has every reservation from before that.
   is_enforced boolean NOT NULL DEFAULT false,
+  -- The queue has granted units to a direct reservation.
   has_direct_orders boolean NOT NULL DEFAULT false,
+  -- The version of the sale that the waiting entries were last checked against.
   priced_version integer NOT NULL DEFAULT 0,
+  -- When all winners so far will have had time to reach the payment provider.
   checkouts_until_ms bigint NOT NULL DEFAULT 0,
+  -- The last entry that was considered for the closing email.
   closed_up_to bigint NOT NULL DEFAULT 0,
+  -- When the latest closing emails were requested. Null until the queue ends.
   closed_at timestamptz,
+  -- How many places have the token silent.
   silent integer NOT NULL DEFAULT 0,
+  -- How far the line numbers of entry-token clients have been called, and what is left of an operator's rate limit.
   calls jsonb,
+  -- An entry token has held a rank in this queue at some point.
   has_tokens boolean NOT NULL DEFAULT false,
+  -- Ranks up to this one keep the order that release 1.1 or earlier gave them, not that of the draw.
   adopted_to_rank integer NOT NULL DEFAULT 0,
+  -- The last entry that was considered for the waitlist email.
   waitlisted_up_to bigint NOT NULL DEFAULT 0,
+  -- The last entry that has been compared with changed exclusions, or null once all have.
   exclusions_marked_to bigint,
+  -- An exclusion is being undone. Nothing is allocated until all of its entries are back.
   is_readmitting boolean NOT NULL DEFAULT false,
   -- During the draw: every entry up to this rank has been ranked, and can already win.
   front_rank integer NOT NULL DEFAULT 0,
@@ -906,18 +937,26 @@ CREATE INDEX queue_running ON queue (sale_id) WHERE phase <> 'over';
 
 -- Requests of entry-token clients that wait for better ranks, and keep their units from worse ones.
 CREATE TABLE queue_attempt (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- The rank that the client's entry token holds.
   rank integer NOT NULL,
+  -- The requested items, as [{itemId, quantity}].
   items jsonb NOT NULL,
+  -- Until when the units are kept for the client's retry.
   until_ms bigint NOT NULL,
   PRIMARY KEY (sale_id, rank)
 );
 
 -- Waiting entries per item and block of ranks, so that a position is a short sum.
 CREATE TABLE queue_demand (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- The wanted item. An empty string counts all items.
   item_id text COLLATE "C" NOT NULL,
+  -- The rank divided by 2048, or -1 for the total.
   block integer NOT NULL,
+  -- How many entries are waiting.
   entries integer NOT NULL,
   -- Bit n is set while the entry with rank 2048 * block + n is waiting. Null for block -1, the total.
   ranks bit(2048),
@@ -927,26 +966,42 @@ CREATE INDEX queue_demand_total ON queue_demand (sale_id) WHERE block = '-1'::in
 
 -- Units that the dispatcher has allocated to a queue entry, until their order exists.
 CREATE TABLE queue_grant (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- The ID that the reservation and its order will have.
   rid text COLLATE "C" NOT NULL,
+  -- The buyer.
   account_id text COLLATE "C" NOT NULL,
+  -- A keyed hash of the buyer's IP address, for limits per address.
   ip_hash text NOT NULL,
+  -- The granted items, as [{itemId, quantity}].
   items jsonb NOT NULL,
+  -- The most that the buyer has agreed to pay, in minor units.
   max_total bigint,
+  -- The buyer's place in line_place. Null for a direct buyer without one.
   pseudonym text COLLATE "C",
+  -- The rank that won. Null for a direct buyer without one.
   rank integer,
+  -- The ID of the winning entry (wish.number). Null for a direct reservation.
   wish bigint,
+  -- The order gets the titles and terms that applied at this time. Null for a direct reservation.
   offered_at_ms bigint,
+  -- The order gets the prices that applied at this time. Null for a direct reservation.
   priced_at_ms bigint,
+  -- Added to the payment window of an entry's order.
   extra_window_ms integer NOT NULL DEFAULT 0,
+  -- The buyer tried to leave, so the entry does not return to the queue if the grant fails.
   has_left boolean NOT NULL DEFAULT false,
+  -- When the grant was last sent to seckill, which starts its lease. 0 makes it due again at once.
   sent_at_ms bigint NOT NULL,
   PRIMARY KEY (sale_id, rid)
 );
 
 -- An index of what waiting entries need, to find the best ranks that free units can satisfy.
 CREATE TABLE queue_need (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- Items that together would satisfy the entry, as itemId:quantity separated by commas.
   need text COLLATE "C" NOT NULL,
   -- Copied from wish by a trigger, so that the dispatcher can read entries in rank order.
   rank integer NOT NULL,
@@ -957,22 +1012,34 @@ CREATE TABLE queue_need (
 
 -- The dispatcher's decisions, for the verifier.
 CREATE TABLE queue_round (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- Orders the round among the versions of entries. From the sequence queue_clock.
   clock bigint NOT NULL DEFAULT nextval('queue_clock'::regclass),
+  -- When the round was decided.
   at_ms bigint NOT NULL,
+  -- The free units of each wanted item before the grants, as {itemId: units}.
   free jsonb NOT NULL,
+  -- Units that the ledger had free but the real inventory lacked, as {itemId: units}.
   lacking jsonb NOT NULL DEFAULT '{}'::jsonb,
+  -- The length of the ledger. A round locks all lanes, so it has seen exactly this much.
   ledger_entries bigint NOT NULL,
+  -- The grants in the order in which they were made, as [{rank, pseudonym, rid, items, isEntry}].
   grants jsonb NOT NULL,
+  -- From this rank on, units were set aside for a later round.
   deferred_from integer,
+  -- The rids of earlier grants that led to no order, or to a refused one.
   revoked jsonb NOT NULL DEFAULT '[]'::jsonb,
   PRIMARY KEY (sale_id, clock)
 );
 
 -- Progress in adopting the queues of an earlier release. Empty in a new installation.
 CREATE TABLE queue_upgrade (
+  -- Always true, which limits the table to one row.
   is_only boolean NOT NULL DEFAULT true,
+  -- Redis has been searched for the queues of release 1.1 and earlier. Until then, no sale can get a queue.
   knows_lines boolean NOT NULL DEFAULT false,
+  -- The sales whose earlier queue has yet to be adopted.
   pending text[] NOT NULL,
   PRIMARY KEY (is_only),
   CHECK (is_only)
@@ -1187,9 +1254,13 @@ CREATE INDEX sale_archive_to_remove ON sale_archive (sale_id) WHERE removed_at I
 
 -- The inputs from which a queue's random order was computed.
 CREATE TABLE sale_draw (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- How many people were in the draw.
   joined integer NOT NULL,
+  -- The hash of their sorted pseudonyms.
   digest text NOT NULL,
+  -- The beacon round that decided the draw. Null if it ran without one, and cannot be proven.
   beacon jsonb,
   PRIMARY KEY (sale_id),
   CHECK (joined > 0)
@@ -1441,34 +1512,57 @@ CREATE INDEX warehouse_block_of_sku ON warehouse_block (sku_id);
 
 -- Queue entries, each with a buyer's rank, requested items and maximum total.
 CREATE TABLE wish (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
   -- Identifies the entry. Rises by arrival across all sales, and is not a rank.
   number bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  -- The buyer.
   account_id text COLLATE "C" NOT NULL,
+  -- A keyed hash of the buyer's IP address, for limits per address.
   ip_hash text NOT NULL,
+  -- The requested items, as [{itemId, quantity}].
   items jsonb NOT NULL,
+  -- The first of the items. Release 1.1 and earlier looked entries up by it.
   item_id text COLLATE "C" NOT NULL,
+  -- When the buyer last changed the request.
   made_at timestamptz NOT NULL DEFAULT clock_timestamp(),
+  -- The reservation that the entry has won. Null while it is waiting.
   rid text COLLATE "C",
+  -- Release 1.1 or earlier served it from units that were kept for the waitlist.
   got_kept_units boolean NOT NULL DEFAULT false,
+  -- Release 1.1 or earlier stored it strictly in order of arrival, so that order can be verified.
   in_sequence boolean NOT NULL DEFAULT false,
+  -- The key that all spellings of the buyer's address share.
   person text COLLATE "C",
+  -- The most that the buyer has agreed to pay, in minor units.
   max_total bigint,
   -- The number of the place as entry-token clients see it, or 0 until the draw. Must not be indexed either.
   line_number integer NOT NULL DEFAULT 2147483647,
+  -- If release 1.1 or earlier served it: the ID of the sale's newest entry at that moment.
   newest_when_served bigint,
+  -- The buyer's place in line_place. Null until an entry from release 1.1 or earlier is adopted.
   pseudonym text COLLATE "C",
   -- Decides who wins. Copied from line_place, and null until the draw. An index on it would slow the draw.
   rank integer,
+  -- The buyer accepts whichever of the items are available.
   allow_partial boolean NOT NULL DEFAULT false,
+  -- The entry pays the price at made_at, as the deprecated waitlist API promises.
   keeps_price boolean NOT NULL DEFAULT true,
+  -- Why the entry is being passed over, such as price-changed or excluded.
   skip_reason text,
+  -- The total that release 1.2 last asked the buyer to accept. Superseded by told.
   asked_total bigint,
+  -- The value of queue_clock when this version of the entry began.
   since bigint,
+  -- When the buyer joined. Unlike made_at, it stays when the request changes.
   joined_at timestamptz NOT NULL DEFAULT now(),
+  -- With allow_partial, the items that the buyer cannot do without.
   essential_item_ids text[],
+  -- The keys of the sale's edits that the buyer has been emailed about.
   told jsonb,
+  -- The domain of the email address in the buyer's token, if the account ID has none. For exclusions.
   mail_domain text COLLATE "C",
+  -- A keyed hash of the network that the entry first came from, for grouping entrants.
   network text COLLATE "C",
   PRIMARY KEY (sale_id, number)
 );
@@ -1491,15 +1585,25 @@ CREATE TRIGGER wish_removed AFTER DELETE ON wish REFERENCING OLD TABLE AS before
 
 -- Earlier versions of ranked queue entries, for the verifier.
 CREATE TABLE wish_history (
+  -- The sale.
   sale_id text COLLATE "C" NOT NULL,
+  -- The value of queue_clock when this version began.
   since bigint NOT NULL,
+  -- The value of queue_clock when it was replaced or deleted.
   until bigint NOT NULL,
+  -- The rank of the entry.
   rank integer NOT NULL,
+  -- The buyer's place in line_place.
   pseudonym text COLLATE "C" NOT NULL,
+  -- wish.items in this version.
   items jsonb NOT NULL,
+  -- wish.allow_partial in this version.
   allow_partial boolean NOT NULL,
+  -- wish.max_total in this version.
   max_total bigint,
+  -- wish.skip_reason in this version.
   skip_reason text,
+  -- wish.essential_item_ids in this version.
   essential_item_ids text[],
   PRIMARY KEY (sale_id, since)
 );

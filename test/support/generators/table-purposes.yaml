@@ -24,7 +24,7 @@ order:
   inventory_change: Who changed the stock count of a SKU, and when.
   lane: The shards of a sale's stock. The epoch identifies each load into Redis.
   lane_item: Stock counters per lane and item. Their constraints prevent overselling, whatever Redis has promised.
-  last_place: The last queue position that got each item.
+  last_place: The last rank that won each item.
   ledger: Every movement of stock, one row per entry of ledger_row and ledger_batch.
   ledger_batch: Ledger entries that were written together, packed into one row.
   ledger_chain: The ledger's hash chain, one row per batch of sealed entries.
