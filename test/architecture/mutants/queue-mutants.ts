@@ -172,7 +172,7 @@ export const queueMutants: readonly Mutant[] = [
     name: 'queue-skips-challenge',
     guard: 'a new rank needs a solved challenge',
     file: `${queue}/entry/put-entries.ts`,
-    find: '!request.isVerified && !places.unused(person)',
+    find: '!request.isVerified && !places.findActive(person)',
     replace: 'false',
     test: { path: `${queue}/entry/entry.int-spec.ts`, name: 'needs the challenge' },
   },

@@ -20,7 +20,7 @@ import { hasUnannouncedSql, WaitlistAnnouncer } from './waitlist/waitlist-announ
 import { QueueDraw } from './draw/queue-draw.js';
 
 const broadcastEveryMs = 2_000;
-/** The pause after a round if nothing changes in the queue, the sale or its stock. Real inventory still can. */
+/** The wait until the next round if queue, sale and stock are unchanged. Idle queues still poll, because the real inventory can change. */
 const pauseMs: Record<RoundResult['state'], number> = {
   more: 0,
   waiting: 0,
@@ -30,7 +30,7 @@ const pauseMs: Record<RoundResult['state'], number> = {
 };
 /** A round reads every skipped entry, so a queue that has some watches their obstacles instead. */
 const watchEveryMs = 1_000;
-/** A queue is over this long after its time, because the message that extends the sale may be late. */
+/** A queue ends this long after its deadline, because the message that extends the sale may be late. */
 const overAfterMs = 10_000;
 
 interface RunningQueue extends Queue {
@@ -162,7 +162,7 @@ export class QueueJob {
     });
   }
 
-  /** A hold can last for hours, so it is watched like any other obstacle, unless entry-token clients need rounds to time their calls. */
+  /** Selling can be suspended for hours, so the job polls the cause instead of running rounds, unless entry-token clients need them. */
   private async dispatch(queue: RunningQueue, sale: QueueSale): Promise<RoundResult['state']> {
     const state = await this.dispatcher.dispatch(sale.saleId);
     const isHeld = state === 'waiting' && queue.silent === 0 && (await this.obstacles.holdEveryone(sale));

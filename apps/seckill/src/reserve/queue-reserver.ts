@@ -38,7 +38,7 @@ export class QueueReserver {
         batch,
         results,
         (word) => word === 'granted',
-        (granted) => this.reserveGranted(granted),
+        (granted) => this.reserveForDirectBuyers(granted),
       );
     }
     countWords(results);
@@ -67,7 +67,7 @@ export class QueueReserver {
   }
 
   /** Never refuses: the dispatcher sends a grant again until it has become an order, so a refusal might turn out to be false. */
-  private async reserveGranted(granted: ReserveBatch): Promise<LaneResult[]> {
+  private async reserveForDirectBuyers(granted: ReserveBatch): Promise<LaneResult[]> {
     const batch = { ...granted, attempts: granted.attempts.map(withGrant) };
     const results = await this.sale.reserve(batch);
     for (const pauseMs of retryPausesMs) {

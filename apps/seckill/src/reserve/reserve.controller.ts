@@ -16,7 +16,7 @@ export class ReserveController {
   private readonly respond = unlessAway('enforce-queue', 'waiting-line-unavailable');
 
   constructor(
-    private readonly sale: QueueReserver,
+    private readonly reserver: QueueReserver,
     private readonly enforcer: QueueEnforcer,
     private readonly clock: RedisClock,
   ) {}
@@ -24,7 +24,7 @@ export class ReserveController {
   /** Handles buyers' attempts. A gateway sends several of them in one request. Most load of a sale is here, so this code must be fast. */
   @Answers('reserve')
   async reserve(request: RequestOf<'reserve'>): Promise<ResponseOf<'reserve'>> {
-    return { results: await this.sale.reserve({ ...request, attempts: request.attempts.map(ofHolder) }) };
+    return { results: await this.reserver.reserve({ ...request, attempts: request.attempts.map(ofHolder) }) };
   }
 
   /** Unlike a buyer, the dispatcher is told why a grant got no units. It decides whether to send it again. */
@@ -37,7 +37,7 @@ export class ReserveController {
       gate: 'granted',
     }));
     return {
-      results: await this.sale.reserve({ ...batch, deadlineAtMs: this.clock.now() + grantsWithinMs, attempts }),
+      results: await this.reserver.reserve({ ...batch, deadlineAtMs: this.clock.now() + grantsWithinMs, attempts }),
     };
   }
 
@@ -65,7 +65,7 @@ export class ReserveController {
       gate: 'operator' as const,
       items: `${itemId}:${quantity}`,
     };
-    const [result] = await this.sale.reserve({ ...batch, attempts: [attempt] });
+    const [result] = await this.reserver.reserve({ ...batch, attempts: [attempt] });
     if (!result) throw new Error(`no result for ${rid}`);
     return { result };
   }

@@ -1,5 +1,5 @@
 #!lua flags=allow-oom
--- Applies rows and allotments of Postgres to one lane, if their version is newer than that in Redis. Counters change by the difference.
+-- Copies order states and stock allotments from Postgres into one lane, skipping versions that Redis already has. Counters change by the difference.
 -- When an operator takes units out of sale, the row that releases them comes with the smaller allotment in one call, so that the units
 -- are never free for buyers in between.
 -- Adds rows that Redis does not have. Runs while a lane sells and while it is loaded, and also without free memory: units must always

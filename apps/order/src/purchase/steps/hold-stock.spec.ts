@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { AccountItems } from './account-usage.store.js';
-import { grantUnits, type Available } from './hold-stock.js';
+import { decideHolds, type Available } from './hold-stock.js';
 
 const given = (
   free: Record<string, number>,
@@ -23,9 +23,9 @@ const wants = (accountId: string, items: Record<string, number>): AccountItems =
   items: Object.entries(items).map(([itemId, quantity]) => ({ itemId, quantity })),
 });
 
-describe('grantUnits', () => {
+describe('decideHolds', () => {
   it('gives units in message order while there are any', () => {
-    expect(grantUnits([wants('a', { x: 2 }), wants('b', { x: 2 }), wants('c', { x: 1 })], given({ x: 3 }))).toEqual([
+    expect(decideHolds([wants('a', { x: 2 }), wants('b', { x: 2 }), wants('c', { x: 1 })], given({ x: 3 }))).toEqual([
       true,
       false,
       true,
@@ -33,7 +33,7 @@ describe('grantUnits', () => {
   });
 
   it('gives an attempt all of its items or none', () => {
-    expect(grantUnits([wants('a', { x: 1, y: 1 }), wants('b', { x: 1 })], given({ x: 1, y: 0 }))).toEqual([
+    expect(decideHolds([wants('a', { x: 1, y: 1 }), wants('b', { x: 1 })], given({ x: 1, y: 0 }))).toEqual([
       false,
       true,
     ]);
@@ -41,13 +41,13 @@ describe('grantUnits', () => {
 
   it('counts the units that the account has already, and those of its earlier attempts', () => {
     expect(
-      grantUnits(
+      decideHolds(
         [wants('a', { x: 1 }), wants('a', { x: 1 }), wants('b', { x: 2 })],
         given({ x: 9 }, { perItem: 2 }, { 'a/x': 1 }),
       ),
     ).toEqual([true, false, true]);
     expect(
-      grantUnits(
+      decideHolds(
         [wants('a', { x: 1, y: 1 }), wants('a', { y: 1 }), wants('a', { x: 1 })],
         given({ x: 9, y: 9 }, { perSale: 3 }),
       ),
@@ -58,17 +58,17 @@ describe('grantUnits', () => {
     const attempts = ['Ann@Shop.example', 'ann@shop.example', 'id5C', 'id5c'].map((account) =>
       wants(account, { x: 2 }),
     );
-    expect(grantUnits(attempts, given({ x: 9 }, { perItem: 2 }))).toEqual([true, false, true, true]);
+    expect(decideHolds(attempts, given({ x: 9 }, { perItem: 2 }))).toEqual([true, false, true, true]);
   });
 
   it('does not count the units of a refused attempt for the limit of the account', () => {
-    expect(grantUnits([wants('a', { x: 5 }), wants('a', { x: 2 })], given({ x: 4 }, { perItem: 2 }))).toEqual([
+    expect(decideHolds([wants('a', { x: 5 }), wants('a', { x: 2 })], given({ x: 4 }, { perItem: 2 }))).toEqual([
       false,
       true,
     ]);
   });
 
   it('throws for an unknown item, even after an item that is sold out', () => {
-    expect(() => grantUnits([wants('a', { x: 1, z: 1 })], given({ x: 0 }))).toThrow('no item z');
+    expect(() => decideHolds([wants('a', { x: 1, z: 1 })], given({ x: 0 }))).toThrow('no item z');
   });
 });

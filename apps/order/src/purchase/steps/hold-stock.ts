@@ -43,7 +43,7 @@ export class HoldStock {
     const limits = limitsOf(work, lane);
     const orders = ordersOf(purchases);
     const used = await this.usage.read(work.tx, work.sale.saleId, limits, orders);
-    const granted = grantUnits(orders, { free: (itemId) => freeUnits(work.stock.get(lane, itemId)), limits, used });
+    const granted = decideHolds(orders, { free: (itemId) => freeUnits(work.stock.get(lane, itemId)), limits, used });
     const winners = purchases.filter((_, index) => granted[index]);
     await this.record(work, winners, (entry) => [{ ...entry, entry: 'HOLD' }]);
     await this.usage.move(work.tx, work.sale.saleId, limits, ordersOf(winners), 1);
@@ -129,7 +129,7 @@ export interface Available {
  * Decides the attempts in their order: true for an attempt that gets all of its items, false for one that gets nothing.
  * A refused attempt takes no units, so a smaller attempt after it may still get some.
  */
-export function grantUnits(attempts: readonly AccountItems[], { free, limits, used }: Available): boolean[] {
+export function decideHolds(attempts: readonly AccountItems[], { free, limits, used }: Available): boolean[] {
   const taken = new Map<string, number>();
   const purchaseLimits = new PurchaseLimits(limits, { ofPerson: used });
   return attempts.map((attempt) => {

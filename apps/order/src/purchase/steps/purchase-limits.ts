@@ -12,7 +12,7 @@ export interface Limits {
   personRule: PersonRule;
   perSale: number | null;
   ofItem(itemId: string): ItemLimits | undefined;
-  /** Units per IP address, and unpaid reservations per person. The saga omits both, so that it takes back no 202 for them. */
+  /** Units per IP address, and unpaid reservations per person. The saga skips both, so neither can reject a reservation that was already accepted. */
   perIp?: number | null;
   unpaidMax?: number | null | undefined;
 }

@@ -6,7 +6,7 @@ import { CheckInventory } from '../../purchase/steps/check-inventory.js';
 import type { QueueSale } from '../state/queue-sales.js';
 import { QueueStore } from '../state/queue.store.js';
 import { unlessDown } from '../../common/unless-down.js';
-import { leaseOverdueGrants, releaseGrants, revokeGrants, type Grant } from '../state/grant-sql.js';
+import { leaseOverdueGrants, expireGrantLeases, revokeGrants, type Grant } from '../state/grant-sql.js';
 import { lockRoundStock } from './round-stock.js';
 
 const batchMax = 256;
@@ -67,7 +67,7 @@ export class GrantSender {
 
   private retrySoon({ saleId }: QueueSale, results: ReadonlyMap<string, AttemptResult>): Promise<void> {
     const rids = [...results].flatMap(([rid, { word }]) => (temporaryRefusals.has(word) ? rid : []));
-    return releaseGrants(this.database, saleId, rids);
+    return expireGrantLeases(this.database, saleId, rids);
   }
 
   /** "Sold out" is only final if Postgres lacks the units too, because an operator has removed them. The worst ranks give way. */

@@ -93,7 +93,7 @@ export class QueueRound {
   ): Promise<RankWalk> {
     const checks = AllocationChecks.ofRound(stock, this.settings.blockList, queue.hasDirectOrders);
     await checks.loadAttempts(attempts);
-    // The entries that a long draw has yet to reach may want any number of units.
+    // During a long draw, the later ranks are still unknown, so nothing can be granted beyond the last known one.
     const lastKnown = isOver(stock) ? Infinity : rankedUpTo(queue);
     const allocation = new Allocation(new Map(stock.free), (itemId, rank) =>
       rank > lastKnown ? Infinity : claims.unitsAhead(itemId, rank),

@@ -18,9 +18,9 @@ import { unlessDown } from '../../common/unless-down.js';
 import { digestOfList, rankPlaces } from './draw-sql.js';
 import { readFrontBatches, readRankBatches, writeFrontBatch, writeRankBatch } from './entry-ranks-sql.js';
 
-/** The time between closing the list and the beacon's round, in which another instance can take over after a crash. */
+/** The time from closing the list until the beacon publishes its random value. It lets another instance take over after a crash. */
 const roundAfterMs = 30_000;
-/** The digest must be public this long before the round, even if a clock or a cache lags. */
+/** The digest must be public this long before the beacon round, even if a clock or a cache lags. */
 const publishedBeforeMs = 3_000;
 /** This long before the opening, the draw stops waiting for the beacon. */
 const drawnBeforeMs = 5_000;
@@ -41,7 +41,7 @@ const draws = counter(
  * Ranks everyone who joined before the draw, in three steps: publish a digest of their list, rank their places, and copy the ranks to
  * their entries. Each step is stored before the next begins, so any instance can resume after a crash.
  *
- * The ranks follow from the digest and from one round of a public randomness beacon. The round is named before the list closes, but its
+ * The ranks follow from the digest and from one value (a beacon round) of a public randomness beacon. The round is named before the list closes, but its
  * value only exists afterwards, so nobody can influence the result.
  */
 @Injectable()
@@ -56,7 +56,7 @@ export class QueueDraw {
     private readonly client: RequestClient,
   ) {}
 
-  /** Moves the draw with the opening, announces its round, and closes the list when it is due. */
+  /** Moves the draw with the opening, announces its beacon round, and closes the list when it is due. */
   async schedule(seen: Queue, { opensAtMs }: QueueSale): Promise<void> {
     const isPlanned = seen.drawAtMs === opensAtMs - seen.drawLeadMs && seen.beaconRound !== 'unknown';
     if (isPlanned && seen.nowMs < seen.drawAtMs) return;
@@ -94,7 +94,7 @@ export class QueueDraw {
     await this.rankEntries(seen, stopping);
   }
 
-  /** A round that is published before the digest would prove nothing, so the draw then does without it. */
+  /** A beacon round that is published before the digest would prove nothing, so the draw then does without it. */
   private async publishDigest(seen: Queue, sale: QueueSale): Promise<Queue> {
     if (seen.beaconRound === 'unknown') await this.schedule(seen, sale);
     const digest = await this.inListTransaction(seen.joined, (tx) => digestOfList(tx, sale.saleId));
@@ -107,7 +107,7 @@ export class QueueDraw {
     });
   }
 
-  /** Returns false while the draw has to wait for its round. */
+  /** Returns false while the draw has to wait for its beacon round. */
   private async draw({ saleId, beaconRound, joined, digest, nowMs }: Queue, sale: QueueSale): Promise<boolean> {
     let beacon: BeaconRound | null = null;
     const leftMs = sale.opensAtMs - drawnBeforeMs - nowMs;

@@ -63,7 +63,7 @@ export class PutEntries {
     const checked = await this.check(sale, requests);
     const isClosed = (sale.copy?.readAtMs ?? Date.now()) >= sale.closesAtMs;
     const areAllRefused = isClosed || checked.every(({ refusal, isVerified }) => refusal !== null || !isVerified);
-    // A refused request must not even give the sale a queue.
+    // Don't create a queue if every request will be refused.
     if (areAllRefused && !(await readQueue(this.database, sale.saleId)))
       return checked.map(({ refusal }) => (isClosed ? saleEnded() : (refusal ?? unverified())));
     await this.queues.open(sale);
@@ -128,7 +128,7 @@ async function write(
     const key = personKeyInSale(sale, checked.accountId);
     const latest = written.get(key) ?? stored[index];
     const request = latest?.skipReason === 'price-changed' ? atCurrentPrice(checked, sale) : checked;
-    if (latest && isStillWon(latest, request)) {
+    if (latest && hasActiveWin(latest, request)) {
       if (hasSameItems(latest, request)) return accept(latest);
       return request.viaDeprecatedApi ? beingOrdered() : hasOrder(latest);
     }
@@ -141,7 +141,7 @@ async function write(
     if (waiting && !waiting.pseudonym) return refuse('UNAVAILABLE', 'waiting-line-unavailable');
     const person = waiting ? [waiting.pseudonym] : request.person;
     if (person.some((pseudonym) => winners.has(pseudonym))) return beingOrdered();
-    if (!request.isVerified && !places.unused(person)) return unverified();
+    if (!request.isVerified && !places.findActive(person)) return unverified();
     const place = places.take(person);
     if (place === 'full') return refuseFullQueue();
     places.setEntry(place, true);
@@ -165,7 +165,7 @@ function atCurrentPrice(request: Checked, { currency }: QueueSale): Checked {
 }
 
 /** Whether the buyer's last entry has won and still counts. The request is then a retry or a late change, not a second purchase. */
-function isStillWon(entry: FoundEntry, { after, viaDeprecatedApi }: Checked): boolean {
+function hasActiveWin(entry: FoundEntry, { after, viaDeprecatedApi }: Checked): boolean {
   return isAllocated(entry) || (entry.order?.isClosed === false && !viaDeprecatedApi && after !== entry.rid);
 }
 

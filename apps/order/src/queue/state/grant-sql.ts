@@ -98,8 +98,8 @@ export async function recordRoundWithoutGrants(
 }
 
 /**
- * Deletes the grants that have become orders, and returns the others. Call it under the locks of all lanes, so that each unit is either
- * in the ledger or in one of these grants.
+ * Deletes the grants that have become orders, revokes those whose orders were refused, and returns those still pending. Call it under
+ * the locks of all lanes, so that each unit is either in the ledger or in one of these grants.
  */
 export async function settleGrants(tx: Transaction, queue: Queue): Promise<Grant[]> {
   const rows = await tx.query<Grant & { isRefused: boolean | null }>({
@@ -161,7 +161,7 @@ export function leaseOverdueGrants(database: Database, saleId: string): Promise<
 }
 
 /** Ends the leases of grants that Redis has certainly not reserved, so that they are sent again soon. */
-export async function releaseGrants(database: Database, saleId: string, rids: readonly string[]): Promise<void> {
+export async function expireGrantLeases(database: Database, saleId: string, rids: readonly string[]): Promise<void> {
   if (rids.length === 0) return;
   await database.transaction((tx) =>
     tx.query('UPDATE queue_grant SET sent_at_ms = 0 WHERE sale_id = $1 AND rid = ANY($2)', [saleId, texts(rids)]),

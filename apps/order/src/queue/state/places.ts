@@ -49,18 +49,18 @@ export class Places {
   }
 
   /** The person's place, unless its rank was used for an order or given up. */
-  unused(person: Person): Place | undefined {
+  findActive(person: Person): Place | undefined {
     const place = this.find(person);
     if (!place) return undefined;
     const awaitsDraw = place.inDraw && rankedUpTo(this.queue) === 0;
     return place.hasEntry || place.token !== null || awaitsDraw ? place : undefined;
   }
 
-  /** Returns the person's unused place, or else a new one: in the draw while that is open, and at the back afterwards. */
+  /** Returns the person's active place, or else a new one: in the draw while that is open, and at the back afterwards. */
   take(person: Person): Place | 'full' {
     const { queue } = this;
-    const unused = this.unused(person);
-    if (unused) return unused;
+    const active = this.findActive(person);
+    if (active) return active;
     if (queue.lastRank >= queueEntriesMax) return 'full';
     const inDraw = queue.phase === 'joining';
     const place = this.find(person) ?? newPlace(person.at(-1)!, inDraw);

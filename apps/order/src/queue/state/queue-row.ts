@@ -86,7 +86,7 @@ export function rankedUpTo({ phase, frontRank }: Queue): number {
   return phase === 'drawing' ? frontRank : 0;
 }
 
-/** Keeps an undrawn draw at its distance from the opening, and closes its list when that time has come. */
+/** Reschedules a pending draw if the opening has moved, and closes its list when the draw is due. */
 export function followOpening(queue: Queue, opensAtMs: number): void {
   if (queue.phase !== 'joining') return;
   const plannedMs = opensAtMs - queue.drawLeadMs;

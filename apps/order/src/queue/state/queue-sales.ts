@@ -37,7 +37,7 @@ type Shared =
   | 'perAccount'
   | 'perIp';
 
-/** A sale as its queue needs it. It has a `copy` in this service once it is armed, and only promotion's `document` before. */
+/** A sale as its queue needs it. */
 export interface QueueSale extends Pick<SaleCopy, Shared>, ChargeTerms {
   title: string;
   ridSecret: string;
@@ -53,7 +53,9 @@ export interface QueueSale extends Pick<SaleCopy, Shared>, ChargeTerms {
   /** Only known for an armed sale. */
   hasExclusions?: boolean;
   edits?: SaleEdits | null;
+  /** This service's own copy of the sale, which is made when the sale is armed, shortly before it opens. */
   copy: SaleCopy | null;
+  /** The sale as promotion publishes it. Only set until there is a copy. */
   document: SaleDocument | null;
 }
 
