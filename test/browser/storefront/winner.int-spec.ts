@@ -171,7 +171,7 @@ describe("the link in a winner's email", () => {
   /** Opens the link to Ann's order, whose address only a link has saved. `sent` collects the requests that carry its token. */
   async function openLink(
     made: Scene,
-    { isExpired = false, look = inBerlin as Look } = {},
+    { isExpired = false, look = inBerlin }: { isExpired?: boolean; look?: Look } = {},
   ): Promise<{ page: Page; sent: Request[] }> {
     const gateway = fake(made);
     const sent: Request[] = [];
