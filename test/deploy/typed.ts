@@ -29,6 +29,11 @@ export function typeErrors(manifests: Manifest[]): string[] {
     (manifest, at) =>
       `export const m${at}: import('${moduleOf(manifest)}').I${manifest.kind} = ${JSON.stringify(manifest)};`,
   );
+  return errorsIn(lines).map(({ line, message }) => `${nameOf(known[line])}: ${message}`);
+}
+
+/** Type-checks these lines as one module, which can import the project's packages. */
+export function errorsIn(lines: string[]): { line: number; message: string }[] {
   const file = path.join(root, 'test/deploy/rendered-as-literals.ts');
   const options: ts.CompilerOptions = {
     noEmit: true,
@@ -53,6 +58,6 @@ export function typeErrors(manifests: Manifest[]): string[] {
     .getPreEmitDiagnostics(program, program.getSourceFile(file))
     .map(({ start = 0, file: source, messageText }) => {
       const line = source!.getLineAndCharacterOfPosition(start).line;
-      return `${nameOf(known[line])}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`;
+      return { line, message: ts.flattenDiagnosticMessageText(messageText, ' ') };
     });
 }
