@@ -55,7 +55,7 @@ export const owedOf = (order: Order, item: Item): number => toShip(order, item) 
 
 /** The money that the merchant keeps. A withdrawal returns the price of the goods that have not left, and the fee if none have. */
 export function keptOf(order: Order): number {
-  if (!isStanding(order)) return 0;
+  if (!isStanding(order)) return order.chargeback?.isReversed ? order.chargeback.amount : 0;
   const fee = order.isFeeRefunded || haveGoodsLeft(order) ? 0 : order.fee;
   const withdrawn = order.session.isWithdrawn
     ? sum(order.items.map((item) => inHouse(order, item) * item.price)) + fee

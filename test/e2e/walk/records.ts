@@ -116,6 +116,8 @@ export interface Order {
   /** The partial refunds that staff have asked for, and those in the provider's dashboard. */
   refundedByStaff: number;
   refundedAtProvider: number;
+  /** What a lost dispute took when it ended the order. The merchant has it again once the bank has reversed that. */
+  chargeback?: { amount: number; isReversed: boolean };
   /** Staff have refunded all money by item, and the buyer keeps the other units, such as a free ticket. */
   goesOnWithoutMoney: boolean;
   /** The platform has confirmed that the order ends, and what becomes of its units. */

@@ -111,7 +111,7 @@ export const scripts: readonly Script[] = [
     ],
   },
   {
-    name: 'disputes that are won and lost',
+    name: 'disputes that are won, lost and reversed',
     features: { units: 5, provider: 'stripe', tax: true },
     acts: [
       buy('1 lamp'),
@@ -119,6 +119,7 @@ export const scripts: readonly Script[] = [
       ['staff refund an amount of %', /100 go back$/],
       ['the merchant ships %', /^shipped$/],
       ['the buyer disputes the payment of %', /lost$/, 1],
+      ['the bank reverses the chargeback of %', /again$/],
       buy('1 lamp'),
       ['the buyer disputes the payment of %', /lost$/, 1],
     ],

@@ -93,6 +93,11 @@ export class StripeAccount {
     for (const event of events.toReversed()) await this.deliver(event);
   }
 
+  /** The bank reverses a lost dispute, and the merchant gets the money back. */
+  reverseDispute(paymentId: string): Promise<void> {
+    return this.deliver(this.fake.advanceDispute(this.fake.sessionOf(paymentId), 'won'));
+  }
+
   /** New refunds of this payment fail or stay pending, as with a low balance. */
   holdRefunds(paymentId: string, status: 'failed' | 'pending'): void {
     this.fake.newRefunds.set(paymentId, status);

@@ -15,7 +15,9 @@ const withOwnMoney = allOrders(({ payments }) => payments.some((one) => takesOwn
 /** A dashboard does not know what staff have paid in cash, and a refund there would count as one that the provider has refused. */
 const paidAtProvider = orders((order) => {
   const payer = payerOf(order);
-  return keptOf(order) > 0 && payer !== undefined && !takesOwnMoney(payer) && payer.refusal === 'never';
+  return (
+    isStanding(order) && keptOf(order) > 0 && payer !== undefined && !takesOwnMoney(payer) && payer.refusal === 'never'
+  );
 });
 
 export const moneyActs = [
@@ -101,6 +103,19 @@ export const moneyActs = [
     on: (world) =>
       paidAtProvider(world).filter((order) => payerOf(order)!.takenBy === 'stripe' && !order.session.isWithdrawn),
     play: (scene, order, die) => dispute(scene, order, die % 2 === 0 ? 'won' : 'lost'),
+    isAlone: true,
+  }),
+  act({
+    does: 'the bank reverses the chargeback of %',
+    weight: 6,
+    sends: [],
+    on: allOrders(({ chargeback }) => chargeback?.isReversed === false),
+    async play({ stripe }, order) {
+      const chargeback = order.chargeback!;
+      chargeback.isReversed = true;
+      await stripe.reverseDispute(payerOf(order)!.reference);
+      return `the merchant has ${chargeback.amount} again`;
+    },
     isAlone: true,
   }),
   act({
@@ -199,7 +214,10 @@ async function dispute({ caller, cast, stripe }: Scene, order: Order, result: 'w
   await caller.until(async () => awaited((await read()).money.waiting.amount === 0, 'refunds are made', order.name));
   await stripe.dispute(reference);
   demand((await read()).hold === 'dispute', 'a disputed order is on hold', order.name);
-  if (result === 'lost') order.refundedAtProvider += taken;
+  if (result === 'lost') {
+    order.chargeback = { amount: keptOf(order), isReversed: false };
+    order.refundedAtProvider += taken;
+  }
   await stripe.decideDispute(reference, result);
   demand((await read()).hold === undefined, 'a decided dispute ends the hold', order.name);
   return `the merchant has ${result}`;
