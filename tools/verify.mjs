@@ -1041,7 +1041,7 @@ async function checkRaffle(dir, ledger, evaluation, exclusions) {
   const hasEntries = certificate.files['entries.ndjson'] || existsSync(path.join(dir, 'entries.ndjson'));
   if (!raffle && !hasEntries && ![formats[4], formats[7]].includes(certificate.format)) return [];
   if (!raffle) throw new Unreadable('the certificate lacks its raffle');
-  const isProvable = certificate.format === formats[7];
+  const isProvable = certificate.format === formats[7] || (certificate.format === formats[9] && raffle.format === 2);
   const entries = await readEntries(dir, certificate, isProvable, report);
   const size = `raffle of ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`;
   checkWinners(entries, ledger, report);

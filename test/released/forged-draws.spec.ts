@@ -88,6 +88,17 @@ const lineWith = (beacon: BeaconRound, opensAt: string): SaleExport =>
 const wrong = (finding: string) => ({ exit: 1, lines: [expect.stringContaining(finding), 'NOT verified: 1 finding'] });
 
 describe('the verifier, about a raffle', () => {
+  it.each(['986c9e1', '8e83586'])(
+    'accepts the one of %s in the certificate format of a reversed chargeback',
+    (release) => {
+      const recording = readRecording(fileURLToPath(new URL(release, import.meta.url)), ['exports']);
+      const relabelled = forged(recording.exports['raffle-ended']!, (certificate) => {
+        certificate['format'] = 'floodgate-certificate/10';
+      });
+      expect(verdictOn(relabelled)).toEqual(verdictOn(recording.exports['raffle-ended']!));
+    },
+  );
+
   it('calls an honest one consistent, but not proven', () => {
     expect(outputOn(raffle).lines).toContainEqual(expect.stringMatching(/^the raffle is consistent, but not proven: /));
   });
