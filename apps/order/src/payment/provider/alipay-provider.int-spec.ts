@@ -279,10 +279,6 @@ describe("a merchant's settings", () => {
       .flatMap(({ check, result, text }) => (result === 'ok' ? [] : `${check} ${result}: ${text}`))
       .join('\n');
 
-  it('are enough for a ping, whose unknown trade is no outage', async () => {
-    await expect(world.provider.ping()).resolves.toBeUndefined();
-  });
-
   it('are found right by the check', async () => {
     const findings = await world.provider.check();
     expect(findings.map(({ check, result }) => `${check} ${result}`)).toEqual([

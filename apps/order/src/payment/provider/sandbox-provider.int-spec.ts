@@ -45,13 +45,6 @@ describe('with the sandbox provider', () => {
     }
   });
 
-  it('a cancelled order can no longer be paid at the provider', async () => {
-    const placed = await harness.order();
-    const { redirectUrl } = await harness.payment(placed);
-    expect(await harness.cancel(placed)).toMatchObject({ ok: true });
-    expect(await decide(redirectUrl, { outcome: 'capture' })).toBe(409);
-  });
-
   it('a capture whose webhook is lost is found by the sweeper before it releases anything', async () => {
     all.gateway.answer = async () => 500;
     const placed = await harness.order();

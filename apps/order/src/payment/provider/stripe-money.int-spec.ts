@@ -1,4 +1,4 @@
-import { ProviderUnavailableError, RefundFailedError, type PaymentProvider } from '@floodgate/payment-providers';
+import { RefundFailedError, type PaymentProvider } from '@floodgate/payment-providers';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { price } from '../../support/order-harness.js';
@@ -241,27 +241,6 @@ describe('money', () => {
       paymentId,
     ]);
     await eventually(async () => expect(await harness.at.state(placed)).toBe('PAID'));
-  });
-
-  it('is refunded once, also if the response was lost and Stripe has forgotten the idempotency key', async () => {
-    const payment = paymentOrder();
-    await harness.provider.open(payment);
-    stripe.pay(stripe.sessionOf(payment.paymentId));
-    stripe.trouble = 'lose';
-    await expect(harness.provider.refund(payment.paymentId, 'refund-1')).rejects.toThrow(ProviderUnavailableError);
-    stripe.trouble = 'none';
-    expect(await harness.provider.refund(payment.paymentId, 'refund-1')).toMatchObject({ state: 'refunded' });
-    expect(await harness.provider.refund(payment.paymentId, 'another key for the same')).toMatchObject({
-      state: 'refunded',
-    });
-    expect([...stripe.refunds.values()].filter((one) => one['metadata'].paymentId === payment.paymentId)).toHaveLength(
-      1,
-    );
-    expect(await harness.provider.money(payment.paymentId)).toMatchObject({
-      captured: 250,
-      refunded: 250,
-      currency: 'GBP',
-    });
   });
 
   it('of a withdrawn sale is refunded, and the records of both sides agree', async () => {

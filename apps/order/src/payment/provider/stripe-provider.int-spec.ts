@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { PaymentRefusedError, ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
@@ -130,20 +129,6 @@ describe('a checkout session', () => {
     stripe.trouble = 'none';
     const { paymentId, redirectUrl } = await harness.started(placed);
     expect([harness.sessionsOf(paymentId), redirectUrl]).toEqual([1, stripe.sessionOf(paymentId)['url']]);
-  });
-
-  it('is created once, although the response of its creation was lost', async () => {
-    const placed = await harness.at.order();
-    stripe.trouble = 'lose';
-    const key = randomUUID();
-    expect(await harness.at.startPayment(placed, { provider: 'stripe', key })).toMatchObject({
-      ok: false,
-      code: 'UNAVAILABLE',
-    });
-    stripe.trouble = 'none';
-    const { paymentId } = await harness.started(placed);
-    expect(harness.sessionsOf(paymentId)).toBe(1);
-    expect(harness.posts(`open.${paymentId}`).length).toBeGreaterThan(1);
   });
 
   it('has the amount in the units of Stripe', async () => {

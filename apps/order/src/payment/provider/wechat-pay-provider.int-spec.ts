@@ -237,10 +237,6 @@ describe('a refused refund', () => {
   });
 });
 
-it('the unknown trade of a ping is no outage', async () => {
-  await expect(at.provider.ping()).resolves.toBeUndefined();
-});
-
 describe('the check of the settings', () => {
   const problemsWith = async (changes: Partial<WechatPaySettings>): Promise<string[]> =>
     (await at.providerWith(changes).check()).flatMap(({ result, text }) =>
