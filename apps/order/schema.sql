@@ -1231,6 +1231,7 @@ CREATE TABLE sale (
   winners_window_seconds integer,
   edits jsonb,
   one_per_household boolean NOT NULL DEFAULT false,
+  first_come boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id),
   CHECK (lanes > 0),
   CHECK (payment_window_ms > 0)

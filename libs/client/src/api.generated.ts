@@ -40,6 +40,7 @@ export interface components {
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
+            firstCome?: components["schemas"]["FirstCome"];
             limits: components["schemas"]["Limits"];
             challenge: components["schemas"]["ChallengeKind"];
             returns?: components["schemas"]["Returns"];
@@ -76,6 +77,7 @@ export interface components {
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
+            firstCome?: components["schemas"]["FirstCome"];
             limits: components["schemas"]["Limits"];
             challenge: components["schemas"]["ChallengeKind"];
             returns?: components["schemas"]["Returns"];
@@ -110,6 +112,7 @@ export interface components {
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
+            firstCome?: components["schemas"]["FirstCome"];
             limits: components["schemas"]["Limits"];
             challenge: components["schemas"]["ChallengeKind"];
             /** @description Changes whenever the description does. `getSaleStock` returns the latest value. */
@@ -326,7 +329,7 @@ export interface components {
             solution?: unknown;
             /**
              * @deprecated
-             * @description **Deprecated.** Use `putQueueEntry`, which needs no token or timing. Takes a number in the called line, even before the opening, with a token that lasts for the whole wait. The client must reserve within three seconds of being called. A person has one number, and goes to the back after using it. An ineligible account gets `SALE_NOT_OPEN` before the opening, and a token without a number afterwards. Raffles have no line.
+             * @description **Deprecated.** Use `putQueueEntry`, which needs no token or timing. Takes a number in the called line, even before the opening, with a token that lasts for the whole wait. The client must reserve within three seconds of being called. A person has one number, and goes to the back after using it. An ineligible account gets `SALE_NOT_OPEN` before the opening, and a token without a number afterwards. Raffles and first-come sales ignore it.
              */
             join?: boolean;
         };
@@ -1531,6 +1534,8 @@ export interface components {
         /** @enum {string} */
         ItemKind: "goods" | "voucher";
         PaymentWindowSeconds: number;
+        /** @description Makes a `race` a first-come sale, which never has a queue: buyers get an entry token in advance and call `createReservation`, and returned units go back on sale. It can't be combined with `winnersWindowSeconds` or `returns: list`, or changed after approval. Absent if off. */
+        FirstCome: boolean;
         /** @description Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off. */
         OnePerHousehold: boolean;
         /** @description How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. */
@@ -1574,6 +1579,7 @@ export interface components {
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
             onePerHousehold?: components["schemas"]["OnePerHousehold"] | null;
+            firstCome?: components["schemas"]["FirstCome"] | null;
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1638,6 +1644,7 @@ export interface components {
             paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
             onePerHousehold?: components["schemas"]["OnePerHousehold"] | null;
+            firstCome?: components["schemas"]["FirstCome"] | null;
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1750,6 +1757,7 @@ export interface components {
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
+            firstCome?: components["schemas"]["FirstCome"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1874,6 +1882,7 @@ export interface components {
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
+            firstCome?: components["schemas"]["FirstCome"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -3380,6 +3389,10 @@ export interface components {
             undeclared: number;
             /** @description Waiting entries that have yet to accept a higher price. */
             askedToAccept: number;
+            /** @description Only in a first-come sale. The requests to reserve at all gateways, which report them every 5 seconds. */
+            attempts?: number;
+            /** @description Only in a first-come sale with no units left. The time from the opening until its last item sold out, as in the result. */
+            soldOutAfterMs?: number;
             total: components["schemas"]["OverviewFigures"];
             items: components["schemas"]["OverviewItem"][];
         };
@@ -3703,6 +3716,7 @@ export interface components {
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
             mode?: components["schemas"]["SaleMode"];
+            firstCome?: components["schemas"]["FirstCome"];
             /** @description Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations. */
             entriesCloseAt?: components["schemas"]["Timestamp"];
             state: components["schemas"]["SaleState"];

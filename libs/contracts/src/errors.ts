@@ -94,6 +94,9 @@ export const refuseProductLimit = (limit: number | undefined, itemId: string | u
     itemId,
   });
 
+/** The refusal of a queue entry in a first-come sale. Released clients react to its status by reserving directly. */
+export const refuseWithoutQueue = (): Refusal => refuse('METHOD_NOT_ALLOWED', 'sale-is-first-come');
+
 /** The order would cost `total`, which is more than its buyer accepts. Both amounts are in minor units. */
 export const refusePrice = (total: number, maxTotal: number, currency: string): Refusal =>
   refuse('PRICE_CHANGED', 'total-not-accepted', {

@@ -53,6 +53,7 @@ export * from './money/tax.js';
 export type { ChangeRule, Effect, Term, Terms } from './terms/term.js';
 export * from './sales/sale-edits.js';
 export * from './terms/product-limit.js';
+export * from './terms/first-come.js';
 export * from './terms/sale-mode.js';
 export * from './terms/sale-terms.js';
 export * from './terms/term-forms.js';

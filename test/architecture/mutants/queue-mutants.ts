@@ -9,6 +9,14 @@ const simulation = {
 /** The rules of the queue: durable entries, unique ranks, allocation by rank, one use per rank, carts, and the checks. */
 export const queueMutants: readonly Mutant[] = [
   {
+    name: 'first-come-sale-gets-a-queue',
+    guard: "a stranger's entry cannot change how a first-come sale works",
+    file: 'apps/order/src/queue/state/queue.store.ts',
+    find: 'if (isFirstCome(sale)) return false;',
+    replace: '',
+    test: { path: 'apps/order/src/queue/entry/entry.int-spec.ts', name: 'never gives a first-come sale a queue' },
+  },
+  {
     name: 'queue-entry-forgets-its-total',
     guard: 'an entry holds the total that its buyer accepted',
     file: `${queue}/entry/put-entries.ts`,

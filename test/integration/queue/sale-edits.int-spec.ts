@@ -121,6 +121,7 @@ const rows: Record<TermName, 'fixed' | [Row, ...Row[]]> = {
   codes: [[{ codes: 'all' }]],
   merchantId: 'fixed',
   mode: 'fixed',
+  firstCome: 'fixed',
   'items.title': [[{ item: { title: 'New' } }, { ann: 'renamed' }], [{ item: { title: 'Glass Star T-Light Holder' } }]],
   'items.product': [[{ item: { product: 'New' } }, { ann: 'renamed' }]],
   'items.options': [[{ item: { options: [{ name: 'Size', value: '44' }] } }, { ann: 'renamed' }]],

@@ -111,6 +111,11 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
   'only-for-raffle': ['Only available for raffles.', '仅适用于抽签活动。'],
   'needed-for-raffle': required,
   'raffle-setting-fixed': () => ['Not available for raffles.', '抽签活动不支持此设置。'],
+  'first-come-raffle': ['A raffle cannot also be a first-come sale.', '抽签活动不能同时设为秒杀。'],
+  'first-come-has-no-queue': [
+    'Not available for first-come sales, which have no queue.',
+    '秒杀活动没有排队，不支持此设置。',
+  ],
 
   // Products and waves.
   'sku-repeated': ['This SKU is used twice.', '此 SKU 重复。'],

@@ -1,5 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { isRaffle, isRehearsal, isVirtualBuyer, refuse, type SaleDocument } from '@floodgate/contracts';
+import {
+  isFirstCome,
+  isRaffle,
+  isRehearsal,
+  isVirtualBuyer,
+  refuse,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';
 import { refusalIfClosed, refusalOutsideWindow } from '../sale-cache/sale-window.js';
@@ -39,10 +47,9 @@ export class IssueEntryToken {
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     // A raffle has no waiting line. Its token only shows that the challenge is solved.
-    const mayHaveQueue = !isRaffle(document);
+    const mayHaveQueue = !isRaffle(document) && !isFirstCome(document);
     const joins = mayHaveQueue && body?.join === true;
-    const lanes = this.sales.saleCache.trustedLanes(document) ?? [];
-    const closed = (mayHaveQueue ? refusalIfClosed : refusalOutsideWindow)(document, lanes, nowMs);
+    const closed = this.refusalByState(document, nowMs);
     const joinsEarly = joins && closed?.code === 'SALE_NOT_OPEN';
     const refusal =
       (joinsEarly ? null : closed) ??
@@ -62,10 +69,19 @@ export class IssueEntryToken {
     const token = this.entryTokens.issue({
       saleId,
       accountId: actor.accountId,
-      notBeforeMs: document.opensAtMs,
+      // A token from before the opening must stay valid if the opening is brought forward.
+      notBeforeMs: Math.min(document.opensAtMs, nowMs),
       expiresMs,
     });
     return { ok: true, value: { token, expiresAt: isoTime(expiresMs), line: null, now: this.now() } };
+  }
+
+  private refusalByState(document: SaleDocument, nowMs: number): Refusal | null {
+    const lanes = this.sales.saleCache.trustedLanes(document) ?? [];
+    if (isRaffle(document)) return refusalOutsideWindow(document, lanes, nowMs);
+    const closed = refusalIfClosed(document, lanes, nowMs);
+    // Pages hold a token while they wait for the opening or the end of a pause, so that the tap is a single request.
+    return isFirstCome(document) && closed?.code !== 'SALE_ENDED' ? null : closed;
   }
 
   /**

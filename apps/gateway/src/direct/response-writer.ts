@@ -2,7 +2,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import type { Refusal } from '@floodgate/contracts';
 import { hasCopy, type PreparedResponse } from '../http/prepared-response.js';
-import { problemBody, retryAfterOf } from '../http/problem.js';
+import { problemBody, problemHeaders } from '../http/problem.js';
 import { Backlog } from '../limits/backlog.js';
 import { rawHeader } from '../http/readable-request.js';
 import { BrowserHeaders } from '../http/server-headers.js';
@@ -126,10 +126,9 @@ export class ResponseWriter {
 /** The problem document without its last member, the request's id. */
 function problemContent(refusal: Refusal): Omit<Content, 'id'> {
   const body = problemBody(refusal, '');
-  const retryAfter = retryAfterOf(body);
   return {
     status: body['status'] as number,
     text: JSON.stringify(body).slice(0, -2),
-    headers: ['content-type', 'application/problem+json', ...(retryAfter === null ? [] : ['retry-after', retryAfter])],
+    headers: ['content-type', 'application/problem+json', ...Object.entries(problemHeaders(body)).flat()],
   };
 }

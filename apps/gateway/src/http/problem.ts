@@ -22,16 +22,16 @@ export function sendProblem(
 ): void {
   countRefusal(refusal);
   const body = { ...problemBody(refusal, reply.request.id), status };
-  const retryAfter = retryAfterOf(body);
-  if (retryAfter !== null) reply.header('retry-after', retryAfter);
+  reply.headers(problemHeaders(body));
   // Uses a serializer: Fastify would add a charset to a string, which this media type does not have, and would send a
   // buffer in a second packet.
   reply.code(status).header('content-type', 'application/problem+json').serializer(JSON.stringify).send(body);
 }
 
-/** The `Retry-After` header of a problem document, or null. */
-export function retryAfterOf({ retryAfterMs: wait }: Record<string, unknown>): string | null {
-  return typeof wait === 'number' ? String(Math.ceil(wait / 1_000)) : null;
+/** The headers that HTTP expects with a problem document. */
+export function problemHeaders({ retryAfterMs: wait, reason }: Record<string, unknown>): Record<string, string> {
+  if (typeof wait === 'number') return { 'retry-after': String(Math.ceil(wait / 1_000)) };
+  return reason === 'sale-is-first-come' ? { allow: 'GET, HEAD, DELETE' } : {};
 }
 
 /** The problem document of a refusal. `extra` cannot replace common members. INVALID_REQUEST always has `errors`. */

@@ -90,6 +90,15 @@ describe('a queue entry', () => {
     expect([...codeOf(await put()), sent().length]).toEqual([status, code, code ? 0 : 1]);
   });
 
+  it('is refused in a first-come sale as released clients expect, without asking the order service', async () => {
+    announce({ firstCome: true });
+    const { status, json, headers } = await put();
+    expect([status, json.reason, headers['allow']]).toEqual([405, 'sale-is-first-come', 'GET, HEAD, DELETE']);
+    expect((await call('getQueueEntry')).json).toMatchObject({ reason: 'queue-entry-not-found' });
+    expect(codeOf(await call('createWish', buyer, { items: [item()] }))).toEqual([409, 'NO_WISHES']);
+    expect([...sent(), ...fixture.client.bodies('get-queue-entries')]).toEqual([]);
+  });
+
   it('that does not exist is answered with the time, so that a new page need not ask for it', async () => {
     fixture.client.on('get-queue-entries', () => ({ all: [refuse('NOT_FOUND', 'queue-entry-not-found')] }));
     expect((await call('getQueueEntry')).json).toMatchObject({ code: 'NOT_FOUND', now: expect.any(String) });

@@ -1,12 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import {
   accept,
+  isFirstCome,
   packItems,
   refuse,
   refuseField,
   type Outcome,
   type QueueEntryView,
   type QueueEntryWithOrder,
+  type Refusal,
   type Shop,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
@@ -67,11 +69,15 @@ export class QueueEntries {
 
   async get({ path, actor: { accountId } }: DirectCall<'getQueueEntry'>): Promise<Outcome<QueueEntryView>> {
     const document = await this.sales.catalogue.find(path.saleId);
+    if (!isRefusal(document) && isFirstCome(document)) return this.noEntry();
     const found = isRefusal(document) ? document : await this.queue.get(document.saleId, accountId);
     const shop = isRefusal(document) ? undefined : document.shop;
     if (found.ok) return accept(await this.viewFor(found.value, accountId, shop));
-    if (found.code !== 'SALE_NOT_FOUND' && found.code !== 'NOT_FOUND') return found;
-    // This is the first request of a new visitor's page, which needs the time for its countdown.
+    return found.code === 'SALE_NOT_FOUND' || found.code === 'NOT_FOUND' ? this.noEntry() : found;
+  }
+
+  /** This answers the first request of a new visitor's page, which needs the time for its countdown. */
+  private noEntry(): Refusal {
     const nowMs = this.sales.clock.nowMs();
     return refuse('NOT_FOUND', 'queue-entry-not-found', nowMs === null ? {} : { now: isoTime(nowMs) });
   }

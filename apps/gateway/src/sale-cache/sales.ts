@@ -3,8 +3,10 @@ import { Injectable } from '@nestjs/common';
 import {
   hash32,
   hasLastingWaitlist,
+  isFirstCome,
   isRaffle,
   refuse,
+  refuseWithoutQueue,
   type ItemQuantity,
   type Refusal,
   type SaleDocument,
@@ -65,6 +67,7 @@ export class Sales {
   refusalForQueue(document: SaleDocument): Refusal | null {
     if (document.archived) return ended();
     if (isRaffle(document)) return onlyByDraw();
+    if (isFirstCome(document)) return refuseWithoutQueue();
     // Only the order service knows who is still waiting after the close, and for how long they can change their entry.
     const mayHaveWaitlist = document.returns === 'list' || hasLastingWaitlist(document);
     if (mayHaveWaitlist && document.state !== 'ENDED' && document.state !== 'WITHDRAWN') return null;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accept, isRaffle, refuse, type SaleDocument, type Schema } from '@floodgate/contracts';
+import { accept, isFirstCome, isRaffle, refuse, type SaleDocument, type Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { cachedFor, neverCached } from '../http/caching.js';
 import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
@@ -93,7 +93,7 @@ export class SaleParts {
   }
 
   private drawAt(document: SaleDocument, nowMs: number): string | undefined {
-    if (isRaffle(document) || nowMs >= document.opensAtMs) return undefined;
+    if (isRaffle(document) || isFirstCome(document) || nowMs >= document.opensAtMs) return undefined;
     return isoTime(this.snapshots.drawAtMs(document, this.switches.values['line.draw-seconds']));
   }
 

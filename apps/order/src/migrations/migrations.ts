@@ -102,6 +102,7 @@ import { addWaitlistCursor } from './add-waitlist-cursor.migration.js';
 import { addShopCheckout } from './add-shop-checkout.migration.js';
 import { trackOutages } from './track-outages.migration.js';
 import { keepUnserved } from './keep-unserved.migration.js';
+import { addFirstCome } from './add-first-come.migration.js';
 import { addHouseholdSettlements } from './add-household-settlements.migration.js';
 import { addHouseholdTerm } from './add-household-term.migration.js';
 import { addLongTasks } from './add-long-tasks.migration.js';
@@ -221,4 +222,5 @@ export const migrations: readonly Migration[] = [
   serveTheFront,
   bookChargebacks,
   describeQueueColumns,
+  addFirstCome,
 ];

@@ -37,6 +37,7 @@ export interface Schemas {
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
         onePerHousehold?: Schemas["OnePerHousehold"];
+        firstCome?: Schemas["FirstCome"];
         limits: Schemas["Limits"];
         challenge: Schemas["ChallengeKind"];
         returns?: Schemas["Returns"];
@@ -73,6 +74,7 @@ export interface Schemas {
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
         onePerHousehold?: Schemas["OnePerHousehold"];
+        firstCome?: Schemas["FirstCome"];
         limits: Schemas["Limits"];
         challenge: Schemas["ChallengeKind"];
         returns?: Schemas["Returns"];
@@ -107,6 +109,7 @@ export interface Schemas {
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
         onePerHousehold?: Schemas["OnePerHousehold"];
+        firstCome?: Schemas["FirstCome"];
         limits: Schemas["Limits"];
         challenge: Schemas["ChallengeKind"];
         /** @description Changes whenever the description does. `getSaleStock` returns the latest value. */
@@ -323,7 +326,7 @@ export interface Schemas {
         solution?: unknown;
         /**
          * @deprecated
-         * @description **Deprecated.** Use `putQueueEntry`, which needs no token or timing. Takes a number in the called line, even before the opening, with a token that lasts for the whole wait. The client must reserve within three seconds of being called. A person has one number, and goes to the back after using it. An ineligible account gets `SALE_NOT_OPEN` before the opening, and a token without a number afterwards. Raffles have no line.
+         * @description **Deprecated.** Use `putQueueEntry`, which needs no token or timing. Takes a number in the called line, even before the opening, with a token that lasts for the whole wait. The client must reserve within three seconds of being called. A person has one number, and goes to the back after using it. An ineligible account gets `SALE_NOT_OPEN` before the opening, and a token without a number afterwards. Raffles and first-come sales ignore it.
          */
         join?: boolean;
     };
@@ -1528,6 +1531,8 @@ export interface Schemas {
     /** @enum {string} */
     ItemKind: "goods" | "voucher";
     PaymentWindowSeconds: number;
+    /** @description Makes a `race` a first-come sale, which never has a queue: buyers get an entry token in advance and call `createReservation`, and returned units go back on sale. It can't be combined with `winnersWindowSeconds` or `returns: list`, or changed after approval. Absent if off. */
+    FirstCome: boolean;
     /** @description Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off. */
     OnePerHousehold: boolean;
     /** @description How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. */
@@ -1571,6 +1576,7 @@ export interface Schemas {
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
         onePerHousehold?: Schemas["OnePerHousehold"] | null;
+        firstCome?: Schemas["FirstCome"] | null;
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1635,6 +1641,7 @@ export interface Schemas {
         paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
         onePerHousehold?: Schemas["OnePerHousehold"] | null;
+        firstCome?: Schemas["FirstCome"] | null;
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1747,6 +1754,7 @@ export interface Schemas {
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
         onePerHousehold?: Schemas["OnePerHousehold"];
+        firstCome?: Schemas["FirstCome"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1871,6 +1879,7 @@ export interface Schemas {
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
         onePerHousehold?: Schemas["OnePerHousehold"];
+        firstCome?: Schemas["FirstCome"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -3377,6 +3386,10 @@ export interface Schemas {
         undeclared: number;
         /** @description Waiting entries that have yet to accept a higher price. */
         askedToAccept: number;
+        /** @description Only in a first-come sale. The requests to reserve at all gateways, which report them every 5 seconds. */
+        attempts?: number;
+        /** @description Only in a first-come sale with no units left. The time from the opening until its last item sold out, as in the result. */
+        soldOutAfterMs?: number;
         total: Schemas["OverviewFigures"];
         items: Schemas["OverviewItem"][];
     };
@@ -3700,6 +3713,7 @@ export interface Schemas {
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
         mode?: Schemas["SaleMode"];
+        firstCome?: Schemas["FirstCome"];
         /** @description Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations. */
         entriesCloseAt?: Schemas["Timestamp"];
         state: Schemas["SaleState"];

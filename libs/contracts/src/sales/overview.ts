@@ -102,7 +102,12 @@ export const overviewTexts: OverviewTexts = {
 /** The status as plain text. One from a later release is shown by its name. */
 export function overviewSentence(overview: SaleOverview): string {
   if (!(overview.status in overviewTexts)) return overview.status;
-  return overviewTexts[overview.status](overview, (iso) => iso)
-    .join('. ')
-    .trim();
+  const status = overviewTexts[overview.status](overview, (iso) => iso).join('. ');
+  return status.trim() + rushText(overview);
+}
+
+/** A first-come sale has attempts instead of entrants. */
+function rushText({ attempts, soldOutAfterMs }: SaleOverview): string {
+  const soldOut = soldOutAfterMs === undefined ? '' : ` Sold out in ${n(Math.round(soldOutAfterMs / 100) / 10)} s.`;
+  return (attempts ? ` ${counted(attempts, 'attempt', 'attempts')}.` : '') + soldOut;
 }

@@ -1,3 +1,5 @@
+import { isFirstCome } from '../terms/first-come.js';
+
 /** The stored states of a sale. OPEN, and ENDED after the closing time, follow from the window and are not stored. */
 export const storedSaleStates = [
   'DRAFT',
@@ -50,11 +52,12 @@ interface WaitlistTerms {
   onePerHousehold?: boolean | undefined;
   /** Only raffles have it, and they have no queue. */
   entriesCloseAtMs?: number | null | undefined;
+  firstCome?: boolean | undefined;
 }
 
 /** Both terms bring units back after the close: from winners who don't pay, and from household reviews. */
 export const hasLastingWaitlist = (sale: WaitlistTerms): boolean =>
-  Boolean(sale.winnersWindowSeconds || sale.onePerHousehold) && !sale.entriesCloseAtMs;
+  Boolean(sale.winnersWindowSeconds || sale.onePerHousehold) && !sale.entriesCloseAtMs && !isFirstCome(sale);
 
 /** The latest time at which a lasting waitlist ends. Without one, it is the closing time. */
 export const waitlistLimitMs = (sale: WaitlistTerms & { closesAtMs: number }): number =>

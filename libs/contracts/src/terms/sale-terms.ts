@@ -88,6 +88,8 @@ export const saleTerms = {
   merchantId: saleTerm(kind.plain(accountSchema, accountSchema), fixed, kept, 'hidden'),
   /** `lottery` is a raffle. Released services reject a message with this value, so none of them can sell a raffle as a race. */
   mode: saleTerm(kind.oneOf(['race', 'lottery']), onlyInDraft, rehearsedAs('race'), 'list'),
+  /** A race that never has a queue. It is not a value of `mode`, because released clients know only two. */
+  firstCome: saleTerm(kind.flag, onlyInDraft, kept, 'list'),
 } satisfies Terms;
 
 /** The terms of each item of a sale. */

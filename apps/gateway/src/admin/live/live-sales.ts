@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isFirstCome,
   isRaffle,
   type LiveItemView,
   type LiveSaleView,
@@ -79,6 +80,7 @@ export class LiveSales {
       opensAt: isoTime(opensAtMs),
       closesAt: isoTime(closesAtMs),
       mode: document.mode,
+      ...(isFirstCome(document) && { firstCome: true }),
       ...(entriesCloseAtMs ? { entriesCloseAt: isoTime(entriesCloseAtMs) } : {}),
       state,
       condition,

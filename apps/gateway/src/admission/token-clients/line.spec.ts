@@ -87,6 +87,45 @@ describe('a sale without a line', () => {
   });
 });
 
+describe('a first-come sale', () => {
+  const announce = (changes: Partial<SaleDocument>): void =>
+    void (sale = fixture.publish(aSale({ saleId: `FirstCome${++sales}`, firstCome: true, ...changes })));
+
+  it.each<[string, Partial<SaleDocument>]>([
+    ['before the opening', { opensAtMs: Date.now() + hour }],
+    ['while it is paused', { state: 'PAUSED' }],
+  ])('issues short-lived entry tokens without a number %s', async (_, changes) => {
+    announce(changes);
+    for (const body of [undefined, { join: true }]) {
+      const { json } = await enter(body);
+      expect(json.line).toBeNull();
+      expect(Date.parse(json.expiresAt) - Date.parse(json.now)).toBeLessThanOrEqual(120_000);
+    }
+    expect(fixture.client.bodies('take-line-places').filter(({ saleId }) => saleId === sale.saleId)).toEqual([]);
+  });
+
+  it('accepts an early token once it opens, even if the opening was brought forward', async () => {
+    announce({ opensAtMs: Date.now() + hour });
+    const { token } = (await enter()).json;
+    expect(codeOf(await reserve(token))).toEqual([425, 'SALE_NOT_OPEN']);
+    sale = fixture.publish({ ...sale, version: sale.version + 1, opensAtMs: Date.now() - 1_000 });
+    expect((await reserve(token)).status).toBe(202);
+  });
+
+  it('issues no tokens once it has ended', async () => {
+    announce({ closesAtMs: Date.now() - 1_000 });
+    expect(codeOf(await enter())).toEqual([409, 'SALE_ENDED']);
+  });
+
+  it('announces no draw', async () => {
+    announce({ opensAtMs: Date.now() + hour });
+    const read = (id: string) => callOperation(fixture.gateway.app, id, { path: { saleId: sale.saleId } });
+    expect((await read('getSale')).json.firstCome).toBe(true);
+    const stock = await read('getSaleStock');
+    expect([stock.status, stock.json.drawAt]).toEqual([200, undefined]);
+  });
+});
+
 describe('before the opening', () => {
   beforeEach(() => {
     sale = fixture.publish(aSale({ saleId: `Early${sales}`, opensAtMs: Date.now() + hour }));

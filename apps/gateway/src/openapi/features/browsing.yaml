@@ -236,6 +236,7 @@ components:
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }
         onePerHousehold: { $ref: 'sales.yaml#/components/schemas/OnePerHousehold' }
+        firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
@@ -280,6 +281,7 @@ components:
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }
         onePerHousehold: { $ref: 'sales.yaml#/components/schemas/OnePerHousehold' }
+        firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
@@ -318,6 +320,7 @@ components:
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }
         onePerHousehold: { $ref: 'sales.yaml#/components/schemas/OnePerHousehold' }
+        firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
         revision:

@@ -91,6 +91,9 @@ paths:
         token is valid for this account and sale for two minutes or until the sale closes, and covers any number of
         attempts. If other buyers have yet to be called, it comes with a number behind them in `line`: use
         `putQueueEntry` instead of waiting.
+
+        A first-come sale issues tokens from its announcement until it ends, and never with a number. Get one in advance
+        and renew it before `expiresAt`, so that buying takes a single request.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       requestBody:
@@ -127,7 +130,7 @@ components:
             **Deprecated.** Use `putQueueEntry`, which needs no token or timing. Takes a number in the called line, even
             before the opening, with a token that lasts for the whole wait. The client must reserve within three seconds
             of being called. A person has one number, and goes to the back after using it. An ineligible account gets
-            `SALE_NOT_OPEN` before the opening, and a token without a number afterwards. Raffles have no line.
+            `SALE_NOT_OPEN` before the opening, and a token without a number afterwards. Raffles and first-come sales ignore it.
       additionalProperties: false
     EntryToken:
       type: object

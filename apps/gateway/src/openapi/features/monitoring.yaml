@@ -118,6 +118,7 @@ components:
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
+        firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         entriesCloseAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations.

@@ -14,6 +14,8 @@ paths:
 
         A person has one entry per sale. Sending another request replaces the first and keeps its rank, and a refused request changes
         nothing. It is always safe to retry. A sale takes up to 2,000,000 entries. See `docs/build/waiting-room.md`.
+
+        A first-come sale has no queue, and responds with 405 and the reason `sale-is-first-come`. Use `createReservation` instead.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       requestBody:
@@ -26,6 +28,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/QueueEntry' } } }
         '403': { $ref: '#/components/responses/QueueForbidden' }
         '404': { $ref: 'problems.yaml#/components/responses/SaleOrItemNotFound' }
+        '405': { $ref: 'problems.yaml#/components/responses/MethodNotAllowed' }
         '409': { $ref: '#/components/responses/QueueConflict' }
         '412': { $ref: 'problems.yaml#/components/responses/PriceChanged' }
     get:

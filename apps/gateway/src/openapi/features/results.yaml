@@ -76,6 +76,12 @@ components:
           type: integer
           description: Buyers who joined with an entry token and have not said what they want. They don't count as entries.
         askedToAccept: { type: integer, description: Waiting entries that have yet to accept a higher price. }
+        attempts:
+          type: integer
+          description: Only in a first-come sale. The requests to reserve at all gateways, which report them every 5 seconds.
+        soldOutAfterMs:
+          type: integer
+          description: Only in a first-come sale with no units left. The time from the opening until its last item sold out, as in the result.
         total: { $ref: '#/components/schemas/OverviewFigures' }
         items: { type: array, items: { $ref: '#/components/schemas/OverviewItem' } }
     OverviewStatus:

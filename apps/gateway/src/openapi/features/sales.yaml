@@ -244,6 +244,11 @@ components:
         `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
     ItemKind: { type: string, enum: [goods, voucher] }
     PaymentWindowSeconds: { type: integer, minimum: 1, maximum: 86400 }
+    FirstCome:
+      type: boolean
+      description: >-
+        Makes a `race` a first-come sale, which never has a queue: buyers get an entry token in advance and call `createReservation`, and
+        returned units go back on sale. It can't be combined with `winnersWindowSeconds` or `returns: list`, or changed after approval. Absent if off.
     OnePerHousehold:
       type: boolean
       description: Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off.
@@ -310,6 +315,7 @@ components:
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { oneOf: [{ $ref: '#/components/schemas/WinnersWindowSeconds' }, { type: 'null' }] }
         onePerHousehold: { oneOf: [{ $ref: '#/components/schemas/OnePerHousehold' }, { type: 'null' }] }
+        firstCome: { oneOf: [{ $ref: '#/components/schemas/FirstCome' }, { type: 'null' }] }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -381,6 +387,7 @@ components:
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { oneOf: [{ $ref: '#/components/schemas/WinnersWindowSeconds' }, { type: 'null' }] }
         onePerHousehold: { oneOf: [{ $ref: '#/components/schemas/OnePerHousehold' }, { type: 'null' }] }
+        firstCome: { oneOf: [{ $ref: '#/components/schemas/FirstCome' }, { type: 'null' }] }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -557,6 +564,7 @@ components:
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: '#/components/schemas/WinnersWindowSeconds' }
         onePerHousehold: { $ref: '#/components/schemas/OnePerHousehold' }
+        firstCome: { $ref: '#/components/schemas/FirstCome' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -708,6 +716,7 @@ components:
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: '#/components/schemas/WinnersWindowSeconds' }
         onePerHousehold: { $ref: '#/components/schemas/OnePerHousehold' }
+        firstCome: { $ref: '#/components/schemas/FirstCome' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }

@@ -7,6 +7,7 @@ import { awaitsEmailSql } from '../../purchase/deadline/unemailed-wins.js';
 import { Dispatcher } from '../dispatch/dispatcher.js';
 import { findEntries } from '../state/entry-sql.js';
 import { readQueue } from '../state/queue-row.js';
+import { LineController } from '../token-clients/line.controller.js';
 import { entriesAfterRound } from './after-round.js';
 
 let at: PurchaseFixture;
@@ -21,6 +22,15 @@ afterAll(() => at.drop());
 const soldOutSale = () => at.sale({ items: [{ quota: 0 }, { quota: 0 }], perAccount: 2 });
 
 describe('putting an entry', () => {
+  it('never gives a first-come sale a queue, and neither does taking a number', async () => {
+    const saleId = await at.sale({ items: [{ quota: 1 }], more: { firstCome: true } });
+    expect(await queue.put(saleId, 'ann')).toBe('sale-is-first-come');
+    expect(await at.get(LineController).take({ saleId, saleVersion: 1, people: [['bob']] })).toMatchObject({
+      reason: 'sale-is-first-come',
+    });
+    expect(await readQueue(at.database, saleId)).toBeNull();
+  });
+
   it('gives a person one entry, which keeps its rank through changes and spellings', async () => {
     const sale = await soldOutSale();
     await Promise.all(['ann@shop.example', 'bob', 'Ann+1@shop.example'].map((buyer) => queue.put(sale, buyer)));

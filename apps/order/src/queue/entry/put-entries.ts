@@ -8,6 +8,7 @@ import {
   refusePrice,
   refuseProductLimit,
   refuseUnpaid,
+  refuseWithoutQueue,
   type Outcome,
   type Refusal,
   type RequestOf,
@@ -66,7 +67,7 @@ export class PutEntries {
     // Don't create a queue if every request will be refused.
     if (areAllRefused && !(await readQueue(this.database, sale.saleId)))
       return checked.map(({ refusal }) => (isClosed ? saleEnded() : (refusal ?? unverified())));
-    await this.queues.open(sale);
+    if (!(await this.queues.open(sale))) return checked.map(refuseWithoutQueue);
     return this.queues.change(sale.saleId, (tx, queue) => write(tx, queue, sale, checked));
   }
 

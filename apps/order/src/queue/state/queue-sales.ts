@@ -43,6 +43,7 @@ export interface QueueSale extends Pick<SaleCopy, Shared>, ChargeTerms {
   ridSecret: string;
   personRule: PersonRule;
   onePerHousehold?: boolean | undefined;
+  firstCome?: boolean | undefined;
   /** The sale's activity, if each buyer may buy in only one of its sessions. */
   exclusiveActivityId: string | null;
   /** When the next session of its activity opens. Null until that session is armed. */
@@ -144,6 +145,7 @@ export async function readCopiedSale(
     name: 'queue-sale',
     text: `SELECT ${saleColumns}, title, rid_secret AS "ridSecret", edits, archived_at IS NOT NULL AS "isArchived",
       CASE WHEN one_session_per_buyer THEN activity_id END AS "exclusiveActivityId", one_per_household AS "onePerHousehold",
+      first_come AS "firstCome",
       (SELECT min(opens_at_ms) FROM sale later
        WHERE activity_id = sale.activity_id AND opens_at_ms > sale.opens_at_ms AND state <> 'WITHDRAWN') AS "nextSessionAtMs",
       EXISTS (SELECT FROM queue WHERE sale_id = $1 AND closed_at IS NOT NULL) AS "isQueueClosed",

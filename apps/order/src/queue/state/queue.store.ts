@@ -1,4 +1,4 @@
-import { isRehearsal, rehearsalDrawMs } from '@floodgate/contracts';
+import { isFirstCome, isRehearsal, rehearsalDrawMs } from '@floodgate/contracts';
 import { Database, RequestClient, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SaleTurns } from '../../purchase/gate/sale-turns.js';
@@ -19,10 +19,11 @@ export class QueueStore {
     private readonly client: RequestClient,
   ) {}
 
-  /** Gives the sale a queue, unless it has one. */
-  async open(sale: QueueSale): Promise<void> {
+  /** Gives the sale a queue, unless it has one. Returns false for a first-come sale, whose entries an earlier release's gateway may pass on. */
+  async open(sale: QueueSale): Promise<boolean> {
     const { saleId, opensAtMs } = sale;
-    if (sale.copy?.hasQueue || (await readQueue(this.database, saleId))) return;
+    if (isFirstCome(sale)) return false;
+    if (sale.copy?.hasQueue || (await readQueue(this.database, saleId))) return true;
     await assertNothingToAdopt(this.database, saleId);
     await this.settings.refreshSwitches();
     const leadMs = isRehearsal(saleId) ? rehearsalDrawMs : this.settings.switches['line.draw-seconds'] * 1_000;
@@ -31,6 +32,7 @@ export class QueueStore {
       [saleId, leadMs, opensAtMs - leadMs, sale.version],
     );
     await this.enforce(sale);
+    return true;
   }
 
   /**

@@ -20,7 +20,7 @@ export class LineController {
   async take({ saleId, saleVersion, people }: RequestOf<'take-line-places'>): Promise<ResponseOf<'take-line-places'>> {
     const sale = await this.sales.find(saleId, saleVersion);
     if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
-    await this.queues.open(sale);
+    if (!(await this.queues.open(sale))) return refuse('UNAVAILABLE', 'sale-is-first-come');
     return this.queues.change(saleId, async (tx, queue) => {
       followOpening(queue, sale.opensAtMs);
       const places = await Places.load(tx, queue, people);

@@ -1,4 +1,4 @@
-import { stalledAfterMs, type Actor, type SaleOverview } from '@floodgate/contracts';
+import { overviewSentence, stalledAfterMs, type Actor, type SaleOverview } from '@floodgate/contracts';
 import { Outbox } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
@@ -13,6 +13,8 @@ import { QueueFixture } from '../../support/queue-fixture.js';
 import { PurgedRowsStore } from '../purge/purged-rows.store.js';
 import { QueueRetentionJob } from '../purge/queue-retention.job.js';
 import { ArchiveStore } from '../reconcile/archive.store.js';
+import { ReportStore } from '../report/report.store.js';
+import { AttemptTallyStore } from '../result/attempt-tally.store.js';
 import { readResult } from '../result/read-result.js';
 import { OverviewController } from './overview.controller.js';
 import { Prospects } from './prospects.js';
@@ -25,7 +27,14 @@ beforeAll(async () => {
   at = await PurchaseFixture.start();
   queues = new QueueFixture(at);
   const prospects = new Prospects(at.get(StockPositionStore), at.get(MissingCodesStore));
-  const overviews = new SaleOverviews(at.database, at.get(SellingGate), at.get(QueueJob), prospects);
+  const overviews = new SaleOverviews(
+    at.database,
+    at.get(SellingGate),
+    at.get(QueueJob),
+    prospects,
+    new AttemptTallyStore(at.database),
+    new ReportStore(at.database),
+  );
   controller = new OverviewController(at.get(QueueSales), overviews);
 });
 afterEach(async () => {
@@ -54,6 +63,19 @@ async function unpaid(saleId: string): Promise<string[]> {
 }
 
 describe('the overview of a sale', () => {
+  it('shows the attempts of a first-come sale, and the time in which its last item sold out', async () => {
+    const saleId = await saleOf([1, 1], { firstCome: true, opensAtMs: Date.now() - 60_000 });
+    await new AttemptTallyStore(at.database).record({ saleId, tallyId: 'a', attempts: 900, refused: {}, missed: {} });
+    await at.place(saleId, [at.reservation(saleId)]);
+    expect(await overviewOf(saleId)).toMatchObject({ status: 'selling', attempts: 900 });
+    expect(await overviewOf(saleId)).not.toHaveProperty('soldOutAfterMs');
+    await at.place(saleId, [at.reservation(saleId, { items: [{ itemId: `${saleId}-2`, quantity: 1 }] })]);
+    const overview = await overviewOf(saleId);
+    expect(Math.floor(overview.soldOutAfterMs! / 60_000)).toBe(1);
+    expect(overviewSentence(overview)).toMatch(/ 900 attempts\. Sold out in [\d.]+ s\.$/);
+    expect(await overviewOf(await saleOf([1]))).not.toHaveProperty('attempts');
+  });
+
   it('follows a drop from the first entry to the end of its waitlist', async () => {
     const saleId = await saleOf([2, 3], { opensAtMs: 3e12, winnersWindowSeconds: 3_600 });
     expect(await overviewOf(saleId)).toMatchObject({ status: 'upcoming', nextAt: new Date(3e12).toISOString() });

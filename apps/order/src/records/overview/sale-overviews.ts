@@ -1,4 +1,4 @@
-import { drawLateAfterMs, isRaffle, stalledAfterMs, type SaleOverview } from '@floodgate/contracts';
+import { drawLateAfterMs, isFirstCome, isRaffle, stalledAfterMs, type SaleOverview } from '@floodgate/contracts';
 import { Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SellingGate } from '../../purchase/gate/selling-gate.js';
@@ -8,6 +8,8 @@ import { rankedUpTo, readQueue, type Queue } from '../../queue/state/queue-row.j
 import { servedUntilMs, waitlistUntilOf, type QueueSale } from '../../queue/state/queue-sales.js';
 import { areCallsOpen, noCalls } from '../../queue/token-clients/calls.js';
 import { readRaffle, takesNoEntries } from '../../raffle/raffle-row.js';
+import { ReportStore } from '../report/report.store.js';
+import { AttemptTallyStore } from '../result/attempt-tally.store.js';
 import { askedToAcceptSql, Prospects, wantedUnits } from './prospects.js';
 import { readFigures, type Figures } from './read-figures.js';
 import { statusOf, type StatusFacts } from './sale-status.js';
@@ -16,7 +18,7 @@ import { statusOf, type StatusFacts } from './sale-status.js';
 type Progress = Pick<StatusFacts, 'period' | 'draw' | 'hold' | 'prospect'> &
   Pick<SaleOverview, 'undeclared' | 'askedToAccept' | 'waitlistUntil'> & { drawAtMs: number };
 
-/** Summarises a sale for every staff tool. It reads one snapshot, and locks nothing. */
+/** Summarises a sale for every staff tool. Its status and units come from one snapshot, and it locks nothing. */
 @Injectable()
 export class SaleOverviews {
   constructor(
@@ -24,11 +26,29 @@ export class SaleOverviews {
     private readonly gate: SellingGate,
     private readonly queues: QueueJob,
     private readonly prospects: Prospects,
+    private readonly tallies: AttemptTallyStore,
+    private readonly reports: ReportStore,
   ) {}
 
   async of(sale: QueueSale): Promise<SaleOverview> {
     await this.gate.refreshSwitches();
-    return this.database.transaction((tx) => this.read(tx, sale), { isolation: 'repeatable read' });
+    const overview = await this.database.transaction((tx) => this.read(tx, sale), { isolation: 'repeatable read' });
+    return isFirstCome(sale) ? { ...overview, ...(await this.rushOf(sale, overview)) } : overview;
+  }
+
+  /** What a first-come sale shows instead of entrants. The time reads the whole ledger, so it waits until nothing is left. */
+  private async rushOf(
+    { saleId, opensAtMs, copy }: QueueSale,
+    { total, items }: Figures,
+  ): Promise<Pick<SaleOverview, 'attempts' | 'soldOutAfterMs'>> {
+    const attempts = (copy && (await this.tallies.attempts(copy))?.total) ?? 0;
+    if (total.left > 0) return { attempts };
+    const sellOuts = new Map((await this.reports.sellOuts(saleId)).map((one) => [one.itemId, one.withAllUnitsAt]));
+    const times = items
+      .filter(({ units }) => units > 0)
+      .map(({ itemId }) => sellOuts.get(itemId)?.getTime() ?? Infinity);
+    const lastMs = times.reduce((last, atMs) => Math.max(last, atMs), opensAtMs);
+    return times.length > 0 && lastMs < Infinity ? { attempts, soldOutAfterMs: lastMs - opensAtMs } : { attempts };
   }
 
   private async read(tx: Transaction, sale: QueueSale): Promise<SaleOverview> {

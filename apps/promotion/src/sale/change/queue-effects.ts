@@ -39,6 +39,7 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
   codes: 'none',
   merchantId: 'none',
   mode: 'none',
+  firstCome: 'none',
   'items.title': renamed,
   'items.product': renamed,
   'items.options': renamed,

@@ -1,4 +1,4 @@
-import { isRaffle, type PriceRise, type SaleEdits, type Schema } from '@floodgate/contracts';
+import { isFirstCome, isRaffle, type PriceRise, type SaleEdits, type Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { isPublic } from '../sale-updates.js';
@@ -9,6 +9,7 @@ import { endsAtClose, queueEffects, windowOf } from './queue-effects.js';
 export const mayAffectQueue = (before: Sale, after: Sale): boolean =>
   isPublic(before) &&
   !isRaffle(before) &&
+  !isFirstCome(before) &&
   changedFields(before, after).some(({ field }) => queueEffects[field] !== 'none');
 
 /** Adds what these changes mean for the sale's queue. */

@@ -1,4 +1,12 @@
-import { because, isRaffle, roundOfRaffle, type DrawTerms, type RaffleDoubts, type Why } from '@floodgate/contracts';
+import {
+  because,
+  isFirstCome,
+  isRaffle,
+  roundOfRaffle,
+  type DrawTerms,
+  type RaffleDoubts,
+  type Why,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale.js';
 import { unpublished } from '../sale-rows.js';
@@ -23,8 +31,10 @@ const termsOf = ({ state, drawTerms }: Sale, draw: Facts['draw']): DrawTerms | u
 const drawTimeOf = (terms: DrawTerms | undefined, entriesCloseAtMs: number): number =>
   (terms && roundOfRaffle(terms, entriesCloseAtMs)?.atMs) ?? entriesCloseAtMs;
 
-export const modeNote = (sale: Sale): string =>
-  isRaffle(sale) ? `A raffle that takes entries until ${isoTime(sale.entriesCloseAtMs!)}.` : 'A standard sale.';
+export function modeNote(sale: Sale): string {
+  if (isRaffle(sale)) return `A raffle that takes entries until ${isoTime(sale.entriesCloseAtMs!)}.`;
+  return isFirstCome(sale) ? 'A first-come sale, without a queue.' : 'A standard sale.';
+}
 
 export function raffleWarning(sale: Sale, { redis, draw }: Facts): Why | null {
   if (!isRaffle(sale)) return null;

@@ -1,4 +1,13 @@
-import { apiName, because, correctedCountry, fieldError, namesOf, saleTerms } from '@floodgate/contracts';
+import {
+  apiName,
+  because,
+  correctedCountry,
+  fieldError,
+  isFirstCome,
+  isRaffle,
+  namesOf,
+  saleTerms,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { InputError, SaleInput, StoredInput } from '../draft/sale-input-schema.js';
 import type { Sale } from '../sale.js';
@@ -39,6 +48,7 @@ export function saleErrors(
   return [
     ...errors,
     ...raffleErrors(sale, isSession),
+    ...firstComeErrors(sale),
     ...pickupErrors(sale),
     ...shippingErrors(sale),
     ...householdErrors(sale),
@@ -47,6 +57,15 @@ export function saleErrors(
     ...variantErrors(sale.items ?? [], stored?.items),
     ...waveErrors(sale, stored),
     ...(sessions ? sessionErrors(sale, sessions) : []),
+  ];
+}
+
+function firstComeErrors(sale: Partial<SaleInput>): InputError[] {
+  if (!isFirstCome(sale)) return [];
+  if (isRaffle(sale)) return [fieldError('/firstCome', 'first-come-raffle')];
+  return [
+    ...(sale.winnersWindowSeconds ? [fieldError('/winnersWindowSeconds', 'first-come-has-no-queue')] : []),
+    ...(sale.returns === 'list' ? [fieldError('/returns', 'first-come-has-no-queue')] : []),
   ];
 }
 

@@ -7,6 +7,7 @@ export const buyerReasons = {
   'sale-ended': 'The sale has ended.',
   'units-available': 'This item is in stock, so reserve it instead.',
   'sale-is-raffle': 'This sale is a raffle, so enter it instead of reserving.',
+  'sale-is-first-come': 'This is a first-come sale, which has no queue. Reserve directly instead.',
   'sale-has-no-invitations': 'This sale does not accept presale codes.',
   'solution-needed': 'Solve a new challenge for this account and sale, and send the solution.',
   'solution-used': 'This solution has already been used. Request a new challenge.',

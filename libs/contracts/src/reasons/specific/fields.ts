@@ -98,6 +98,8 @@ export const fieldReasons = {
     { value: '"resell"' },
     ({ value }) => `must be ${value}, because a raffle offers released units to the next entrant`,
   ),
+  'first-come-raffle': 'cannot be combined with a raffle (`mode: "lottery"`)',
+  'first-come-has-no-queue': 'needs a queue, which a first-come sale never has',
   'session-not-found': "is not one of this merchant's sales",
   'session-in-other-activity': withParams(
     { activityId: sampleId },
