@@ -12,7 +12,8 @@ const originals = {
   'deploy/grafana/dashboards': readdirSync(path.join(root, 'deploy/grafana/dashboards')),
   'deploy/nginx': ['floodgate.conf.template'],
   'k8s/components/autoscaling': ['drain-time.yaml'],
-  'k8s/components/monitoring': ['alertmanager-config.yaml', 'pod-monitor.yaml'],
+  'k8s/components/monitoring': ['alertmanager-config.yaml', 'pod-monitor.yaml', 'rabbitmq-monitor.yaml'],
+  'k8s/components/pre-scaling': ['pre-scale.mjs'],
 };
 
 /**

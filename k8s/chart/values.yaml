@@ -3,6 +3,22 @@
 # For the `condition` of a parent chart. A release needs all six services, so they have no such value.
 enabled: true
 
+# A self-contained installation for trying Floodgate, in which anyone who reaches it is an operator. Use it through examples/trial.yaml.
+trial:
+  enabled: false
+  # For the data of its servers. Default: the cluster's default class.
+  storageClassName: ''
+  postgres:
+    image: postgres:17.12-bookworm
+  rabbitmq:
+    image: rabbitmq:4.4.1
+  redis:
+    image: redis:8.2.11-bookworm
+
+# For every object. Pods get the labels too, and have their own annotations under `pods`.
+commonLabels: {}
+commonAnnotations: {}
+
 image:
   # Required. The image with all services, such as registry.example.com/floodgate.
   repository: ''
@@ -80,6 +96,15 @@ ingress:
   tlsSecret: floodgate-tls
   annotations: {}
 
+# A Gateway API route for both hosts, usually with `ingress.enabled: false`. Your Gateway terminates TLS.
+httpRoute:
+  enabled: false
+  # Required, such as [{ name: shared, namespace: gateways }].
+  parentRefs: []
+  annotations: {}
+  # 0s turns off the proxy's timeout, which would end event streams and exports. Set this to null if your Gateway rejects timeouts.
+  timeouts: { request: 0s }
+
 # The gateway's Service. NodePort and LoadBalancer publish only its public port, as plain HTTP: end TLS before it, and name the
 # sources in `networkPolicy.ingressNetworks`.
 service:
@@ -122,6 +147,22 @@ networkPolicy:
       podSelector: { matchLabels: { k8s-app: kube-dns } }
   # More egress rules for all services, such as one for a collector of traces.
   extraEgress: []
+  # Where the `preScaling` job reaches the Kubernetes API, behind its Service. No networks means any address.
+  apiServerNetworks: []
+  apiServerPorts: [443, 6443, 8443]
+
+# A job that scales each service with `saleReplicas` up before a sale or wave opens, and back to `replicas` afterwards.
+# Do not turn it on during a sale: without an autoscaler, these services have one pod until the job first runs, within a minute.
+preScaling:
+  enabled: false
+  # Allow for new nodes to start.
+  minutesBefore: 30
+  # Counted from the opening. The services also scale down when the sale ends.
+  minutesAfter: 60
+  # For example, to keep a service mesh's sidecar out of the job.
+  podAnnotations: {}
+  # The job always has an account of its own, which the chart allows to scale those services.
+  serviceAccount: { create: true, name: pre-scale }
 
 autoscaling:
   # Scales each service that has `maxReplicas` by its CPU use. Needs a metrics server.
@@ -157,6 +198,13 @@ monitoring:
   postgresNamespace: ''
   # The virtual host in AMQP_URL, if another installation uses the same broker.
   brokerVhost: ''
+  # A PodMonitor for RabbitMQ's pods in `brokerNamespace`, including the depth of each queue.
+  brokerMonitor:
+    enabled: false
+    # Default: app.kubernetes.io/name=rabbitmq.
+    podLabels: {}
+    # The name of the pods' port 15692.
+    port: prometheus
   # Alerts to leave out, such as [BotWave].
   disabledAlerts: []
 
@@ -168,6 +216,12 @@ pods:
   tolerations: []
   affinity: {}
   priorityClassName: ''
+  # By default, each service spreads over zones and nodes where it can. [] turns that off. `labelSelector` defaults to the service's pods.
+  #   topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }]
+
+# For each service. Takes `minAvailable` or `maxUnavailable`, and defaults to `maxUnavailable: 1`.
+podDisruptionBudget:
+  enabled: true
 
 # Each replaces the chart's whole context, unless it is empty. Secrets are readable by the pod's `fsGroup`. OpenShift assigns the ids:
 #   podSecurityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
@@ -179,19 +233,32 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
+# More containers for each service's pods. They are added unchanged, so give them their own `securityContext` and `resources`.
+initContainers: []
+extraContainers: []
+
+# More objects for the release, which get the common labels and annotations. A string is rendered as a template, and an object is not.
+extraObjects: []
+
 serviceAccount:
+  # With false, the pods use the existing account in `name`.
+  create: true
+  # Default: each service has its own account, named after it.
+  name: ''
   annotations: {}
 
 # `periodSeconds`, `failureThreshold` and `timeoutSeconds`. By default, a service has 30 tries, every 2 seconds.
 startupProbe: {}
 
 # Each service may also have values of its own:
-# - `settings`, `secrets`, `extraEnv`, `extraVolumes`, `extraVolumeMounts`, `serviceAccount` and `startupProbe` add to those above;
-# - `nodeSelector`, `tolerations`, `affinity` and `priorityClassName` replace those of `pods`.
+# - `settings`, `secrets`, `extraEnv`, `extraVolumes`, `extraVolumeMounts`, `initContainers`, `extraContainers`, `serviceAccount` and
+#   `startupProbe` add to those above;
+# - `nodeSelector`, `tolerations`, `affinity`, `priorityClassName`, `topologySpreadConstraints` and `podDisruptionBudget` replace them.
 # There are no CPU limits, because throttling in the opening second would be an outage.
 services:
   gateway:
     replicas: 2
+    saleReplicas: 12
     maxReplicas: 40
     resources:
       requests: { cpu: 1, memory: 1536Mi }
@@ -204,6 +271,7 @@ services:
       limits: { memory: 1Gi }
   seckill:
     replicas: 2
+    saleReplicas: 4
     maxReplicas: 8
     resources:
       requests: { cpu: 1, memory: 768Mi }

@@ -1,5 +1,18 @@
-import { expect, it } from '@jest/globals';
-import { exampleFile, nameOf, named, ofKind, readManifests, template, type Manifest } from './manifests.js';
+import { describe, expect, it } from '@jest/globals';
+import {
+  envOf,
+  exampleFile,
+  exampleWith,
+  helmError,
+  workloads,
+  nameOf,
+  named,
+  ofKind,
+  readManifests,
+  template,
+  type Manifest,
+} from './manifests.js';
+import { mayReach } from './network.js';
 import { operatorErrors } from './operators.js';
 
 const withQueueDepth = (...values: string[]): Manifest[] =>
@@ -45,4 +58,54 @@ it.each([
   ['autoscaling.queueDepth.services={gateway}', 'queueDepth.services'],
 ])('refuses %s', (value, message) => {
   expect(() => withQueueDepth(value)).toThrow(new RegExp(`\nError: [^]*${message}`));
+});
+
+describe('scaling up before a sale', () => {
+  const preScaled = (values: object = {}): Manifest[] =>
+    exampleWith('minimal', { 'preScaling.enabled': true, ...values });
+  const jobOf = (manifests: Manifest[]) => workloads(manifests).find(({ name }) => name === 'CronJob/pre-scale')!;
+
+  it('leaves the replicas of services with saleReplicas to the job, which may scale only those', () => {
+    const manifests = preScaled({
+      'preScaling.minutesAfter': 15,
+      'services.seckill.saleReplicas': null,
+      'services.order.saleReplicas': 6,
+    });
+    const withoutCount = ofKind(manifests, 'Deployment').filter(({ spec }) => spec.replicas === undefined);
+    expect(withoutCount.map(nameOf)).toEqual(['Deployment/gateway', 'Deployment/order']);
+    expect(envOf(jobOf(manifests).container)).toMatchObject({
+      SIZES: 'gateway=2:12,order=2:6',
+      MINUTES_BEFORE: '30',
+      MINUTES_AFTER: '15',
+    });
+    const { rules } = named(readManifests('prod'), 'Role/pre-scale');
+    expect(named(manifests, 'Role/pre-scale').rules).toEqual(
+      rules.map((rule: Manifest) => ({ ...rule, resourceNames: ['gateway', 'order'] })),
+    );
+  });
+
+  it("runs the overlays' script", () => {
+    const original = ofKind(readManifests('prod'), 'ConfigMap').find(({ data }) => data['pre-scale.mjs']);
+    expect(named(preScaled(), 'ConfigMap/pre-scale').data).toEqual(original.data);
+  });
+
+  it("reads the gateway's metrics even if its Service is published, and reaches only the given API server", () => {
+    const manifests = preScaled({ 'service.type': 'LoadBalancer', 'networkPolicy.apiServerNetworks': ['10.0.0.1/32'] });
+    const { container, labels } = jobOf(manifests);
+    const { hostname, port } = new URL(envOf(container)['GATEWAY_URL']!);
+    const { spec } = named(manifests, `Service/${hostname}`);
+    expect([spec.type, spec.ports[0].port]).toEqual([undefined, Number(port)]);
+    expect(mayReach(manifests, { labels }, { labels: spec.selector }, 9464)).toBe(true);
+    const reached = ['10.0.0.1', '10.0.0.2'].map((address) => mayReach(manifests, { labels }, { address }, 6443));
+    expect(reached).toEqual([true, false]);
+  });
+
+  it.each([
+    [{ 'services.gateway.replicas': 13 }, 'gateway.saleReplicas is less than its replicas'],
+    [{ 'autoscaling.enabled': true, 'services.seckill.saleReplicas': 9 }, 'more than its maxReplicas'],
+    [{ 'autoscaling.queueDepth.enabled': true, 'services.order.saleReplicas': 4 }, "can't be combined"],
+    [{ 'services.gateway.saleReplicas': null, 'services.seckill.saleReplicas': null }, 'needs a service with'],
+  ])('refuses %j', (values, message) => {
+    expect(() => preScaled(values)).toThrow(helmError(message));
+  });
 });

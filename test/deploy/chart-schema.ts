@@ -38,13 +38,25 @@ const placement = z.object({
   affinity: kubernetesObject,
   priorityClassName: text,
 });
+const serviceAccount = z
+  .strictObject({ create: z.boolean(), name: host, annotations: texts })
+  .partial()
+  .meta({ id: 'serviceAccount' });
+const podCount = z.union([z.int().min(0), matching(/^\d{1,3}%$/)]);
+const spread = z.array(kubernetesObject).optional();
 /** For all services, or for one. */
 const additions = z
   .object({
     extraEnv: namedObjects,
     extraVolumes: namedObjects,
     extraVolumeMounts: namedObjects,
-    serviceAccount: z.strictObject({ annotations: texts }).meta({ id: 'serviceAccount' }),
+    initContainers: namedObjects,
+    extraContainers: namedObjects,
+    serviceAccount,
+    podDisruptionBudget: z
+      .strictObject({ enabled: z.boolean(), minAvailable: podCount, maxUnavailable: podCount })
+      .partial()
+      .meta({ id: 'budget' }),
     startupProbe: z
       .strictObject({ periodSeconds: count, failureThreshold: count, timeoutSeconds: count })
       .partial()
@@ -65,11 +77,13 @@ function serviceOf(names: string[]): z.ZodObject {
   const { settings, secrets } = settingsOf(names);
   return z.strictObject({
     replicas: count,
+    saleReplicas: count.optional(),
     maxReplicas: count.optional(),
     resources: kubernetesObject,
     settings: settings.optional(),
     secrets: secrets.optional(),
     ...placement.partial().shape,
+    topologySpreadConstraints: spread,
     ...additions.shape,
   });
 }
@@ -85,6 +99,8 @@ const networkPolicy = z.strictObject({
   oidcNetworks: networks,
   dns: z.array(kubernetesObject).min(1),
   extraEgress: z.array(kubernetesObject),
+  apiServerNetworks: networks.optional(),
+  apiServerPorts: ports.optional(),
 });
 
 const autoscaling = z.strictObject({
@@ -100,6 +116,30 @@ const autoscaling = z.strictObject({
     .optional(),
 });
 
+const minutes = z.int().min(1).max(10_080);
+const preScaling = z
+  .strictObject({
+    enabled: z.boolean(),
+    minutesBefore: minutes,
+    minutesAfter: minutes,
+    podAnnotations: texts,
+    serviceAccount,
+  })
+  .partial();
+
+const httpRoute = z
+  .strictObject({ enabled: z.boolean(), parentRefs: namedObjects, annotations: texts, timeouts: texts })
+  .partial();
+
+const trialServer = z.strictObject({ image: text.min(1) });
+const trial = z.strictObject({
+  enabled: z.boolean(),
+  storageClassName: text,
+  postgres: trialServer,
+  rabbitmq: trialServer,
+  redis: trialServer,
+});
+
 const monitoring = z.strictObject({
   podMonitor: z.boolean(),
   rules: z.boolean(),
@@ -112,6 +152,10 @@ const monitoring = z.strictObject({
   brokerNamespace: matching(/^[a-z0-9-]*$/).optional(),
   brokerVhost: matching(/^[A-Za-z0-9_./-]*$/).optional(),
   postgresNamespace: matching(/^[a-z0-9-]*$/).optional(),
+  brokerMonitor: z
+    .strictObject({ enabled: z.boolean(), podLabels: texts, port: text.min(1) })
+    .partial()
+    .optional(),
   disabledAlerts: z.array(text).optional(),
 });
 
@@ -146,7 +190,7 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
     networkPolicy,
     autoscaling,
     monitoring,
-    pods: z.strictObject({ annotations: texts, labels: texts, ...placement.shape }),
+    pods: z.strictObject({ annotations: texts, labels: texts, ...placement.shape, topologySpreadConstraints: spread }),
     // These are optional, because `helm upgrade --reuse-values` keeps the defaults of the release that it replaces.
     enabled: z.boolean().optional(),
     service: z
@@ -155,6 +199,12 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
       .optional(),
     cache: z.strictObject({ enabled: z.boolean(), image: text.min(1), resources: kubernetesObject }).optional(),
     test: z.strictObject({ publicUrl: z.boolean() }).optional(),
+    trial: trial.optional(),
+    commonLabels: texts.optional(),
+    commonAnnotations: texts.optional(),
+    httpRoute: httpRoute.optional(),
+    preScaling: preScaling.optional(),
+    extraObjects: z.array(z.union([text, kubernetesObject])).optional(),
     podSecurityContext: kubernetesObject.optional(),
     securityContext: kubernetesObject.optional(),
     ...additions.shape,

@@ -31,7 +31,8 @@ const settingsOf = (manifests: Manifest[], service: string): Record<string, stri
   envOf(named(manifests, `Deployment/${service}`).spec.template.spec.containers[0]);
 
 it.each(examples)('the chart passes helm lint with the example %s', (example) => {
-  expect(run('helm', 'lint', '--strict', chart, '--values', exampleFile(example))).toMatchObject({ status: 0 });
+  const values = ['--values', exampleFile(example), '--set', 'image.repository=floodgate'];
+  expect(run('helm', 'lint', '--strict', chart, ...values)).toMatchObject({ status: 0 });
 });
 
 it('a copy of the chart folder renders the same objects', () => {

@@ -35,8 +35,8 @@ function behaviourOf({ spec }: Manifest): Manifest {
   return { rollout, pod, container, secretMode: volumes[0].projected.defaultMode };
 }
 
-it('the policies check every example of the chart', () => {
-  expect(new Set(examples.map((example) => `chart-${example}`))).toEqual(new Set(chartExamples));
+it('the policies check every example of the chart, except the trial, which has its own tests', () => {
+  expect(new Set(examples.map((example) => `chart-${example}`))).toEqual(new Set([...chartExamples, 'chart-trial']));
 });
 
 describe.each(chartServices)('%s in the chart', (service) => {
@@ -79,7 +79,11 @@ describe('the chart', () => {
 
   it('lets the first operators log in by mail, and is without that login if none is named', () => {
     const operators = chartExamples.map((example) => [example, settingsOf(example, 'gateway')['STAFF_OPERATORS']]);
-    expect(Object.fromEntries(operators)).toEqual({ 'chart-minimal': 'ann@example.com', 'chart-full': undefined });
+    expect(Object.fromEntries(operators)).toEqual({
+      'chart-minimal': 'ann@example.com',
+      'chart-full': undefined,
+      'chart-gitops': 'ann@example.com',
+    });
   });
 
   it("gives a service's own setting only to that service", () => {

@@ -7,8 +7,8 @@ import { provideProgram, type Program } from '../../tools/local-platform/src/inf
 export const root = path.resolve(import.meta.dirname, '../..');
 export const overlays = ['dev', 'small', 'small-mail', 'staging', 'restored', 'prod', 'managed', 'cells'] as const;
 export type Overlay = (typeof overlays)[number];
-/** The chart, rendered with each of its examples. */
-export const chartExamples = ['chart-minimal', 'chart-full'] as const;
+/** The chart, rendered with each of its examples for production. */
+export const chartExamples = ['chart-minimal', 'chart-full', 'chart-gitops'] as const;
 export type Rendering = Overlay | (typeof chartExamples)[number];
 
 /** A parsed manifest. It has no type, because the rules check its content. */
@@ -38,6 +38,15 @@ export const template = (options: string[], source = chart): Manifest[] =>
 
 /** Left out of the chart: the keys, which are random, and the copies of the overlays' files, which have tests of their own. */
 const omittedKinds = ['Secret', 'PrometheusRule', 'AlertmanagerConfig', 'ConfigMap'];
+
+/** As {@link template}, with an example and more values. */
+export function exampleWith(example: string, values: object = {}, ...options: string[]): Manifest[] {
+  const more = Object.entries(values).flatMap(([name, value]) => ['--set-json', `${name}=${JSON.stringify(value)}`]);
+  return template(['--values', exampleFile(example), ...more, ...options]);
+}
+
+/** Matches helm's own message, because the error of {@link template} also repeats the command. */
+export const helmError = (message: string): RegExp => new RegExp(`\nError: [^]*${message}`);
 
 function render(name: Rendering): Manifest[] {
   if (!name.startsWith('chart-')) return printedBy('kubectl', ['kustomize', path.join(root, 'k8s/overlays', name)]);
@@ -85,7 +94,7 @@ export const servers = (manifests: Manifest[]): Workload[] =>
   workloads(manifests).filter(({ manifest }) => ['Deployment', 'StatefulSet'].includes(manifest.kind));
 /** The app that a container runs: the name of its own image, or the argument of the image with all apps. Undefined for other images. */
 export const appOf = ({ image, args }: Manifest): string | undefined =>
-  /\/floodgate[:@]/.test(image) ? args[0] : /floodgate\/([a-z-]+)/.exec(image)?.[1];
+  /\/floodgate[:@]/.test(image) ? args?.[0] : /floodgate\/([a-z-]+)/.exec(image)?.[1];
 /** The namespace of the proxy in front of the gateway. */
 export const edgeOf = (manifests: Manifest[]): string =>
   ofKind(manifests, 'Ingress').length > 0 ? 'traefik' : 'envoy-gateway-system';

@@ -36,6 +36,7 @@ const rulesOf: Record<Rendering, Record<string, Policy>> = {
   cells: everywhere,
   'chart-minimal': everywhere,
   'chart-full': everywhere,
+  'chart-gitops': everywhere,
 };
 
 describe.each([...overlays, ...chartExamples])('the manifests of %s', (overlay) => {

@@ -50,10 +50,12 @@ function existenceIn(...renderings: Rendering[]): (object: string) => boolean {
   };
 }
 
+const isAboutPreScaling = (page: string): boolean => page.includes('Only installations with [pre-scaling]');
+
 /** The commands of a page. One is only for the large production if its line, its paragraph, its heading or its page says so. */
 function commandsIn(page: string): { command: string; isForLarge: boolean }[] {
   const saysLarge = (text = ''): boolean => /large production/.test(text);
-  const isPageForLarge = page.includes('Only the large production has this alert');
+  const isPageForLarge = page.includes('Only the large production has this alert') || isAboutPreScaling(page);
   return page.split(/^(?=## )/m).flatMap((section) => {
     const lines = section.split('\n');
     let isInBlock = false;
@@ -83,6 +85,12 @@ describe('the commands of the runbooks', () => {
   it.each(Object.entries(installations))('name only objects that exist in %s', (_name, installation) => {
     const missing = pages.flatMap(({ path, text }) => missingIn(text, installation).map((one) => `${path}: ${one}`));
     expect(missing).toEqual([]);
+  });
+
+  it('about pre-scaling name only objects that the chart can create', () => {
+    const scaling = { exists: existenceIn('chart-full', 'chart-gitops'), isLarge: true };
+    const own = pages.filter(({ text }) => isAboutPreScaling(text));
+    expect(own.map(({ text }) => missingIn(text, scaling))).toEqual([[], []]);
   });
 
   it('name only containers and commands that exist on one server', () => {

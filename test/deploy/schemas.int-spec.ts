@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { nameOf, overlays, readManifests, root, type Manifest } from './manifests.js';
+import { chartExamples, nameOf, overlays, readManifests, root, type Manifest } from './manifests.js';
 import { operatorErrors, operators } from './operators.js';
 import { moduleOf } from './typed.js';
 
 const load = (name: string): Promise<any> => import(name);
 const { alertmanagerConfig, prometheusRules, routesFile, rulesFile } = await load(path.join(root, 'k8s/render.mjs'));
 
-it.each(overlays)('the manifests of %s are valid by the Kubernetes schemas', async (overlay) => {
+it.each([...overlays, ...chartExamples])('the manifests of %s are valid by the Kubernetes schemas', async (overlay) => {
   const errors = await Promise.all(readManifests(overlay).map(errorOf));
   expect(errors.filter((error) => error !== null)).toEqual([]);
 });

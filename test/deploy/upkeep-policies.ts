@@ -85,6 +85,7 @@ export const upkeepPolicies: Record<string, Policy> = {
         seconds(spec.timeout.http.connectionIdleTimeout) < gatewayIdleSeconds,
     );
     const covers = (route: Manifest): boolean =>
+      route.spec.rules.every(({ timeouts }: Manifest) => timeouts?.request === '0s') ||
       patient.some(({ spec }) => spec.targetRefs.some(({ name }: Manifest) => name === route.metadata.name));
     return ofKind(manifests, 'HTTPRoute')
       .filter((route) => !covers(route))

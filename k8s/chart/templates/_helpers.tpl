@@ -4,17 +4,22 @@ app.kubernetes.io/name: {{ .name }}
 app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
 {{- end }}
 
-{{/* The labels of an object. Takes `root` and `name`. */}}
+{{/* The labels of an object. Takes `root` and `name`, and may take `labels`, which have priority over the common ones. */}}
 {{- define "floodgate.labels" -}}
-{{ include "floodgate.selector" . }}
-app.kubernetes.io/part-of: floodgate
-app.kubernetes.io/managed-by: {{ .root.Release.Service }}
+{{- $own := include "floodgate.selector" . | fromYaml }}
+{{- $_ := set $own "app.kubernetes.io/part-of" "floodgate" }}
+{{- $_ = set $own "app.kubernetes.io/managed-by" .root.Release.Service }}
+{{- merge $own (.labels | default dict) (.root.Values.commonLabels | default dict) | toYaml }}
 {{- end }}
 
-{{/* The name, namespace and labels of an object. Takes `root` and `name`. */}}
+{{/* The metadata of an object. Takes `root` and `name`, and may take `labels` and `annotations`. */}}
 {{- define "floodgate.metadata" -}}
-name: {{ .name }}
+name: {{ .name | quote }}
 namespace: {{ .root.Release.Namespace | quote }}
+{{- with merge dict (.annotations | default dict) (.root.Values.commonAnnotations | default dict) }}
+annotations:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
 labels:
   {{- include "floodgate.labels" . | nindent 2 }}
 {{- end }}
@@ -25,18 +30,18 @@ labels:
 {{- end }}
 {{- end }}
 
-{{/* What all pods have in common. By default, they meet the Pod Security Standard `restricted`. Takes `Values`, and may take a `service`. */}}
+{{/* What all pods have in common. By default, they meet the Pod Security Standard `restricted`. Takes `Values`, and may take a `service`, a `user` id and `usesApi`. */}}
 {{- define "floodgate.pod" -}}
-automountServiceAccountToken: false
+automountServiceAccountToken: {{ .usesApi | default false }}
 enableServiceLinks: false
 securityContext:
   {{- with .Values.podSecurityContext }}
   {{- toYaml . | nindent 2 }}
   {{- else }}
   runAsNonRoot: true
-  runAsUser: 1000
-  runAsGroup: 1000
-  fsGroup: 1000
+  runAsUser: {{ .user | default 1000 }}
+  runAsGroup: {{ .user | default 1000 }}
+  fsGroup: {{ .user | default 1000 }}
   seccompProfile: { type: RuntimeDefault }
   {{- end }}
 {{- with .Values.image.pullSecrets }}
@@ -53,10 +58,14 @@ imagePullSecrets:
 {{- end }}
 {{- end }}
 
-{{/* What all containers have in common. */}}
+{{/* What all containers with Floodgate's image have in common. */}}
 {{- define "floodgate.container" -}}
 image: {{ include "floodgate.image" . | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
+{{ include "floodgate.securityContext" . }}
+{{- end }}
+
+{{- define "floodgate.securityContext" -}}
 securityContext:
   {{- with .Values.securityContext }}
   {{- toYaml . | nindent 2 }}
@@ -79,4 +88,24 @@ securityContext:
 {{/* The type of the gateway's Service, if that is reachable from outside the cluster. */}}
 {{- define "floodgate.publishedType" -}}
 {{- without (list (.Values.service).type) "ClusterIP" | first | default "" }}
+{{- end }}
+
+{{/* A service's topology spread constraints, as JSON. Takes `root` and `name`. */}}
+{{- define "floodgate.spread" -}}
+{{- $usual := list }}
+{{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
+{{- $usual = append $usual (dict "maxSkew" 1 "topologyKey" . "whenUnsatisfiable" "ScheduleAnyway") }}
+{{- end }}
+{{- $common := dig "topologySpreadConstraints" $usual .root.Values.pods }}
+{{- $ownPods := dict "matchLabels" (dict "app.kubernetes.io/name" .name) }}
+{{- $constraints := list }}
+{{- range dig .name "topologySpreadConstraints" $common .root.Values.services }}
+{{- $constraints = append $constraints (set (deepCopy .) "labelSelector" (dig "labelSelector" $ownPods .)) }}
+{{- end }}
+{{- toJson $constraints }}
+{{- end }}
+
+{{/* Not empty if something other than Helm sets a service's replicas. Takes `root` and `name`. */}}
+{{- define "floodgate.isScaled" -}}
+{{- include "floodgate.scalesByCpu" . }}{{ include "floodgate.scalesByQueue" . }}{{ include "floodgate.scalesForSales" . }}
 {{- end }}

@@ -27,3 +27,16 @@
 - to: {{ toJson .Values.networkPolicy.dns }}
   ports: [{ protocol: UDP, port: 53 }, { protocol: TCP, port: 53 }]
 {{- end }}
+
+{{/* The servers that a service connects to, as JSON. Takes `root` and `name`. */}}
+{{- define "floodgate.serversOf" -}}
+{{- $serverOf := dict "AMQP_URL" "rabbitmq" "DATABASE_URL" "postgres" "REDIS_URL" "redis" "SANDBOX_API_KEY" "sandbox-payment" "SMTP_URL" "mail" }}
+{{- if not (.root.Values.trial).enabled }}
+{{- $_ := unset $serverOf "SANDBOX_API_KEY" }}
+{{- end }}
+{{- $servers := list }}
+{{- range $setting, $_ := include "floodgate.secrets" . | fromJson }}
+{{- $servers = append $servers (get $serverOf $setting) }}
+{{- end }}
+{{- compact $servers | toJson }}
+{{- end }}

@@ -1,7 +1,17 @@
 {{/* The settings that follow from the chart's values, for all services together. */}}
 {{- define "floodgate.derivedSettings" -}}
-{{- $url := printf "https://%s" .Values.host -}}
+{{- $isTrial := (.Values.trial).enabled }}
+{{- $url := $isTrial | default false | ternary "http://localhost:8080" (printf "https://%s" .Values.host) -}}
+{{- if $isTrial }}
+NODE_ENV: development
+DEV_LOGIN: "true"
+SANDBOX_URL: http://sandbox-payment:8080
+CALLBACK_URL: http://gateway/v1/payments/callbacks/sandbox
+{{- else }}
 NODE_ENV: production
+TRUSTED_PROXIES: "{{ join "," .Values.trustedProxies }}{{ if (.Values.cache).enabled }},127.0.0.1{{ end }}"
+MERCHANT_HOST: {{ .Values.host | quote }}
+{{- end }}
 NAMESPACE: floodgate
 INTERNAL_HOST: 0.0.0.0
 INTERNAL_PORT: 9464
@@ -10,9 +20,7 @@ PORT: 8080
 FALLBACK_URLS: promotion=http://promotion:9464,seckill=http://seckill:9464,order=http://order:9464,fulfilment=http://fulfilment:9464,notification=http://notification:9464
 PUBLIC_URL: {{ $url | quote }}
 ORDER_LINK: {{ printf "%s/#/orders" $url | quote }}
-TRUSTED_PROXIES: "{{ join "," .Values.trustedProxies }}{{ if (.Values.cache).enabled }},127.0.0.1{{ end }}"
-MERCHANT_HOST: {{ .Values.host | quote }}
-{{- if .Values.ingress.enabled }}
+{{- if or .Values.ingress.enabled (.Values.httpRoute).enabled }}
 REDIRECT_HTTP: "true"
 {{- end }}
 {{- if .Values.staff.host }}
@@ -88,7 +96,7 @@ upgrade looks like a new installation.
 {{- if $values.networkPolicy.enabled }}
 {{- $_ := set $all "OUTBOUND_PORTS" (include "floodgate.internetPorts" . | fromJsonArray | join ",") }}
 {{- end }}
-{{- if and (eq .name "order") (include "floodgate.refusesTestPayments" .root) }}
+{{- if and (eq .name "order") (not ($values.trial).enabled) (include "floodgate.refusesTestPayments" .root) }}
 {{- $_ := set $all "TEST_PAYMENTS" "false" }}
 {{- end }}
 {{- range $given := list $values.settings (get $values.services .name).settings }}
@@ -131,6 +139,11 @@ ALERTS_SECRET: ""
 {{- range $given := list $values.secrets (get $values.services .name).secrets }}
 {{- range $setting, $source := $given }}
 {{- $_ := set $all $setting (dict "name" ($source.name | default $values.existingSecret) "key" ($source.key | default $setting)) }}
+{{- end }}
+{{- end }}
+{{- if ($values.trial).enabled }}
+{{- range concat (keys $all) (list "SANDBOX_API_KEY" "SANDBOX_WEBHOOK_SECRET") }}
+{{- $_ := set $all . (dict "name" "floodgate-trial-keys" "key" .) }}
 {{- end }}
 {{- end }}
 {{- if not (and $values.mail.enabled $values.mail.login) }}

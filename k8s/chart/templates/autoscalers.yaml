@@ -1,5 +1,11 @@
+{{- /* Not empty if this service has a HorizontalPodAutoscaler. Takes `root` and `name`. */}}
+{{- define "floodgate.scalesByCpu" -}}
+{{- $service := get .root.Values.services .name }}
+{{- if and .root.Values.autoscaling.enabled $service.maxReplicas (not (include "floodgate.scalesByQueue" .)) }}yes{{ end }}
+{{- end }}
+
 {{- range $name, $service := .Values.services }}
-{{- if and $.Values.autoscaling.enabled $service.maxReplicas (not (include "floodgate.scalesByQueue" (dict "root" $ "name" $name))) }}
+{{- if include "floodgate.scalesByCpu" (dict "root" $ "name" $name) }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

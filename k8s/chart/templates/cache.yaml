@@ -59,7 +59,7 @@ http {
 {{- define "floodgate.cacheContainer" -}}
 - name: cache
   image: {{ quote .Values.cache.image }}
-  securityContext: {{ (include "floodgate.container" . | fromYaml).securityContext | toJson }}
+  {{- include "floodgate.securityContext" . | nindent 2 }}
   command: [nginx, -e, stderr, -c, /etc/cache/nginx.conf]
   {{- /* The Service finds this port by its name, so pods with and without a cache can serve at the same time. */}}
   ports: [{ name: http, containerPort: 8081 }]

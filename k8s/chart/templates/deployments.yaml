@@ -2,13 +2,14 @@
 {{- $component := dict "root" $ "name" $name }}
 {{- $secrets := include "floodgate.secrets" $component | fromJson }}
 {{- $hasCache := and (eq $name "gateway") ($.Values.cache).enabled }}
+{{- $isTrial := ($.Values.trial).enabled }}
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "floodgate.metadata" $component | nindent 2 }}
 spec:
-  {{- if not (or (and $.Values.autoscaling.enabled $service.maxReplicas) (include "floodgate.scalesByQueue" $component)) }}
+  {{- if not (include "floodgate.isScaled" $component) }}
   replicas: {{ $service.replicas }}
   {{- end }}
   revisionHistoryLimit: 5
@@ -21,23 +22,28 @@ spec:
   template:
     metadata:
       labels:
-        {{- merge (include "floodgate.labels" $component | fromYaml) $.Values.pods.labels | toYaml | nindent 8 }}
+        {{- include "floodgate.labels" (dict "root" $ "name" $name "labels" $.Values.pods.labels) | nindent 8 }}
       {{- with $.Values.pods.annotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      serviceAccountName: {{ $name }}
+      serviceAccountName: {{ (include "floodgate.account" $component | fromJson).name | quote }}
       {{- include "floodgate.pod" (dict "Values" $.Values "service" $service) | nindent 6 }}
       {{- /* More than preStop and the ten seconds within which a service drains. */}}
       terminationGracePeriodSeconds: 30
+      {{- with include "floodgate.spread" $component | fromJsonArray }}
       topologySpreadConstraints:
-        {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
-        - maxSkew: 1
-          topologyKey: {{ . }}
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector: { matchLabels: { app.kubernetes.io/name: {{ $name }} } }
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- $initContainers := include "floodgate.extras" (dict "root" $ "name" $name "list" "initContainers") }}
+      {{- if or $isTrial $initContainers }}
+      initContainers:
+        {{- if $isTrial }}
+        {{- include "floodgate.trialWait" $component | nindent 8 }}
         {{- end }}
+        {{- $initContainers | indent 8 }}
+      {{- end }}
       containers:
         - name: {{ $name }}
           {{- include "floodgate.container" $ | nindent 10 }}
@@ -54,6 +60,9 @@ spec:
             {{- end }}
             {{- range $setting, $_ := $secrets }}
             - { name: {{ $setting }}_FILE, value: /run/secrets/floodgate/{{ $setting }} }
+            {{- end }}
+            {{- if $isTrial }}
+            - { name: SEMI_SPACE_MB, value: '16' }
             {{- end }}
             {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraEnv") | indent 12 }}
           startupProbe:
@@ -77,10 +86,14 @@ spec:
             {{- toYaml $service.resources | nindent 12 }}
           volumeMounts:
             - { name: secrets, mountPath: /run/secrets/floodgate, readOnly: true }
+            {{- if $isTrial }}
+            - { name: trial, mountPath: /trial, readOnly: true }
+            {{- end }}
             {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraVolumeMounts") | indent 12 }}
         {{- if $hasCache }}
         {{- include "floodgate.cacheContainer" $ | nindent 8 }}
         {{- end }}
+        {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraContainers") | indent 8 }}
       volumes:
         - name: secrets
           projected:
@@ -93,6 +106,9 @@ spec:
               {{- if $.Values.extraCa.name }}
               - secret: { name: {{ quote $.Values.extraCa.name }}, items: [{ key: {{ quote $.Values.extraCa.key }}, path: ca.crt }] }
               {{- end }}
+        {{- if $isTrial }}
+        - { name: trial, configMap: { name: floodgate-trial } }
+        {{- end }}
         {{- include "floodgate.extras" (dict "root" $ "name" $name "list" "extraVolumes") | indent 8 }}
         {{- if $hasCache }}
         {{- include "floodgate.cacheVolumes" $ | nindent 8 }}

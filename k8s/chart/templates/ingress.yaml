@@ -7,11 +7,7 @@
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  {{- include "floodgate.metadata" (dict "root" . "name" "edge") | nindent 2 }}
-  {{- with $annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "floodgate.metadata" (dict "root" . "name" "edge" "annotations" $annotations) | nindent 2 }}
 spec:
   {{- with .Values.ingress.className }}
   ingressClassName: {{ quote . }}

@@ -1,15 +1,14 @@
-{{- if .Values.generateKeys }}
+{{- if and .Values.generateKeys (not (.Values.trial).enabled) }}
 {{- $existing := lookup "v1" "Secret" .Release.Namespace "floodgate-keys" }}
-{{- if and (not $existing) (lookup "apps/v1" "Deployment" .Release.Namespace "order") }}
+{{- if and (not $existing) (lookup "apps/v1" "Deployment" .Release.Namespace "order") (not (include "floodgate.hasTrial" .)) }}
 {{- fail "the Secret floodgate-keys is missing, and new keys could not read the stored data. Restore it from your backup, or set generateKeys=false and put the keys into existingSecret" }}
 {{- end }}
 apiVersion: v1
 kind: Secret
 metadata:
-  {{- include "floodgate.metadata" (dict "root" . "name" "floodgate-keys") | nindent 2 }}
-  annotations:
-    # The database outlives the release, and cannot be read without these keys.
-    helm.sh/resource-policy: keep
+  {{- /* The database outlives the release, and cannot be read without these keys. */}}
+  {{- $keep := dict "helm.sh/resource-policy" "keep" }}
+  {{- include "floodgate.metadata" (dict "root" . "name" "floodgate-keys" "annotations" $keep) | nindent 2 }}
 # A tool that renders without the cluster draws new keys each time. The API server then refuses to replace the first ones.
 immutable: true
 data:

@@ -6,6 +6,18 @@
 {{- $objects = append $objects (.Files.Get "files/monitoring/pod-monitor.yaml" | fromYaml) }}
 {{- end }}
 
+{{- if ($monitoring.brokerMonitor).enabled }}
+{{- $broker := .Files.Get "files/monitoring/rabbitmq-monitor.yaml" | fromYaml }}
+{{- $_ := set $broker.spec "namespaceSelector" (dict "matchNames" (list ($monitoring.brokerNamespace | default .Release.Namespace))) }}
+{{- with $monitoring.brokerMonitor.podLabels }}
+{{- $_ = set $broker.spec.selector "matchLabels" . }}
+{{- end }}
+{{- range $broker.spec.podMetricsEndpoints }}
+{{- $_ = set . "port" ($monitoring.brokerMonitor.port | default .port) }}
+{{- end }}
+{{- $objects = append $objects $broker }}
+{{- end }}
+
 {{- if $monitoring.rules }}
 {{- $objects = concat $objects (include "floodgate.prometheusRules" . | fromJsonArray) }}
 {{- end }}
@@ -28,8 +40,7 @@
 {{- end }}
 
 {{- range $objects }}
-{{- $metadata := include "floodgate.metadata" (dict "root" $ "name" .metadata.name) | fromYaml }}
-{{- $_ := merge $metadata.labels $monitoring.labels }}
+{{- $metadata := include "floodgate.metadata" (dict "root" $ "name" .metadata.name "labels" $monitoring.labels) | fromYaml }}
 ---
 {{ set . "metadata" $metadata | toYaml }}
 {{- end }}
@@ -39,8 +50,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "floodgate.metadata" (dict "root" . "name" "floodgate-dashboards") | nindent 2 }}
-    grafana_dashboard: "1"
+  {{- include "floodgate.metadata" (dict "root" . "name" "floodgate-dashboards" "labels" (dict "grafana_dashboard" "1")) | nindent 2 }}
 data:
   {{- range $path, $_ := .Files.Glob "files/dashboards/*.json" }}
   {{ base $path }}: {{ $.Files.Get $path | toJson }}

@@ -1,15 +1,9 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $policy := .Values.networkPolicy }}
 {{- $services := keys .Values.services | sortAlpha }}
-{{- $serverOf := dict "AMQP_URL" "rabbitmq" "DATABASE_URL" "postgres" "REDIS_URL" "redis" "SMTP_URL" "mail" }}
+{{- $isTrial := (.Values.trial).enabled }}
 {{- range $name := $services }}
 {{- $component := dict "root" $ "name" $name }}
-{{- $serverPorts := list }}
-{{- range $setting, $_ := include "floodgate.secrets" $component | fromJson }}
-{{- with get $serverOf $setting }}
-{{- $serverPorts = concat $serverPorts (get $policy.serverPorts .) }}
-{{- end }}
-{{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -28,6 +22,16 @@ spec:
     # The ingress controller and `helm test`. The cache's port is always open, so that turning it off loses no request.
     - from: {{ include "floodgate.peers" (dict "networks" $policy.ingressNetworks "namespaces" (list $policy.ingressNamespace) "pods" (list "floodgate-test")) }}
       ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 8081 }]
+    {{- if $isTrial }}
+    # The sandbox provider's webhooks.
+    - from: {{ include "floodgate.peers" (dict "pods" (list "sandbox-payment")) }}
+      ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 8081 }]
+    {{- end }}
+    {{- if ($.Values.preScaling).enabled }}
+    # The job that reads when the next sale opens.
+    - from: {{ include "floodgate.peers" (dict "pods" (list "pre-scale")) }}
+      ports: [{ protocol: TCP, port: 9464 }]
+    {{- end }}
     {{- else }}
     # The HTTP fallback, while the broker is away.
     - from: {{ include "floodgate.peers" (dict "pods" $services) }}
@@ -39,8 +43,20 @@ spec:
     - to: {{ include "floodgate.peers" (dict "pods" (without $services "gateway")) }}
       ports: [{ protocol: TCP, port: 9464 }]
     # The servers that this service uses.
+    {{- $servers := include "floodgate.serversOf" $component | fromJsonArray }}
+    {{- if $isTrial }}
+    {{- range $servers }}
+    - to: {{ include "floodgate.peers" (dict "pods" (list .)) }}
+      ports: [{ protocol: TCP, port: {{ (get (include "floodgate.trialServers" $ | fromYaml) .).port }} }]
+    {{- end }}
+    {{- else }}
+    {{- $serverPorts := list }}
+    {{- range $servers }}
+    {{- $serverPorts = concat $serverPorts (get $policy.serverPorts .) }}
+    {{- end }}
     - to: {{ include "floodgate.peers" (dict "networks" $policy.serverNetworks "namespaces" $policy.serverNamespaces) }}
       ports: {{ include "floodgate.ports" $serverPorts }}
+    {{- end }}
     {{- with include "floodgate.internetPorts" $component | fromJsonArray }}
     # The internet, without private networks and the metadata service of a cloud.
     - to:

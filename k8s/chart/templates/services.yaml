@@ -5,11 +5,8 @@
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "floodgate.metadata" $component | nindent 2 }}
-  {{- with and (eq $name "gateway") ($.Values.service).annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- $annotations := and (eq $name "gateway") ($.Values.service).annotations }}
+  {{- include "floodgate.metadata" (dict "root" $ "name" $name "annotations" $annotations) | nindent 2 }}
 spec:
   {{- with $publishedType }}
   type: {{ . }}

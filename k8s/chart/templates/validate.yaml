@@ -7,6 +7,8 @@
 {{- if not .image.repository }}
 {{- $problems = append $problems "image.repository is missing: the image with all services, such as registry.example.com/floodgate" }}
 {{- end }}
+{{- $problems = concat $problems (include "floodgate.trialProblems" $ | fromYamlArray) }}
+{{- if not (.trial).enabled }}
 {{- if not .host }}
 {{- $problems = append $problems "host is missing: the host name for buyers, such as shop.example.com" }}
 {{- end }}
@@ -18,6 +20,18 @@
 {{- end }}
 {{- if and .networkPolicy.enabled (not .networkPolicy.serverNetworks) (not .networkPolicy.serverNamespaces) }}
 {{- $problems = append $problems "networkPolicy.serverNetworks is empty: without it or serverNamespaces, no service reaches its servers" }}
+{{- end }}
+{{- end }}
+{{- if and (.httpRoute).enabled (not .httpRoute.parentRefs) }}
+{{- $problems = append $problems "httpRoute.parentRefs is missing: the Gateway to attach to, such as [{name: shared, namespace: gateways}]" }}
+{{- end }}
+{{- range include "floodgate.labels" (dict "root" (dict "Release" $.Release "Values" dict) "name" "any") | fromYaml | keys | sortAlpha }}
+{{- if hasKey ($.Values.commonLabels | default dict) . }}
+{{- $problems = append $problems (printf "commonLabels has %s, which the chart sets itself" .) }}
+{{- end }}
+{{- end }}
+{{- if and (.preScaling).enabled (not (include "floodgate.saleSizes" $)) }}
+{{- $problems = append $problems "preScaling.enabled needs a service with saleReplicas, such as services.gateway.saleReplicas=12" }}
 {{- end }}
 {{- if ne (empty .staff.host) (empty .staff.networks) }}
 {{- $problems = append $problems "staff.host and staff.networks need each other: for all networks, choose 0.0.0.0/0 and ::/0" }}
@@ -48,6 +62,20 @@
 {{- $isScaled := or $.Values.autoscaling.enabled (include "floodgate.scalesByQueue" (dict "root" $ "name" $name)) }}
 {{- if and $isScaled $service.maxReplicas (lt (int $service.maxReplicas) (max 2 $service.replicas)) }}
 {{- $problems = append $problems (printf "services.%s.maxReplicas is less than its replicas" $name) }}
+{{- end }}
+{{- $component := dict "root" $ "name" $name }}
+{{- if include "floodgate.scalesForSales" $component }}
+{{- if include "floodgate.scalesByQueue" $component }}
+{{- $problems = append $problems (printf "services.%s.saleReplicas can't be combined with autoscaling.queueDepth" $name) }}
+{{- else if lt (int $service.saleReplicas) (int $service.replicas) }}
+{{- $problems = append $problems (printf "services.%s.saleReplicas is less than its replicas" $name) }}
+{{- else if and (include "floodgate.scalesByCpu" $component) (gt (int $service.saleReplicas) (int $service.maxReplicas)) }}
+{{- $problems = append $problems (printf "services.%s.saleReplicas is more than its maxReplicas" $name) }}
+{{- end }}
+{{- end }}
+{{- $budget := $service.podDisruptionBudget | default $.Values.podDisruptionBudget | default dict }}
+{{- if and (hasKey $budget "minAvailable") (hasKey $budget "maxUnavailable") }}
+{{- $problems = append $problems "a podDisruptionBudget takes minAvailable or maxUnavailable, but not both" | uniq }}
 {{- end }}
 {{- end }}
 {{- end }}

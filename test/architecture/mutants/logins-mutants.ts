@@ -316,4 +316,20 @@ export const loginsMutants: readonly Mutant[] = [
     replace: '',
     test: { path: 'libs/pages/src/login/login-store.spec.ts', name: 'stays logged out' },
   },
+  {
+    name: 'trial-behind-an-ingress',
+    guard: "the chart's trial, in which anyone can log in, can't be exposed",
+    file: 'k8s/chart/templates/trial/_guards.tpl',
+    find: '{{- range $value, $isSet := $exposing }}',
+    replace: '{{- range $value, $isSet := dict }}',
+    test: { path: 'test/deploy/chart-trial.int-spec.ts', name: 'a trial refuses' },
+  },
+  {
+    name: 'trial-keys-outlive-it',
+    guard: "a later installation doesn't inherit the keys of the chart's trial",
+    file: 'k8s/chart/templates/keys.yaml',
+    find: '{{- if and .Values.generateKeys (not (.Values.trial).enabled) }}',
+    replace: '{{- if .Values.generateKeys }}',
+    test: { path: 'test/deploy/chart-trial.int-spec.ts', name: 'leaves nothing behind for a later installation' },
+  },
 ];

@@ -1,5 +1,5 @@
 /**
- * @seconds 90
+ * @seconds 110
  */
 import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -197,5 +197,42 @@ describe('promise: the chart installs, upgrades and rolls back, and never loses 
     await kubectl(['create', '--filename', '-'], backup);
     await helm('upgrade', 'floodgate', chart, ...minimal);
     expect(await keys()).toEqual(firstKeys);
+  });
+
+  it('leaves the replicas to the pre-scaling in an upgrade', async () => {
+    await helm(...upgrade, '--set', 'preScaling.enabled=true');
+    await kubectl(['scale', 'deployment/gateway', '--replicas=12']);
+    await helm(...upgrade, '--set', 'image.tag=scaled');
+    expect((await get('deployment/gateway')).spec.replicas).toBe(12);
+  });
+
+  describe('a trial', () => {
+    const trial = ['--values', exampleFile('trial'), '--set', 'image.repository=floodgate'];
+    const inTrial = (program: 'helm' | 'kubectl', ...args: string[]): Promise<string> =>
+      server.run(program, [...args, '--namespace', 'floodgate-trial']);
+    const secrets = (): Promise<string> =>
+      inTrial('kubectl', 'get', 'secrets', '--selector', 'owner!=helm', '--output', 'jsonpath={.items[*].data}');
+
+    it('does not replace an installation', async () => {
+      await expect(helm('upgrade', 'floodgate', chart, ...trial)).rejects.toThrow("can't become a trial");
+    });
+
+    it('installs with the command of the manual, and keeps its passwords in an upgrade', async () => {
+      const script = scriptsOf('docs/operate/helm.md')['Try it']![0]!;
+      const { args } = commandsOf(script.slice(script.indexOf('helm install')))[0]!;
+      await server.run(
+        'helm',
+        args.map((arg) => arg.replace('k8s/chart', chart)),
+      );
+      const first = await secrets();
+      await inTrial('helm', 'upgrade', 'floodgate', chart, ...trial, '--set', 'image.tag=next');
+      expect([first.includes('DATABASE_URL'), await secrets()]).toEqual([true, first]);
+    });
+
+    it('does not become a real installation, and leaves no key for one', async () => {
+      await expect(inTrial('helm', 'upgrade', 'floodgate', chart, ...minimal)).rejects.toThrow('holds a trial');
+      await inTrial('helm', 'uninstall', 'floodgate');
+      expect(await secrets()).toBe('');
+    });
   });
 });

@@ -1,13 +1,11 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  {{- include "floodgate.metadata" (dict "root" . "name" "floodgate-test") | nindent 2 }}
-  annotations:
-    helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation
+  {{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation" }}
+  {{- include "floodgate.metadata" (dict "root" . "name" "floodgate-test" "annotations" $hook) | nindent 2 }}
 spec:
   restartPolicy: Never
-  serviceAccountName: floodgate-test
+  serviceAccountName: {{ (include "floodgate.account" (dict "root" . "name" "floodgate-test") | fromJson).name | quote }}
   {{- include "floodgate.pod" . | nindent 2 }}
   containers:
     - name: test
