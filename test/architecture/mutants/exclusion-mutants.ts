@@ -8,10 +8,10 @@ export const exclusionMutants: readonly Mutant[] = [
   {
     name: 'public-suffix-excluded',
     guard: 'strangers who share a suffix such as uk.com are never excluded together',
-    file: `${purchase}/exclusion/domains.ts`,
+    file: 'apps/order/src/exclusion/domains.ts',
     find: 'allowPrivateDomains: true',
     replace: 'allowPrivateDomains: false',
-    test: { path: `${purchase}/exclusion/target.spec.ts`, name: 'refuses the shared domain' },
+    test: { path: 'apps/order/src/exclusion/target.spec.ts', name: 'refuses the shared domain' },
   },
   {
     name: 'pasted-name-erases-its-address',
