@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { overviewSentence, stalledAfterMs, type Actor, type SaleOverview } from '@floodgate/contracts';
 import { Outbox } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
@@ -65,7 +66,13 @@ async function unpaid(saleId: string): Promise<string[]> {
 describe('the overview of a sale', () => {
   it('shows the attempts of a first-come sale, and the time in which its last item sold out', async () => {
     const saleId = await saleOf([1, 1], { firstCome: true, opensAtMs: Date.now() - 60_000 });
-    await new AttemptTallyStore(at.database).record({ saleId, tallyId: 'a', attempts: 900, refused: {}, missed: {} });
+    await new AttemptTallyStore(at.database).record({
+      saleId,
+      tallyId: randomUUID(),
+      attempts: 900,
+      refused: {},
+      missed: {},
+    });
     await at.place(saleId, [at.reservation(saleId)]);
     expect(await overviewOf(saleId)).toMatchObject({ status: 'selling', attempts: 900 });
     expect(await overviewOf(saleId)).not.toHaveProperty('soldOutAfterMs');
