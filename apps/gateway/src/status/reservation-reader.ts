@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   accept,
+  isFirstCome,
   readsMax,
   refuse,
   saleOfReservation,
@@ -57,7 +58,8 @@ export class ReservationReader {
     const order = await this.readOrder(rid, accountId);
     // The gateway that saw the address in a token may have missed the event of the order.
     if (order.ok) this.addresses.haveOrdered([accountId]);
-    if (order.ok || order.code !== 'NOT_FOUND') return order;
+    if (order.ok) return order;
+    if (order.code !== 'NOT_FOUND') return (await this.undecidedView(rid, accountId)) ?? order;
     const held = await this.findHeld(rid, accountId);
     if (held.ok) return this.queuedView(held.value);
     if (held.code !== 'NOT_FOUND') return held;
@@ -71,6 +73,16 @@ export class ReservationReader {
     if (isRefusal(response)) return response;
     if (response.found) return response.found.accountId === accountId ? accept(response.found) : notFound();
     return response.sure ? notFound() : refuse('UNAVAILABLE', 'reservation-unknown');
+  }
+
+  /**
+   * A first-come sale keeps selling while Postgres is down, and its buyers need to see that their units are held. Null once Postgres has
+   * decided the reservation, because Redis doesn't know what became of the order.
+   */
+  private async undecidedView(rid: string, accountId: string): Promise<Outcome<ReservationView> | null> {
+    if (!isFirstCome(this.catalogue.get(saleOfReservation(rid) ?? ''))) return null;
+    const held = await this.findHeld(rid, accountId);
+    return held.ok && held.value.version === 0 ? this.queuedView(held.value) : null;
   }
 
   private readOrder(rid: string, accountId: string): Promise<Outcome<ReservationView>> {

@@ -118,6 +118,17 @@ describe('a reservation', () => {
     expect((await get()).json.code).toBe('UNAVAILABLE');
   });
 
+  it('is shown as held in a first-come sale while Postgres is down, unless it already has an order', async () => {
+    client.fail('get-reservation', 'TIMEOUT');
+    client.on('find-reservation', () => ({ found: held, sure: true }));
+    expect((await get()).json.code).toBe('UNAVAILABLE');
+    gateway.catalogue.approved({ ...sale, version: sale.version + 1, firstCome: true });
+    expect((await get()).json).toMatchObject({ state: 'QUEUED', items: held.items });
+    expect((await get(rid, 'buyer-2')).json.code).toBe('UNAVAILABLE');
+    client.on('find-reservation', () => ({ found: { ...held, version: 1 }, sure: true }));
+    expect((await get()).json.code).toBe('UNAVAILABLE');
+  });
+
   it('is read together with those of other buyers if many ask at once, and each buyer gets the own one', async () => {
     const orderOf = (accountId: string) =>
       accountId.startsWith('ordered') ? { ok: true as const, value: { ...ordered, reference: accountId } } : notFound;
