@@ -21,8 +21,8 @@ export const crowdTexts: ReasonTable<typeof crowdReasons> = {
         '此速率为常见值，平台团队可填入实际速率。',
       ],
       isSlow && [
-        'Announce the sale earlier so that buyers join the queue in advance, or ask your platform team for a higher email limit or for login with OpenID Connect.',
-        '建议提早公布活动，让买家提前排队；或请平台团队提高邮件限额、启用 OpenID Connect 登录。',
+        'Announce the sale earlier so that buyers log in ahead of time, or ask your platform team for a higher email limit or for login with OpenID Connect.',
+        '建议提早公布活动，让买家提前登录；或请平台团队提高邮件限额、启用 OpenID Connect 登录。',
       ],
     ),
   'winner-email-time': ({ count, seconds, isSlow }, f) =>

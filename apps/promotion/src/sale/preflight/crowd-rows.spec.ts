@@ -43,6 +43,11 @@ it("measures the winners' emails against the winners' window", () => {
   expect(estimates(40_000, {}, { ...drop, winnersWindowSeconds: 3_600 })[1]!.params).toMatchObject({ isSlow: false });
 });
 
+it("doesn't wait for winners' emails in a first-come sale", () => {
+  const rows = estimates(40_000, {}, { ...drop, firstCome: true });
+  expect(rows.map(({ check }) => check)).toEqual(['login-time', 'payment-time']);
+});
+
 it('says when the email rate is only assumed', () => {
   expect(estimates(1_400, { perSecond: null })[0]!.detail).toContain('100 s at 14 emails per second (assumed');
 });

@@ -1,4 +1,4 @@
-import { because, keyOf, whyOf, type Cause, type CheckName } from '@floodgate/contracts';
+import { because, isFirstCome, keyOf, whyOf, type Cause, type CheckName } from '@floodgate/contracts';
 import type { Sale } from '../sale.js';
 import { passedRow, type Row } from './check-rows.js';
 import { isPaidOnline } from './payable-prices.js';
@@ -23,7 +23,7 @@ export function crowdRows(sale: Sale, { mail, stock }: Pick<Facts, 'mail' | 'sto
     const time = emailTime(visitors, loginSecondsMax);
     rows.push(estimateRow('login-time', because('login-time', time), time.isSlow));
   } else if (mail) rows.push(passedRow('login-time', 'Logins do not depend on email.'));
-  if (mail?.sendsMail) {
+  if (mail?.sendsMail && !isFirstCome(sale)) {
     // Logins may take half of the rate.
     const time = emailTime(winners, Math.max(sale.paymentWindowSeconds, sale.winnersWindowSeconds ?? 0) / 2);
     rows.push(estimateRow('winner-email-time', because('winner-email-time', time), time.isSlow));

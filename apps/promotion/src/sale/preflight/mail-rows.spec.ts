@@ -37,6 +37,12 @@ it('a platform without mail is a warning only for a shop with terms', () => {
   expect(warningsOf(noMail, withTerms)).toEqual({ mail: expect.stringContaining('are not confirmed') });
 });
 
+it('a first-come sale has no winners to notify', () => {
+  const facts = soundFacts(sale, { mail: { ...sound, sendsMail: false } });
+  const hasRow = (checked: Sale) => preflight(checked, facts, 0).rows.some(({ check }) => check === 'winners');
+  expect([hasRow(sale), hasRow({ ...sale, firstCome: true })]).toEqual([true, false]);
+});
+
 const checkoutUrl = 'https://shop.example/{orderId}';
 
 it.each<[Partial<MailFacts>, object, string]>([

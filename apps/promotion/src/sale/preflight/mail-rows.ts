@@ -1,4 +1,4 @@
-import { because, type MailCheck } from '@floodgate/contracts';
+import { because, isFirstCome, type MailCheck } from '@floodgate/contracts';
 import { passedRow, type Row } from './check-rows.js';
 import type { Sale } from '../sale.js';
 
@@ -14,7 +14,9 @@ export interface MailFacts extends MailCheck {
  * @param mail null if the notification service does not answer, which the row `alerts` reports
  */
 export function mailRows(sale: Sale, mail: MailFacts | null): Row[] {
-  return mail ? [winnersRow(sale, mail), ...deliveryRows(sale, mail)] : [];
+  if (!mail) return [];
+  // The buyers of a first-come sale are on its page when they get their order.
+  return [...(isFirstCome(sale) ? [] : [winnersRow(sale, mail)]), ...deliveryRows(sale, mail)];
 }
 
 function winnersRow({ shop }: Sale, { sendsMail, sampled = 0, unreachable, lacksAddresses }: MailFacts): Row {

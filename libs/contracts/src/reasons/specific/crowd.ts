@@ -18,7 +18,7 @@ export const crowdReasons = {
     (time) =>
       `If all ${time.count} visitors log in by email, their codes take ${emailTimeText(time)}` +
       (time.isSlow
-        ? ' Announce the sale earlier so that buyers join the queue in advance, ask the email provider for a higher quota, or offer login with OpenID Connect.'
+        ? ' Announce the sale earlier so that buyers log in ahead of time, ask the email provider for a higher quota, or offer login with OpenID Connect.'
         : ''),
   ),
   'winner-email-time': withParams(
