@@ -1,10 +1,16 @@
-import { virtualBuyerToken, type RehearsalView, type ReportView, type SaleView } from '@floodgate/contracts';
+import {
+  isFirstCome,
+  virtualBuyerToken,
+  type RehearsalView,
+  type ReportView,
+  type SaleView,
+} from '@floodgate/contracts';
 import { Crowd } from '@floodgate/platform/load';
 import type { Call } from '../command/command.js';
 import { pause } from '../command/pause.js';
 import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
-import { paceOf, type Figures } from './verdict.js';
+import { directPaceOf, paceOf, type Figures } from './verdict.js';
 
 export interface Rehearsal {
   readonly sale: SaleView;
@@ -20,16 +26,41 @@ const progressEveryMs = 5_000;
 /** How long to wait after the last response until all orders exist and the records are compared. */
 const settleMs = 60_000;
 const rateSeconds = 5;
+/** Attempts stop this long before the copy closes, because its virtual buyers' logins end with it. */
+const beforeCloseMs = 500;
 /** Spreads the buyers' choices evenly over all units, with multiples of the golden ratio. */
 const spread = (buyer: number): number => (buyer * 0.618_033_988_75) % 1;
 
-/** Enters the virtual buyers before the draw, then reads from the platform how many orders there are and how fast they came. */
+/** What the command saw while the virtual buyers were buying. */
+interface Rush extends Pick<Figures, 'reserved' | 'commandBusy'> {
+  paceOf: (records: Pick<Figures, 'sellingSeconds' | 'ordersPerSecond'>) => Figures['pace'];
+}
+
+/** Lets the virtual buyers buy, then reads from the platform how many orders there are and how fast they came. */
 export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
-  const { gateway, stop } = call;
-  const { sale, copy, buyers, print } = rehearsal;
+  const { sale, copy } = rehearsal;
   await untilArmed(call, copy);
   const tokenOf = (buyer: number): string => virtualBuyerToken(copy.id, copy.buyerKey, buyer);
-  const crowd = new Crowd({ origin: gateway.url, id: copy.id, tokenOf, itemOf: itemOf(copy) }, connections);
+  const crowd = new Crowd({ origin: call.gateway.url, id: copy.id, tokenOf, itemOf: itemOf(copy) }, connections);
+  const rush = await (isFirstCome(sale) ? reserveDirectly : joinQueue)(call, rehearsal, crowd);
+  const records = await recorded(call, copy.id, rush.reserved);
+  const { p50, p99 } = crowd.responseMs;
+  return {
+    units: unitsOf(copy),
+    saleSeconds: Math.round((Date.parse(sale.closesAt) - Date.parse(sale.opensAt)) / 1_000),
+    joined: crowd.entered.length,
+    reserved: Math.max(rush.reserved, records.ordered),
+    requests: [...crowd.responses.values()].reduce((sum, count) => sum + count, 0),
+    errors: Object.fromEntries(crowd.errors),
+    answerMs: { p50, p99 },
+    ...records,
+    pace: rush.paceOf(records),
+    commandBusy: rush.commandBusy,
+  };
+}
+
+/** The buyers join before the draw, and the platform places their orders. */
+async function joinQueue({ gateway, stop }: Call, { copy, buyers, print }: Rehearsal, crowd: Crowd): Promise<Rush> {
   let reserved = 0;
   const progress = setInterval(
     () => print(`${crowd.entered.length} of ${buyers} virtual buyers have joined, ${reserved} have reserved`),
@@ -37,10 +68,7 @@ export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
   );
   try {
     const draw = AbortSignal.timeout(await msUntil(gateway, copy.drawAt));
-    const busy = performance.eventLoopUtilization();
-    await crowd.enter(0, buyers, AbortSignal.any([stop, draw]));
-    const { utilization } = performance.eventLoopUtilization(busy);
-    if (stop.aborted) throw new Failure('interrupted', 'stopped; the rehearsal copy will be removed automatically');
+    const commandBusy = await busyShareOf(() => crowd.enter(0, buyers, AbortSignal.any([stop, draw])), stop);
     await pause(await msUntil(gateway, copy.opensAt), stop);
     const closesAtMs = performance.now() + (await msUntil(gateway, copy.closesAt));
     const lines = await gateway.call('listLines');
@@ -49,23 +77,45 @@ export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
       await pause(pollMs, stop);
       reserved = Math.max(reserved, await reservedUnits(gateway, copy));
     }
-    const records = await recorded(call, copy.id, reserved);
-    const { p50, p99 } = crowd.responseMs;
-    return {
-      units: unitsOf(copy),
-      saleSeconds: Math.round((Date.parse(sale.closesAt) - Date.parse(sale.opensAt)) / 1_000),
-      joined: crowd.entered.length,
-      reserved: Math.max(reserved, records.ordered),
-      requests: [...crowd.responses.values()].reduce((sum, count) => sum + count, 0),
-      errors: Object.fromEntries(crowd.errors),
-      answerMs: { p50, p99 },
-      ...records,
-      pace: paceOf(lines, records),
-      commandBusy: utilization,
-    };
+    return { reserved, commandBusy, paceOf: (records) => paceOf(lines, records) };
   } finally {
     clearInterval(progress);
   }
+}
+
+/** The buyers get their entry tokens in advance, and each makes one attempt from the opening on. */
+async function reserveDirectly(
+  { gateway, stop }: Call,
+  { copy, buyers, print }: Rehearsal,
+  crowd: Crowd,
+): Promise<Rush> {
+  const progress = setInterval(
+    () =>
+      print(`${crowd.entered.length} of ${buyers} virtual buyers have tried to buy, ${crowd.reserved} have reserved`),
+    progressEveryMs,
+  );
+  const until = async (time: string, earlierMs: number): Promise<AbortSignal> =>
+    AbortSignal.any([stop, AbortSignal.timeout(Math.max(0, (await msUntil(gateway, time)) - earlierMs))]);
+  try {
+    const opening = await until(copy.opensAt, 0);
+    await busyShareOf(() => crowd.takeEntryTokens(0, buyers, opening), stop);
+    await pause(await msUntil(gateway, copy.opensAt), stop);
+    const closing = await until(copy.closesAt, beforeCloseMs);
+    const startedAtMs = performance.now();
+    const commandBusy = await busyShareOf(() => crowd.reserve(0, buyers, closing), stop);
+    const rushSeconds = (performance.now() - startedAtMs) / 1_000;
+    return { reserved: crowd.reserved, commandBusy, paceOf: (records) => directPaceOf(rushSeconds, records) };
+  } finally {
+    clearInterval(progress);
+  }
+}
+
+/** The share of the time in which this command was busy during the work. @throws Failure if it was interrupted */
+async function busyShareOf(work: () => Promise<void>, stop: AbortSignal): Promise<number> {
+  const before = performance.eventLoopUtilization();
+  await work();
+  if (stop.aborted) throw new Failure('interrupted', 'stopped; the rehearsal copy will be removed automatically');
+  return performance.eventLoopUtilization(before).utilization;
 }
 
 /** @throws Failure if the copy cannot be sold */

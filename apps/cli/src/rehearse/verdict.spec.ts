@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { rateOf } from './rehearsal.js';
-import { evaluate, paceOf, type Figures } from './verdict.js';
+import { directPaceOf, evaluate, paceOf, type Figures } from './verdict.js';
 
 /** A platform that was kept busy for half a minute. */
 const found: Figures = {
@@ -119,4 +119,12 @@ describe('the rate of orders', () => {
     expect(rateOf(seconds(60, 20))).toEqual({ sellingSeconds: 2, ordersPerSecond: 40 });
     expect(rateOf(seconds())).toEqual({ sellingSeconds: 0, ordersPerSecond: 0 });
   });
+});
+
+it.each([
+  [5, 20, 'postgres'],
+  [19, 20, 'demand'],
+  [1, 3, 'demand'],
+])('a first-come rush of %d s whose orders took %d s was limited by %s', (rushSeconds, sellingSeconds, limitedBy) => {
+  expect(directPaceOf(rushSeconds, { sellingSeconds, ordersPerSecond: 500 }).limitedBy).toBe(limitedBy);
 });

@@ -6,7 +6,7 @@ export interface Figures {
   units: number;
   /** For how long the real sale is open. */
   saleSeconds: number;
-  /** Virtual buyers in the queue. */
+  /** Virtual buyers in the queue or, in a first-come sale, those whose attempt was decided. */
   joined: number;
   /** Reservations that the buyers got, and how many of these have an order in Postgres. */
   reserved: number;
@@ -16,7 +16,7 @@ export interface Figures {
   ordersPerSecond: number;
   /** The pace at which entry-token clients are called, and what limited the orders during the rehearsal. */
   pace: { reservationsPerSecond: number; limitedBy: PaceLimit };
-  /** The number of requests to join the queue, and of those that failed, by problem code. */
+  /** The number of the buyers' requests, and of those that failed, by problem code. */
   requests: number;
   errors: Record<string, number>;
   answerMs: { p50: number; p99: number };
@@ -58,6 +58,15 @@ export function paceOf(
   const isBehindPace = isLong && ordersPerSecond < pacedShareMin * reservationsPerSecond;
   if (set.limitedBy === 'operator' && !isBehindPace) return { reservationsPerSecond, limitedBy: 'operator' };
   return { reservationsPerSecond, limitedBy: isLong ? 'postgres' : 'demand' };
+}
+
+/** In a first-come sale, the order path is the limit if it kept placing orders well after the last attempt. */
+export function directPaceOf(
+  rushSeconds: number,
+  { sellingSeconds, ordersPerSecond }: Pick<Figures, 'sellingSeconds' | 'ordersPerSecond'>,
+): Figures['pace'] {
+  const isBehind = sellingSeconds >= measuredSecondsMin && rushSeconds < pacedShareMin * sellingSeconds;
+  return { reservationsPerSecond: Math.round(ordersPerSecond), limitedBy: isBehind ? 'postgres' : 'demand' };
 }
 
 /** Whether the platform is ready for the real sale. */

@@ -1,4 +1,4 @@
-import { crowdReasons, isRaffle, moneyText, type SaleView } from '@floodgate/contracts';
+import { crowdReasons, isFirstCome, isRaffle, moneyText, type SaleView } from '@floodgate/contracts';
 import { command, type Call, type Command, type Result } from '../command/command.js';
 import { integer, limitOption, saleId } from '../command/options.js';
 import { rolesOf } from '../command/roles.js';
@@ -8,7 +8,8 @@ import { pairs, table } from '../output/table.js';
 import { checkWarnings } from '../output/warnings.js';
 import { armSale, armSeconds } from './arm-sale.js';
 
-const modeOf = (sale: Pick<SaleView, 'mode'>): string => (isRaffle(sale) ? 'raffle' : 'race');
+const modeOf = (sale: Pick<SaleView, 'mode' | 'firstCome'>): string =>
+  isRaffle(sale) ? 'raffle' : isFirstCome(sale) ? 'first-come' : 'race';
 
 export const saleCommands: readonly Command[] = [
   command({

@@ -20,17 +20,22 @@ export interface CrowdSale {
   readonly addressOf?: (buyer: number) => string;
 }
 
+type Step = (buyer: VirtualBuyer, nth: number, stop: AbortSignal) => Promise<void>;
+
 /** Longer than the gateway's own timeouts, so only a dead connection reaches it. */
 const responseTimeoutMs = 10_000;
 
-/** Buyers who join the queue of a sale as fast as the platform responds, and then disconnect. */
+/** Buyers who join a sale's queue, or reserve directly, as fast as the platform responds, and then disconnect. */
 export class Crowd {
-  /** The buyers whose entries were acknowledged. */
+  /** The buyers whose entries were acknowledged, or whose attempts were decided. */
   readonly entered: number[] = [];
+  /** The attempts that got a unit. */
+  reserved = 0;
   /** Responses by status, including those to retries. 0 means no response. */
   readonly responses = new Map<number, number>();
   /** Failed requests by problem code. A rate limit is not a failure. */
   readonly errors = new Map<string, number>();
+  private readonly entryTokens = new Map<number, string>();
   private readonly times = new LatencyRecorder();
 
   constructor(
@@ -46,14 +51,50 @@ export class Crowd {
    * Enters the buyers from `first` up to, but not including, `end`. Temporary failures are retried until `signal` aborts.
    * @throws if an entry is refused for good
    */
-  async enter(first: number, end: number, signal: AbortSignal): Promise<void> {
+  enter(first: number, end: number, signal: AbortSignal): Promise<void> {
+    return this.each(first, end, signal, async (buyer, nth, stop) => {
+      const response = await buyer.enter();
+      if (response.status === 200) this.entered.push(nth);
+      else if (!stop.aborted) throw refusedError('join the queue', response);
+    });
+  }
+
+  /** Gets entry tokens in advance, as the pages of a first-come sale do. Otherwise like {@link enter}. */
+  takeEntryTokens(first: number, end: number, signal: AbortSignal): Promise<void> {
+    return this.each(first, end, signal, async (buyer, nth, stop) => {
+      const response = await buyer.takeEntryToken();
+      if (response.status === 200) this.entryTokens.set(nth, String(response.body['token']));
+      else if (!stop.aborted) throw refusedError('get an entry token', response);
+    });
+  }
+
+  /** Makes one attempt per buyer. Those without a valid entry token get one first. Otherwise like {@link enter}. */
+  reserve(first: number, end: number, signal: AbortSignal): Promise<void> {
+    return this.each(first, end, signal, async (buyer, nth, stop) => {
+      const token = this.entryTokens.get(nth);
+      let response = token === undefined ? null : await buyer.reserve(token);
+      if (!response || response.body['code'] === 'ENTRY_TOKEN_INVALID') {
+        response = await buyer.takeEntryToken();
+        if (response.status === 200) response = await buyer.reserve(String(response.body['token']));
+      }
+      if (response.status === 202) this.reserved++;
+      if (response.status === 202 || response.body['code'] === 'SOLD_OUT') this.entered.push(nth);
+      else if (!stop.aborted) throw refusedError('reserve', response);
+    });
+  }
+
+  private async each(first: number, end: number, signal: AbortSignal, step: Step): Promise<void> {
     const refused = new AbortController();
     const stop = AbortSignal.any([signal, refused.signal]);
     let next = first;
     const work = async (): Promise<void> => {
       const connection = new LoadConnection(this.sale.origin);
+      const transport = retrying((request) => this.send(connection, request), stop);
       try {
-        while (next < end && !stop.aborted) await this.enterOne(connection, next++, stop);
+        while (next < end && !stop.aborted) {
+          const nth = next++;
+          await step(new VirtualBuyer(transport, profileOf(this.sale, nth)), nth, stop);
+        }
       } catch (error) {
         refused.abort(error);
       } finally {
@@ -64,14 +105,6 @@ export class Crowd {
     refused.signal.throwIfAborted();
   }
 
-  private async enterOne(connection: LoadConnection, buyer: number, stop: AbortSignal): Promise<void> {
-    const transport = retrying((request) => this.send(connection, request), stop);
-    const { status, body } = await new VirtualBuyer(transport, profileOf(this.sale, buyer)).enter();
-    if (status === 200) this.entered.push(buyer);
-    else if (!stop.aborted)
-      throw new Error(`a buyer could not join the queue: ${status} ${JSON.stringify(body).slice(0, 500)}`);
-  }
-
   private send(connection: LoadConnection, request: BuyerRequest): Promise<BuyerResponse> {
     return new Promise((resolve) => {
       const sentAtMs = performance.now();
@@ -80,7 +113,8 @@ export class Crowd {
         clearTimeout(timeout);
         this.times.add(performance.now() - sentAtMs);
         countIn(this.responses, status);
-        const response = status === 200 ? { status, body: {} } : refusalOf(status, bytes.toString());
+        const isUnread = status === 202 || (status === 200 && request.method === 'PUT');
+        const response = isUnread ? { status, body: {} } : parsed(status, bytes.toString());
         if (isFailure(status)) countIn(this.errors, codeOf(response));
         resolve(response);
       });
@@ -101,13 +135,14 @@ const profileOf = ({ id, tokenOf, itemOf, addressOf }: CrowdSale, buyer: number)
   items: [{ itemId: itemOf(buyer), quantity: 1 }],
 });
 
-function bytesOf(origin: URL, { method, path, token, from, body }: BuyerRequest): string {
+function bytesOf(origin: URL, { method, path, token, from, key, body }: BuyerRequest): string {
   const json = JSON.stringify(body);
   return [
     `${method} ${origin.pathname.replace(/\/$/, '')}${path} HTTP/1.1`,
     `host: ${origin.host}`,
     `authorization: Bearer ${token}`,
     ...(from ? [`x-forwarded-for: ${from}`] : []),
+    ...(key ? [`idempotency-key: ${key}`] : []),
     'content-type: application/json',
     `content-length: ${json.length}`,
     '',
@@ -115,7 +150,7 @@ function bytesOf(origin: URL, { method, path, token, from, body }: BuyerRequest)
   ].join('\r\n');
 }
 
-function refusalOf(status: number, text: string): BuyerResponse {
+function parsed(status: number, text: string): BuyerResponse {
   const [head = '', content = ''] = text.split('\r\n\r\n');
   const seconds = /\r\nretry-after: *(\d+)/i.exec(head)?.[1];
   const retryAfterMs = seconds === undefined ? undefined : Number(seconds) * 1_000;
@@ -125,6 +160,9 @@ function refusalOf(status: number, text: string): BuyerResponse {
     return { status, retryAfterMs, body: { detail: content } }; // A proxy's error page.
   }
 }
+
+const refusedError = (step: string, { status, body }: BuyerResponse): Error =>
+  new Error(`a buyer could not ${step}: ${status} ${JSON.stringify(body).slice(0, 500)}`);
 
 function countIn<Key>(counts: Map<Key, number>, key: Key): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
