@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
 import { eventually } from '../../support/eventually.js';
 import type { Platform } from '../../support/platform.js';
@@ -16,4 +17,12 @@ export async function restart(platform: Platform, name: string, signal: 'SIGTERM
     },
     { timeoutMs: 90_000 },
   );
+}
+
+/** Freezes a Postgres server with all its processes, because the supervisor would start a killed one again. */
+export function freezePostgres(pid: number): () => void {
+  process.kill(pid, 'SIGSTOP');
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean).map(Number);
+  for (const child of children) process.kill(child, 'SIGSTOP');
+  return () => [...children, pid].forEach((one) => process.kill(one, 'SIGCONT'));
 }

@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
 import { inPostgres } from '../../../tools/local-platform/src/infra/in-servers.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import type { Platform } from '../../support/platform.js';
+import { freezePostgres } from '../faults/processes.js';
 
 const patiently = { timeoutMs: 120_000 };
 type Sale = Awaited<ReturnType<Api['armedSale']>>;
@@ -20,7 +20,7 @@ export async function expectSeparateCells(north: Platform, northOrdersUrl: strin
   await pay(await reserve(atSouth, ofSouth));
   expect((await atNorth.call('GET', `/v1/sales/${ofSouth.id}`)).status).toBe(404);
 
-  const resume = stop(south.run.postgres.pid!);
+  const resume = freezePostgres(south.run.postgres.pid!);
   let waiting: Reserved;
   try {
     waiting = await reserve(atSouth, ofSouth);
@@ -64,14 +64,6 @@ const untilClean = (api: Api, sale: Sale, sold: number) =>
   eventually(async () => {
     expect(await api.audit(sale.id)).toMatchObject({ verdict: 'clean', items: [{ sold, held: 0 }] });
   }, patiently);
-
-/** Freezes a Postgres server with all its processes, because the supervisor would start a killed one again. */
-function stop(pid: number): () => void {
-  process.kill(pid, 'SIGSTOP');
-  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean).map(Number);
-  for (const child of children) process.kill(child, 'SIGSTOP');
-  return () => [...children, pid].forEach((one) => process.kill(one, 'SIGCONT'));
-}
 
 const query = (url: string, statement: string, values: unknown[] = []): Promise<unknown[]> =>
   inPostgres(url, async (client) => (await client.query(statement, values)).rows);

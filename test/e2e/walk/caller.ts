@@ -26,7 +26,7 @@ export interface Request {
   query?: Record<string, string>;
   /** A string is sent as CSV. */
   body?: unknown;
-  /** The act sends it to be refused, so 400 and 403 are no violations. */
+  /** The act sends it to be refused, so 400, 403 and 405 are no violations. */
   isInvalid?: boolean;
   /** The idempotency key. By default, each call has a new one. */
   key?: string;
@@ -115,7 +115,7 @@ export class Caller {
       demand(
         isAccepted ||
           [404, 409, 412, 425].includes(status) ||
-          ([400, 403].includes(status) && request.isInvalid === true),
+          ([400, 403, 405].includes(status) && request.isInvalid === true),
         rule,
         detail,
       );

@@ -50,6 +50,8 @@ const choices = {
   queue: [false, false, true],
   /** One order per household. Only in a single race that ships its first product. */
   household: [false, true, true],
+  /** Only in a race that nobody queues or wishes in. */
+  firstCome: [false, true],
 } as const;
 
 export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };
@@ -94,7 +96,11 @@ export const anyFeatures = fc
     Object.fromEntries(Object.entries(choices).map(([name, values]) => [name, fc.constantFrom<unknown>(...values)])),
   )
   .map((drawn) => allowed(allowedInMode(drawn as Features)))
-  .map((features): Features => ({ ...features, household: features.household && fitsHouseholds(features) }));
+  .map((features): Features => ({
+    ...features,
+    household: features.household && fitsHouseholds(features),
+    firstCome: features.firstCome && features.mode === 'race' && features.returns === 'line' && !features.queue,
+  }));
 
 /** Names the products, and the features that are not the plain ones. */
 export function describeFeatures({ products, units, ...others }: Features): string {

@@ -155,6 +155,18 @@ export const scripts: readonly Script[] = [
     ],
   },
   {
+    name: 'a first-come sale with an expired and a refunded order',
+    features: { units: 3, firstCome: true },
+    acts: [
+      ['a stranger tries to start a queue in %', /405/],
+      buy('1 lamp'),
+      refundAll,
+      ['a buyer reserves in %', /1 lamp/],
+      ['the time to pay % is over', /./],
+      buy('1 lamp'),
+    ],
+  },
+  {
     name: 'a declined free ticket',
     features: { mode: 'lottery', products: ['mug', 'free ticket'], units: 2 },
     acts: [

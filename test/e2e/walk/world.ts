@@ -171,6 +171,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...(payment === 'at-pickup' && { collectBy: timeOf(opensAtMs + 2 * hourMs) }),
     ...(mode === 'lottery' && { entriesCloseAt: timeOf(opensAtMs + hourMs / 2) }),
     ...(codes === 'all' && { codes }),
+    ...(features.firstCome && { firstCome: true }),
     ...(features.household && { onePerHousehold: true, recipient }),
   };
   const sale = await caller.must(cast.merchant, 'createSale', { body });

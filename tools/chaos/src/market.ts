@@ -1,3 +1,4 @@
+import { signedIn } from '@floodgate/scenario/caller.js';
 import { waitForOpening } from '@floodgate/scenario/make-sale.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
 import { Admission } from '@floodgate/scenario/buyers/admission.js';
@@ -5,11 +6,12 @@ import { outcomeOf, type Attempt } from '@floodgate/scenario/buyers/history.js';
 import { press } from '@floodgate/scenario/buyers/press.js';
 import { purchase } from '@floodgate/scenario/buyers/purchase.js';
 import { cumulate } from '@floodgate/scenario/plan/random.js';
-import { ChaosSale } from './chaos-sale.js';
+import { ChaosSale, patienceMs } from './chaos-sale.js';
 import type { Terms } from './terms.js';
 
 /** How many successful buyers repeat their request at the end; more would prove nothing new. */
 const repeatsMax = 400;
+const strangerEveryMs = 2_000;
 
 /** A sale and its buyers, who arrive at a fixed rate whether or not earlier ones were answered. */
 export class Market extends ChaosSale<Terms> {
@@ -22,10 +24,11 @@ export class Market extends ChaosSale<Terms> {
 
   async start(): Promise<void> {
     const { stage } = this;
-    await this.create();
+    await this.create({ firstCome: this.terms.firstCome });
     await waitForOpening(stage, this.sale);
     this.entry = new Admission(stage, this.sale, 'none');
     this.loading = this.load();
+    if (this.terms.firstCome) this.running.push(this.tryToQueue());
   }
 
   /** See {@link Shop}. */
@@ -70,6 +73,17 @@ export class Market extends ChaosSale<Terms> {
       if (this.chance.happens(`again|${first.key}`, keyAgainShare)) this.pressLater(first);
       if (this.chance.happens(`other|${first.key}`, otherKeyShare))
         this.pressLater(this.newPress(`${first.key}-other`, first.buyer));
+    }
+  }
+
+  /** No fault may let an entry through, because every later buyer would then need a grant. */
+  private async tryToQueue(): Promise<void> {
+    const stranger = signedIn(this.stage, `${this.terms.name}-stranger`, 'buyer', patienceMs);
+    const input = { path: { saleId: this.id }, body: { items: [{ itemId: this.sale.items[0]!.id, quantity: 1 }] } };
+    while (this.open && !this.stage.pauses.stopped) {
+      const response = await stranger.request('putQueueEntry', input).catch(this.doubt);
+      if (response && response.status !== 405) this.doubts.push(`a queue entry was answered ${response.status}`);
+      await this.stage.pauses.sleep(strangerEveryMs);
     }
   }
 

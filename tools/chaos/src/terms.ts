@@ -18,6 +18,8 @@ export interface Terms extends SaleTerms {
   /** Shares of buyers who repeat their request with the same key, or with another one. */
   readonly keyAgainShare: number;
   readonly otherKeyShare: number;
+  /** Strangers then keep trying to give the sale a queue. */
+  readonly firstCome?: true;
 }
 
 const item = (sku: string, quota: number, weight: number): OfferedItem => ({
@@ -82,6 +84,21 @@ export const raffleTerms: SaleTerms = {
   title: 'Raffle',
   items: [item('raffled-small', 1, 0.5), item('raffled-large', 1, 0.5)],
   fates: { pay: 0.5, lapse: 0.2, cancel: 0.2, decline: 0.1 },
+};
+
+/** Nearly always sold out, so its buyers compete for the units that come back. */
+export const firstComeTerms: Terms = {
+  name: 'first-come',
+  title: 'First-come sale',
+  firstCome: true,
+  latePayment: 'refund',
+  paymentWindowSeconds: 8,
+  perSecond: 3,
+  keyAgainShare: 0.15,
+  otherKeyShare: 0.05,
+  items: [item('first-come', few, 1)],
+  fates: { pay: 0.1, lapse: 0.4, cancel: 0.4, decline: 0.1 },
+  manners: manners(0, [0, 0]),
 };
 
 /** In this sale most payments are late, and the platform tries to get the units for them again. */

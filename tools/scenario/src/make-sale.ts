@@ -18,7 +18,7 @@ export const accounts = {
 /** The terms of a sale; its items are in the plan. */
 export type Offer = Pick<Scenario, 'title'> & {
   sale: Omit<Scenario['sale'], 'afterDecline'> &
-    Partial<Pick<View.SaleView, 'latePayment' | 'afterDecline'>> & { winnersWindowSeconds?: number };
+    Partial<Pick<View.SaleView, 'latePayment' | 'afterDecline' | 'firstCome'>> & { winnersWindowSeconds?: number };
 };
 
 /** The terms of a sale that opens at once and stays open, without limits and without a puzzle. */
@@ -125,6 +125,7 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'c
     }),
     latePayment: sale.latePayment,
     afterDecline: sale.afterDecline,
+    firstCome: sale.firstCome,
     // Items that no virtual buyer wants come first, because they are meant for people in the browser.
     items: stage.plan.items
       .toSorted((a, b) => Number(a.weight > 0) - Number(b.weight > 0))

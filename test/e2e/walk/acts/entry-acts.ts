@@ -4,7 +4,7 @@ import { askWithTotal } from '../totals.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
 import { isStanding, owedOf } from '../fate.js';
-import { act, openSessions, orders, pick } from './act.js';
+import { act, openSessions, orders, pick, runningSessions } from './act.js';
 import { soldOut } from './buyer-acts.js';
 
 // These acts make queue entries meet all other features. Who wins is checked by the walk in ../queue.
@@ -21,6 +21,24 @@ export const entryActs = [
     on: (world) => (world.features.queue ? openSessions(world) : []),
     play: (scene, session, die) =>
       join(scene, session, pick([...soldOut(scene), ...scene.records.products], die), 'putQueueEntry'),
+  }),
+  act({
+    does: 'a stranger tries to start a queue in %',
+    weight: 6,
+    sends: ['putQueueEntry', 'createEntryToken'],
+    on: (world) => (world.features.firstCome ? runningSessions(world) : []),
+    async play(scene, session, die) {
+      const { caller, records } = scene;
+      const stranger = asBuyer(newBuyer(scene));
+      const at = [session.id];
+      const items = [{ itemId: session.itemIds.get(pick(records.products, die)), quantity: 1 }];
+      const entry = await caller.send(stranger, 'putQueueEntry', { at, body: { items }, isInvalid: true });
+      const token = await caller.send(stranger, 'createEntryToken', { at, body: { join: true } });
+      const { queue } = await caller.read(null, 'getSaleStock', { at });
+      const found = [entry.isAccepted && entry.body, token.body.line, queue];
+      demand(!found.some(Boolean), 'a first-come sale never has a queue', JSON.stringify(found));
+      return outcomeOf(entry);
+    },
   }),
   act({
     does: 'a buyer joins the waitlist of %',

@@ -17,6 +17,10 @@ it('an outage lasts from the first failed request until one reaches the order se
   ]);
 });
 
+it("the refusal of an entry in a first-come sale doesn't end an outage", () => {
+  expect(outagesIn([1_000, 2_000, 503], [5_000, 5_010, 405], [10_000, 10_010, 200])).toHaveLength(1);
+});
+
 it('there is no outage while nobody is trying, or while other buyers get through', () => {
   expect(outagesIn([0, 10, 200], [60_000, 60_010, 200])).toEqual([]);
   expect(outagesIn([5_000, 5_010, 200], [1_000, 9_000, 503], [10_000, 10_010, 200])).toEqual([]);

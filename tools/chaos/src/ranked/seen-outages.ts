@@ -20,6 +20,8 @@ export class SeenOutages {
 
   record(call: Call, response: HttpResult, nowMs: number = Date.now()): void {
     if (!telling.has(operationOf(call, response))) return;
+    // The gateway refuses the entries of a first-come sale by itself.
+    if (response.kind !== 'lost' && response.status === 405) return;
     this.tryingSinceMs = Math.max(this.workedAtMs, Math.min(this.tryingSinceMs, response.sentAtMs));
     if (response.kind === 'lost' || response.status >= 500) return;
     if (nowMs - this.tryingSinceMs >= outageMinMs) this.all.push({ fromMs: this.tryingSinceMs, untilMs: nowMs });
