@@ -39,7 +39,7 @@ import { SaleMessages } from './reconcile/sale-messages.js';
 import { SyncRowStore } from './reconcile/sync-row.store.js';
 import { ReportController } from './report/report.controller.js';
 import { ReportStore } from './report/report.store.js';
-import { AttemptTallyStore } from './result/attempt-tally.store.js';
+import { AttemptTallyStore } from './report/attempt-tally.store.js';
 import { ResultController } from './result/result.controller.js';
 import { SaleTotals } from './result/sale-totals.js';
 import { SessionBuyersController } from './sessions/session-buyers.controller.js';

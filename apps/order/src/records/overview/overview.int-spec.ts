@@ -15,7 +15,7 @@ import { PurgedRowsStore } from '../purge/purged-rows.store.js';
 import { QueueRetentionJob } from '../purge/queue-retention.job.js';
 import { ArchiveStore } from '../reconcile/archive.store.js';
 import { ReportStore } from '../report/report.store.js';
-import { AttemptTallyStore } from '../result/attempt-tally.store.js';
+import { AttemptTallyStore } from '../report/attempt-tally.store.js';
 import { readResult } from '../result/read-result.js';
 import { OverviewController } from './overview.controller.js';
 import { Prospects } from './prospects.js';

@@ -9,7 +9,7 @@ import { servedUntilMs, waitlistUntilOf, type QueueSale } from '../../queue/stat
 import { areCallsOpen, noCalls } from '../../queue/token-clients/calls.js';
 import { readRaffle, takesNoEntries } from '../../raffle/raffle-row.js';
 import { ReportStore } from '../report/report.store.js';
-import { AttemptTallyStore } from '../result/attempt-tally.store.js';
+import { AttemptTallyStore } from '../report/attempt-tally.store.js';
 import { askedToAcceptSql, Prospects, wantedUnits } from './prospects.js';
 import { readFigures, type Figures } from './read-figures.js';
 import { statusOf, type StatusFacts } from './sale-status.js';

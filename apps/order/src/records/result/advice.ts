@@ -1,5 +1,5 @@
 import type { View } from '@floodgate/contracts';
-import type { Reason } from './attempt-tally.store.js';
+import type { Reason } from '../report/attempt-tally.store.js';
 import type { ItemResult } from './item-results.js';
 
 type Advice = View.Schema<'ResultAdvice'>;

@@ -5,7 +5,7 @@ import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { ItemUnits } from '../overview/item-units.js';
 import { readFigures, type Figures } from '../overview/read-figures.js';
 import { ReportStore } from '../report/report.store.js';
-import { AttemptTallyStore } from './attempt-tally.store.js';
+import { AttemptTallyStore } from '../report/attempt-tally.store.js';
 
 export interface ItemResult extends Omit<View.Schema<'ResultItem'>, keyof ItemUnits>, ItemUnits {
   /** The item sold out, got more units, and did not sell out again. */

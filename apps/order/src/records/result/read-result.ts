@@ -4,7 +4,7 @@ import { taxOfSale } from '../../purchase/money/order-tax.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { ReportStore } from '../report/report.store.js';
 import { adviceFor } from './advice.js';
-import { AttemptTallyStore } from './attempt-tally.store.js';
+import { AttemptTallyStore } from '../report/attempt-tally.store.js';
 import { ordersWithoutCodes, readItemResults } from './item-results.js';
 
 type Result = View.Schema<'SaleResult'>;

@@ -2,7 +2,7 @@ import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
-import { AttemptTallyStore } from './attempt-tally.store.js';
+import { AttemptTallyStore } from '../report/attempt-tally.store.js';
 import { readUnitsLeft } from '../overview/item-units.js';
 import { readResult } from './read-result.js';
 import { SaleTotals } from './sale-totals.js';
