@@ -22,7 +22,7 @@ export function sendProblem(
 ): void {
   countRefusal(refusal);
   const body = { ...problemBody(refusal, reply.request.id), status };
-  reply.headers(problemHeaders(body));
+  for (const [name, value] of Object.entries(problemHeaders(body))) reply.header(name, value);
   // Uses a serializer: Fastify would add a charset to a string, which this media type does not have, and would send a
   // buffer in a second packet.
   reply.code(status).header('content-type', 'application/problem+json').serializer(JSON.stringify).send(body);
