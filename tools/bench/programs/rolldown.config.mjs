@@ -4,7 +4,7 @@ import path from 'node:path';
 const root = path.join(import.meta.dirname, '../../..');
 const target = path.join(root, 'dist/load');
 const peers = ['tutorial', 'tuned'].flatMap((name) => ['gateway', 'seckill', 'order'].map((role) => `${name}/${role}`));
-const programs = ['order-service', 'visitors'];
+const programs = ['order-service', 'order-instance', 'visitors'];
 const entries = [...['floor', ...peers].map((name) => `peers/${name}`), ...programs.map((name) => `parts/${name}`)];
 const bundled = /^(@floodgate\/|@oxc-project\/runtime|\0)/;
 

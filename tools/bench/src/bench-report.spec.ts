@@ -99,6 +99,8 @@ describe('a comparison between versions', () => {
       rate: null,
       proxyMemory: 1,
       panels: false,
+      share: null,
+      orderInstances: 1,
       note: () => {},
       signal: new AbortController().signal,
     };

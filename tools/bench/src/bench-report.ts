@@ -124,7 +124,7 @@ function subjectReport(name: string, all: readonly Measurement[]): SubjectReport
     p99Ms: latency.length > 0 ? spreadOf(latency.map(({ p99 }) => p99)) : null,
     memoryMiB: byName(all.map(({ memoryBytes }) => mapped(memoryBytes, (bytes) => bytes / 2 ** 20))),
     extra: spreads(all.flatMap(({ extra }) => (extra ? [extra] : []))),
-    remarks: all.flatMap(({ remarks }) => remarks ?? []),
+    remarks: [...new Set(all.flatMap(({ remarks }) => remarks ?? []))],
     invalid: all.flatMap(({ invalid }) => invalid ?? []),
     audits: all.flatMap(({ audit }) => audit ?? []),
   };

@@ -204,7 +204,7 @@ const testing = {
     about: 'Compares CPU time, throughput, latency and memory with two typical NestJS designs and a bare HTTP server.',
     options: {
       '--only NAME,NAME':
-        'Runs only these comparisons from tools/bench/src/comparisons. Default: all, which takes hours.',
+        'Runs only these comparisons from tools/bench/src/comparisons. Default: all but `scale-out`. That takes hours.',
       '--subjects NAME,NAME':
         'Measures only these subjects of the comparisons, such as `floodgate,floor` or `"10 times"`. Default: all.',
       '--rounds N': 'How many times each subject is measured. Default: 5.',
@@ -213,13 +213,16 @@ const testing = {
       '--machines N': 'For `crowd`: the bots that resend their entry every second. Default: none.',
       '--late': 'For `crowd`: a tenth of the buyers join the queue after the opening.',
       '--visitors N':
-        'The size of the crowd. Default: 40,000 for `drop`, 8,000 for `waiting`, and 20,000 times the subject for `crowd`.',
+        'The size of the crowd. Default: 40,000 for `drop`, 8,000 for `waiting`, 20,000 times the subject for `crowd`, and enough for the measurement in `scale-out`.',
       '--rate N':
         'Visitors who arrive per second. Default: 150 for `arrivals` and 130 for `waiting`. In a `drop`, they arrive over five minutes.',
       '--proxy-memory FACTOR':
         'Sizes the proxy for a multiple of the memory that it has on a server with 4 GB, such as 0.5. Default: 1.',
       '--panels':
         "For `drop`: runs Prometheus on the platform's core, and reports what the dashboards' queries return.",
+      '--share FRACTION':
+        'For `scale-out`: simulates small machines by limiting each instance to this part of a core, from 0.1 to 1. Needs root. Default: no limits, for a machine with enough cores.',
+      '--order-instances N': 'For `database`: how many instances of the order service store the orders. Default: 1.',
       '--instead FOLDER': 'Measures another checkout instead of this one, with its own page and proxy settings.',
       '--against FOLDER':
         'Compares this version with another checkout, which it installs and builds. Most comparisons load both at the same time.',
@@ -230,7 +233,8 @@ const testing = {
       '--evidence':
         'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about 15 minutes, and no other option.',
     },
-    exitCodes: '1 if the audit of a sale is not clean, or a saturated load generator made a run invalid. Otherwise 0.',
+    exitCodes:
+      '1 if the audit of a sale is not clean, or a saturated load generator or machine made a run invalid. Otherwise 0.',
   },
 } as const satisfies Record<string, CommandHelp>;
 

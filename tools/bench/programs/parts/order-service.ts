@@ -1,22 +1,23 @@
 import 'reflect-metadata';
+import { fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { queues, type QueueName, type Reservation } from '@floodgate/contracts';
 import { Database, setLogLevel } from '@floodgate/platform';
-import { createDatabase, dropNamespace, MessagingHarness, withChannel } from '@floodgate/platform/testing';
-import { AppModule } from '../../../../apps/order/src/app.module.js';
+import { createDatabase, dropNamespace, withChannel } from '@floodgate/platform/testing';
 import { migrations } from '../../../../apps/order/src/migrations/migrations.js';
-import { PaymentProviders } from '../../../../apps/order/src/payment/provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../../../../apps/order/src/payment/race/payment-webhook-handler.js';
 import { StartPayment } from '../../../../apps/order/src/payment/start/start-payment.js';
 import { SealStore } from '../../../../apps/order/src/records/proof/seal.store.js';
-import { FakeProvider } from '../../../../libs/payment-providers/src/support/fake-provider.js';
 import { largeSale, messagesOf } from './large-sale.js';
 import { watchPostgres } from './postgres-figures.js';
 import { serveTasks, settings, type Done } from './program.js';
+import { startOrder } from './start-order.js';
 
-// The whole order service with one sale, on a database of its own. Its payment provider is a fake in memory.
+// The whole order service with one sale, on a database of its own. All instances store orders, and this one takes the payments.
 
 /** The work for each second of a round. */
 const perSecond = { orders: 12_000, payments: 2_000 };
@@ -29,7 +30,9 @@ const pollMs = 100;
 setLogLevel('fatal');
 const own = await createDatabase({ schema: 'orders', migrations });
 await delayCommits(settings.commitMs);
-const service = await startService();
+const shared = { databaseUrl: own.url, namespace: `test-${randomUUID()}`, secret: randomUUID() };
+const service = await startOrder(shared);
+const stopOthers = await Promise.all(Array.from({ length: settings.instances - 1 }, addInstance));
 const database = service.app.get(Database);
 const sale = largeSale(settings.lanes);
 let stored = 0;
@@ -50,7 +53,7 @@ serveTasks(
     payments: (seconds) => pay(Math.round(seconds * perSecond.payments)),
   },
   async () => {
-    await service.close();
+    await Promise.all([service.close(), ...stopOthers.map((stop) => stop())]);
     await Promise.all([own.drop(), dropNamespace(service.namespace)]);
   },
 );
@@ -106,16 +109,17 @@ async function delayCommits(ms: number): Promise<void> {
   await connection.close();
 }
 
-async function startService(): Promise<MessagingHarness> {
-  const order = AppModule.with({
-    DATABASE_URL: own.url,
-    CODE_KEYS: [{ id: 'bench', secret: randomUUID() }],
-    CODE_FINGERPRINT_KEY: randomUUID(),
-  });
-  const started = await MessagingHarness.start({ imports: [order] }, (builder) =>
-    builder.overrideProvider(PaymentProviders).useValue(new PaymentProviders([new FakeProvider()])),
-  );
-  return started.ready();
+/** Starts another instance in a process of its own. @returns a function that stops it */
+async function addInstance(): Promise<() => Promise<unknown>> {
+  const child = fork(path.join(import.meta.dirname, 'order-instance.js'));
+  const ended = once(child, 'exit');
+  child.send(shared);
+  await Promise.race([once(child, 'message'), ended]);
+  if (!child.connected) throw new Error('an order instance ended before it was ready');
+  return () => {
+    child.disconnect();
+    return ended;
+  };
 }
 
 /** The other services do not run, so their messages would fill the broker. */

@@ -31,6 +31,7 @@ const send = (what: FromProgram): void => void process.send?.(what);
 /** Settings of a program, which the bench passes as environment variables. */
 export const settings = {
   lanes: Number(process.env['LANES'] ?? 1),
+  instances: Number(process.env['INSTANCES'] ?? 1),
   /** Orders that are stored before the measurement. */
   earlierOrders: Number(process.env['EARLIER_ORDERS'] ?? 0),
   /** Added to each commit. */

@@ -14,7 +14,7 @@ export interface RoundOptions {
   readonly machines: number;
   /** For the comparison `crowd`: whether a tenth of the buyers joins the queue only after the opening. */
   readonly late: boolean;
-  /** The size of the crowd in `drop`, `waiting` and `crowd`; null: the comparison's default. */
+  /** The size of the crowd in `drop`, `waiting`, `crowd` and `scale-out`; null: the comparison's default. */
   readonly visitors: number | null;
   /** Arrivals per second in `drop`, `waiting` and `arrivals`; null: the comparison's default. */
   readonly rate: number | null;
@@ -22,6 +22,10 @@ export interface RoundOptions {
   readonly proxyMemory: number;
   /** Whether Prometheus scrapes the `drop`, so that the dashboards' queries can be checked. */
   readonly panels: boolean;
+  /** For `scale-out`: the part of a core that each instance gets; null: no limits. */
+  readonly share: number | null;
+  /** For `database`: how many instances of the order service run. */
+  readonly orderInstances: number;
   readonly signal: AbortSignal;
   /** Shows the progress of a long measurement. */
   readonly note: (line: string) => void;
@@ -57,6 +61,8 @@ export interface Comparison {
   readonly versionKeyFigures?: (subject: string, other: string) => readonly KeyFigure[];
   /** True if one measurement takes minutes, so that it has only one round. */
   readonly once?: true;
+  /** True if it only runs when it is named, because it needs root or a large machine. */
+  readonly onRequest?: true;
   /** True if the services should have the small heaps of the installation for one server. They get them if it is measured alone. */
   readonly onOneServer?: true;
   /** True if buyers should get emails. They do if it is measured alone. */

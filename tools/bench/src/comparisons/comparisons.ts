@@ -10,6 +10,7 @@ import { openSale } from './open-sale-comparison.js';
 import { overload } from './overload-comparison.js';
 import { purchase } from './purchase-comparison.js';
 import { refused } from './refused-comparison.js';
+import { scaleOut } from './scale-out-comparison.js';
 import { status } from './status-comparison.js';
 import { storage } from './storage-comparison.js';
 import { waiting } from './waiting-comparison.js';
@@ -26,6 +27,7 @@ export const comparisons: readonly Comparison[] = [
   overload,
   entry,
   openSale,
+  scaleOut,
   crowd,
   arrivals,
   waiting,

@@ -14,7 +14,7 @@ const subjects: Readonly<Record<string, Record<string, string>>> = {
 
 const perCoreSecond = ({ operations, cpuUs }: Measurement): number => (operations * 1e6) / cpuUs['postgres']!;
 
-/** Measures what limits the orders and the payments of one sale in Postgres, with one order instance and no other service. */
+/** Measures what limits the orders and the payments of one sale in Postgres, with no service but order. */
 export const database: Comparison = {
   name: 'database',
   title: 'The orders of one sale from a full queue, and their payments, with fsync',
@@ -28,7 +28,8 @@ export const database: Comparison = {
     keyFigure('orders per core of Postgres, after a million ÷ at first', times(perCoreSecond, filled, empty)),
   ],
   measure: ({ servers: { postgres, rabbitmq } }, subject, options) => {
-    const env = { TEST_DATABASE_URL: postgres.url, TEST_AMQP_URL: rabbitmq.url, ...subjects[subject] };
+    const urls = { TEST_DATABASE_URL: postgres.url, TEST_AMQP_URL: rabbitmq.url };
+    const env = { ...urls, INSTANCES: String(options.orderInstances), ...subjects[subject] };
     const preparationMs = subject === filled ? 600_000 : 0;
     const servers = { postgres: postgres.pid, rabbitmq: rabbitmq.pid };
     return withProgram({ name: 'order-service', env, preparationMs, servers }, options, async (measure) => {

@@ -21,13 +21,16 @@ interface BenchTerms {
   readonly opensInSeconds?: number;
   /** Makes the sale a raffle. */
   readonly entriesCloseAfterSeconds?: number;
+  readonly firstCome?: boolean;
+  /** The most lanes, if the platform allows that many. Default: 1. */
+  readonly lanes?: number;
 }
 
 /** Makes a sale whose first item has `quota` units. Waits for its opening, unless `opensInSeconds` is set. */
 export async function makeBenchSale(
   run: RunFile,
   quota: number,
-  { opensInSeconds = 0, entriesCloseAfterSeconds }: BenchTerms = {},
+  { opensInSeconds = 0, entriesCloseAfterSeconds, firstCome, lanes = 1 }: BenchTerms = {},
 ): Promise<BenchSale> {
   const item = (sku: string, units: number) => ({
     sku,
@@ -37,8 +40,8 @@ export async function makeBenchSale(
     perAccount: entriesCloseAfterSeconds === undefined ? units : 1,
     weight: 1,
   });
-  // A sale has at most one lane per hundred units of its scarcest item, so this item keeps it in one lane.
-  const others = quota < 100 ? [] : [item('other-0', 100)];
+  // A sale has at most one lane per hundred units of its scarcest item, so this item limits their number.
+  const others = quota < 100 ? [] : [item('other-0', 100 * lanes)];
   const items = [item('bench', quota), ...others];
   const stage = new Stage(run, planOf(items), {
     addressOf: (buyer) => addressOf(Number(buyer.split('-').at(-1)) || 0),
@@ -50,6 +53,7 @@ export async function makeBenchSale(
     opensInSeconds: opensInSeconds || 1,
     paymentWindowSeconds: 86_400,
     entriesCloseAfterSeconds,
+    firstCome,
   };
   const sale = await makeSale(stage, { title: 'Bench', sale: terms }, staff);
   if (opensInSeconds === 0) await waitForOpening(stage, sale);

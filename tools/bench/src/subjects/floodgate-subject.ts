@@ -56,6 +56,11 @@ export class FloodgateSubject implements Subject {
     return this.platform.run;
   }
 
+  /** The folder with its secrets, data and logs. */
+  get stateDir(): string {
+    return this.platform.stateDir;
+  }
+
   get origin(): URL {
     return new URL(this.run.gatewayUrl);
   }

@@ -20,7 +20,7 @@ import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
-  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--rate N] [--proxy-memory FACTOR] [--panels] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--instead FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
+  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--rate N] [--proxy-memory FACTOR] [--panels] [--share FRACTION] [--order-instances N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--instead FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
 const defaults = {
   rounds: 5,
   seconds: 5,
@@ -29,6 +29,8 @@ const defaults = {
   visitors: 0,
   rate: 0,
   'proxy-memory': 1,
+  share: 0,
+  'order-instances': 1,
 } as const;
 const maxima = {
   rounds: 100,
@@ -38,7 +40,12 @@ const maxima = {
   visitors: 131_072,
   rate: 10_000,
   'proxy-memory': 16,
+  share: 1,
+  'order-instances': 32,
 } as const;
+const fractional = new Set(['seconds', 'proxy-memory', 'share']);
+/** The smallest processes get half a share, which is then the least that the kernel allows. */
+const shareMin = 0.1;
 
 /** The arguments of `npm run bench`. */
 export interface BenchArguments extends BenchSettings {
@@ -113,6 +120,8 @@ export function readArguments(args: readonly string[]): BenchArguments {
     rate: text,
     'proxy-memory': text,
     panels: { type: 'boolean' },
+    share: text,
+    'order-instances': text,
     only: text,
     subjects: text,
     against: text,
@@ -128,13 +137,15 @@ export function readArguments(args: readonly string[]): BenchArguments {
   const number = (name: keyof typeof defaults): number => {
     if (values[name] === undefined) return defaults[name];
     const value = Number(values[name]);
-    const whole = name !== 'seconds' && name !== 'proxy-memory';
+    const whole = !fractional.has(name);
     if (!(value > 0 && value <= maxima[name]) || (whole && !Number.isSafeInteger(value)))
       throw new Error(
         `--${name} must be a ${whole ? 'whole ' : ''}number up to ${maxima[name]}, not ${values[name] || 'nothing'}: ${usage}`,
       );
     return value;
   };
+  const share = number('share') || null;
+  if (share !== null && share < shareMin) throw new Error(`--share must be at least ${shareMin}: ${usage}`);
   if (values.against === '') throw new Error(`--against needs a folder: ${usage}`);
   const selected = selectSubjects(selectComparisons(values.only), values.subjects);
   if (values.instead === '' || (values.instead && selected.some(({ programs }) => programs)))
@@ -145,11 +156,8 @@ export function readArguments(args: readonly string[]): BenchArguments {
       `--against measures platforms, and of these comparisons only ${versions.map(({ name }) => name).join(', ') || 'none'} does: ${usage}`,
     );
   if (values.report === '') throw new Error(`--report needs a file: ${usage}`);
-  const profile = serviceNames.find((name) => name === values.profile) ?? null;
-  if (values.profile !== undefined && profile === null)
-    throw new Error(`--profile needs one of ${serviceNames.join(', ')}: ${usage}`);
   return {
-    profile,
+    profile: selectService(values.profile),
     rounds: number('rounds'),
     seconds: number('seconds'),
     connections: number('connections'),
@@ -159,6 +167,8 @@ export function readArguments(args: readonly string[]): BenchArguments {
     rate: number('rate') || null,
     proxyMemory: number('proxy-memory'),
     panels: values.panels ?? false,
+    share,
+    orderInstances: number('order-instances'),
     instead: values.instead ?? null,
     comparisons: values.against === undefined ? selected : versions,
     against: values.against ?? null,
@@ -166,8 +176,15 @@ export function readArguments(args: readonly string[]): BenchArguments {
   };
 }
 
+function selectService(profile: string | undefined): ServiceName | null {
+  const service = serviceNames.find((name) => name === profile) ?? null;
+  if (profile !== undefined && service === null)
+    throw new Error(`--profile needs one of ${serviceNames.join(', ')}: ${usage}`);
+  return service;
+}
+
 function selectComparisons(only: string | undefined): readonly Comparison[] {
-  if (only === undefined) return comparisons;
+  if (only === undefined) return comparisons.filter(({ onRequest }) => !onRequest);
   const names = only.split(',').map((name) => (name === 'opening' ? 'drop' : name)); // Its name in 1.1.
   const known = comparisons.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));

@@ -156,6 +156,10 @@ export class Platform {
     };
   }
 
+  get stateDir(): string {
+    return this.options.stateDir;
+  }
+
   /** Waits until a service or private server is ready, for example after a crash. Throws after a time limit. */
   async untilReady(name: AppName | ServerName): Promise<void> {
     const app = this.apps.get(name as AppName);
