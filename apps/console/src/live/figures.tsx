@@ -3,6 +3,7 @@ import type { SaleOverview } from '@floodgate/contracts/overview';
 import type { ComponentChildren, JSX } from 'preact';
 import { hasEnded } from '../overview/use-overview.js';
 import { useLanguage } from '../parts/values.js';
+import { useResultTexts } from '../result/result-texts.js';
 import { useMoney } from './live-money.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live-texts.js';
@@ -32,7 +33,9 @@ export function Figures({ sale, overview }: { sale: LiveSale; overview: SaleOver
       ) : (
         <Figure title={t.paid} value={orders ? formatCount(orders.paid) : '–'} more={orders && t.unpaid(orders.open)} />
       )}
-      {waiting !== undefined || isRaffle(sale) ? (
+      {sale.firstCome ? (
+        <Attempts sale={sale} overview={overview} />
+      ) : waiting !== undefined || isRaffle(sale) ? (
         <Figure
           title={overview && hasEnded(overview) ? t.missedOut : t.inQueue}
           value={waiting === undefined ? '–' : formatCount(waiting)}
@@ -42,6 +45,20 @@ export function Figures({ sale, overview }: { sale: LiveSale; overview: SaleOver
         <Figure title={t.orders} value={formatCount(perSecond.orders)} more={t.reservations(perSecond.reservations)} />
       )}
     </dl>
+  );
+}
+
+/** The total comes from the order service. The gateway knows the current rate even while that is down. */
+function Attempts({ sale, overview }: { sale: LiveSale; overview: SaleOverview | null }): JSX.Element {
+  const t = useLiveTexts();
+  const { soldOutIn, duration } = useResultTexts();
+  const { attempts, soldOutAfterMs } = overview ?? {};
+  return (
+    <Figure
+      title={t.allAttempts}
+      value={attempts === undefined ? '–' : formatCount(attempts)}
+      more={soldOutAfterMs === undefined ? t.attempts(sale.perSecond.attempts) : soldOutIn(duration(soldOutAfterMs))}
+    />
   );
 }
 

@@ -15,7 +15,7 @@ import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
 import { Times } from './terms/sale-fields.js';
 import { emptyForm, fieldsOf, formErrors } from './terms/sale-form.js';
-import { paymentHoursOf } from './terms/terms.js';
+import { paymentHoursOf, type FormValues } from './terms/terms.js';
 import { withUsualTimes } from './terms/usual-times.js';
 
 interface Props extends Pick<PageProps, 'place'> {
@@ -44,7 +44,7 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
   const counted = useFreshQuery('getSaleUnits', { path: { id: sale.id } });
   const isPurged = counted.error?.reason === 'units-purged';
   const [choice, setChoice] = useState<Choice>('left');
-  const [times, setTimes] = useState({
+  const [times, setTimes] = useState<FormValues>({
     ...emptyForm,
     title: sale.title,
     mode: sale.mode,

@@ -14,6 +14,7 @@ export const useOutlookTexts = textsOf({
     selling: 'Selling',
     sellingShort: 'Selling, but codes are missing',
     toSale: 'View sale',
+    firstCome: 'First come',
     changeWaits: 'Change pending approval',
     moreRows: (count: number) => `And ${counted(count, 'more row')}.`,
     alreadyIn: (count: number, isHere: boolean) =>
@@ -44,6 +45,7 @@ export const useOutlookTexts = textsOf({
     selling: '销售中',
     sellingShort: '销售中，但兑换码不足',
     toSale: '查看活动',
+    firstCome: '秒杀',
     changeWaits: '修改待审批',
     moreRows: (count) => `还有 ${formatCount(count)} 行。`,
     alreadyIn: (count, isHere) => `${formatCount(count)} 个兑换码已在${isHere ? '本' : '另一场'}活动中`,

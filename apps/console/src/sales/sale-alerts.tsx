@@ -22,6 +22,7 @@ export function SaleAlerts({ sale, missing }: { sale: Schemas['SaleSummary']; mi
     <span class="sale-alerts">
       <StateChip state={state} />
       {isRaffle(sale) && <span class="chip muted">{isClosed ? raffle.listedClosed : raffle.title}</span>}
+      {sale.firstCome && <span class="chip muted">{t.firstCome}</span>}
       {missing !== undefined && <span class="chip bad">{t.missing(missing)}</span>}
       {sale.proposal && !isOver(sale) && <span class="chip warn">{t.changeWaits}</span>}
     </span>

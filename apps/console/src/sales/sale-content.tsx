@@ -7,7 +7,7 @@ import './outlook.css';
 import { useOutlookTexts } from './outlook-texts.js';
 import { fieldNames, hasField } from './terms/sale-form.js';
 import { shippingText } from './terms/shipping-field.js';
-import { formFields, kindOf } from './terms/terms.js';
+import { formFields, kindOf, typeOf } from './terms/terms.js';
 import { useTermTexts } from './terms/terms-texts.js';
 
 type Sale = Schemas['Sale'];
@@ -45,7 +45,7 @@ function useSettings(sale: Sale): FactRow[] {
   const t = useOutlookTexts();
   const { form, facts, fields } = useTermTexts();
   const language = useLanguage();
-  const type = { mode: sale.mode, kind: kindOf(sale) };
+  const type = { mode: typeOf(sale), kind: kindOf(sale) };
   const rows = fieldNames.flatMap((name): FactRow[] => {
     const { input, fact, read } = formFields[name];
     if (fact || !hasField(type, name)) return [];

@@ -40,7 +40,7 @@ import { StateChip, type SaleState } from './state-chip.js';
 import { SaleSteering } from './steering/sale-steering.js';
 import { isTime } from './terms/form-field.js';
 import { fieldNames, isIn } from './terms/sale-form.js';
-import { formFields } from './terms/terms.js';
+import { formFields, typeOf } from './terms/terms.js';
 import { useTermTexts } from './terms/terms-texts.js';
 
 type Sale = Schemas['Sale'];
@@ -123,7 +123,7 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
   const { times } = useRaffleTexts();
   const names = isRaffle(sale) ? times : { ...times, opensAt: t.opens, closesAt: t.closes };
   const rows = fieldNames
-    .filter((name) => isIn(sale.mode, name))
+    .filter((name) => isIn(typeOf(sale), name))
     .flatMap((name): FactRow[] => {
       const { fact } = formFields[name];
       if (!isTime(name)) return fact ? [fact(sale, facts, language)] : [];

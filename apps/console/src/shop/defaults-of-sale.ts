@@ -6,8 +6,8 @@ import { productLimitOf } from '../spreadsheet/products/check.js';
 type SaleDefaults = Schemas['SaleDefaults'];
 
 /**
- * The defaults with the settings of a sale. A default stays if the sale says nothing about it: vouchers have no shipping, and a raffle has
- * its own limits. The description stays too, because it is usually about one sale.
+ * The defaults with the settings of a sale. A default stays if the sale says nothing about it: vouchers have no shipping, a raffle has
+ * its own limits, and a first-come sale has no queue. The description stays too, because it is usually about one sale.
  */
 export function withSettingsOf(sale: Sale, defaults: SaleDefaults): SaleDefaults {
   const { items, limits, paymentWindowSeconds, winnersWindowSeconds = null, afterDecline, returns, latePayment } = sale;
@@ -29,13 +29,13 @@ export function withSettingsOf(sale: Sale, defaults: SaleDefaults): SaleDefaults
     ...(sale.sizeGuideUrl && { sizeGuideUrl: sale.sizeGuideUrl }),
     ...(isRace && {
       limits,
-      returns,
       ...shared(
         'productLimit',
         items.map((item) => productLimitOf(item) ?? undefined),
       ),
     }),
-    ...(isRace && kind !== 'pickup' && { paymentWindowSeconds, winnersWindowSeconds, afterDecline, latePayment }),
+    ...(isRace && kind !== 'pickup' && { paymentWindowSeconds, afterDecline, latePayment }),
+    ...(isRace && !sale.firstCome && { returns, ...(kind !== 'pickup' && { winnersWindowSeconds }) }),
     ...(isShipped && {
       recipient: sale.recipient ?? 'none',
       shipping: sale.shipping ?? undefined,

@@ -171,4 +171,24 @@ export const scenes: Scenes = {
     },
     shows: '.facts dd >> text=/· (EU|欧盟)$/',
   },
+  'first-come': {
+    ...newSale,
+    act: async (page) => {
+      await page.locator('[value=first-come]').check();
+      await next(page);
+      await addShoe(page);
+      await next(page);
+      await fillDetails(page);
+      await next(page);
+      await page.locator('[name=challenge]').waitFor();
+      expect(await page.locator('[name=winnersHours]').count()).toBe(0);
+      expect(await sent(page)).toMatchObject({ mode: 'race', firstCome: true, winnersWindowSeconds: null });
+    },
+    shows: '.sale-items h2',
+  },
+  'first-come-choice': {
+    ...newSale,
+    act: (page) => page.locator('[value=first-come]').check(),
+    shows: 'label:has([value=first-come]:checked) small:text-matches("bots|脚本")',
+  },
 };

@@ -138,4 +138,18 @@ export const scenes: Scenes = {
     ),
     shows: '.sale-demand:not(:has(.result-demand)):has(.result-advice li + li:has-text("713")) tfoot :text("3,652")',
   },
+  'first-come': {
+    roles: ['merchant'],
+    at: '#/sales/drop',
+    answers: {
+      ...responds(2, { waited: 0, advice: [{ kind: 'all-sold-out', afterMs: 151_000, count: 4_310 }] }),
+      'GET /v1/admin/sales/drop': { ...sale, firstCome: true, items: items.slice(0, 2) },
+      'GET /v1/admin/sales/drop/overview': {
+        ...responds(2)['GET /v1/admin/sales/drop/overview'],
+        attempts: 7_066,
+        soldOutAfterMs: 151_000,
+      },
+    },
+    shows: '.rush:has-text("7,066"):has-text("3 ")',
+  },
 };

@@ -39,6 +39,7 @@ export const useDemandTexts = textsOf({
         : `${counted(count, 'waiting buyer')} will get an order.`,
     truncated: (count: number) =>
       `More than ${formatCount(count)} waiting buyers will get an order. This preview only covers the first ${formatCount(count)}.`,
+    toFirstBuyers: 'This stock goes to whoever buys first. Only your platform team can remove it again.',
     beforeDraw: 'The queue hasn’t been drawn yet. Waiting buyers will get this stock first, in the order of the draw.',
     undeclared: (count: number) =>
       `${counted(count, 'buyer')} joined without choosing a product, and may still buy ahead of others.`,
@@ -88,6 +89,7 @@ export const useDemandTexts = textsOf({
     back: '返回',
     winners: (count) => (count === 0 ? '这批库存不会分配给排队买家。' : `将为 ${formatCount(count)} 位排队买家下单。`),
     truncated: (count) => `将为超过 ${formatCount(count)} 位排队买家下单，此处仅预览前 ${formatCount(count)} 位。`,
+    toFirstBuyers: '这批库存先到先得。增加后只有平台可以减少库存。',
     beforeDraw: '排位尚未抽签。这批库存将按抽签顺序优先分配给排队买家。',
     undeclared: (count) => `另有 ${formatCount(count)} 位排队买家尚未选择商品，仍可能优先购买。`,
     toQueue: (units, price) => `${formatCount(units)} 件分配给排队买家，单价 ${price}`,

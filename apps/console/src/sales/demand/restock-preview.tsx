@@ -37,8 +37,8 @@ export function RestockPreview({ sale, dryRun: { body, result }, children }: Pro
   return (
     <>
       <p ref={outcome} class="restock-outcome" tabIndex={-1}>
-        <b>{isRaffle(sale) ? addedUnits : outcomes[coverage]}</b> {sale.state !== 'OPEN' && t.notSelling}{' '}
-        {undeclared > 0 && t.undeclared(undeclared)}
+        <b>{isRaffle(sale) ? addedUnits : sale.firstCome ? t.toFirstBuyers : outcomes[coverage]}</b>{' '}
+        {sale.state !== 'OPEN' && t.notSelling} {undeclared > 0 && t.undeclared(undeclared)}
       </p>
       {children}
       {items.some(({ itemId, price }) => isOld(itemId, price)) && <p class="notice warn">{t.pricePending}</p>}
@@ -60,7 +60,7 @@ export function RestockPreview({ sale, dryRun: { body, result }, children }: Pro
         ))}
       </ul>
       {orderCount > 0 && <Orders preview={preview} names={names} />}
-      {!isRaffle(sale) && <small>{t.final}</small>}
+      {!isRaffle(sale) && !sale.firstCome && <small>{t.final}</small>}
     </>
   );
 }

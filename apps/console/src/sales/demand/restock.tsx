@@ -40,7 +40,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 function Steps({ sale, onClose }: { sale: Schemas['Sale']; onClose: () => void }): JSX.Element {
   const t = useDemandTexts();
   const path = { id: sale.id };
-  const { value: demand } = useQuery('getSaleDemand', !isRaffle(sale) && { path });
+  const { value: demand } = useQuery('getSaleDemand', !isRaffle(sale) && !sale.firstCome && { path });
   // Separate actions, so that a restock whose response was lost keeps its idempotency key through another review.
   const reviewing = useAction();
   const adding = useAction();

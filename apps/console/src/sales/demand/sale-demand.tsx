@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { may } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
 import { OverviewTable } from '../../overview/overview-table.js';
+import { Rush } from '../../overview/rush.js';
 import { StatusBanner, useStatus } from '../../overview/status-banner.js';
 import { useOverview } from '../../overview/use-overview.js';
 import { ErrorMessage } from '../../parts/error-message.js';
@@ -47,6 +48,7 @@ export function SaleDemand({ sale, me, lacksCodes }: Props): JSX.Element {
     <div class="sale-demand">
       {overview && status && !(lacksCodes && status.sign === 'good') && (
         <StatusBanner status={status}>
+          <Rush overview={overview} />
           {overview.askedToAccept > 0 && overview.status !== 'price-changed' && (
             <p>{t.undecided(overview.askedToAccept)}</p>
           )}

@@ -7,6 +7,7 @@ const entries = (count: number): string => counted(count, 'entry', 'entries');
 export const useEntrantsTexts = textsOf({
   en: {
     title: 'Entrants and exclusions',
+    exclusionsOnly: 'Exclusions',
     hint: (time: string) => `A large group may be one reseller, or a company or university. Counted ${time}.`,
     counting: 'Checking entries…',
     noGroups: 'No unusual groups of entrants so far.',
@@ -63,6 +64,7 @@ export const useEntrantsTexts = textsOf({
   },
   'zh-CN': {
     title: '参与者与排除名单',
+    exclusionsOnly: '排除名单',
     hint: (time) => `人数较多的群体可能是同一个黄牛，也可能是公司或学校。统计时间：${time}。`,
     counting: '正在统计…',
     noGroups: '暂未发现异常的参与者群体。',

@@ -23,7 +23,8 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const language = useLanguage();
   const [dialog, setDialog] = useState<{ group?: Group } | null>(null);
   const saleId = sale.id;
-  const counts = useQuery('listEntrantGroups', may(me, 'listEntrantGroups', sale) && { query: { saleIds: [saleId] } }, {
+  const hasEntrants = !sale.firstCome && may(me, 'listEntrantGroups', sale);
+  const counts = useQuery('listEntrantGroups', hasEntrants && { query: { saleIds: [saleId] } }, {
     everyMs: 60_000,
   });
   const pending = usePages('listExclusions', { saleId, awaitsApproval: true, limit: 10 });
@@ -53,7 +54,7 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const others = groups.filter(({ isStriking }) => !isStriking).map(rowOf);
   return (
     <section class="card sale-entrants">
-      <h2>{t.title}</h2>
+      <h2>{sale.firstCome ? t.exclusionsOnly : t.title}</h2>
       {failed && <ErrorMessage error={failed.error} onRetry={failed.reload} />}
       <Exclusions pages={pending} me={me} />
       {counts.value && (

@@ -43,6 +43,8 @@ export const useRaffleTexts = textsOf({
     modeHints: {
       race: 'Early buyers are ranked at random just before the sale opens. Later buyers follow in order of arrival.',
       lottery: 'Each buyer enters for one item. When entries close, a random draw decides who can buy.',
+      'first-come':
+        'The fastest type: every tap gets an answer at once, with no queue or waitlist. It favours fast connections and bots.',
     },
     times: { opensAt: 'Entries open', entriesCloseAt: 'Entries close', closesAt: 'Raffle ends' },
     rounds: (count: number) =>
@@ -98,6 +100,7 @@ export const useRaffleTexts = textsOf({
     modeHints: {
       race: '提前排队的买家在开售前随机排序，之后加入的按先后顺序排在后面。',
       lottery: '买家选择一件商品报名。报名截止后，每人抽得一个号码，号码最小的买家可以购买。',
+      'first-come': '速度最快：先到先得，点击后立即出结果，没有排队和候补。网速快的买家和抢购脚本更占优势。',
     },
     times: { opensAt: '报名开始', entriesCloseAt: '报名截止', closesAt: '活动结束' },
     rounds: (count) => (count > 1 ? `可进行 ${n(count)} 轮分配` : '时间过早，未付款的商品无法顺延。'),

@@ -48,7 +48,7 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
           onConfirm={(run) => run('closeSale', { path })}
           done={t.ended}
         >
-          <p>{t.endHint}</p>
+          <p>{sale.firstCome ? t.endHintWithoutQueue : t.endHint}</p>
           {isRaffle(sale) && <p>{raffle.endHint}</p>}
           <UnitsLeft saleId={id} />
         </Confirm>

@@ -18,6 +18,7 @@ export const useSteeringTexts = textsOf({
     endTitle: (title: string) => `End ${title} now?`,
     endHint:
       'No new orders can be placed, even for buyers on the waitlist. Existing orders can still be paid. This cannot be undone.',
+    endHintWithoutQueue: 'No new orders can be placed. Existing orders can still be paid. This cannot be undone.',
     ended: 'Sale ended',
     byOperator: 'Your platform team paused this sale. Contact them to resume it.',
     hold: 'Keep paused',
@@ -39,6 +40,7 @@ export const useSteeringTexts = textsOf({
     end: '立即结束',
     endTitle: (title) => `立即结束“${title}”？`,
     endHint: '买家将无法再抢购，候补也随之结束。已有订单保留，仍可付款。此操作无法撤销。',
+    endHintWithoutQueue: '买家将无法再抢购。已有订单保留，仍可付款。此操作无法撤销。',
     ended: '活动已结束',
     byOperator: '平台已暂停此活动。如需恢复，请联系平台。',
     hold: '保持暂停',

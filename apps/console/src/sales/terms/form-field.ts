@@ -9,6 +9,8 @@ type Term = keyof Terms & keyof Sale;
 
 /** How buyers get what a sale sells. Only the API makes `mixed` sales, which have goods and vouchers. */
 export type SaleKind = 'goods' | 'pickup' | 'voucher' | 'mixed';
+/** How a sale picks its buyers. In the API, `first-come` is a `race` with the term `firstCome`. */
+export type SaleType = Sale['mode'] | 'first-come';
 /** The steps of the editor that show fields. */
 export type FormStep = 'kind' | 'details' | 'checkout';
 
@@ -39,8 +41,8 @@ export interface FormField<Value> {
   isRetired?: boolean;
   /** Only sales of these kinds have it. The others send its empty value. */
   kinds?: readonly SaleKind[];
-  /** Only sales of this mode have it. The others send `otherwise`, if there is such a value. */
-  only?: { mode: Sale['mode']; otherwise?: Value };
+  /** Only sales of these types have it. The others send `otherwise`, if there is such a value. */
+  only?: { types: readonly SaleType[]; otherwise?: Value };
   /** Its value in a new sale. */
   empty: Value;
   read: (sale: Sale) => Value;

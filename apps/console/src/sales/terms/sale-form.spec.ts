@@ -132,12 +132,24 @@ const changes: Partial<FormValues>[] = [
   { ...raffle, paymentHours: '0.5' },
   { winnersHours: '1.5' },
   { winnersHours: '' },
+  { mode: 'first-come', paymentMinutes: '5', perAccount: '1' },
   { deliveryNote: 'Ships on Monday' },
   { ...pickup, pickupPlace: '1 High Street' },
   { audience: '' },
   { audience: 'ann@shop.example\nbob' },
   ...switches.map((name) => ({ kind: formFields[name].kinds?.[0] ?? 'voucher', [name]: !emptyForm[name] })),
 ];
+
+it('a first-come sale sends nothing that needs a queue, and a draft can get its queue back', () => {
+  const firstCome = { ...form, mode: 'first-come', wishes: true } as const;
+  expect(fieldsOf(firstCome)).toMatchObject({
+    mode: 'race',
+    firstCome: true,
+    winnersWindowSeconds: null,
+    returns: 'line',
+  });
+  expect(changedFields(firstCome, form)).toEqual({ firstCome: false, winnersWindowSeconds: 43_200 });
+});
 
 it.each(changes)('the form reads from a sale what it has sent: %j', (change) => {
   const values = { ...form, title: 'Autumn', ...change };

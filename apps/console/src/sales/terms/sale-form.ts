@@ -1,18 +1,18 @@
 import { isRaffle } from '@floodgate/client';
 import { keysOf } from '../../parts/keys-of.js';
 import type { ItemTerms } from '../editor/assortment.js';
-import type { FormError, FormStep, Sale, SaleKind, Terms } from './form-field.js';
-import { formFields, kindOf, type FieldName, type FormValues } from './terms.js';
+import type { FormError, FormStep, Sale, SaleKind, SaleType, Terms } from './form-field.js';
+import { formFields, kindOf, typeOf, type FieldName, type FormValues } from './terms.js';
 
 export type FormErrors = Partial<Record<FieldName, FormError>>;
 
 export const fieldNames = keysOf(formFields);
 
-/** Whether sales of this mode have the field. */
-export const isIn = (mode: Sale['mode'], name: FieldName): boolean => (formFields[name].only?.mode ?? mode) === mode;
+/** Whether sales of this type have the field. */
+export const isIn = (type: SaleType, name: FieldName): boolean => formFields[name].only?.types.includes(type) ?? true;
 
-/** Whether sales of this mode and kind have the field. */
-export const hasField = ({ mode, kind }: { mode: Sale['mode']; kind: SaleKind }, name: FieldName): boolean =>
+/** Whether sales of this type and kind have the field. */
+export const hasField = ({ mode, kind }: { mode: SaleType; kind: SaleKind }, name: FieldName): boolean =>
   isIn(mode, name) && (formFields[name].kinds?.includes(kind) ?? true);
 
 /** The step of the editor that shows a field. */
@@ -42,7 +42,7 @@ export const emptyForm = formWith((name) => formFields[name].empty);
 
 /** The form of an existing sale. */
 export function formOf(sale: Sale): FormValues {
-  const type = { mode: sale.mode, kind: kindOf(sale) };
+  const type = { mode: typeOf(sale), kind: kindOf(sale) };
   return formWith((name) => (hasField(type, name) ? formFields[name].read(sale) : formFields[name].empty));
 }
 

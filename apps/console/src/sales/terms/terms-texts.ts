@@ -14,7 +14,10 @@ export const useTermTexts = textsOf({
   en: {
     form: {
       title: { label: 'Title', hint: 'Shown at the top of the sale page.' },
-      mode: { label: 'How do you want to sell?', options: { race: 'Queue', lottery: 'Raffle' } },
+      mode: {
+        label: 'How do you want to sell?',
+        options: { race: 'Queue', lottery: 'Raffle', 'first-come': 'First come, first served' },
+      },
       opensAt: { label: 'Opens' },
       entriesCloseAt: { label: 'Entries close' },
       closesAt: { label: 'Closes' },
@@ -102,7 +105,7 @@ export const useTermTexts = textsOf({
     /** On the page of a sale. */
     facts: {
       mode: 'Type',
-      modes: { race: 'Queue', lottery: 'Raffle' },
+      modes: { race: 'Queue', lottery: 'Raffle', 'first-come': 'First come, first served' },
       perAccount: 'Limit per buyer',
       unpaid: 'Unpaid reservations',
       noLimit: 'no limit',
@@ -129,6 +132,7 @@ export const useTermTexts = textsOf({
       opensAt: 'Opens',
       closesAt: 'Closes',
       mode: 'Type',
+      firstCome: 'First come, first served',
       entriesCloseAt: 'Entries close',
       collectBy: 'Pick up by',
       shipping: 'Shipping',
@@ -189,7 +193,7 @@ export const useTermTexts = textsOf({
   'zh-CN': {
     form: {
       title: { label: '标题', hint: '显示在活动页面顶部。' },
-      mode: { label: '发售方式', options: { race: '排队抢购', lottery: '抽签' } },
+      mode: { label: '发售方式', options: { race: '排队抢购', lottery: '抽签', 'first-come': '秒杀' } },
       opensAt: { label: '开始时间' },
       entriesCloseAt: { label: '报名截止' },
       closesAt: { label: '结束时间' },
@@ -255,7 +259,7 @@ export const useTermTexts = textsOf({
     },
     facts: {
       mode: '发售方式',
-      modes: { race: '排队抢购', lottery: '抽签' },
+      modes: { race: '排队抢购', lottery: '抽签', 'first-come': '秒杀' },
       perAccount: '每位买家限购',
       unpaid: '未付款次数',
       noLimit: '不限',
@@ -281,6 +285,7 @@ export const useTermTexts = textsOf({
       opensAt: '开始时间',
       closesAt: '结束时间',
       mode: '发售方式',
+      firstCome: '秒杀',
       entriesCloseAt: '报名截止',
       shipping: '配送',
       collectBy: '取货截止时间',

@@ -4,7 +4,7 @@ import { isoOf, localTime } from '../../parts/local-time.js';
 import { timeText } from '../../parts/time-text.js';
 import { typedAccounts } from '../../spreadsheet/lists/accounts.js';
 import { field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
-import type { Sale, SaleKind } from './form-field.js';
+import type { Sale, SaleKind, SaleType } from './form-field.js';
 import { lengthText } from './length-text.js';
 import { limitText } from './limit-text.js';
 import { shippingField } from './shipping-field.js';
@@ -22,7 +22,10 @@ export function kindOf({ payment, items }: Sale): SaleKind {
   return items.every(({ kind }) => kind === 'voucher') ? 'voucher' : 'mixed';
 }
 
+export const typeOf = ({ mode, firstCome }: Sale): SaleType => (firstCome ? 'first-come' : mode);
+
 const paidOnline = ['goods', 'voucher', 'mixed'] as const;
+const races = ['race', 'first-come'] as const;
 
 /** The API has a delivery note for each item. The form shows the one that all items have. */
 const noteFor = (kind: SaleKind): FormField<string> => ({
@@ -44,13 +47,13 @@ const rows = {
     read: kindOf,
     send: (kind) => (kind === 'pickup' ? { payment: 'at-pickup' } : {}),
   }),
-  mode: field<Schemas['SaleMode']>({
+  mode: field<SaleType>({
     input: 'choice',
     step: 'kind',
     empty: 'race',
-    read: ({ mode }) => mode,
-    send: (mode) => ({ mode }),
-    fact: ({ mode }, t) => [t.mode, t.modes[mode]],
+    read: typeOf,
+    send: (type) => ({ mode: type === 'lottery' ? type : 'race', firstCome: type === 'first-come' }),
+    fact: (sale, t) => [t.mode, t.modes[typeOf(sale)]],
   }),
   title: field<string>({
     input: 'line',
@@ -62,18 +65,18 @@ const rows = {
     error: required,
   }),
   opensAt: periodEnd('opensAt'),
-  entriesCloseAt: field({ ...periodEnd('entriesCloseAt'), only: { mode: 'lottery' } }),
+  entriesCloseAt: field({ ...periodEnd('entriesCloseAt'), only: { types: ['lottery'] } }),
   closesAt: periodEnd('closesAt'),
   perAccount: field({
     ...limit('perAccount'),
-    only: { mode: 'race', otherwise: '' },
+    only: { types: races, otherwise: '' },
     fact: (sale, t) => [t.perAccount, limitText(sale, t)],
   }),
   perIp: field({ ...limit('perIp'), isRare: true }),
   unpaidReservations: field({
     ...limit('unpaidReservations'),
     isRare: true,
-    only: { mode: 'race', otherwise: '' },
+    only: { types: races, otherwise: '' },
     empty: '3',
     error: (text) => wholeNumber(text) ?? (Number(text) > 100 ? 'over-hundred' : null),
     fact: ({ limits }, t) => [t.unpaid, limits.unpaidReservations ?? t.noLimit],
@@ -81,7 +84,7 @@ const rows = {
   paymentMinutes: field<string>({
     input: 'count',
     isRare: true,
-    only: { mode: 'race' },
+    only: { types: races },
     kinds: paidOnline,
     empty: '10',
     read: (sale) => String(Math.max(1, Math.round(sale.paymentWindowSeconds / 60))),
@@ -96,7 +99,7 @@ const rows = {
   winnersHours: field<string>({
     input: 'count',
     isRare: true,
-    only: { mode: 'race', otherwise: '' },
+    only: { types: ['race'], otherwise: '' },
     kinds: paidOnline,
     empty: '12',
     read: ({ winnersWindowSeconds }) => (winnersWindowSeconds ? hoursOf(winnersWindowSeconds) : ''),
@@ -110,7 +113,7 @@ const rows = {
   // Winners may get their mail at night.
   paymentHours: field<string>({
     input: 'count',
-    only: { mode: 'lottery' },
+    only: { types: ['lottery'] },
     empty: '12',
     read: paymentHoursOf,
     send: (text) => ({ paymentWindowSeconds: secondsOf(text) }),
@@ -182,13 +185,13 @@ const rows = {
   retry: field({
     ...toggle('afterDecline', 'retry', 'release'),
     empty: true,
-    only: { mode: 'race' },
+    only: { types: races },
     kinds: paidOnline,
   }),
-  wishes: field({ ...toggle('returns', 'list', 'line'), isRetired: true, only: { mode: 'race', otherwise: false } }),
+  wishes: field({ ...toggle('returns', 'list', 'line'), isRetired: true, only: { types: ['race'], otherwise: false } }),
   lateOrders: field({
     ...toggle('latePayment', 'reacquire', 'refund'),
-    only: { mode: 'race', otherwise: false },
+    only: { types: races, otherwise: false },
     kinds: paidOnline,
   }),
   challenge: field({ ...toggle('challenge', 'proof-of-work', 'none'), isRare: false, empty: true }),
