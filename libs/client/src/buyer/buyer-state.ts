@@ -177,7 +177,8 @@ function ofSale(known: Known): Situation {
 }
 
 function actionIn(situation: Situation, { sale, phase, canReserve }: Known): BuyerAction | null {
-  const press = phase === 'upcoming' || canReserve === 'at-turn' ? 'request' : canReserve && 'reserve';
+  const press =
+    (phase === 'upcoming' && !sale.firstCome) || canReserve === 'at-turn' ? 'request' : canReserve && 'reserve';
   switch (situation.name) {
     case 'to-pay':
       return 'pay';

@@ -1,10 +1,12 @@
 import { isOtherOrigin } from '../browser/is-browser.js';
+import { isShown } from '../browser/wake.js';
 import type { Client } from '../client.js';
 import { perClient } from '../per-client.js';
 import { noLogin, type Refusal, type Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
 import type { LinePlace, SaleSummary, Schemas } from '../types.js';
 import { lastSale } from '../sales.js';
+import { spread } from '../token-clients/pace.js';
 
 /** Tokens are valid for 120 s. */
 const tokenLifeMs = 110_000;
@@ -21,12 +23,19 @@ export const earlyMs = 5_000;
 
 /**
  * Gets ready for the opening: solves the sale's proof-of-work puzzle before it, in a worker, and fetches the entry token as soon as the
- * sale opens. `reserve` works without this preparation, but then the buyer waits for both after the click.
+ * sale opens. In a first-come sale, it fetches the token beforehand and keeps renewing it. `reserve` works without this preparation, but
+ * then the buyer waits for both after the click.
  * @returns stop
  */
-export function prepareEntry(client: Client, sale: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge'>): () => void {
+export function prepareEntry(
+  client: Client,
+  sale: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge' | 'firstCome'>,
+): () => void {
   const open = (): void => void (lastSale(client, sale.id)?.queue || entry(client, sale.id, false));
-  const stops = [preparePuzzle(client, sale), client.clock.at(Date.parse(sale.opensAt), open)];
+  const stops = [
+    preparePuzzle(client, sale),
+    sale.firstCome ? keepToken(client, sale, () => client.account()) : client.clock.at(Date.parse(sale.opensAt), open),
+  ];
   return () => stops.forEach((stop) => stop());
 }
 
@@ -36,7 +45,6 @@ export function preparePuzzle(
   { id, opensAt, challenge }: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge'>,
   isInQueue = (): boolean => false,
 ): () => void {
-  const earlierMs = prepareMs.latest + Math.random() * (prepareMs.earliest - prepareMs.latest);
   const prepare = async (): Promise<void> => {
     const account = await client.account();
     if (account === null || isInQueue()) return;
@@ -45,8 +53,45 @@ export function preparePuzzle(
     if (challenge === 'proof-of-work' && !hasToken) void solutionFor(client, id, account);
     warmUp(client, id);
   };
-  return client.clock.at(Date.parse(opensAt) - earlierMs, () => void prepare());
+  return client.clock.at(shortlyBefore(opensAt), () => void prepare());
 }
+
+/**
+ * Keeps a valid token from shortly before a first-come sale opens, so that a tap is a single request. The old token stays in use until
+ * its replacement arrives, and a hidden page gets none.
+ * @param buyer the account that needs a token now, if any
+ * @returns stop
+ */
+export function keepToken(
+  client: Client,
+  { id, opensAt, challenge }: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge'>,
+  buyer: () => Promise<string | null> | string | null,
+): () => void {
+  const values = keptOf(client);
+  // Random, so that pages that were loaded together don't renew together.
+  const leadMs = renewMs + Math.random() * 40_000;
+  let nextMs = shortlyBefore(opensAt);
+  const isDue = (): boolean => client.clock.now() >= nextMs && isShown();
+  const renew = async (): Promise<void> => {
+    const account = isDue() && (await buyer());
+    if (!account || !isDue()) return;
+    const name = `${tokenName(account, id)} false`;
+    if ((values.get(name)?.untilMs ?? 0) > Date.now() + leadMs) return;
+    nextMs = Infinity;
+    if (challenge === 'proof-of-work') void solutionFor(client, id, account);
+    const value = fetchToken(client, id, account, false);
+    // A tap that finds no token waits for this one.
+    void keep(values, name, tokenLifeMs, () => value);
+    if ((await value).ok) values.set(name, { value, untilMs: Date.now() + tokenLifeMs });
+    nextMs = client.clock.now() + spread(renewMs);
+  };
+  const timer = setInterval(() => void renew(), 1_000);
+  void renew();
+  return () => clearInterval(timer);
+}
+
+const shortlyBefore = (opensAt: string): number =>
+  Date.parse(opensAt) - prepareMs.latest - Math.random() * (prepareMs.earliest - prepareMs.latest);
 
 /** What allows an account to reserve. */
 export interface HeldEntryToken {
@@ -191,6 +236,7 @@ function warmUp(client: Client, saleId: string): void {
 
 interface Kept {
   value: Promise<Result<unknown>>;
+  /** By `Date.now()`, because `performance.now()` can stand still while a phone is locked. */
   untilMs: number;
 }
 
@@ -205,11 +251,11 @@ function keep<T>(
   get: () => Promise<Result<T>>,
 ): Promise<Result<T>> {
   const known = values.get(name);
-  if (known && performance.now() < known.untilMs) return known.value as Promise<Result<T>>;
+  if (known && Date.now() < known.untilMs) return known.value as Promise<Result<T>>;
   const mine = { value: get(), untilMs: Infinity };
   values.set(name, mine);
   void mine.value.then((result) => {
-    mine.untilMs = performance.now() + lifeMs;
+    mine.untilMs = Date.now() + lifeMs;
     if (!result.ok && values.get(name) === mine) values.delete(name);
   });
   return mine.value;

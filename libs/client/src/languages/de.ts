@@ -219,6 +219,7 @@ export const purchaseSteps = {
     price: 'Nein, danke',
     login: 'Abbrechen',
   },
+  retrying: 'Gerade kaufen sehr viele. Wir versuchen es weiter …',
   newTotal: (before: string, now: string) => `Die Summe beträgt jetzt ${now} statt ${before}.`,
   recipient: { address: 'Geben Sie Ihre Lieferadresse ein.', contact: 'Geben Sie Ihre Kontaktdaten ein.' },
   wrongRecipient: 'Bitte prüfen Sie Ihre Angaben.',
@@ -328,6 +329,7 @@ export const storefront = {
   withdrawn:
     'Der Shop hat diese Aktion abgesagt. Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
   moreAt: (time: string) => `Wieder ab ${time} Uhr`,
+  firstCome: 'Wer zuerst kommt, kauft zuerst',
   oneHousehold: 'Eine Bestellung pro Haushalt',
   oneSession: 'Ein Termin pro Konto',
   perAccount: (limit: number) => `Max. ${limit} pro Konto`,
@@ -375,6 +377,7 @@ export const storefront = {
   buy: 'Kaufen',
   buyItem: (item: string) => `${item} kaufen`,
   buying: 'Wird reserviert …',
+  retrying: 'Gerade kaufen sehr viele. Wir versuchen es weiter …',
   notYet: 'Demnächst',
   limitReached: 'Limit erreicht',
   atLimit: (limit: number) => `Sie haben das Limit von ${limit} Stück pro Konto erreicht.`,
@@ -420,6 +423,7 @@ export const storefront = {
   logInForTurn: 'Melden Sie sich an, um Ihre Auswahl zu bestätigen.',
   logInForCode: 'Nur mit Einladung. Melden Sie sich an, um zu kaufen oder Ihren Code einzugeben.',
   logInAtShop: 'Bitte melden Sie sich im Shop an, und kehren Sie dann zu dieser Seite zurück.',
+  logInToBeReady: 'Melden Sie sich jetzt an, um zum Start bereit zu sein.',
   logInEarly: 'Nach der Anmeldung können Sie sich anstellen.',
   logInToSee: 'Melden Sie sich an, um Ihre Bestellungen zu sehen.',
   logInToReserve: 'Melden Sie sich an, um Ihre Auswahl zu reservieren.',
@@ -473,6 +477,11 @@ export const outlook = {
     unpaid: 'Unbezahlte Artikel gehen an die Warteliste.',
     restock: 'Bei Storno oder Nachschub kommt die Warteliste zuerst dran.',
   },
+  returns: {
+    unpaid: (time: string) =>
+      `Was nicht binnen ${time} bezahlt wird, geht hier wieder in den Verkauf. Neuladen ist nicht nötig.`,
+    restock: 'Artikel kommen nur bei Storno oder Nachschub zurück.',
+  },
   missed: 'Diesmal hat es leider nicht geklappt. Es wurde nichts abgebucht.',
 };
 
@@ -522,6 +531,7 @@ export const priceChange = {
 
 export const reservationCard = {
   again: 'Erneut reservieren',
+  delayed: 'Es dauert länger als sonst. Ihre Artikel bleiben für Sie reserviert, Sie müssen nicht erneut bestellen.',
   cancelSure: 'Ja, stornieren',
   cancelHint: 'Die Artikel werden dann für andere frei.',
   ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,

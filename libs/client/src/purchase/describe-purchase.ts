@@ -33,6 +33,7 @@ export function describePurchase(state: PurchaseState, language: BuyerLanguage):
 
 function detailsOf(state: PurchaseState, language: BuyerLanguage): string | null {
   const t = purchaseTexts(language);
+  if (state.isRetrying) return t.retrying;
   if (state.action === 'enter-address') return t.recipient[state.sale?.recipient === 'contact' ? 'contact' : 'address'];
   if (state.name !== 'price-changed') return null;
   return t.newTotal(formatMoney(state.change.maxTotal, language), formatMoney(state.change.total, language));

@@ -31,6 +31,7 @@ export function offerFor(view: Known, items: readonly SaleItem[], addsToRequest 
     return isGone && phase === 'open' && name !== 'will-reserve' ? 'choose-another' : 'requested';
   }
   if (request && !addsToRequest) return 'change-request';
+  if (sale.firstCome && (isGone || !canReserve)) return isGone && phase !== 'upcoming' ? 'sold-out' : 'closed';
   if (isGone) return 'join-waitlist';
   const isContested = ({ id, remaining }: SaleItem): boolean =>
     !!sale.queue?.items.some(({ itemId, waiting }) => itemId === id && waiting >= remaining);

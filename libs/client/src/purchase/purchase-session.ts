@@ -11,6 +11,7 @@ import { IntentStore, type Intent } from './intent.js';
 import { withoutStaleRefusal } from './last-attempt.js';
 import { missing, redirect, returnHere } from './page-defaults.js';
 import { initialView, purchaseView } from './purchase-view.js';
+import { ReadyToken } from './ready-token.js';
 import { Requests } from './requests.js';
 import { stored, type Stored } from './stored.js';
 import type { Items, PurchaseAttempt, PurchaseOptions, PurchaseSession, PurchaseState, PurchaseView } from './types.js';
@@ -29,6 +30,7 @@ class Purchase implements PurchaseSession {
   readonly #unfinished: Unfinished;
   readonly #unpaid: UnpaidWatch;
   readonly #addresses: Addresses;
+  readonly #token: ReadyToken;
   readonly #choice: Stored<{ items: Items }>;
   readonly #subscribers = new Map<object, () => void>();
   #stops: (() => void)[] = [];
@@ -55,6 +57,7 @@ class Purchase implements PurchaseSession {
     this.#unfinished = new Unfinished(client, saleId);
     this.#unpaid = new UnpaidWatch(client, this.#publish);
     this.#addresses = new Addresses(client, this.#publish);
+    this.#token = new ReadyToken(client);
     this.#choice = stored(tab, `choice ${saleId}`);
     this.#selection = this.#choice.get()?.items ?? [];
     this.view = initialView(options.initialSale, this.#selection);
@@ -116,7 +119,8 @@ class Purchase implements PurchaseSession {
     if (!sale || state.isBusy) return;
     const { maxTotal = totalOf(sale, items), defersLogin } = options;
     const isGone = sale.items.some(({ id, soldOut }) => soldOut && items.some(({ itemId }) => itemId === id));
-    const intent = { items, maxTotal, account: this.#account, isQueued: canReserve === 'at-turn' || isGone };
+    const isQueued = canReserve === 'at-turn' || (isGone && !sale.firstCome);
+    const intent = { items, maxTotal, account: this.#account, isQueued };
     if (!this.#account && !intent.isQueued) this.options.onRefused?.(noLogin);
     const needsLogin = !this.#account || !(await this.#order(items, intent));
     if (needsLogin) await (defersLogin && intent.isQueued ? this.#keep(intent) : this.#logIn(intent));
@@ -170,6 +174,7 @@ class Purchase implements PurchaseSession {
   readonly close = (): void => {
     this.#subscribers.clear();
     this.#unfinished.stop();
+    this.#token.stop();
     for (const stop of this.#stops.splice(0)) stop();
   };
 
@@ -216,6 +221,7 @@ class Purchase implements PurchaseSession {
         addressOf: (order) => (onCheckout ? 'settled' : this.#addresses.statusOf(order)),
       });
     }
+    if (this.#subscribers.size > 0) this.#token.see(view, this.#account);
     for (const callback of this.#subscribers.values()) callback();
   };
 

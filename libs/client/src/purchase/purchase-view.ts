@@ -27,7 +27,8 @@ export function initialView(sale: Sale | null | undefined, selection: Items = []
   if (!sale) return purchaseView(view, { selection });
   const phase = phaseOf(sale, null);
   const shown = { ...view, sale, phase };
-  const { state } = purchaseView({ ...shown, canReserve: phase === 'open' ? 'now' : 'at-turn' }, { selection });
+  const canReserve = phase === 'open' ? 'now' : sale.firstCome ? null : 'at-turn';
+  const { state } = purchaseView({ ...shown, canReserve }, { selection });
   return { ...shown, state: view.outdated ? { ...state, action: 'retry', isBusy: false } : state };
 }
 
@@ -54,6 +55,7 @@ export function purchaseView(view: SaleView, facts: Partial<PurchaseFacts>): Pur
       name === 'price-changed' ||
       name === 'login-needed' ||
       (!!request && (name === 'will-reserve' || name === 'size-gone')),
+    isRetrying: !!view.isRetrying,
     paymentWaitMs: view.paymentWaitMs ?? null,
     error: null,
     items,
@@ -125,6 +127,7 @@ const changeAction = (state: PurchaseState): PurchaseAction | null =>
 
 function buyAction(view: PurchaseView): PurchaseAction | null {
   const { items, sale } = view.state;
+  if (sale?.firstCome && !view.canReserve) return null;
   const offered = sale?.items.filter(({ id }) => items.some(({ itemId }) => itemId === id)) ?? [];
   if (items.length === 0 || offered.length < items.length) return 'choose';
   // The button keeps its label while the request is being sent.

@@ -85,6 +85,8 @@ export type PurchaseState = BuyerState<PurchaseAction> & {
   /** Disable the button while this is true. */
   isBusy: boolean;
   canCancel: boolean;
+  /** Whether a first-come sale is overloaded, and the request is being repeated. */
+  isRetrying?: boolean;
   /** While the buyer waits for the payment provider: the time until their turn. They can still cancel. */
   paymentWaitMs: number | null;
   /** A failure that the state's name does not explain, such as a payment that did not start or a lost connection. */

@@ -40,6 +40,8 @@ const tokensMax = 3;
 const callAgainMs = 2_000;
 /** The client may be this much behind the platform's clock. A program that pays and reserves again at once must get a new order. */
 const clockErrorMs = 1_000;
+/** How long a tap in an overloaded first-come sale is repeated. After that, the buyer decides whether to try again. */
+const overloadMs = 8_000;
 
 export interface ReserveOptions extends TotalOptions {
   /** Leaves the queue. The result is then `RATE_LIMITED`, unless the buyer already has the order, or `NO_ANSWER` if leaving fails. */
@@ -60,6 +62,8 @@ interface SubmitOptions extends ReserveOptions {
   joins?: boolean;
   /** Whether this replaces an earlier request, and so must not be ordered as well if that one has won. */
   isChange?: boolean;
+  /** Called when a first-come sale is overloaded, and the request will be repeated. */
+  onOverload?: () => void;
   /** Decides whether the request may take the buyer's entry, and calls `join` if so. By default it may. */
   guardEntry?: (join: () => Promise<Joined>) => Promise<Joined>;
 }
@@ -104,6 +108,7 @@ export async function submit(
       pressedAtMs,
       atPress: readAttempt(client, name),
       entryAtPress: mine.entry,
+      isDirect: !!mine.sale?.firstCome,
     };
     // A click in another tab waits here for the result of this one, and then finds the result in the storage.
     press = { items, mine, signal, result: client.tabs.alone(name, () => reserveOnce(client, target, items, options)) };
@@ -129,8 +134,8 @@ interface Target {
   /** The stored attempt at that time. While this tab is frozen, another one may pay for its order and drop it. */
   atPress: Attempt | null;
   entryAtPress: QueueEntry | null | undefined;
-  /** Set once the request cannot have an entry, for example because the gateway is too old. */
-  isDirect?: boolean;
+  /** Set once the request cannot have an entry, for example in a first-come sale, or because the gateway is too old. */
+  isDirect: boolean;
 }
 
 async function reserveOnce(
@@ -151,7 +156,7 @@ async function reserveOnce(
   // An earlier attempt without a response may hold units. A request with the same key returns them, and never reserves twice.
   const pending = stored?.accepted ? null : stored;
   const joins = options.joins || options.mine.hasQueue;
-  if (joins && !pending) {
+  if (joins && !pending && !target.isDirect) {
     const { guardEntry, mine } = options;
     const joined = await (guardEntry?.(() => join(client, target, items, options, mine.entry)) ??
       join(client, target, items, options, target.entryAtPress));
@@ -208,10 +213,11 @@ async function sendInTurn(
   target: Target,
   attempt: Attempt,
   mayHold: boolean,
-  { signal, onWait }: ReserveOptions,
+  options: SubmitOptions,
 ): ReturnType<typeof send> {
+  const { signal, onWait } = options;
   for (;;) {
-    const sent = await send(client, target, attempt, mayHold);
+    const sent = await send(client, target, attempt, mayHold, options);
     mayHold = sent.mayHold;
     if (sent.result.ok || !isEarly(sent.result) || !(mayHold || target.isDirect)) return sent;
     onWait?.();
@@ -233,9 +239,10 @@ const isEarly = (refusal: Refusal): boolean => refusal.code === 'RATE_LIMITED' &
  */
 async function send(
   client: Client,
-  { saleId, account, withTotal, isDirect }: Target,
+  { saleId, account, withTotal, pressedAtMs, isDirect }: Target,
   attempt: Attempt,
   mayHold: boolean,
+  { mine, onOverload }: SubmitOptions,
 ): Promise<{ result: Result<Accepted>; mayHold: boolean; sent: ReservationItem[] }> {
   const { requested } = attempt;
   let next = 0;
@@ -270,6 +277,10 @@ async function send(
       }
       // Units are already reserved with this key, for an earlier request. Sending that request again returns the reservation.
       if (refusal.code === 'IDEMPOTENCY_KEY_REUSED') return ++next < requested.length ? 0 : null;
+      if (refusal.code === 'OVERLOADED' && mine.sale?.firstCome) {
+        if (!mayHold && client.clock.now() > pressedAtMs + overloadMs) return null;
+        onOverload?.();
+      }
       const stops = mayHold || isDirect ? isEarly : isCrowded;
       return stops(refusal) ? null : untilOpening(client, refusal);
     },

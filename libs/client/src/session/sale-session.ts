@@ -90,12 +90,13 @@ class Session implements SaleSession {
       isChange: busy === 'reserving' || isPending(this.#mine.entry),
       joins: canReserve === 'at-turn' || (waitsForReturns && isGone),
       onWait: () => signal.aborted || this.#set({ busy: null, wanted: items, ...this.#entryView() }),
+      onOverload: () => signal.aborted || this.#set({ isRetrying: true }),
       ...(options.keepsEntry && { guardEntry: (join) => this.#joinIfFree(items, join) }),
     });
     const isQueued = !('ok' in request);
     if (isQueued) this.#tabs?.send(null);
     if (!signal.aborted) {
-      this.#set({ busy: null, wanted: null, ...this.#entryView() });
+      this.#set({ busy: null, isRetrying: false, wanted: null, ...this.#entryView() });
       if ((isQueued || isPending(this.#mine.entry)) && this.#subscribers.size === 0)
         this.#unfollow = this.subscribe(() => {});
     }
@@ -250,7 +251,7 @@ class Session implements SaleSession {
     this.#stopWake();
     this.#stopTimes();
     this.#press.waiting.abort();
-    this.#set({ busy: null });
+    this.#set({ busy: null, isRetrying: false });
     this.#mine.stop();
     this.#tabs?.close();
     this.#tabs = null;
@@ -375,7 +376,8 @@ class Session implements SaleSession {
     this.#account = account;
     // In a sale with a queue, an entry token would take a place for someone who is only looking.
     const isDirect = sale.state === 'OPEN' && !sale.queue && !this.#mine.hasQueue && !isRaffle(sale);
-    const wanted = [account, opensAt, closesAt, isDirect].join(' ');
+    // The pages of a first-come sale must not all prepare again in the middle of its rush.
+    const wanted = [account, opensAt, closesAt, sale.firstCome || isDirect].join(' ');
     if (wanted === this.#prepared) return;
     this.#prepared = wanted;
     this.#stopTimes();

@@ -21,7 +21,7 @@ export interface SaleView {
   readonly isLoggedIn: boolean;
   /**
    * What `reserve` does now. `now`: it reserves as soon as the platform can. `at-turn`: it joins the queue or changes the entry, even
-   * before the opening. Null: the sale does not sell, or is a raffle.
+   * before the opening. Null: the sale does not sell, or is a raffle. A first-come sale is never `at-turn`.
    */
   readonly canReserve: 'now' | 'at-turn' | null;
   /** Whether the sale has refused the account because it is not invited. Then an invitation code can help (`enterCode`). */
@@ -38,6 +38,8 @@ export interface SaleView {
   readonly wanted: readonly ReservationItem[] | null;
   /** The action under way. */
   readonly busy: 'reserving' | 'paying' | 'cancelling' | null;
+  /** While `busy` is `reserving`: whether a first-come sale is overloaded, and the request is being repeated. */
+  readonly isRetrying?: boolean;
   /** While `pay` waits for the provider's rate limit: the time until the buyer's turn. It counts down every second. */
   readonly paymentWaitMs?: number | undefined;
   /** Why the last action failed. The next action clears it. */
@@ -95,7 +97,7 @@ export function canReserveIn(phase: SalePhase, sale: Sale, isWaiting: boolean): 
   // Nobody can join after the close, but those on the waitlist can still change their entry.
   if (phase === 'ended') return isWaiting && sale.queue?.waitlistUntil ? 'at-turn' : null;
   if (phase === 'open' && !isWaiting) return 'now';
-  return phase !== 'sold-out' || isWaiting || sale.queue ? 'at-turn' : null;
+  return !sale.firstCome && (phase !== 'sold-out' || isWaiting || sale.queue) ? 'at-turn' : null;
 }
 
 /** The reservations, and what the buyer has to pay next. In a sale that is paid at pickup, nothing is paid here. */

@@ -91,6 +91,7 @@ function reserve(drop: ScriptedSale, { key, body }: ScriptedRequest): Reply {
 }
 
 function joinQueue(drop: ScriptedSale, request: ScriptedRequest): Reply {
+  if (drop.sale.firstCome) return refuse('METHOD_NOT_ALLOWED', { reason: 'sale-is-first-come' });
   const { state } = drop.stock;
   if ((state === 'ENDED' || state === 'WITHDRAWN') && drop.queue?.entry(drop)?.state !== 'WAITING')
     return refuse('SALE_ENDED');
