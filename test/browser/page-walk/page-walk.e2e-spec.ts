@@ -8,8 +8,8 @@ import { walk } from './walk.js';
 
 /** `npm run walk -- --page` passes its arguments. `npm test` uses the shared platform, which sends no mails, so buyers log in by name. */
 const given = JSON.parse(process.env['WALK'] ?? 'null') as WalkArguments | null;
-/** Storefront and element, each kind of arrival, a link from an advertisement, and expired tokens. */
-const usualSeeds = [1, 11, 15, 21];
+/** Storefront and element, each kind of arrival, a link from an advertisement, expired tokens, and a first-come sale. */
+const usualSeeds = [1, 6, 11, 15, 21];
 const seeds = given ? Array.from({ length: given.seeds }, (_, at) => given.firstSeed + at) : usualSeeds;
 const note = (line: string): void => void (given && process.stderr.write(`${line}\n`));
 /** A walk mostly waits. This many keep two cores busy. */

@@ -40,6 +40,7 @@ export function planOf(seed: number): Plan {
   return {
     setting: {
       page: oneOf(['storefront', 'storefront', 'element']),
+      isFirstCome: seed % 4 === 2,
       arrival: oneOf(['open sale', 'open sale', 'before the opening', 'before the opening', 'running line']),
       storage: below(6) > 0 ? 'usual' : oneOf(['full', 'blocked']),
       query: oneOf(['', '', '', '?utm_campaign=drop|shoes']),

@@ -6,6 +6,7 @@ export const rules = {
   pay: 'a buyer who holds a reservation sees how to pay within five seconds of being online',
   press: 'no press is without an effect or a message',
   agree: 'no two sentences contradict each other',
+  queue: 'a first-come sale never mentions a queue or a waitlist',
   once: 'nothing is ordered twice',
   end: 'a buyer who does what the page says gets the chosen size, and reads that it is paid',
   error: 'no script throws an error',

@@ -23,6 +23,7 @@ const slowness = ({ login }: Setting): number =>
 export interface Setting {
   /** The element uses the shop's own login. */
   readonly page: 'storefront' | 'element';
+  readonly isFirstCome: boolean;
   readonly arrival: keyof typeof opensInMs;
   readonly storage: 'usual' | keyof typeof brokenStorages;
   /** What an advertisement has added to the link. */
@@ -71,7 +72,7 @@ export class Shop {
 
   async open(): Promise<void> {
     const { api } = this;
-    const { arrival, storage } = this.setting;
+    const { arrival, storage, isFirstCome } = this.setting;
     const merchantId = randomUUID();
     expectStatus(
       200,
@@ -85,9 +86,9 @@ export class Shop {
       .map((item) => ({ ...item, skuId: randomUUID(), quota: unitsOfSize }));
     // No limit may hide a second order. But without storage, only a limit can prevent one from another tab.
     const limits = { perAccount: storage === 'usual' ? 3 : 1 };
-    this.sale = await api.armedSale([], { ...shoes, items, limits, paymentWindowSeconds: 900 });
+    this.sale = await api.armedSale([], { ...shoes, items, limits, paymentWindowSeconds: 900, firstCome: isFirstCome });
     if (arrival === 'open sale') return;
-    // These people never buy, so a buyer behind them waits until their turns have passed.
+    // These people never buy, so a buyer behind them waits until their turns have passed. A first-come sale ignores them.
     const join = () =>
       api.call('POST', `/v1/sales/${this.sale.id}/entry-token`, { token: api.buyer().token, body: { join: true } });
     await Promise.all([join(), join(), join()]);

@@ -90,6 +90,8 @@ export class Visit {
   }
 
   private async checkSentences(screen: Screen): Promise<void> {
+    const aboutQueue = this.shop.setting.isFirstCome && /.*(queue|waitlist).*/i.exec(screen.text);
+    if (aboutQueue) throw new Violation('queue', aboutQueue[0]);
     const contradiction = contradictionIn(screen);
     if (contradiction && !(await this.phone.within(glanceMs, (later) => !contradictionIn(later))))
       throw new Violation('agree', contradiction);

@@ -1,10 +1,10 @@
 import { limitsOf, type ReservationItem, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
 
-/** What the buyer waits for. Null if there is nothing to wait for. */
+/** What a buyer who joins the queue now waits for. Null if there is nothing to wait for, or no queue to wait in. */
 export type Later = 'opening' | 'turn' | null;
 
-export function laterIn({ phase, canReserve }: SaleView): Later {
-  if (phase === 'upcoming') return 'opening';
+export function laterIn({ sale, phase, canReserve }: SaleView): Later {
+  if (phase === 'upcoming' && !sale?.firstCome) return 'opening';
   return canReserve === 'at-turn' ? 'turn' : null;
 }
 

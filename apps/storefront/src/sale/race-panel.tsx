@@ -43,9 +43,11 @@ export function RacePanel(props: Props): JSX.Element {
   );
   // Otherwise the button of a product leads to the login.
   const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true;
+  // The order's card explains the delay, and the banner would ask the buyer to try again.
+  const isOrderDelayed = sale.firstCome && state.name === 'reserving' && view.outdated?.status === 503;
   return (
     <>
-      <OutdatedBanner refusal={view.outdated} />
+      <OutdatedBanner refusal={isOrderDelayed ? null : view.outdated} />
       <section class="sale" data-state={state.name}>
         <OwnReservations sale={sale} logins={logins} view={view} purchase={purchase} />
         <Showcase
@@ -68,7 +70,7 @@ export function RacePanel(props: Props): JSX.Element {
                 sale={sale}
                 client={client}
                 account={account}
-                isWaiting={laterIn(view) !== null && !('reservation' in state)}
+                isWaiting={(phase === 'upcoming' || laterIn(view) !== null) && !('reservation' in state)}
                 isCommitted={!!state.request}
               />
               {isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}

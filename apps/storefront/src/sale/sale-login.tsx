@@ -38,7 +38,8 @@ export function SaleLogin(props: Props): JSX.Element | null {
   const second = useSecondScript();
   const deadline = useDrawDeadline(purchase.view, logins.client.clock);
   if (account !== null) return null;
-  const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
+  const early = sale.firstCome ? t.logInToBeReady : t.logInEarly;
+  const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? early : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
   const pressed = afterLogin === 'pay' ? t.logInAgain : (own ?? (request ? t.logInForTurn : t.logInToReserve));
   const close = (): void => {

@@ -20,6 +20,7 @@ export function SaleTerms({ sale, view, clock }: Props): JSX.Element | null {
   const limit = Math.min(sale.limits.perAccount ?? Infinity, ofProduct);
   const { paymentWindowSeconds: short, winnersWindowSeconds: long = 0 } = sale;
   const terms = [
+    sale.firstCome && t.firstCome,
     limit < Infinity && t.perAccount(limit),
     sale.onePerHousehold && t.oneHousehold,
     sale.oneSessionPerBuyer && t.oneSession,

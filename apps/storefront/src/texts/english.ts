@@ -52,6 +52,7 @@ export const english = {
     "This sale was cancelled. Undelivered orders will be refunded. Delivered items are yours to keep and won't be refunded.",
   /** Instead of "sold out", if the sale releases more units. */
   moreAt: (time: string) => `More at ${time}`,
+  firstCome: 'First come, first served',
   /** In an activity with several sessions. */
   oneHousehold: 'One order per household',
   oneSession: 'One session per account',
@@ -102,6 +103,7 @@ export const english = {
   buy: 'Buy',
   buyItem: (item: string) => `Buy ${item}`,
   buying: 'Reserving…',
+  retrying: 'Lots of people are buying right now. Trying again…',
   notYet: 'Not open yet',
   limitReached: 'Limit reached',
   /** Why a buyer cannot buy more. */
@@ -154,6 +156,7 @@ export const english = {
   logInForCode: 'This sale is by invitation only. Log in to buy or enter your code.',
   /** If the shop's page has not told the element where its login is. */
   logInAtShop: 'Log in to this shop, then come back to this page.',
+  logInToBeReady: 'Log in now to be ready when the sale opens.',
   logInEarly: 'Log in, then join the queue.',
   logInToSee: 'Log in to see your orders.',
   /** For a buyer who has pressed the button without a login. */

@@ -49,8 +49,11 @@ export function BuyRow(props: Props): JSX.Element {
   const quantity = Math.max(1, Math.min(chosen || wanted, left));
   const toggle = (): void => setInCart(purchase, id, chosen ? 0 : quantity);
   const usual: MainButton = item ? mainButton(item, props, quantity, words) : { text: t.unavailable };
-  const binds = !!item && !!usual.press && usual.press !== props.askForAnother && isBinding(sale, item.price.amount);
-  const main: MainButton = binds && item.price.amount > 0 ? { ...usual, text: t.orderToPay, name: undefined } : usual;
+  const orders = !!usual.press && usual.press !== props.askForAnother;
+  // At the opening, nobody has the time to read the terms.
+  const binds = !!item && (orders || !!usual.isEarly) && isBinding(sale, item.price.amount);
+  const main: MainButton =
+    binds && orders && item.price.amount > 0 ? { ...usual, text: t.orderToPay, name: undefined } : usual;
   const press = state.isBusy ? undefined : main.press && (askForOption ?? main.press);
   const isPressed = hasOthers
     ? !isCartAttempt(state) && state.attempt?.items?.[0]?.itemId === id
@@ -95,6 +98,7 @@ export function BuyRow(props: Props): JSX.Element {
       )}
       {hasOthers && item?.soldOut && item.nextUnitsAt && <p>{t.moreAt(words.time(item.nextUnitsAt))}</p>}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
+      {state.isRetrying && isPressed && <p role="status">{t.retrying}</p>}
       {view.repeated !== null && isPressed && <p role="status">{t.repeated}</p>}
       {refusal && (
         <p class="fault" role="alert" ref={showAtOnce}>

@@ -1,4 +1,4 @@
-import { offerFor, variantName, type Offer, type SaleItem } from '@floodgate/client';
+import { offerFor, variantName, type Offer, type SaleItem, type SaleView } from '@floodgate/client';
 import type { Words } from '../../texts/words.js';
 import { awaitsResult, laterIn, ofSameProduct } from '../choice.js';
 import { setInCart } from '../request/cart.js';
@@ -23,12 +23,17 @@ export interface MainButton {
   press?: () => void;
   /** Whether the button reserves, now or later. */
   reserves?: boolean;
+  /** Whether it will reserve once a first-come sale opens or resumes. */
+  isEarly?: boolean;
   isPrimary?: boolean;
   /** Whether the buyer has asked for this item. A second tap does not take that back. */
   isDone?: boolean;
   /** The label of a button beside this one, which leads to the variants that are in stock and is the main action. */
   another?: string;
 }
+
+/** Why a first-come sale's button does nothing yet. */
+export const notYet = ({ phase }: SaleView, t: Words['t']): string => (phase === 'paused' ? t.phases.paused : t.notYet);
 
 /** Draws what the session offers for an item. It steps back while a card above the sale has the buyer's next step. */
 export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number, { t }: Words): MainButton {
@@ -60,15 +65,16 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
     'price-changed': { text: t.selected },
     'limit-reached': { text: t.limitReached },
     'sold-out': { text: t.soldOut },
-    closed: { text: t.unavailable },
+    closed: view.sale?.firstCome ? { text: notYet(view, t), reserves: true, isEarly: true } : { text: t.unavailable },
   };
   // If buying this item has just used up the limit, a second tap must not give up the entry.
   const isHeld = view.reservations.some(
     (one) => one.state !== 'RELEASED' && one.items.some(({ itemId }) => itemId === item.id),
   );
   if (side) buttons.request = buttons[side === 'beside' ? 'reserve' : isHeld ? 'limit-reached' : 'change-request'];
-  // Until a size is picked, the item has no ID, and there is nothing to change a request to.
-  const button = buttons[hasAlternative && !item.id ? 'choose-another' : offerFor(view, [item], hasOthers || !item.id)];
+  // Until a size is picked, the item has no ID, and there is nothing to change a request to. A first-come sale has no waitlist to offer.
+  const mustChoose = hasAlternative && (!item.id || view.sale?.firstCome);
+  const button = buttons[mustChoose ? 'choose-another' : offerFor(view, [item], hasOthers || !item.id)];
   // "Buy" would contradict a refusal that nothing on this page can fix, such as "Members only".
   if (!hasOthers && button.press && state.name === 'refused' && !state.action) return buying(t.retry);
   return { isPrimary: !!button.press && sentencePlaces[state.name] !== 'card', ...button };

@@ -12,6 +12,7 @@ import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
 import { laterIn } from '../choice.js';
 import { InclTax } from '../incl-tax.js';
+import { notYet } from '../product/main-button.js';
 import { isOneProduct } from '../product/products.js';
 import { refusalIn } from '../refusal-in.js';
 import { sentencePlaces } from '../state/sentence-places.js';
@@ -47,7 +48,8 @@ export function ChoiceBar({ sale, purchase }: Props): JSX.Element {
   const total = Math.min(amount, state.entry?.total.amount ?? amount);
   const charges = total < amount ? [] : chargesOf(amounts);
   const currency = sale.items[0]?.price.currency ?? '';
-  const short = later === 'opening' ? undefined : lines.find(({ item, quantity }) => item.remaining < quantity)?.item;
+  const short =
+    view.phase === 'upcoming' ? undefined : lines.find(({ item, quantity }) => item.remaining < quantity)?.item;
   const isWaiting = !!view.wanted;
   const isOnWaitlist = 'reservation' in state ? !!short?.soldOut : state.name === 'size-gone' && state.isKept;
   const leave = isOnWaitlist ? own.leaveWaitlist : own.cancelRequest;
@@ -101,7 +103,9 @@ function Sentence({ sale, purchase, short }: Props & { short: SaleItem | undefin
   if (!refusal || (about && refusal.code === 'SOLD_OUT') || refusal.code === 'PRICE_CHANGED')
     return (
       <p class="promise" role="status">
-        {about && describeState(about, words.language).sentence}
+        {state.isRetrying && isCartAttempt(state)
+          ? words.t.retrying
+          : about && describeState(about, words.language).sentence}
       </p>
     );
   const refused = refusal.code === 'SOLD_OUT' && sale.items.find(({ id }) => id === refusal.itemId);
@@ -156,13 +160,15 @@ function MainButton({
   const items = lines.map(({ item }) => item);
   const offer = offerFor(view, items);
   const later = laterIn(view);
-  const isReady = !state.isBusy && offer !== 'limit-reached' && (offer === 'log-in' || !!later || !isShort);
+  const isOffered = offer !== 'limit-reached' && offer !== 'closed';
+  const isReady = !state.isBusy && isOffered && (offer === 'log-in' || !!later || !isShort);
   const now = lines.length > 1 ? own.reserveAll : own.reserveOne;
   const usual = mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now;
   const labels: Partial<Record<Offer, string>> = {
     'log-in': t.logIn,
     sending: t.buying,
     'limit-reached': t.limitReached,
+    closed: notYet(view, t),
   };
   return (
     <button class="primary" aria-disabled={!isReady} onClick={() => void (isReady && session.buy(cartOf(state)))}>

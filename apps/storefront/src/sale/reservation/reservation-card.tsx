@@ -43,6 +43,8 @@ import { useDeparture, useReturn } from './reservation-return.js';
 
 /** An older order may have got its recipient on another device. */
 const justMadeMs = 10_000;
+/** An order normally follows its reservation within a second. */
+const delayedMs = 4_000;
 
 interface Props {
   reservation: MyReservation;
@@ -126,6 +128,7 @@ function Summary(props: Props & { facts: ReturnType<typeof useOrderFacts>; statu
         </div>
       )}
       {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && <p>{t.ahead(reservation.ahead)}</p>}
+      {state === 'QUEUED' && props.sale.firstCome && <Delay {...props} />}
       {(state === 'QUEUED' || isConfirming) && (
         <span class="bar way unknown" aria-hidden="true">
           <span />
@@ -189,6 +192,14 @@ function Documents(props: Props & { facts: OrderFacts; status: OrderStatus }): J
       {hasPaid && <ReceiptButton orderId={reservation.id} order={facts} client={client} />}
     </>
   );
+}
+
+/** Reassures a buyer whose order is late, for example because the database is down. */
+function Delay({ reservation: { updatedAt }, client: { clock } }: Props): JSX.Element {
+  const t = useReservationCardTexts();
+  const [isLate, setLate] = useState(false);
+  useEffect(() => clock.at(Date.parse(updatedAt) + delayedMs, () => setLate(true)), [clock, updatedAt]);
+  return <p role="status">{isLate && t.delayed}</p>;
 }
 
 /** The card appears a moment before the press has its result, which names the newest reservation. */

@@ -21,6 +21,11 @@ export const outlookTexts = textTable('outlook', {
       unpaid: 'Join the waitlist in case an order goes unpaid.',
       restock: 'Join the waitlist in case of a cancellation or a restock.',
     },
+    /** In a first-come sale, which has no waitlist. */
+    returns: {
+      unpaid: (time: string) => `Items that aren't paid for within ${time} go back on sale here. No need to reload.`,
+      restock: 'Items will only be back after a cancellation or a restock.',
+    },
     missed: "Sorry, you didn't get it this time. You haven't been charged.",
   },
   'zh-CN': {
@@ -36,6 +41,10 @@ export const outlookTexts = textTable('outlook', {
       wave: '加入候补，即可等待下一批。',
       unpaid: '加入候补，如有人未付款还有机会。',
       restock: '加入候补，如有退单或补货还有机会。',
+    },
+    returns: {
+      unpaid: (time) => `下单后 ${time}内未付款的商品将重新开售，无需刷新。`,
+      restock: '只有退单或补货时才会再次有货。',
     },
     missed: '很遗憾，这次没有抢到。未产生任何扣款。',
   },

@@ -3,6 +3,7 @@ import {
   describeWait,
   nextUnitsAt,
   type PurchaseState,
+  type Sale,
   type SaleItem,
   type SaleView,
 } from '@floodgate/client';
@@ -23,9 +24,11 @@ export function outlookOf(state: PurchaseState, view: SaleView, words: Words): s
 }
 
 /** Null if the client's details say it all. */
-function sentencesOf(state: PurchaseState, view: SaleView, { language, time }: Words): Sentence[] | null {
+function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Sentence[] | null {
+  const { language, time } = words;
   const t = outlookTexts(language);
-  const items = state.sale?.items ?? [];
+  const { sale } = state;
+  const items = sale?.items ?? [];
   switch (state.name) {
     case 'will-reserve':
       return awaitsResult(view) ? [t.deciding, state.place?.odds === 'unlikely' && t.chances.low] : null;
@@ -34,17 +37,31 @@ function sentencesOf(state: PurchaseState, view: SaleView, { language, time }: W
       // A cart's position is not about this one item.
       if (item.remaining > 0 || (entry && entry.items.length > 1)) return null;
       const prospect = item.nextUnitsAt ? t.moreAt(time(item.nextUnitsAt)) : chanceOf(state, item, t);
-      return [positionOf(state, t), prospect, view.phase === 'open' && alternativesTo(item, items, t)];
+      return [
+        positionOf(state, t),
+        sale?.firstCome ? returnOf([item], sale, words) : prospect,
+        view.phase === 'open' && alternativesTo(item, items, t),
+      ];
     }
     case 'sold-out':
+      if (sale?.firstCome) return [returnOf(items, sale, words)];
       return [nextUnitsAt({ items }) ? t.join.wave : t.join.unpaid];
     case 'lost':
-      return [t.join.restock];
+      return [sale?.firstCome ? t.returns.restock : t.join.restock];
     case 'ended':
       return [view.entry?.state === 'ENDED' && t.missed];
     default:
       return null;
   }
+}
+
+/** Whether and when these sold-out items may be back in a first-come sale. */
+function returnOf(items: SaleItem[], sale: Sale, { language, time, duration }: Words): string {
+  const t = outlookTexts(language);
+  const moreAt = nextUnitsAt({ items });
+  if (moreAt) return t.moreAt(time(moreAt));
+  const mayExpire = sale.payment !== 'at-pickup' && items.some(({ unpaid }) => unpaid);
+  return mayExpire ? t.returns.unpaid(duration(sale.paymentWindowSeconds)) : t.returns.restock;
 }
 
 /** In a large crowd, a position far back is an estimate. */

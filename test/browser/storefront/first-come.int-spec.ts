@@ -1,0 +1,118 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Page, Request } from 'playwright-core';
+import { takePicture } from '../../support/browser/picture.js';
+import { buttonOf, shows } from '../../support/browser/storefront.js';
+import { eventually } from '../../support/eventually.js';
+import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
+import { fake, shopUrl, tokenOf } from './fake.js';
+import { realShop } from './real-shop.js';
+import { scene, type Scene } from './scenes.js';
+
+function firstCome(made: Scene): Scene {
+  made.sale.firstCome = true;
+  delete made.stock.drawAt;
+  return made;
+}
+
+const before = { state: 'ARMED', opensIn: 5 } as const;
+const shoes = (...args: Parameters<typeof scene>): Scene => firstCome(realShop(scene(...args)));
+
+/** A gateway that answers some requests with a 503. */
+function failing(gateway: FakeGateway, code: string, fails: (request: Request) => boolean): FakeGateway {
+  const json = { type: `urn:floodgate:problem:${code}`, code, retryAfterMs: 500 };
+  const refusal = { status: 503, headers: { 'access-control-allow-origin': '*' }, json };
+  return { ...gateway, answer: (route) => (fails(route.request()) ? route.fulfill(refusal) : gateway.answer(route)) };
+}
+
+describe('the page of a first-come sale', () => {
+  let tabs: SceneTabs;
+  beforeAll(async () => {
+    tabs = await SceneTabs.start();
+  });
+  afterAll(() => tabs?.close());
+
+  const open = (made: Scene, look: Look = looks[0]): Promise<Page> => tabs.open(fake(made), '/#/sale/S1', look);
+  const pick = (page: Page, size: string): Promise<void> => page.getByRole('radio', { name: size }).check();
+  const wake = (page: Page): Promise<unknown> => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
+
+  async function check(page: Page, name: string): Promise<void> {
+    expect(await page.locator('.sale').innerText()).not.toMatch(/queue|waitlist|Warte(schlange|liste)|排队|候补/i);
+    expect(await layoutErrors(page, `first-come-${name}`)).toEqual([]);
+  }
+
+  it.each<[string, () => Scene, string, Look?]>([
+    ['before', () => shoes(before), 'Not open yet'],
+    ['guest', () => shoes(before, { account: null }), 'Log in now to be ready'],
+    ['paused', () => shoes({ state: 'PAUSED' }), 'The sale will resume soon'],
+    ['unpaid', () => shoes({ isEmpty: true, unpaid: 2 }), "aren't paid for within 10 minutes go back on sale"],
+    ['unpaid-de', () => shoes({ isEmpty: true, unpaid: 2 }), 'binnen 10 Minuten', german],
+    ['unpaid-zh', () => shoes({ isEmpty: true, unpaid: 2 }), '内未付款的商品将重新开售', looks[2]],
+    ['gone', () => shoes({ isEmpty: true }), 'only be back after a cancellation or a restock'],
+    ['wave', () => firstCome(scene({ isEmpty: true, moreIn: 25 })), 'Next release:'],
+  ])('says where the buyer stands, without a queue: %s', async (name, made, text, look) => {
+    const page = await open(made(), look);
+    await shows(page, text);
+    await check(page, name);
+  });
+
+  it('offers other sizes instead of a waitlist', async () => {
+    const page = await open(shoes());
+    await pick(page, '45');
+    await shows(page, /only be back after a cancellation or a restock\. \d other sizes are available/);
+    await buttonOf(page, 'Choose another size').waitFor();
+    await check(page, 'size-gone');
+  });
+
+  it('lets the buyer fill a cart beforehand, and orders it only on a tap after the opening', async () => {
+    const made = firstCome(scene(before));
+    const page = await open(made);
+    for (const item of ['Stoneware mug', 'Iron lantern']) await buttonOf(page, `Select ${item}`).click();
+    const button = page.locator('.choice .primary');
+    await eventually(async () => expect(await button.innerText()).toBe('Not open yet'));
+    await button.click({ force: true });
+    await check(page, 'cart');
+    const { sale, stock } = firstCome(scene());
+    Object.assign(made, { sale, stock });
+    await wake(page);
+    await buttonOf(page, 'Reserve all').waitFor();
+    expect(made.reservations).toEqual([]);
+    await button.click();
+    await shows(page, 'You got it!');
+    expect(made.reservations.map(({ items }) => items.length)).toEqual([2]);
+  });
+
+  it('says that the unit is held while its order cannot be read, and then shows the order', async () => {
+    const made = shoes();
+    let isDown = true;
+    const isRead = (request: Request): boolean => /\/v1\/(reservations|orders)\//.test(request.url());
+    const gateway = failing(fake(made), 'UNAVAILABLE', (request) => isDown && isRead(request));
+    const page = await tabs.open(gateway, '/#/sale/S1', looks[0]);
+    await pick(page, '42');
+    await page.locator('.main').click();
+    await shows(page, 'Your items are held for you');
+    expect(await page.getByText('try again').count()).toBe(0);
+    await check(page, 'held');
+    isDown = false;
+    await wake(page);
+    await shows(page, 'You got it!');
+  });
+
+  it('retries by itself under overload, and says so, also when it is embedded', async () => {
+    const made = shoes();
+    const shopPage = `<!doctype html><html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
+      <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><main><floodgate-sale sale="S1"></floodgate-sale></main>`;
+    let isOverloaded = true;
+    const isTap = (request: Request): boolean => request.method() === 'POST' && request.url().includes('/reservations');
+    const gateway = failing(fake(made, shopPage), 'OVERLOADED', (request) => isOverloaded && isTap(request));
+    const page = await tabs.open(gateway, '/blank', looks[0]);
+    await page.goto(shopUrl);
+    await page.locator('floodgate-sale').evaluate((element, token) => (element.token = () => token), tokenOf('Ann'));
+    await pick(page, '42');
+    await page.locator('.main').click();
+    await shows(page, 'Trying again…');
+    await takePicture(page, 'first-come-retrying');
+    isOverloaded = false;
+    await shows(page, 'You got it!');
+    expect(made.reservations).toHaveLength(1);
+  });
+});
