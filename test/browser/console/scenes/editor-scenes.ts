@@ -41,16 +41,16 @@ const responses = {
   'POST /v1/admin/sales': sale,
 };
 const limits = { perAccount: 2, perIp: 5, attemptsPerMinute: 30, totalAttemptsPerMinute: 900, unpaidReservations: 3 };
-const newSale = { roles: ['merchant'], at: '#/sales/new', answers: responses };
+export const newSale = { roles: ['merchant'], at: '#/sales/new', answers: responses };
 
-const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
-const addShoe = (page: Page): Promise<void> => page.locator('.earlier-products button').first().click();
-async function fillDetails(page: Page): Promise<void> {
+export const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
+export const addShoe = (page: Page): Promise<void> => page.locator('.earlier-products button').first().click();
+export async function fillDetails(page: Page): Promise<void> {
   await page.locator('[name=title]').fill('Second drop');
   await page.locator('[name=opensAt]').fill('2041-03-03T10:00');
 }
 /** The body of the request that the last step sends. */
-async function sent(page: Page): Promise<any> {
+export async function sent(page: Page): Promise<any> {
   const [request] = await Promise.all([page.waitForRequest((one) => one.method() !== 'GET'), next(page)]);
   return request.postDataJSON();
 }
@@ -170,25 +170,5 @@ export const scenes: Scenes = {
       ]);
     },
     shows: '.facts dd >> text=/· (EU|欧盟)$/',
-  },
-  'first-come': {
-    ...newSale,
-    act: async (page) => {
-      await page.locator('[value=first-come]').check();
-      await next(page);
-      await addShoe(page);
-      await next(page);
-      await fillDetails(page);
-      await next(page);
-      await page.locator('[name=challenge]').waitFor();
-      expect(await page.locator('[name=winnersHours]').count()).toBe(0);
-      expect(await sent(page)).toMatchObject({ mode: 'race', firstCome: true, winnersWindowSeconds: null });
-    },
-    shows: '.sale-items h2',
-  },
-  'first-come-choice': {
-    ...newSale,
-    act: (page) => page.locator('[value=first-come]').check(),
-    shows: 'label:has([value=first-come]:checked) small:text-matches("bots|脚本")',
   },
 };

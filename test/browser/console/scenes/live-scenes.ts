@@ -75,7 +75,7 @@ export const report = {
 
 const summary = { id: 'S', title: selling.title, state: 'OPEN', opensAt: selling.opensAt };
 /** An operator who follows this sale. */
-const follow = (sale: object | (() => object), listed: object = summary): Scene => ({
+export const follow = (sale: object | (() => object), listed: object = summary): Scene => ({
   roles: ['operator'],
   at: '#/live',
   answers: {
@@ -128,31 +128,6 @@ const queued = selling.items.map(({ id, title, unpaid }) => ({
 const paying = {
   ...quiet,
   answers: { ...quiet.answers, 'GET /v1/admin/sales/S/overview': overviewOf('awaiting-payment', queued) },
-};
-
-const soldOutItems = selling.items.map((one) => ({ ...one, left: 0 }));
-const rush = follow({
-  ...selling,
-  firstCome: true,
-  condition: { is: 'waiting', why: 'sold-out' },
-  units: { ...selling.units, left: 0, soldOutItems: 4 },
-  items: soldOutItems,
-  refusals: [{ code: 'SOLD_OUT', scope: null, count: 30_420 }],
-  line: null,
-});
-const rushOverview = {
-  ...overviewOf(
-    'awaiting-payment',
-    soldOutItems.map(({ id, title, quota, unpaid }) => ({
-      itemId: id,
-      title,
-      units: quota,
-      awaitingPayment: unpaid,
-      paid: quota - unpaid,
-    })),
-  ),
-  attempts: 104_230,
-  soldOutAfterMs: 2_600,
 };
 
 export const scenes: Scenes = {
@@ -230,17 +205,6 @@ export const scenes: Scenes = {
     ...quiet,
     answers: { ...quiet.answers, 'GET /v1/admin/sales/S/overview': noResponse },
     shows: '.live:has(.live-sentence:has-text("18,204")) .unmet:text("12,084")',
-    expectedErrors: /ERR_INTERNET_DISCONNECTED/,
-  },
-  'first-come': {
-    ...rush,
-    answers: { ...rush.answers, 'GET /v1/admin/sales/S/overview': rushOverview },
-    shows: '.live-figures dd:has-text("104,230") small:text-matches("3 (s|秒)")',
-  },
-  'first-come-without-overview': {
-    ...rush,
-    answers: { ...rush.answers, 'GET /v1/admin/sales/S/overview': noResponse },
-    shows: '.live-figures dd:has(b:text-is("–")) small:has-text("3,042")',
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
   },
 };

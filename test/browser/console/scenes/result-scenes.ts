@@ -70,7 +70,7 @@ const result = {
     { kind: 'unsold', itemId: 'drop-3', count: 5_201 },
   ],
 };
-const responds = (count: number, change: object = {}, figures: object = {}) => ({
+export const responds = (count: number, change: object = {}, figures: object = {}) => ({
   'GET /v1/admin/sales/drop/overview': overviewOf(
     'ended',
     result.items.slice(0, count).map(({ itemId, units, sold, left }, n) => ({
@@ -137,19 +137,5 @@ export const scenes: Scenes = {
       { entered: 913, waiting: 713 },
     ),
     shows: '.sale-demand:not(:has(.result-demand)):has(.result-advice li + li:has-text("713")) tfoot :text("3,652")',
-  },
-  'first-come': {
-    roles: ['merchant'],
-    at: '#/sales/drop',
-    answers: {
-      ...responds(2, { waited: 0, advice: [{ kind: 'all-sold-out', afterMs: 151_000, count: 4_310 }] }),
-      'GET /v1/admin/sales/drop': { ...sale, firstCome: true, items: items.slice(0, 2) },
-      'GET /v1/admin/sales/drop/overview': {
-        ...responds(2)['GET /v1/admin/sales/drop/overview'],
-        attempts: 7_066,
-        soldOutAfterMs: 151_000,
-      },
-    },
-    shows: '.rush:has-text("7,066"):has-text("3 ")',
   },
 };
