@@ -14,6 +14,7 @@ function firstCome(made: Scene): Scene {
   return made;
 }
 
+const [english] = looks;
 const before = { state: 'ARMED', opensIn: 5 } as const;
 const shoes = (...args: Parameters<typeof scene>): Scene => firstCome(realShop(scene(...args)));
 
@@ -35,24 +36,26 @@ describe('the page of a first-come sale', () => {
   const pick = (page: Page, size: string): Promise<void> => page.getByRole('radio', { name: size }).check();
   const wake = (page: Page): Promise<unknown> => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
 
-  async function check(page: Page, name: string): Promise<void> {
-    expect(await page.locator('.sale').innerText()).not.toMatch(/queue|waitlist|Warte(schlange|liste)|排队|候补/i);
-    expect(await layoutErrors(page, `first-come-${name}`)).toEqual([]);
+  async function faultsOf(page: Page, name: string): Promise<string[]> {
+    const aboutQueue = (await page.locator('.sale').innerText()).match(
+      /queue|waitlist|Warte(schlange|liste)|排队|候补/gi,
+    );
+    return [...(aboutQueue ?? []), ...(await layoutErrors(page, `first-come-${name}`))];
   }
 
-  it.each<[string, () => Scene, string, Look?]>([
-    ['before', () => shoes(before), 'Not open yet'],
-    ['guest', () => shoes(before, { account: null }), 'Log in now to be ready'],
-    ['paused', () => shoes({ state: 'PAUSED' }), 'The sale will resume soon'],
-    ['unpaid', () => shoes({ isEmpty: true, unpaid: 2 }), "aren't paid for within 10 minutes go back on sale"],
+  it.each<[string, () => Scene, string, Look]>([
+    ['before', () => shoes(before), 'Not open yet', english],
+    ['guest', () => shoes(before, { account: null }), 'Log in now to be ready', english],
+    ['paused', () => shoes({ state: 'PAUSED' }), 'The sale will resume soon', english],
+    ['unpaid', () => shoes({ isEmpty: true, unpaid: 2 }), "aren't paid for within 10 minutes go back on sale", english],
     ['unpaid-de', () => shoes({ isEmpty: true, unpaid: 2 }), 'binnen 10 Minuten', german],
     ['unpaid-zh', () => shoes({ isEmpty: true, unpaid: 2 }), '内未付款的商品将重新开售', looks[2]],
-    ['gone', () => shoes({ isEmpty: true }), 'only be back after a cancellation or a restock'],
-    ['wave', () => firstCome(scene({ isEmpty: true, moreIn: 25 })), 'Next release:'],
+    ['gone', () => shoes({ isEmpty: true }), 'only be back after a cancellation or a restock', english],
+    ['wave', () => firstCome(scene({ isEmpty: true, moreIn: 25 })), 'Next release:', english],
   ])('says where the buyer stands, without a queue: %s', async (name, made, text, look) => {
     const page = await open(made(), look);
     await shows(page, text);
-    await check(page, name);
+    expect(await faultsOf(page, name)).toEqual([]);
   });
 
   it('offers other sizes instead of a waitlist', async () => {
@@ -60,7 +63,7 @@ describe('the page of a first-come sale', () => {
     await pick(page, '45');
     await shows(page, /only be back after a cancellation or a restock\. \d other sizes are available/);
     await buttonOf(page, 'Choose another size').waitFor();
-    await check(page, 'size-gone');
+    expect(await faultsOf(page, 'size-gone')).toEqual([]);
   });
 
   it('lets the buyer fill a cart beforehand, and orders it only on a tap after the opening', async () => {
@@ -70,7 +73,7 @@ describe('the page of a first-come sale', () => {
     const button = page.locator('.choice .primary');
     await eventually(async () => expect(await button.innerText()).toBe('Not open yet'));
     await button.click({ force: true });
-    await check(page, 'cart');
+    expect(await faultsOf(page, 'cart')).toEqual([]);
     const { sale, stock } = firstCome(scene());
     Object.assign(made, { sale, stock });
     await wake(page);
@@ -91,7 +94,7 @@ describe('the page of a first-come sale', () => {
     await page.locator('.main').click();
     await shows(page, 'Your items are held for you');
     expect(await page.getByText('try again').count()).toBe(0);
-    await check(page, 'held');
+    expect(await faultsOf(page, 'held')).toEqual([]);
     isDown = false;
     await wake(page);
     await shows(page, 'You got it!');

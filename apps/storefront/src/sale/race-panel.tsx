@@ -41,8 +41,8 @@ export function RacePanel(props: Props): JSX.Element {
   const login = !isLoginCard(state) && (
     <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />
   );
-  // Otherwise the button of a product leads to the login.
-  const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true;
+  // Otherwise the button of a product leads to the login, which is too late in a first-come sale.
+  const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true || !!sale.firstCome;
   // The order's card explains the delay, and the banner would ask the buyer to try again.
   const isOrderDelayed = sale.firstCome && state.name === 'reserving' && view.outdated?.status === 503;
   return (

@@ -52,7 +52,7 @@ const rows = {
     step: 'kind',
     empty: 'race',
     read: typeOf,
-    send: (type) => ({ mode: type === 'lottery' ? type : 'race', firstCome: type === 'first-come' }),
+    send: (type) => ({ mode: type === 'first-come' ? 'race' : type, firstCome: type === 'first-come' }),
     fact: (sale, t) => [t.mode, t.modes[typeOf(sale)]],
   }),
   title: field<string>({

@@ -50,14 +50,11 @@ export function BuyRow(props: Props): JSX.Element {
   const toggle = (): void => setInCart(purchase, id, chosen ? 0 : quantity);
   const usual: MainButton = item ? mainButton(item, props, quantity, words) : { text: t.unavailable };
   const orders = !!usual.press && usual.press !== props.askForAnother;
-  // At the opening, nobody has the time to read the terms.
   const binds = !!item && (orders || !!usual.isEarly) && isBinding(sale, item.price.amount);
   const main: MainButton =
     binds && orders && item.price.amount > 0 ? { ...usual, text: t.orderToPay, name: undefined } : usual;
   const press = state.isBusy ? undefined : main.press && (askForOption ?? main.press);
-  const isPressed = hasOthers
-    ? !isCartAttempt(state) && state.attempt?.items?.[0]?.itemId === id
-    : !state.attempt?.orderId;
+  const isPressed = wasPressed(props);
   const refusal = isPressed && refusalBelow(props);
   return (
     <div class="row buy">
@@ -115,6 +112,10 @@ const quantityOptions = (max: number, { t }: Words): JSX.Element[] =>
       {t.pieces(index + 1)}
     </option>
   ));
+
+/** Whether the buyer's last attempt came from this button. */
+const wasPressed = ({ item, purchase: { state }, hasOthers }: Props): boolean =>
+  hasOthers ? !isCartAttempt(state) && state.attempt?.items?.[0]?.itemId === (item?.id ?? '') : !state.attempt?.orderId;
 
 /** Why the last press on this button has failed, unless the buyer's state says it in another place. */
 function refusalBelow({ purchase: { state }, hasOthers }: Props): Refusal | null {

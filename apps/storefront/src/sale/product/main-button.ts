@@ -23,7 +23,7 @@ export interface MainButton {
   press?: () => void;
   /** Whether the button reserves, now or later. */
   reserves?: boolean;
-  /** Whether it will reserve once a first-come sale opens or resumes. */
+  /** Whether it will reserve once a first-come sale opens or resumes. Its terms are shown now, while there is time to read them. */
   isEarly?: boolean;
   isPrimary?: boolean;
   /** Whether the buyer has asked for this item. A second tap does not take that back. */

@@ -86,6 +86,7 @@ export function ReservationCard(props: Props): JSX.Element {
           <h3 ref={heading} tabIndex={-1}>
             {title}
           </h3>
+          {state === 'QUEUED' && sale.firstCome && <Delay {...props} />}
         </OrderState>
         {(status === 'to-pay' || status === 'declined') && payBy && <PayDeadline clock={client.clock} payBy={payBy} />}
       </OrderHero>
@@ -128,7 +129,6 @@ function Summary(props: Props & { facts: ReturnType<typeof useOrderFacts>; statu
         </div>
       )}
       {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && <p>{t.ahead(reservation.ahead)}</p>}
-      {state === 'QUEUED' && props.sale.firstCome && <Delay {...props} />}
       {(state === 'QUEUED' || isConfirming) && (
         <span class="bar way unknown" aria-hidden="true">
           <span />
@@ -195,11 +195,11 @@ function Documents(props: Props & { facts: OrderFacts; status: OrderStatus }): J
 }
 
 /** Reassures a buyer whose order is late, for example because the database is down. */
-function Delay({ reservation: { updatedAt }, client: { clock } }: Props): JSX.Element {
+function Delay({ reservation: { updatedAt }, client: { clock } }: Props): JSX.Element | null {
   const t = useReservationCardTexts();
   const [isLate, setLate] = useState(false);
   useEffect(() => clock.at(Date.parse(updatedAt) + delayedMs, () => setLate(true)), [clock, updatedAt]);
-  return <p role="status">{isLate && t.delayed}</p>;
+  return isLate ? <p>{t.delayed}</p> : null;
 }
 
 /** The card appears a moment before the press has its result, which names the newest reservation. */
