@@ -86,7 +86,7 @@ export const scenes: Scenes = {
       const nextYear = new Date().getFullYear() + 1;
       await page.locator('[name=opensAt]').fill(`${nextYear}-06-03T10:00`);
       await page.locator('[data-step=kind]').click();
-      await page.locator('[name=mode]').last().check();
+      await page.locator('[name=mode][value=lottery]').check();
       await page.locator('[data-step=details]').click();
       expect(await page.locator('[name=closesAt]').inputValue()).toBe(`${nextYear}-06-08T10:00`);
       await page.locator('[data-step=checkout]').click();
