@@ -29,8 +29,8 @@ export class QueueClient {
   private readonly puts = new Batchers<[saleId: string, saleVersion: number], EntryRequest, Result>(
     async ([saleId, saleVersion], entries) =>
       resultsOf(entries, await this.services.request('put-queue-entries', { saleId, saleVersion, entries })),
-    // A batch of entries takes a dozen statements, so it pays to wait longer for a full one.
-    { ...batching, sizeMax: queueBatchMax, sizeEarly: 128, rushPaceMs: () => (this.isCrowded ? 300 : 100) },
+    // Every batch takes the queue's lock twice, once to store its entries and once for a round, so only a full one leaves early.
+    { ...batching, sizeMax: queueBatchMax, rushPaceMs: () => (this.isCrowded ? 300 : 100) },
   );
   private readonly reads = new Batchers<[saleId: string], string, Result>(
     async ([saleId], accountIds) =>
