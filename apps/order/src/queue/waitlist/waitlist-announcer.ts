@@ -1,5 +1,5 @@
 import { isRehearsal } from '@floodgate/contracts';
-import { Outbox, type Transaction } from '@floodgate/platform';
+import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import { SaleTurns } from '../../purchase/gate/sale-turns.js';
@@ -22,40 +22,50 @@ export const hasUnannouncedSql = `(q.phase = 'ranked'
 @Injectable()
 export class WaitlistAnnouncer {
   constructor(
+    private readonly database: Database,
     private readonly turns: SaleTurns,
     private readonly inventory: InventoryStore,
     private readonly outbox: Outbox,
   ) {}
 
-  /** Holds the queue's lock for one page, and stops at the first entry that may still win. */
+  /** Announces one page, and stops at the first entry that may still win. */
   async announceNextPage(sale: QueueSale): Promise<'more' | 'done'> {
     const { saleId, copy } = sale;
     if (!copy || isRehearsal(saleId) || copy.readAtMs < sale.opensAtMs || copy.readAtMs >= servedUntilMs(sale))
       return 'done';
-    return this.turns.transaction(saleId, async (tx) => {
-      await lockQueue(tx, saleId);
-      const page = await readPage(tx, saleId);
-      const supply = await readSupply(tx, copy, this.inventory);
-      const free = new Map(supply.map((item) => [item.itemId, item.free]));
-      const firstUndecided = page.findIndex((entry) => entry.isCompeting && canFill(entry, free));
-      const decided = firstUndecided < 0 ? page : page.slice(0, firstUndecided);
-      if (decided.length === 0) return 'done';
+    // These reads need no lock. Entries are committed in the order of their IDs, and reading the supply first means that
+    // an entry which takes the last unit in between is seen to have won.
+    const supply = await this.database.transaction((tx) => readSupply(tx, copy, this.inventory));
+    const page = await readPage(this.database, saleId);
+    const free = new Map(supply.map((item) => [item.itemId, item.free]));
+    const firstUndecided = page.findIndex((entry) => entry.isCompeting && canFill(entry, free));
+    const decided = firstUndecided < 0 ? page : page.slice(0, firstUndecided);
+    if (decided.length === 0) return 'done';
 
-      await tx.query('UPDATE queue SET waitlisted_up_to = $2 WHERE sale_id = $1', [saleId, decided.at(-1)!.entryId]);
-      const accountIds = decided.filter(({ isCompeting }) => isCompeting).map(({ accountId }) => accountId);
-      if (accountIds.length > 0) await this.outbox.add(tx, 'queue.waitlisted', [{ saleId, accountIds }]);
-      return decided.length === pageSize ? 'more' : 'done';
+    const accountIds = decided.filter(({ isCompeting }) => isCompeting).map(({ accountId }) => accountId);
+    await this.turns.transaction(saleId, async (tx) => {
+      await lockQueue(tx, saleId);
+      const isFirst = await moveCursor(tx, saleId, decided[0]!.entryId, decided.at(-1)!.entryId);
+      if (isFirst && accountIds.length > 0) await this.outbox.add(tx, 'queue.waitlisted', [{ saleId, accountIds }]);
     });
+    return decided.length === pageSize ? 'more' : 'done';
   }
 }
 
 /** An entry that is being skipped, such as one that has yet to accept a price, isn't waiting for stock. */
-async function readPage(tx: Transaction, saleId: string): Promise<(Entry & { isCompeting: boolean })[]> {
-  // See `Database.page`.
-  await tx.query('SET LOCAL enable_bitmapscan = off');
-  return tx.query(
+function readPage(database: Database, saleId: string): Promise<(Entry & { isCompeting: boolean })[]> {
+  return database.page(
     `SELECT ${entryColumns}, w.rid IS NULL AND w.skip_reason IS NULL AS "isCompeting" FROM wish w
      WHERE sale_id = $1 AND number > (SELECT waitlisted_up_to FROM queue WHERE sale_id = $1) ORDER BY number LIMIT $2`,
     [saleId, pageSize],
   );
+}
+
+/** Returns false if another instance has announced some of these entries in the meantime. */
+async function moveCursor(tx: Transaction, saleId: string, firstId: number, lastId: number): Promise<boolean> {
+  const { rowCount } = await tx.execute(
+    'UPDATE queue SET waitlisted_up_to = $3 WHERE sale_id = $1 AND waitlisted_up_to < $2',
+    [saleId, firstId, lastId],
+  );
+  return rowCount === 1;
 }

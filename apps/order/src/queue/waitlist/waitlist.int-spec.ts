@@ -64,6 +64,17 @@ describe('announcing the waitlist', () => {
     expect(await announce(saleId)).toEqual(['b1', 'bob']);
   });
 
+  it('names an entry once when two instances have read the same page', async () => {
+    const saleId = await soldOut(2);
+    const readPage = at.database.page.bind(at.database);
+    jest.spyOn(at.database, 'page').mockImplementationOnce(async (statement, values) => {
+      const page = await readPage(statement, values);
+      await announce(saleId);
+      return page as never;
+    });
+    expect(await announce(saleId)).toEqual(['b1']);
+  });
+
   it('repeats a page that was interrupted', async () => {
     const saleId = await soldOut(2);
     jest.spyOn(at.get(Outbox), 'add').mockRejectedValueOnce(new Error('killed'));
@@ -73,7 +84,7 @@ describe('announcing the waitlist', () => {
 
   it('does nothing before the opening, after a cancellation or in a rehearsal', async () => {
     const sale = await queues.sale(await soldOut(2));
-    const transactions = jest.spyOn(at.database, 'transaction');
+    const pages = jest.spyOn(at.database, 'page');
     for (const change of [
       { opensAtMs: Infinity },
       { state: 'WITHDRAWN' as const },
@@ -81,7 +92,7 @@ describe('announcing the waitlist', () => {
       {},
     ])
       await at.get(WaitlistAnnouncer).announceNextPage({ ...sale, ...change });
-    expect(transactions).toHaveBeenCalledTimes(1);
+    expect(pages).toHaveBeenCalledTimes(1);
   });
 });
 
