@@ -34,6 +34,11 @@ x-with-broker: &with-broker
   <<: *environment
   # While the broker is away, the services call each other at these addresses.
   FALLBACK_URLS: promotion=http://promotion:9464,seckill=http://seckill:9464,order=http://order:9464,fulfilment=http://fulfilment:9464,notification=http://notification:9464
+  # These come from your shell, if it sets them. The collector must join the network `inside`.
+  OTEL_TRACES_EXPORTER:
+  OTEL_EXPORTER_OTLP_ENDPOINT:
+  OTEL_TRACES_SAMPLER:
+  OTEL_TRACES_SAMPLER_ARG:
 
 services:
   gateway:

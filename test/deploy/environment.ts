@@ -44,17 +44,21 @@ export const variableOf = (key: string, value: string): string =>
 export const isSecretFile = (key: string, value: string): boolean =>
   key.endsWith('_FILE') && value.startsWith('/run/secrets/');
 
-/** Finds variables that the service does not read, a missing second way, and the errors of its own configuration check. */
-export function environmentErrors(service: string, env: Record<string, string>): string[] {
+/**
+ * Finds variables that the service does not read, a missing second way, and the errors of its own configuration check. Compose takes a
+ * variable without a value from the shell.
+ */
+export function environmentErrors(service: string, env: Record<string, string | null>): string[] {
   const schema = schemas[service];
   if (!schema) return [`there is no configuration of ${service}`];
   const known = keysOf(schema);
-  const names = Object.entries(env).map(([key, value]) => variableOf(key, value));
+  const given = Object.entries(env).map(([key, value]) => [key, value ?? ''] as const);
+  const names = given.map(([key, value]) => variableOf(key, value));
   const errors = names.filter((name) => !known.includes(name)).map((name) => `${service} does not read ${name}`);
   if (names.includes('AMQP_URL') && !names.includes('FALLBACK_URLS'))
     errors.push(`${service} would stop selling without the broker: it has no FALLBACK_URLS`);
   const values = Object.fromEntries(
-    Object.entries(env).map(([key, value]) =>
+    given.map(([key, value]) =>
       isSecretFile(key, value)
         ? [variableOf(key, value), samples[variableOf(key, value)] ?? random(key)]
         : [key, value],

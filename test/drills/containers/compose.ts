@@ -20,7 +20,8 @@ const { secretFiles } = await load(path.join(root, 'deploy/make-secrets.mjs'));
 
 interface Service {
   image: string;
-  environment: Record<string, string>;
+  /** Null: Compose takes the value from the shell. */
+  environment: Record<string, string | null>;
   secrets: string[];
   command?: string[];
   volumes?: string[];
@@ -104,7 +105,9 @@ export function composeTests(prepared: () => Containers): void {
       SANDBOX_URL: local(ports['sandbox-payment']),
       CALLBACK_URL: `${local(ports['gateway'])}/v1/payments/callbacks/sandbox`,
     };
-    const environment = Object.entries(service.environment).map(([key, value]) => `${key}=${addresses[key] ?? value}`);
+    const environment = Object.entries(service.environment)
+      .filter(([, value]) => value !== null)
+      .map(([key, value]) => `${key}=${addresses[key] ?? value}`);
     const mounts = [
       ...service.secrets.map((secret) => `${folder}/secrets/${secret}:/run/secrets/${secret}:ro`),
       ...(service.volumes ?? []),

@@ -37,6 +37,16 @@ export function loadToolsConfig(environment: NodeJS.ProcessEnv = process.env): T
   );
 }
 
+/**
+ * The user's `OTEL_*` variables, for the services. There are none while tracing is off, because a value meant for another program could
+ * keep a service from starting.
+ */
+export function tracingSettings(environment: NodeJS.ProcessEnv = process.env): Record<string, string> {
+  const settings = cleanSettings(environment);
+  if ((settings['OTEL_TRACES_EXPORTER'] ?? 'none') === 'none') return {};
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => name.startsWith('OTEL_')));
+}
+
 /** The environment for a detached supervisor, which must not end with the processes that started this one. */
 export function environmentWithoutLaunchers(): NodeJS.ProcessEnv {
   return { ...process.env, FLOODGATE_LAUNCHERS: '' };

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
-import { floodgateDir, loadToolsConfig, repositoryRoot } from '../config.js';
+import { floodgateDir, loadToolsConfig, repositoryRoot, tracingSettings } from '../config.js';
 import { PrivateInfra, type InfraUrls } from '../infra/private-infra.js';
 import type { ServerName } from '../infra/server-programs.js';
 import { loadSecrets, loadWallets, type Secrets } from '../infra/secrets.js';
@@ -280,6 +280,7 @@ export class Platform {
       mode: options.mode ?? 'development',
       logLevel: loadToolsConfig().LOG_LEVEL,
       aofRequired: loadToolsConfig().REDIS_AOF_REQUIRED,
+      tracing: tracingSettings(),
       reach: this.reach,
       smtpUrl: this.mailbox?.smtpUrl,
       ...(options.wallets ? { wallets: loadWallets(options.stateDir) } : {}),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 
+import { tracingSettings } from '../config.js';
 import { onlyHere } from './reach.js';
 import { serviceEnvironment, serviceNames, stopOrder, type ServiceContext } from './services.js';
 
@@ -93,6 +94,17 @@ describe('the settings of each app', () => {
 
   it("include the user's choice of a Redis without an append-only file", () => {
     expect(serviceEnvironment('seckill', { ...context, aofRequired: 'false' })['REDIS_AOF_REQUIRED']).toBe('false');
+  });
+
+  it("include the user's OTEL_* variables once tracing is on, and nothing else of the shell", () => {
+    const otel = { OTEL_TRACES_SAMPLER_ARG: '1', OTEL_EXPORTER_OTLP_HEADERS: 'x-team=shop' };
+    const on = { ...otel, OTEL_TRACES_EXPORTER: 'otlp' };
+    for (const app of serviceNames) {
+      const given = (shell: Record<string, string>) =>
+        serviceEnvironment(app, { ...context, tracing: tracingSettings(shell) });
+      expect(given({ ...on, EDITOR: 'vi' })).toEqual({ ...serviceEnvironment(app, context), ...on });
+      expect(given(otel)).toEqual(serviceEnvironment(app, context));
+    }
   });
 
   it('let other machines reach only the gateway and the payment page, and only if the user allows it', () => {

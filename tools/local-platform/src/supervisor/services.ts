@@ -68,6 +68,8 @@ export interface ServiceContext {
   readonly logLevel: string;
   /** The user's value of REDIS_AOF_REQUIRED. */
   readonly aofRequired?: string | undefined;
+  /** The user's `OTEL_*` variables. */
+  readonly tracing?: Readonly<Record<string, string>>;
   readonly reach: Reach;
   /** The sandbox also fakes Alipay and WeChat Pay, with these keys. */
   readonly wallets?: FakeKeys;
@@ -85,6 +87,7 @@ export function serviceEnvironment(app: AppName, context: ServiceContext): Recor
     HOST: isPublic(app) ? reach.host : onlyHere.host,
     INTERNAL_PORT: String(ports.internal[app]),
     ...(hasFallback(app, context) ? { FALLBACK_URLS: fallbackUrls(ports) } : {}),
+    ...(app === sandboxName || app === secondSandboxName ? {} : context.tracing),
     ...ownEnvironment(app, context),
   };
 }
