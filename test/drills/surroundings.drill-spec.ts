@@ -1,10 +1,11 @@
 /**
- * @seconds 70
+ * @seconds 95
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { measureTraceCost } from './surroundings/trace-cost.js';
 import { OtlpReceiver } from '../support/monitoring/otlp-receiver.js';
 import { accountTests } from './surroundings/accounts.js';
+import { orderTraceTests } from './surroundings/order-traces.js';
 import { rotationTests } from './surroundings/rotation.js';
 import { stripeTests } from './surroundings/stripe.js';
 import { Surroundings } from './surroundings/surroundings.js';
@@ -28,6 +29,7 @@ describe('with all optional external systems', () => {
   });
   describe('promise: one purchase can be followed through every service', () => {
     traceTests(world);
+    orderTraceTests(world);
   });
   describe('promise: every service uses the account ids of the identity provider', () => {
     accountTests(world);

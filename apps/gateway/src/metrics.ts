@@ -1,4 +1,4 @@
-import { problems, type Refusal } from '@floodgate/contracts';
+import { problems, type Outcome, type Refusal } from '@floodgate/contracts';
 import { counter, gaugeFrom, histogram } from '@floodgate/platform';
 
 export const reserveSeconds = histogram(
@@ -6,6 +6,26 @@ export const reserveSeconds = histogram(
   'Time from the arrival of the oldest attempt of a vector to the answer of seckill.',
   [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5],
 );
+/** Batching adds up to 400 ms in a rush, and a request to the order service times out after 3 s, or 10 s for a payment. */
+const responseBuckets = [0.025, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
+// These two have no labels, whose look-up would be most of their cost.
+export const queueEntrySeconds = histogram(
+  'floodgate_queue_entry_seconds',
+  'Time from the arrival of a queue entry to its response, for entries that were stored or timed out.',
+  responseBuckets,
+);
+export const checkoutSeconds = histogram(
+  'floodgate_checkout_seconds',
+  "Time to respond to a buyer's request to pay, for payments that were started or failed in an outage.",
+  responseBuckets,
+);
+
+/** Records how long a buyer waited for a success or an outage. Other refusals are quick, and would hide the slow responses. */
+export function observeWait(seconds: typeof checkoutSeconds, sinceMs: number, response: Outcome<unknown>): void {
+  if (response.ok || (response.code === 'UNAVAILABLE' && response.reason !== 'too-many-payments'))
+    seconds.observe((performance.now() - sinceMs) / 1_000);
+}
+
 export const attemptsWaiting = gaugeFrom('floodgate_attempts_waiting', 'Attempts that wait to be sent to seckill.');
 export const requestsWaiting = gaugeFrom('floodgate_requests_waiting', 'Reservation requests that wait to be read.');
 export const saleCacheCurrent = gaugeFrom(

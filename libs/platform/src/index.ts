@@ -99,7 +99,7 @@ export { ServiceModule } from './shutdown/service.module.js';
 export { Shutdown } from './shutdown/shutdown.js';
 export { createLogger, hashForLog, setLogLevel } from './telemetry/logger.js';
 export { counter, gauge, gaugeFrom, histogram, metrics, type GaugeSource } from './telemetry/metrics.js';
-export { currentSpan, served, traced } from './telemetry/trace.js';
+export { currentSpan, orderAttributes, served, traced, tracedForOrders } from './telemetry/trace.js';
 export { aside, currentWork, partOf, requestIdPattern, workFor } from './telemetry/work.js';
 export { withTimeLimit } from './time-limit.js';
 export { isoTime, parseTime } from './time.js';

@@ -262,4 +262,12 @@ export const personalDataMutants: readonly Mutant[] = [
     replace: '',
     test: { path: 'apps/order/src/records/entrants/entry-outcomes.int-spec.ts', name: 'an entry that was erased' },
   },
+  {
+    name: 'anything-as-order-in-span',
+    guard: 'a span names only well-formed order IDs',
+    file: 'libs/platform/src/telemetry/trace.ts',
+    find: '.filter((id) => saleOfReservation(id) !== null)',
+    replace: '',
+    test: { path: 'libs/platform/src/telemetry/order-spans.spec.ts', name: 'nothing but an order ID' },
+  },
 ];

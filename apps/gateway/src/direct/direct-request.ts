@@ -20,6 +20,7 @@ export class DirectRequest implements IncomingCall {
     readonly raw: IncomingMessage,
     readonly params: Readonly<Record<string, string>>,
     readonly waitedMs: number,
+    readonly arrivedAtMs?: number,
   ) {
     this.id = requestId(raw);
   }

@@ -14,6 +14,8 @@ export interface Arrival {
   readonly raw: IncomingMessage;
   readonly response: ServerResponse;
   readonly saleId: string;
+  /** By `performance.now()`. */
+  readonly atMs: number;
 }
 
 /** A route whose requests are served before Fastify sees them. */

@@ -9,6 +9,8 @@ export interface Incoming {
   readonly socket: { readonly remoteAddress?: string | undefined; readonly writable?: boolean };
   /** Time that a reservation waited in this gateway before it was read. */
   readonly waitedMs?: number;
+  /** When a queue entry reached the rush listener, where it may have waited for its turn. By `performance.now()`. */
+  readonly arrivedAtMs?: number | undefined;
   /** Time that a reservation was held for buyers with lower numbers. It says nothing about the load. */
   heldMs?: number;
   /** The caller. Admission sets it. */

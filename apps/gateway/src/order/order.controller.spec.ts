@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { ResponseOf } from '@floodgate/contracts';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { refuse, type ResponseOf } from '@floodgate/contracts';
 import { MailAddresses } from '../identity/mail-addresses.js';
+import { checkoutSeconds } from '../metrics.js';
 import { callOperation, type Given } from '../testing/contract.js';
 import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -73,6 +74,19 @@ describe('a payment', () => {
     redirectUrl: 'http://127.0.0.1:1/pay/p1',
     expiresAt: '2026-01-01T00:00:00.000Z',
   };
+
+  it.each<[string, ResponseOf<'start-payment'>, number]>([
+    ['starts', { ok: true, value: { status: 201, replayed: false, payment } }, 1],
+    ['finds its provider down', refuse('UNAVAILABLE', 'provider-unavailable'), 1],
+    ['is told to wait its turn', refuse('UNAVAILABLE', 'too-many-payments'), 0],
+    ['is refused', refuse('IDEMPOTENCY_KEY_REUSED', 'payment-key-reused'), 0],
+  ])('that %s is timed only if its buyer had to wait for the response', async (_, response, samples) => {
+    const observe = jest.spyOn(checkoutSeconds, 'observe');
+    client.on('start-payment', () => response);
+    await call('startPayment', { body: { provider: 'sandbox' } });
+    expect(observe).toHaveBeenCalledTimes(samples);
+    observe.mockRestore();
+  });
   const started = (status: 200 | 201, replayed: boolean): ResponseOf<'start-payment'> => ({
     ok: true,
     value: { status, replayed, payment },

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { fieldError, refuse, saleOfReservation, type FieldError } from '@floodgate/contracts';
+import { currentSpan, orderAttributes } from '@floodgate/platform';
 import { MailAddresses } from '../identity/mail-addresses.js';
+import { checkoutSeconds, observeWait } from '../metrics.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';
@@ -26,6 +28,7 @@ export class PaymentsService {
   async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<OperationResult> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
+    const sinceMs = performance.now();
     const started = await this.services.request('start-payment', {
       rid,
       accountId: actor.accountId,
@@ -35,7 +38,10 @@ export class PaymentsService {
       language: body.language,
       mail: this.addresses.of(actor.accountId) ?? undefined,
     });
+    observeWait(checkoutSeconds, sinceMs, started);
     if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
+    // Until here, the ID was only a value from a client.
+    currentSpan()?.set(orderAttributes(rid));
     const { status, payment, replayed } = started.value;
     return { ...withReplayHeader(payment, replayed), status };
   }

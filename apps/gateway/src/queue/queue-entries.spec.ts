@@ -3,7 +3,9 @@ import { BlockList } from '@floodgate/platform';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { turnLimits } from '../direct/turn-limits.js';
 import { Audiences } from '../admission/audience/audiences.js';
+import { RequestScheduler } from '../direct/request-scheduler.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
+import { queueEntrySeconds } from '../metrics.js';
 import { Receipts } from '../reservation/reserve-items.js';
 import { Switches } from '../switches/switches.js';
 import { callOperation, type Got } from '../testing/contract.js';
@@ -70,6 +72,20 @@ describe('a queue entry', () => {
     const request = { items: [item()], allowPartial: true, maxTotal: 100, after: 'Sale.earlier', isVerified: true };
     expect(sent()).toEqual([{ accountId: buyer, ipHash: expect.stringMatching(/./), ...request }]);
     expect(kept).toHaveBeenCalledWith([buyer]);
+  });
+
+  it('is timed from its arrival, including the wait for its turn in a rush, unless it is refused', async () => {
+    const observe = jest.spyOn(queueEntrySeconds, 'observe');
+    const now = performance.now.bind(performance);
+    jest.spyOn(RequestScheduler.prototype, 'enter').mockImplementationOnce((serve) => {
+      jest.spyOn(performance, 'now').mockImplementation(() => now() + 700);
+      (serve as (waitedMs: number) => boolean)(Infinity);
+    });
+    await put();
+    fixture.client.on('put-queue-entries', () => ({ all: [refuse('OVERLOADED', 'too-many-requests')] }));
+    await put();
+    expect(observe).toHaveBeenCalledTimes(1);
+    expect(observe.mock.calls[0]![0]).toBeGreaterThanOrEqual(0.7);
   });
 
   it.each<[string, object, number, string | undefined]>([

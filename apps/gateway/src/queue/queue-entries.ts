@@ -15,6 +15,7 @@ import { isoTime } from '@floodgate/platform';
 import { SolutionCheck } from '../admission/challenge/solution-check.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { ClientAddresses } from '../limits/client-address.js';
+import { observeWait, queueEntrySeconds } from '../metrics.js';
 import type { DirectCall } from '../openapi/operation.decorator.js';
 import { refusalForCurrency } from '../reservation/reservation-request.js';
 import { Receipts } from '../reservation/reserve-items.js';
@@ -39,6 +40,7 @@ export class QueueEntries {
   ) {}
 
   async put({ path, actor, body, request }: DirectCall<'putQueueEntry'>): Promise<Outcome<QueueEntryView>> {
+    const sinceMs = request.arrivedAtMs ?? performance.now();
     const { accountId } = actor;
     const { items, allowPartial = false, essentialItemIds, maxTotal, solution, after } = body;
     const strayIndex = essentialItemIds?.findIndex((id) => !items.some(({ itemId }) => itemId === id)) ?? -1;
@@ -64,7 +66,9 @@ export class QueueEntries {
       after,
       isVerified,
     });
-    return stored.ok ? accept(await this.viewFor(stored.value, accountId, document.shop)) : stored;
+    const response = stored.ok ? accept(await this.viewFor(stored.value, accountId, document.shop)) : stored;
+    observeWait(queueEntrySeconds, sinceMs, response);
+    return response;
   }
 
   async get({ path, actor: { accountId } }: DirectCall<'getQueueEntry'>): Promise<Outcome<QueueEntryView>> {

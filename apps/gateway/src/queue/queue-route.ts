@@ -37,10 +37,10 @@ export class QueueRoute implements RushRoute {
   }
 
   /** Unlike a reservation, an entry is never refused for having waited too long, because its retry would get a worse rank. */
-  serve({ raw, response, saleId }: Arrival): Served {
+  serve({ raw, response, saleId, atMs }: Arrival): Served {
     const isRead = raw.method === 'GET';
     if (unreadableStatus(raw) !== null || (isRead ? hasBody(raw) : !puts.hasPlainBody(raw))) return 'unusual';
-    (isRead ? this.get : this.put)(new DirectRequest(raw, { saleId }, 0), response);
+    (isRead ? this.get : this.put)(new DirectRequest(raw, { saleId }, 0, atMs), response);
     return 'read';
   }
 }

@@ -15,7 +15,7 @@ import {
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
-import { currentSpan, isoTime } from '@floodgate/platform';
+import { currentSpan, isoTime, orderAttributes } from '@floodgate/platform';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Gates, type GateVerdict } from '../admission/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
@@ -110,7 +110,7 @@ export class ReserveItems {
     }
     const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
     const attempt = this.attemptOf(document, call, verdict);
-    currentSpan()?.set({ 'floodgate.rid': attempt.rid });
+    currentSpan()?.set({ 'floodgate.rid': attempt.rid, ...orderAttributes(attempt.rid) });
     const result = await this.sender.send(document, call, attempt);
     if (isRefusal(result)) return result;
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);

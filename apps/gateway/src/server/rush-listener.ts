@@ -83,7 +83,7 @@ export class RushListener {
     for (const route of this.routes) {
       const saleId = route.saleIdOf(raw);
       if (saleId === null) continue;
-      const arrival = { raw, response, saleId };
+      const arrival = { raw, response, saleId, atMs: performance.now() };
       const serve: PendingRequest = (waitedMs) => {
         if (raw.destroyed) return false; // The client has disconnected.
         const served = route.serve(arrival, waitedMs);

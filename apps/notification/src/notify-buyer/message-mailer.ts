@@ -1,3 +1,4 @@
+import { tracedForOrders } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import type { MailStream } from '../channels/smtp/outage.store.js';
@@ -33,12 +34,24 @@ export class MessageMailer {
       kind,
       attempts,
       about: { rid },
-      send: async (until) => {
-        if (message.win) return this.winners.send(message, message.win, until);
-        await this.channel.deliver(message, until);
-        return 'sent';
-      },
+      send: (until) =>
+        tracedForOrders(
+          () => [rid],
+          'send-email',
+          () => this.send(message, until),
+          {
+            kind: 'internal',
+            // A kind can end in an ID or a tracking number.
+            attributes: { 'floodgate.email': kind.split(' ')[0]! },
+          },
+        ),
       finish: () => this.messages.noteDelivered(message),
     };
+  }
+
+  private async send(message: ClaimedMessage, until: AbortSignal): Promise<'sent' | 'skipped'> {
+    if (message.win) return this.winners.send(message, message.win, until);
+    await this.channel.deliver(message, until);
+    return 'sent';
   }
 }

@@ -54,6 +54,7 @@ import { ProviderCheckController } from './preflight/provider-check.controller.j
 import { ProviderCheckStore } from './preflight/provider-check.store.js';
 import { ProviderFacts } from './preflight/provider-facts.js';
 import { StockCheckStore } from './preflight/stock-check.store.js';
+import { observed } from './provider/observed-provider.js';
 import { OutsideProvider } from './provider/outside-provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { ProviderOutages } from './provider/provider-outages.js';
@@ -195,7 +196,7 @@ export class PaymentModule {
           provide: PaymentProviders,
           useFactory: (sessions: StripeSessionStore, trades: WalletTradeStore, outside: OutsideMoneyStore) =>
             new PaymentProviders([
-              ...configuredProviders(providerSettings(config), sessions, trades),
+              ...configuredProviders(providerSettings(config), sessions, trades).map(observed),
               new OutsideProvider(outside),
             ]),
           inject: [StripeSessionStore, WalletTradeStore, OutsideMoneyStore],

@@ -14,7 +14,7 @@ export const traceConfig = {
    * is ignored, because clients could otherwise force traces.
    */
   OTEL_TRACES_SAMPLER: z.literal('parentbased_traceidratio').default('parentbased_traceidratio'),
-  /** The fraction of requests to trace. */
+  /** The fraction of requests and of orders to trace. Give every service the same value, so that they pick the same orders. */
   OTEL_TRACES_SAMPLER_ARG: z.coerce.number().min(0).max(1).default(0.01),
 };
 export type TraceConfig = { [K in keyof typeof traceConfig]: z.infer<(typeof traceConfig)[K]> };

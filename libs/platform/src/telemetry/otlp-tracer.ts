@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   diag,
@@ -24,7 +25,7 @@ export interface OtlpOptions {
   service: string;
   /** The collector's address, without a path. */
   endpoint: string;
-  /** The share of new traces that are recorded, from 0 to 1. */
+  /** The share of requests and of orders that are traced, from 0 to 1. */
   share: number;
 }
 
@@ -83,10 +84,17 @@ export class OtlpTracer implements Tracer {
     this.tracer = this.provider.getTracer('floodgate');
   }
 
-  begin(name: string, { kind, attributes }: SpanStart): Span | undefined {
+  begin(name: string, start: SpanStart): Span | undefined {
     // Sampling is done here and not by the SDK, which would first create ids and attributes for all requests and then keep one in a
     // hundred.
-    if (Math.random() >= this.share) return undefined;
+    return Math.random() < this.share ? this.root(name, start) : undefined;
+  }
+
+  samples(orderId: string): boolean {
+    return hash('sha256', orderId, 'buffer').readUInt32BE() / 2 ** 32 < this.share;
+  }
+
+  root(name: string, { kind, attributes }: SpanStart): Span | undefined {
     return recorded(this.tracer.startSpan(name, { kind: kinds[kind], root: true, attributes }, ROOT_CONTEXT));
   }
 

@@ -1,4 +1,4 @@
-/** Attributes of a span. As in metric labels, only words and counts are allowed, never an account, an address or a value from a client. */
+/** Attributes of a span: words, counts and order IDs. Never an account, an address, a value from a client, or a payment ID, which is secret. */
 export type SpanAttributes = Readonly<Record<string, string | number | boolean>>;
 
 export interface SpanStart {
@@ -25,6 +25,10 @@ export type SpanParent = Span | string;
 export interface Tracer {
   /** Starts a new trace; undefined if the sampler does not choose it. */
   begin(name: string, start: SpanStart): Span | undefined;
+  /** Whether this order is traced. Every process gives the same answer, so a traced order has all of its steps. */
+  samples(orderId: string): boolean;
+  /** Starts a new trace without asking the sampler. */
+  root(name: string, start: SpanStart): Span | undefined;
   /** Starts the step after `parent`, with links to `others`; undefined if the trace context is invalid. */
   next(name: string, start: SpanStart, parent: SpanParent, others: readonly SpanParent[]): Span | undefined;
 }

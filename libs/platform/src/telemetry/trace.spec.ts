@@ -54,6 +54,8 @@ describe('with a tracer', () => {
   }
   const tracer: Tracer = {
     begin: (name) => (sampled ? span(name) : undefined),
+    samples: () => sampled,
+    root: (name) => span(name),
     next: (name, _start, parent, others) => span(name, nameOf(parent), others),
   };
 
@@ -62,7 +64,7 @@ describe('with a tracer', () => {
     sampled = true;
     traceWith(tracer);
   });
-  afterEach(() => traceWith(undefined));
+  afterEach(() => void traceWith(undefined));
 
   it('a request is a tree of steps, and its log lines and messages carry the trace', async () => {
     const headers = await served('r', 'request', start, () =>

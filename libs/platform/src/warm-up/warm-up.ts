@@ -1,6 +1,7 @@
 import { errorText } from '../errors.js';
 import { createLogger, setLogLevel } from '../telemetry/logger.js';
 import { gaugeSources, metrics } from '../telemetry/metrics.js';
+import { traceWith } from '../telemetry/trace.js';
 import type { LevelWithSilent } from 'pino';
 
 const maxMs = { development: 1_000, test: 50, production: 8_000 } as const;
@@ -28,12 +29,14 @@ export async function warmUp(
   });
 }
 
-/** Restores the metrics after a warm-up, which counts reservations that nobody made. */
+/** Restores the metrics after a warm-up, and records no spans during it, because nobody made its reservations. */
 export async function withoutMetrics(run: () => Promise<void>): Promise<void> {
   const restore = keepMetrics();
+  const tracer = traceWith(undefined);
   try {
     await run();
   } finally {
+    traceWith(tracer);
     restore();
   }
 }

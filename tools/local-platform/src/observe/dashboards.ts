@@ -1,6 +1,6 @@
 import type { Dashboard } from './dashboard.js';
 import { dropDashboard } from './drop-dashboard.js';
-import { outsideDashboard } from './outside-dashboard.js';
+import { outsideDashboard, providerLatency } from './outside-dashboard.js';
 import { highest, perSecond, quantile, zeroIfGone } from './queries.js';
 import { serviceDashboard } from './service-dashboard.js';
 import { statusTiles } from './status-tiles.js';
@@ -55,6 +55,15 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         queries: { '{{word}}': highest(perSecond('floodgate_attempts_total', 'word')) },
       },
       {
+        title: 'Time to join a queue',
+        unit: 's',
+        description: 'From the arrival of an entry to its response, including timeouts. Empty while nobody joins.',
+        queries: {
+          p50: quantile(0.5, 'floodgate_queue_entry_seconds'),
+          p99: quantile(0.99, 'floodgate_queue_entry_seconds'),
+        },
+      },
+      {
         title: 'Response time of direct reservations',
         unit: 's',
         description:
@@ -80,6 +89,16 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         description: "The result of buyers' clicks on Pay. Nearly all are `opened`.",
         queries: { '{{outcome}}': perSecond('floodgate_checkouts_total', 'outcome') },
       },
+      {
+        title: 'Time to open a checkout',
+        unit: 's',
+        description: 'From a click on Pay to its response, including timeouts at 10 s. Empty while nobody pays.',
+        queries: {
+          p50: quantile(0.5, 'floodgate_checkout_seconds'),
+          p99: quantile(0.99, 'floodgate_checkout_seconds'),
+        },
+      },
+      providerLatency,
       {
         title: 'Wait to pay',
         alert: 'PaymentBacklog',

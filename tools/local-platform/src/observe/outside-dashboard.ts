@@ -1,11 +1,20 @@
-import type { Dashboard } from './dashboard.js';
-import { highest, perSecond } from './queries.js';
+import type { Dashboard, Panel } from './dashboard.js';
+import { highest, perSecond, quantile } from './queries.js';
 
 /** A counter has no series before its first event, and a gauge none without its feature. They show 0, but only while their service is up. */
 const orZero = (service: string, query: string): string =>
   `${query} or on () 0 * group(up{job="floodgate", service="${service}"} == 1)`;
 const events = (service: string, counter: string, by: string): string =>
   orZero(service, highest(perSecond(counter, by)));
+
+export const providerLatency: Panel = {
+  title: 'Duration of provider calls, p99',
+  unit: 's',
+  description: 'The slowest operations, including calls that failed. Buyers wait for `open`.',
+  queries: {
+    '{{provider}} {{operation}}': highest(quantile(0.99, 'floodgate_provider_call_seconds', 'provider, operation')),
+  },
+};
 
 /** The work with other systems. */
 export const outsideDashboard: Dashboard = {
@@ -18,6 +27,7 @@ export const outsideDashboard: Dashboard = {
         'Nearly all are `opened`. `unavailable`: the provider did not answer. `refused`: it rejected the checkout.',
       queries: { '{{provider}} {{outcome}}': highest(perSecond('floodgate_checkouts_total', 'provider, outcome')) },
     },
+    providerLatency,
     {
       title: 'Calls to payment providers',
       unit: 'reqps',

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { backOffDelay, counter, errorText } from '@floodgate/platform';
+import { backOffDelay, counter, errorText, traced } from '@floodgate/platform';
 import type { SendMailOptions } from 'nodemailer';
 import { DeliveryError, type MailProblem } from '../delivery-error.js';
 import { mailStreams, type MailStream } from './outage.store.js';
@@ -15,6 +15,7 @@ const attemptsMax = 8;
 const slowingAttemptsMax = 3;
 const firstPauseMs = 250;
 const pauseMaxMs = 8_000;
+const clientSpan = { kind: 'client' } as const;
 
 /** What a failure means for its email, unless it is deferred or shows an outage. */
 const problems: Record<FailureCause, MailProblem> = {
@@ -65,7 +66,7 @@ export class PacedSender {
       await this.budget.take(mailClass, until).catch(throwOwnError);
       const startedAtMs = performance.now();
       try {
-        await watch(this.client.send(message, mailClass === 'login'));
+        await watch(traced('smtp send', clientSpan, () => this.client.send(message, mailClass === 'login')));
         for (const wake of this.wakers) wake();
         return;
       } catch (error) {

@@ -1,6 +1,6 @@
 import { accept, refuse, type ResponseOf, type RequestOf, type PaymentProgress } from '@floodgate/contracts';
 import { ProviderUnavailableError } from '@floodgate/payment-providers';
-import { Answers, Database } from '@floodgate/platform';
+import { Answers, Database, tracedForOrders } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { isLive, PaymentStore, type PaymentRow } from '../money-records/payment.store.js';
@@ -50,7 +50,12 @@ export class CheckPayment {
   async progressOf(order: { saleId: string; rid: string }): Promise<PaymentProgress> {
     const payments = await this.payments.ofOrders(this.database, [order]);
     const live = payments.find(isLive);
-    if (live) return this.fetchProgress(live);
+    if (live)
+      return tracedForOrders(
+        () => [order.rid],
+        'check-payment',
+        () => this.fetchProgress(live),
+      );
     if (payments.some(({ pays }) => pays)) return 'captured';
     return payments.some(({ state }) => state === 'DECLINED') ? 'declined' : 'none';
   }

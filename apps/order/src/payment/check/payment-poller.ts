@@ -1,5 +1,5 @@
 import { ProviderBusyError, ProviderUnavailableError, type PaymentProvider } from '@floodgate/payment-providers';
-import { createLogger, errorText, Job, metrics } from '@floodgate/platform';
+import { createLogger, errorText, Job, metrics, tracedForOrders } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge } from '@prometheus-io/client';
 import { PaymentProviders } from '../provider/payment-providers.js';
@@ -53,7 +53,15 @@ export class PaymentPoller {
       const open = await this.polled.takeOpen(provider.name, limit);
       const ended = open.length < limit ? await this.polled.takeEnded(provider.name, limit - open.length) : [];
       const taken = [...open, ...ended];
-      const responded = await Promise.all(taken.map((payment) => this.pollProvider(provider, payment)));
+      const responded = await Promise.all(
+        taken.map((payment) =>
+          tracedForOrders(
+            () => [payment.rid],
+            'check-payment',
+            () => this.pollProvider(provider, payment),
+          ),
+        ),
+      );
       await this.polled.putBack(taken.filter((_, index) => !responded[index]).map(({ paymentId }) => paymentId));
       if (taken.length > 0) this.silent[responded.includes(true) ? 'delete' : 'add'](provider.name);
       if (taken.length < limit || this.silent.has(provider.name)) return;

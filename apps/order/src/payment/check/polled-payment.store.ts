@@ -5,6 +5,7 @@ import type { PaymentState } from '../../purchase/money/payment-states.js';
 /** A payment to ask its provider about. */
 export interface PolledPayment {
   paymentId: string;
+  rid: string;
   state: PaymentState;
 }
 
@@ -19,7 +20,7 @@ const payments = {
   key: ['payment_id'],
   orderBy: 'next_ask_at',
   limit: '$2',
-  returning: 't.payment_id AS "paymentId", state',
+  returning: 't.payment_id AS "paymentId", t.rid, state',
 };
 
 /** Payments that the poller asks about. Each one is leased, so that two instances do not ask about the same one. */

@@ -6,6 +6,7 @@ import { moneySql, payingPaymentSql } from '../../purchase/money/payment-money.j
 import type { OrderRef } from './payment.store.js';
 
 export interface WaitingRefund extends RefundKey {
+  rid: string;
   provider: string;
   /** In minor units of `currency`. Null: the whole payment. */
   amount: number | null;
@@ -57,7 +58,7 @@ export class RefundStore {
     table: 'refund',
     keepsFinished: true,
     key: { paymentId: 'payment_id', number: 'number' },
-    columns: `t.payment_id AS "paymentId", t.number, p.provider, CASE WHEN t.amount < p.amount THEN t.amount::float8 END AS amount, t.currency, t.failures,
+    columns: `t.payment_id AS "paymentId", t.number, t.rid, p.provider, CASE WHEN t.amount < p.amount THEN t.amount::float8 END AS amount, t.currency, t.failures,
       EXISTS (SELECT FROM dispute d WHERE d.payment_id = t.payment_id AND d.state = 'open') AS "isDisputed"`,
     joins: 'JOIN payment p USING (payment_id)',
     // A trigger hides parts from releases that do not say this.

@@ -7,7 +7,7 @@ import {
   StripeRefusal,
   WalletRefusal,
 } from '@floodgate/payment-providers';
-import { crashPoint, errorText, Job, metrics } from '@floodgate/platform';
+import { crashPoint, errorText, Job, metrics, tracedForOrders } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Gauge } from '@prometheus-io/client';
 import { RefundStore, type WaitingRefund } from '../money-records/refund.store.js';
@@ -42,7 +42,13 @@ export class RefundWorker {
       await this.refundedOrders.close();
       await this.refunds.requestForRefundingOrders();
     }
-    await this.refunds.waiting.run((refund) => this.giveBack(refund));
+    await this.refunds.waiting.run((refund) =>
+      tracedForOrders(
+        () => [refund.rid],
+        'refund-payment',
+        () => this.giveBack(refund),
+      ),
+    );
     failedGauge.set(await this.refunds.failed());
   }
 

@@ -1,5 +1,5 @@
 import { isRaffle, type EndCause, type ItemQuantity, type ReleaseReason, type Reservation } from '@floodgate/contracts';
-import type { Transaction } from '@floodgate/platform';
+import { tracedForOrders, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { OrderEnding } from '../ending/order-ending.js';
@@ -59,23 +59,25 @@ export class PurchaseService {
    * @param epoch the lane's epoch when Redis made these reservations. Omit it if they don't come straight from Redis
    * @throws if this service has no copy of the sale yet, or a reservation names an unknown item. Nothing is written then
    */
-  async place(
+  place(
     tx: Transaction,
     saleId: string,
     lane: number,
     reservations: readonly Reservation[],
     epoch?: number,
   ): Promise<OrderRow[]> {
-    const { work, fresh, existing } = await this.locks.lockReservations(tx, saleId, lane, reservations);
-    // A later epoch means that Redis has been reloaded since, possibly without these reservations.
-    const isCurrent = epoch !== undefined && (await this.sales.holdEpoch(tx, saleId, lane)) === epoch;
-    const origin: Origin = isCurrent ? { kind: 'reservation', epoch } : delayed;
-    if (epoch !== undefined) await this.saga.order.repeat(work, existing);
-    if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, origin, rejected);
-    const unparked = (await this.saga.order.unpark(work, existing)).map(purchaseOf);
-    const purchases = await this.decide(work, lane, fresh, origin);
-    await this.payFree(work, [...unparked, ...purchases]);
-    return ordersOf(purchases);
+    return tracedForOrders(idsOf(reservations), 'place-order', async () => {
+      const { work, fresh, existing } = await this.locks.lockReservations(tx, saleId, lane, reservations);
+      // A later epoch means that Redis has been reloaded since, possibly without these reservations.
+      const isCurrent = epoch !== undefined && (await this.sales.holdEpoch(tx, saleId, lane)) === epoch;
+      const origin: Origin = isCurrent ? { kind: 'reservation', epoch } : delayed;
+      if (epoch !== undefined) await this.saga.order.repeat(work, existing);
+      if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, origin, rejected);
+      const unparked = (await this.saga.order.unpark(work, existing)).map(purchaseOf);
+      const purchases = await this.decide(work, lane, fresh, origin);
+      await this.payFree(work, [...unparked, ...purchases]);
+      return ordersOf(purchases);
+    });
   }
 
   /**
@@ -135,7 +137,9 @@ export class PurchaseService {
     if (!locked) return [];
     const origin: Origin = { kind: arePaidExactly ? 'exact-payment' : 'existing-order' };
     const purchases = locked.purchases.map((purchase) => ({ ...purchase, origin }));
-    await this.runner.happened('payment.captured', locked.work, purchases);
+    await tracedForOrders(orderIdsOf(purchases), 'pay-order', () =>
+      this.runner.happened('payment.captured', locked.work, purchases),
+    );
     return ordersOf(purchases);
   }
 
@@ -154,7 +158,7 @@ export class PurchaseService {
     const locked = await this.locks.lockOrders(tx, saleId, rids, 'close');
     if (!locked) return [];
     const { work, purchases } = locked;
-    await this.undo(work, purchases, { reason, cause });
+    await tracedForOrders(orderIdsOf(purchases), 'close-order', () => this.undo(work, purchases, { reason, cause }));
     await this.saga.inventory.returned(work, purchases);
     return ordersOf(purchases);
   }
@@ -185,7 +189,9 @@ export class PurchaseService {
     const remainder = { ...reservation, ...agreementOf(purchase.order) };
     const order = await this.inOneSync(work, lane, async (combined) => {
       await this.undo(combined, [purchase], { reason: 'out-of-inventory', replacedBy: rid });
-      const [shorter] = await this.decide(combined, lane, [remainder], { kind: 'remainder' });
+      const [shorter] = await tracedForOrders(idsOf([remainder]), 'place-order', () =>
+        this.decide(combined, lane, [remainder], { kind: 'remainder' }),
+      );
       if (shorter!.order.state === 'PENDING') await this.orders.inheritReference(tx, shorter!.order, reference);
       await this.payFree(combined, [shorter!]);
       return shorter!.order;
@@ -207,12 +213,12 @@ export class PurchaseService {
     const work = await this.locks.lockItems(tx, saleId, itemIds);
     const winners = await choose(work);
     if (!winners) return [];
-    const purchases = await this.decide(work, 0, winners.reservations, {
-      kind: 'raffle',
-      passingOn: winners.passingOn,
+    const { reservations, passingOn } = winners;
+    return tracedForOrders(idsOf(reservations), 'place-order', async () => {
+      const purchases = await this.decide(work, 0, reservations, { kind: 'raffle', passingOn });
+      await this.payFree(work, purchases);
+      return ordersOf(purchases);
     });
-    await this.payFree(work, purchases);
-    return ordersOf(purchases);
   }
 
   /** Closes locked orders. An order that already has a reason keeps it. */
@@ -272,6 +278,9 @@ export class PurchaseService {
     return refused.map(({ subject }) => subject.order);
   }
 }
+
+const idsOf = (reservations: readonly { rid: string }[]) => (): string[] => reservations.map(({ rid }) => rid);
+const orderIdsOf = (purchases: readonly Purchase[]) => (): string[] => purchases.map(({ order }) => order.rid);
 
 /** Whether every item belongs to the sale, and none is listed twice. */
 const hasValidItems = (work: SagaWork, lane: number, { items }: Reservation): boolean =>

@@ -1,5 +1,5 @@
 import { laneOf, type AttemptResult } from '@floodgate/contracts';
-import { Database, RequestClient } from '@floodgate/platform';
+import { Database, RequestClient, tracedForOrders } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
 import { CheckInventory } from '../../purchase/steps/check-inventory.js';
@@ -55,7 +55,13 @@ export class GrantSender {
       }));
       const request = { saleId, lane, grants: sent };
       const timeoutMs = Math.max(1, Math.ceil(deadlineAtMs - performance.now()));
-      const response = await unlessDown(this.client.request('reserve-granted', request, { timeoutMs }));
+      const response = await unlessDown(
+        tracedForOrders(
+          () => batch.map(({ rid }) => rid),
+          'reserve-for-winner',
+          () => this.client.request('reserve-granted', request, { timeoutMs }),
+        ),
+      );
       for (const [index, result] of response?.results.entries() ?? []) results.set(batch[index]!.rid, result);
     };
     // One lane at a time, so that lanes do not keep taking the last units from each other.
