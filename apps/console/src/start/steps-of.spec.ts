@@ -8,8 +8,9 @@ const done = (progress: Partial<Parameters<typeof stepsOf>[0]>): string[] =>
 it('ticks only what has happened', () => {
   expect(done({ hasShop: true, hasPreviewed: true, hasShared: true })).toEqual(['shop']);
   expect(done({ sales: [{ id: 'a', state: 'DRAFT' }], hasShared: true })).toEqual(['sale']);
-  expect(done({ sales: [{ id: 'a', state: 'ARMED' }] })).toEqual(['sale', 'preview']);
-  expect(done({ sales: [{ id: 'a', state: 'ARMED' }], hasShared: true })).toEqual(['sale', 'preview', 'share']);
+  expect(done({ sales: [{ id: 'a', state: 'ARMED' }] })).toEqual(['sale']);
+  expect(done({ sales: [{ id: 'a', state: 'DRAFT' }], hasPreviewed: true })).toEqual(['sale', 'preview']);
+  expect(done({ sales: [{ id: 'a', state: 'ARMED' }], hasShared: true })).toEqual(['sale', 'share']);
 });
 
 it('leads to the sale that has come furthest', () => {

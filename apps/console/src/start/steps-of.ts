@@ -31,7 +31,7 @@ export function stepsOf({ hasShop, sales, hasPreviewed, hasShared, isAlone }: Pr
   return [
     { name: 'shop', isDone: hasShop, link: addressOf('shop') },
     { name: 'sale', isDone: sale !== undefined, link: page() ?? addressOf('sales', ['new']) },
-    { name: 'preview', isDone: sale !== undefined && (hasPreviewed || !isDraft), link: page('preview') },
+    { name: 'preview', isDone: sale !== undefined && hasPreviewed, link: page('preview') },
     { name: last, isDone: sale !== undefined && last === 'share' && hasShared, link: page() },
   ];
 }
