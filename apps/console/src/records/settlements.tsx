@@ -24,7 +24,12 @@ export function Settlements({ place }: PageProps): JSX.Element {
     <>
       <Filters
         rows={[
-          { name: 'provider', label: t.provider, choices: ['stripe', 'sandbox'], required: true },
+          {
+            name: 'provider',
+            label: t.provider,
+            choices: ['stripe', 'alipay', 'wechat-pay', 'sandbox'],
+            required: true,
+          },
           { name: 'day', label: t.day, type: 'date' },
         ]}
         place={place}

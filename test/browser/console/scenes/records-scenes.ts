@@ -1,3 +1,4 @@
+import { expect } from '@jest/globals';
 import { inMinutes, type Scenes } from '../scene.js';
 
 const roles = ['auditor'];
@@ -118,6 +119,10 @@ export const scenes: Scenes = {
         ],
         nextCursor: null,
       },
+    },
+    act: async (page) => {
+      await page.locator('#provider-choices').waitFor({ state: 'attached' });
+      expect(await page.locator('#provider-choices :is([value=alipay], [value=wechat-pay])').count()).toBe(2);
     },
     shows: '.list tbody tr',
   },
