@@ -1,3 +1,4 @@
+import type { Language } from '@floodgate/client';
 import { countryCodes, countryName } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -54,6 +55,20 @@ const matchesMax = 8;
 /** More countries than these are folded away. */
 const unfoldedMax = 8;
 
+/** The best match first: a whole name or code, then names that start with the text, then those that contain it. */
+function countriesMatching(text: string, language: Language): string[] {
+  if (text === '') return [];
+  const withName = (fits: (name: string) => boolean): string[] =>
+    countryCodes.filter((code) => [language, 'en' as const].some((one) => fits(countryName(code, one).toLowerCase())));
+  const matches = [
+    countryCodes.filter((code) => code.toLowerCase() === text),
+    withName((name) => name === text),
+    withName((name) => name.startsWith(text)),
+    withName((name) => name.includes(text)),
+  ];
+  return [...new Set(matches.flat())];
+}
+
 interface CountriesProps {
   label?: string;
   hint?: string;
@@ -70,10 +85,7 @@ export function Countries({ label, hint, chosen, onChoose }: CountriesProps): JS
   const [removed, setRemoved] = useState<string[]>([]);
   const nameOf = (code: string): string => countryName(code, language);
   const text = search.trim().toLowerCase();
-  const isMatch = (code: string): boolean =>
-    code.toLowerCase() === text ||
-    [nameOf(code), countryName(code, 'en')].some((one) => one.toLowerCase().includes(text));
-  const matches = text === '' ? [] : countryCodes.filter(isMatch).slice(0, matchesMax);
+  const matches = countriesMatching(text, language).slice(0, matchesMax);
   const listed = [...new Set([...chosen, ...removed])];
   const isFolded = listed.length > unfoldedMax;
   const toggle = (code: string): void => {
@@ -93,6 +105,13 @@ export function Countries({ label, hint, chosen, onChoose }: CountriesProps): JS
         ))}
     </div>
   );
+  const pickOnEnter = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    event.preventDefault();
+    if (!matches[0]) return;
+    onChoose([...new Set([...chosen, matches[0]])]);
+    setSearch('');
+  };
   const hasEurope = europeanUnion.every((code) => chosen.includes(code));
   return (
     <div role="group" aria-label={label ?? t.countries}>
@@ -104,6 +123,7 @@ export function Countries({ label, hint, chosen, onChoose }: CountriesProps): JS
         hint={text !== '' && matches.length === 0 ? t.notFound : (hint ?? t.findHint)}
         value={search}
         onText={setSearch}
+        onKeyDown={pickOnEnter}
       />
       {boxes(isFolded ? matches : [...listed, ...matches])}
       {isFolded && (
