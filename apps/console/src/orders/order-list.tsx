@@ -125,7 +125,8 @@ function DailyFilters({ place }: { place: AreaPlace }): JSX.Element {
     { name: t.deliveries.shipped, query: { delivery: 'shipped' } },
     { name: t.states.ORDERED, query: { state: 'ORDERED' } },
     { name: useBuyerWithdrawalTexts().filter, query: { buyerWithdrawal: 'open' } },
-    { name: t.refunds, query: { state: 'REFUNDING' } },
+    { name: t.states.REFUNDING, query: { state: 'REFUNDING' } },
+    { name: t.states.RELEASED, query: { state: 'RELEASED' } },
     { name: useHoldTexts().dispute.name, query: { hold: 'dispute' } },
   ];
   return <SavedFilters place={place} given={given} />;

@@ -1,3 +1,4 @@
+import { expect } from '@jest/globals';
 import type { Scenes } from '../scene.js';
 import { orderOf, pageOf, paidMoney, sales } from './orders-scenes.js';
 
@@ -5,6 +6,7 @@ const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const plain = orderOf(2);
 const money = paidMoney(5_480, [{ kind: 'shipping', amount: 490 }], 4_900);
 const order = { ...plain, amount: eur(5_480), shipping: eur(490), money };
+const refunded = orderOf(3, { state: 'RELEASED' });
 
 export const scenes: Scenes = {
   editor: {
@@ -49,5 +51,38 @@ export const scenes: Scenes = {
       await page.locator('dialog input[name=shipping]').check();
     },
     shows: 'dialog:has(input[value=shipping]) .danger:has-text("49.00")',
+  },
+  'enter-picks-a-country': {
+    roles: ['merchant'],
+    at: '#/sales/new/checkout',
+    answers: { 'GET /v1/admin/sales': pageOf([]) },
+    act: async (page) => {
+      await page.locator('.shipping-fields input').check();
+      const search = page.locator('.shipping-fields [type=search]');
+      // "Oman" is also part of "Romania", and "in" of dozens of names.
+      for (const typed of ['Germ', 'oman', 'in', 'Germany', 'Atlantis']) {
+        await search.fill(typed);
+        await search.press('Enter');
+      }
+      const chosen = await page.locator('.countries label:has(:checked)').allTextContents();
+      expect(chosen.toSorted().join()).toMatch(/^(?:Germany,India,Oman|印度,德国,阿曼)$/);
+    },
+    shows: '.countries :checked',
+  },
+  'refunded-orders': {
+    roles: ['merchant'],
+    at: '#/orders',
+    answers: {
+      'GET /v1/admin/sales': sales,
+      'GET /v1/admin/orders': ({ query }) =>
+        pageOf([order, refunded].filter(({ state }) => [null, state].includes(query.get('state')))),
+    },
+    act: async (page) => {
+      await page.locator('.list tbody tr').nth(1).waitFor();
+      await page.locator('nav.filters a', { hasText: /^(?:Refund(?:s|ed)|已?退款)$/ }).click();
+      await page.locator('.list tbody tr').nth(1).waitFor({ state: 'detached' });
+      expect(await page.locator('.list .chip.refunded').count()).toBe(1);
+    },
+    shows: '.list',
   },
 };
