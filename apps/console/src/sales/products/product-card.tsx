@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentProps, JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
 import { PictureField } from '../../pictures/picture-field.js';
 import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
@@ -13,11 +13,12 @@ import { colourOptionOf, optionNamesOf, typedIn, valuesOf, withText } from './va
 interface Props extends ProductProps {
   /** Whether the sale has a tax rate, from which this product may differ. */
   hasTax: boolean;
+  onDuplicate: () => void;
   onRemove: () => void;
 }
 
 /** One product. What is typed here counts for all its variants. */
-export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element {
+export function ProductCard({ hasTax, onDuplicate, onRemove, ...props }: Props): JSX.Element {
   const { variants, currency, skus, errorOf, onChange } = props;
   const t = useProductTexts();
   const fixed = useFixed();
@@ -78,12 +79,32 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
       {variants.some((row) => typedIn(row, 'listPrice') !== '') && <small>{t.oldPriceHint}</small>}
       {!fixed.item('skuId') && <OptionFields variants={variants} onChange={onChange} />}
       {colours !== null && <ColourPictures {...props} option={colours} />}
+      {hasVariants && <UnitsForAll {...field('quota')} label={t.unitsForAll} />}
       {hasVariants && <VariantList {...props} />}
-      {!fixed.item('skuId') && (
-        <button class="link remove-product" onClick={onRemove}>
-          {t.remove}
-        </button>
-      )}
+      {!fixed.item('skuId') && <ProductActions onDuplicate={onDuplicate} onRemove={onRemove} />}
+    </div>
+  );
+}
+
+/** Fills in the units of every variant. Each variant shows its own error. */
+function UnitsForAll(field: ComponentProps<typeof Input>): JSX.Element {
+  return (
+    <div class="numbers">
+      <Input {...field} error={null} inputMode="numeric" />
+    </div>
+  );
+}
+
+function ProductActions({ onDuplicate, onRemove }: Pick<Props, 'onDuplicate' | 'onRemove'>): JSX.Element {
+  const t = useProductTexts();
+  return (
+    <div class="row end">
+      <button class="link duplicate-product" onClick={onDuplicate}>
+        {t.duplicate}
+      </button>
+      <button class="link remove-product" onClick={onRemove}>
+        {t.remove}
+      </button>
     </div>
   );
 }

@@ -13,8 +13,9 @@ import type { CheckedRows } from '../editor/use-checked.js';
 import { ProductCard } from './product-card.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products-texts.js';
+import { hasProduct } from './used-again.js';
 import type { ErrorOf } from './variant-list.js';
-import { newCardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
+import { copyOf, newCardOf, productsOf, typedIn, withProduct, type Variants } from './variant-rows.js';
 
 /** So many products are shown at first. A sale with more opens as a table. */
 export const cardsAtOnce = 20;
@@ -34,6 +35,29 @@ const changed = (assortment: Assortment, card: number, variants: Variants): Asso
   edits: {},
   removed: [],
 });
+
+const add =
+  (variants: Variants) =>
+  (newest: Assortment): Assortment =>
+    changed(
+      newest,
+      newCardOf(newest.rows),
+      variants.map((row) => ({ ...row, number: 0 })),
+    );
+
+/** The first name for a copy that no product has yet. */
+function freeName(assortment: Assortment, nameOf: (number: number) => string): string {
+  let number = 1;
+  while (hasProduct(assortment, nameOf(number))) number++;
+  return nameOf(number);
+}
+
+/** A copy goes to the end of the list, where its name is the first thing to change. */
+function selectLastName(): void {
+  const name = [...document.querySelectorAll<HTMLInputElement>('[name="product title"]')].at(-1);
+  name?.focus();
+  name?.select();
+}
 
 /** The products of a sale that has no file, each with its pictures and variants. */
 export function ProductCards({ assortment, rows, checked, wasTried, newProduct = {}, onChange }: Props): JSX.Element {
@@ -55,12 +79,15 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
   const listed = products.filter(
     ([, variants], at) => at < shown || variants.some(({ number }) => invalid.has(number)),
   );
-  const add = (variants: readonly Omit<ProductRow, 'number'>[]) => (newest: Assortment) =>
-    changed(
-      newest,
-      newCardOf(newest.rows),
-      variants.map((row) => ({ ...row, number: 0 })),
-    );
+  const append = (variants: Variants): void => {
+    setShown(Math.max(shown, products.length + 1));
+    onChange(add(variants)(assortment));
+  };
+  const duplicate = (variants: Variants): void => {
+    const name = typedIn(variants[0], 'title').trim();
+    append(copyOf(variants, name && freeName(assortment, (number) => t.copyName(name, number))));
+    requestAnimationFrame(selectLastName);
+  };
   return (
     <div class="product-cards">
       {listed.map(([card, variants]) => (
@@ -72,6 +99,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
           hasTax={hasTax}
           currency={assortment.rules.currency}
           onChange={(next) => onChange(changed(assortment, card, next))}
+          onDuplicate={() => duplicate(variants)}
           onRemove={() => {
             onChange(changed(assortment, card, []));
             say(t.removed, { undo: () => onChange(add(variants)) });
@@ -81,14 +109,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
       <div class="row">
         {listed.length < products.length && <button onClick={() => setShown(shown + cardsAtOnce)}>{t.more}</button>}
         {!useFixed().item('skuId') && (
-          <button
-            onClick={() => {
-              setShown(Math.max(shown, products.length + 1));
-              onChange(add([{ values: newProduct }])(assortment));
-            }}
-          >
-            {t.add}
-          </button>
+          <button onClick={() => append([{ number: 0, values: newProduct }])}>{t.add}</button>
         )}
       </div>
       <TaxField assortment={assortment} onChange={onChange} />

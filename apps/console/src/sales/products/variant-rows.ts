@@ -41,6 +41,10 @@ export function withProduct(rows: readonly ProductRow[], card: number, variants:
   return rows.filter((row) => cardOf(row) !== card).toSpliced(places[0] ?? rows.length, 0, ...own);
 }
 
+/** A product under another name. Its SKUs are made from that name, because no two items may share one. */
+export const copyOf = (variants: Variants, title: string): Variants =>
+  variants.map((row) => ({ ...row, number: 0, values: { ...row.values, title, skuId: '' } }));
+
 /** The values of an option, in the merchant's order. */
 export const valuesOf = (variants: Variants, option: number): string[] =>
   [...new Set(variants.map((row) => typedIn(row, optionFields[option]!)))].filter(Boolean);
