@@ -134,8 +134,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await press(page, 'Add sizes or colours');
     await page.getByLabel('Values').fill(Object.keys(units).join(', '));
     await page.keyboard.press('Enter');
-    for (const size of Object.keys(units))
-      await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill('1');
+    await page.getByLabel('Units per variant').fill('1');
     await look('3-sale');
     await press(page, 'Continue');
     await page.getByLabel('Title').fill('Trail Runner launch');
@@ -191,6 +190,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
       await eventually(async () => expect((text = await page.evaluate(read, type))).not.toBe(''));
       return text;
     };
+    await page.getByText('QR code and embed code').click();
     expect(await copied('Copy QR code', 'image/png')).toContain('PNG');
     expect(await copied('Copy embed code', 'text/plain')).toMatch(
       new RegExp(`floodgate-sale.js.*\\n.*sale="${saleId}"`),
@@ -231,6 +231,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
   });
 
   step("the sale ends early, and the money of its result equals the provider's statement", async () => {
+    await press(page, 'More actions');
     await confirm(page, 'End now');
     const statement = await new Sandbox(platform.run.sandboxPayment.url, secretsOf(platform).sandboxApiKey).statement(
       saleId,
@@ -265,6 +266,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     await press(page, 'Create draft');
     const id = await untilDraft();
     await press(page, 'Publish');
+    await page.getByRole('tab', { name: 'Entrants' }).click();
     await page.getByText('Entries are open').waitFor(patience);
     const { token } = api.buyer();
     const entryToken = await eventually(() => passBotCheck(api, id, token));

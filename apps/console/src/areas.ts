@@ -6,6 +6,7 @@ export const areas: readonly Area[] = [
     path: 'start',
     needs: 'listAdminSales',
     title: { en: 'To do', 'zh-CN': '待办' },
+    startWith: 'closeSale',
     load: () => import('./start/start-page.js'),
   },
   {
@@ -13,13 +14,6 @@ export const areas: readonly Area[] = [
     needs: 'listAdminSales',
     title: { en: 'Sales', 'zh-CN': '活动' },
     load: () => import('./sales/sales-page.js'),
-  },
-  {
-    path: 'live',
-    needs: 'streamLiveSale',
-    title: { en: 'Live', 'zh-CN': '实时' },
-    startWith: 'closeSale',
-    load: () => import('./live/live-page.js'),
   },
   {
     path: 'orders',

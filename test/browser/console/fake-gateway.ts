@@ -7,7 +7,7 @@ import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gat
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
 import { overviewOf } from './sample-overview.js';
-import { noResponse, refusalStatus, streamed, type Scene } from './scene.js';
+import { events, noResponse, refusalStatus, streamed, type Scene } from './scene.js';
 
 const files = path.join(repositoryRoot(), 'dist');
 const types: Record<string, string> = {
@@ -21,6 +21,9 @@ const types: Record<string, string> = {
 const empty: Record<string, object> = {
   mails: { items: [], byMail: true },
   overview: overviewOf('selling'),
+  live: events(),
+  orders: { items: [], nextCursor: null },
+  'payment-providers': { providers: ['stripe'] },
   demand: { waiting: 0, atOldPrice: 0, askedToAccept: 0, items: [] },
 };
 

@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 
 /** A response of the fake gateway: a value, or a function of the request for responses that change. */
 export type GivenResponse = object | ((request: { method: string; query: URLSearchParams; body: any }) => object);
@@ -48,3 +48,13 @@ export type Scenes = Readonly<Record<string, Scene>>;
 
 /** Minutes from now, as the API writes times. */
 export const inMinutes = (count: number): string => new Date(Date.now() + count * 60_000).toISOString();
+
+/** Opens a tab of the sale on the page. */
+export const openTab = (page: Page, name: 'entrants' | 'orders' | 'products' | 'settings'): Promise<void> =>
+  page.locator(`[role=tab][href$="/${name}"]`).click();
+
+/** Opens "More actions" of the sale on the page. @returns its buttons */
+export async function moreActions(page: Page): Promise<Locator> {
+  await page.locator('.more-actions > button').click();
+  return page.locator('.more-actions > div > button');
+}

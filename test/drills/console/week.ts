@@ -29,7 +29,7 @@ export function weekTests(stageOf: () => Stage): void {
     const [opensAt, closesAt] = [24, 25].map((hours) => new Date(Date.now() + hours * 3_600_000).toISOString());
     const input = { ...stage.api.saleInput([{ quota: 11 }, { quota: 4 }]), merchantId: stage.accountOf('merchant') };
     const { id } = await admin(201, 'POST', '/sales', { ...input, opensAt, closesAt });
-    const page = await stage.as('merchant', `#/sales/${id}`);
+    const page = await stage.as('merchant', `#/sales/${id}/settings`);
     await press(page, 'Add accounts');
     await page.locator('dialog textarea').fill('ada@example.com, bob@example.com');
     await confirm(page);
@@ -45,7 +45,9 @@ export function weekTests(stageOf: () => Stage): void {
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download CSV')]);
     const [code] = (await readFile(await file.path(), 'utf8')).trim().split('\r\n').at(-1)!.split(',');
     await stage.untilResponse(page);
-    for (const name of ['Schedule waves', 'Repeat this sale', 'Submit 3 sessions']) {
+    const steps = { 'Schedule waves': 'Products', 'Repeat this sale': 'Settings', 'Submit 3 sessions': 'Settings' };
+    for (const [name, tab] of Object.entries(steps)) {
+      await page.getByRole('tab', { name: tab }).click();
       await press(page, name);
       await confirm(page);
     }

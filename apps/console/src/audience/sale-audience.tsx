@@ -1,6 +1,6 @@
 import { formatCount, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { useQuery } from '../parts/use-query.js';
@@ -13,11 +13,21 @@ import type { Invitation } from './members.js';
 import { useMemberTexts } from './members-texts.js';
 import './audience.css';
 
+/** The batches of generated codes that the merchant has yet to save. */
+export interface GeneratedProps {
+  generated: readonly Invitation[][];
+  onGenerated: Dispatch<StateUpdater<readonly Invitation[][]>>;
+}
+
+interface Props extends GeneratedProps {
+  sale: Schemas['Sale'];
+  me: Me;
+}
+
 /** Who can buy. A draft can get an audience; that of an approved sale can only grow. */
-export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element | null {
+export function SaleAudience({ sale, me, generated, onGenerated }: Props): JSX.Element | null {
   const t = useMemberTexts();
   const [dialog, setDialog] = useState<'accounts' | 'codes' | null>(null);
-  const [batches, setBatches] = useState<readonly Invitation[][]>([]);
   const { id, state, audience } = sale;
   const isCounted = Boolean(audience) && may(me, 'getAudience', sale);
   const { value: size, error, reload } = useQuery('getAudience', isCounted && { path: { id } });
@@ -28,7 +38,7 @@ export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const effect = audience ? (isDraft ? null : t.forGood) : t.restricts;
   const adding = { saleId: id, effect, onClose: () => setDialog(null) };
   return (
-    <section class="sale-audience sale-part" aria-label={t.title}>
+    <section class="card sale-audience sale-part" aria-label={t.title}>
       <h2>{t.title}</h2>
       <p class="terms">{audience ? t.restricted : t.everybody}</p>
       <ErrorMessage error={error} onRetry={reload} />
@@ -48,11 +58,11 @@ export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
           <textarea readOnly aria-label={t.accounts} value={audience.accounts.join('\n')} />
         </details>
       )}
-      {batches.map((codes) => (
+      {generated.map((codes) => (
         <GeneratedCodes
           key={codes[0]?.code}
           codes={codes}
-          onDone={() => setBatches(batches.filter((other) => other !== codes))}
+          onDone={() => onGenerated(generated.filter((other) => other !== codes))}
         />
       ))}
       {mayAdd && (
@@ -67,7 +77,7 @@ export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
       )}
       {dialog === 'accounts' && <AddAccounts {...adding} />}
       {dialog === 'codes' && (
-        <AddInvitations {...adding} onGenerated={(codes) => setBatches((last) => [...last, codes])} />
+        <AddInvitations {...adding} onGenerated={(codes) => onGenerated((last) => [...last, codes])} />
       )}
     </section>
   );

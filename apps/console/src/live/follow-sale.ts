@@ -18,12 +18,13 @@ export interface Followed {
   error: Refusal | null;
 }
 
-/** Follows a sale, and connects again whenever the stream ends. */
-export function useLiveSale(saleId: string): Followed {
+/** Follows a sale, and connects again whenever the stream ends. @param saleId null: there is none to follow */
+export function useLiveSale(saleId: string | null): Followed {
   const [followed, setFollowed] = useState<Followed>({ sale: null, heardMs: Date.now(), error: null });
   useEffect(() => {
-    const stop = new AbortController();
     setFollowed({ sale: null, heardMs: Date.now(), error: null });
+    if (saleId === null) return;
+    const stop = new AbortController();
     const hear = (event: LiveEvent): void =>
       setFollowed(({ sale }) => ({ sale: joined(sale, event), heardMs: Date.now(), error: null }));
     const follow = async (): Promise<void> => {

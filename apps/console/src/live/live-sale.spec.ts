@@ -18,7 +18,7 @@ const event = (atMs: number, changes: Partial<LiveEvent>): LiveEvent =>
   }) as LiveEvent;
 const play = (...events: LiveEvent[]): LiveSale => events.reduce<LiveSale | null>(joined, null)!;
 
-describe('the live page', () => {
+describe('a live sale', () => {
   it('says that no buyer comes only when the sale has been open for ten seconds', () => {
     const opensAt = new Date(startMs).toISOString();
     const said = (atMs: number) => sentences.en['selling quiet'](play(event(atMs, { opensAt })))[0];

@@ -1,6 +1,5 @@
 import { formatCount as n, type Refusal } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-import type { LiveSale } from './live-sale.js';
 
 export const peopleWait = (count: number): string =>
   count === 1 ? '1 person is waiting' : `${n(count)} people are waiting`;
@@ -78,7 +77,6 @@ export const useLiveTexts = textsOf({
   en: {
     refusal: reasonIn(refusalsEnglish),
     about: (seconds: number) => `about ${about(seconds)}`,
-    sales: 'Sales',
     openFor: (time: string) => `open for ${time}`,
     wall: 'Wall view',
     leave: 'Press Esc to exit the wall view.',
@@ -99,7 +97,6 @@ export const useLiveTexts = textsOf({
     now: 'now',
     refused: 'Rejected in the last 10 s',
     attempts: (count: number) => `${n(count)} attempts per second`,
-    noneRefused: 'No rejected attempts.',
     line: 'Queue',
     stopped: 'Stopped',
     pacedAt: (pace: number) => `Limited to ${n(pace)} reservations per second`,
@@ -111,18 +108,8 @@ export const useLiveTexts = textsOf({
     demand: (waiting: number, left: number) => `${n(waiting)} waiting · ${n(left)} in stock`,
     soldOutIn: 'Sells out in',
     soldOut: 'sold out',
-    pause: 'Pause',
-    pauseAsk: (title: string) => `Pause ${title}?`,
-    pauseSays: ({ line, orders }: LiveSale) =>
-      `${line ? `${n(line.waiting)} people in the queue keep their positions. ` : ''}${orders ? `${n(orders.open)} buyers can still pay. ` : ''}No new orders can be placed until you resume.`,
-    resume: 'Resume',
-    resumed: (title: string) => `${title} has resumed.`,
-    end: 'End',
-    endAsk: (title: string) => `End ${title}?`,
-    endSays: ({ units, line, orders }: LiveSale) =>
-      `${n(units.left)} units will go unsold. ${line ? `${n(line.waiting)} people in the queue will miss out. ` : ''}${orders ? `${n(orders.open)} buyers can still pay. ` : ''}You can’t reopen the sale.`,
-    addUnits: '+ Stock',
-    addTo: (title: string) => `Add stock: ${title}`,
+    adjust: 'Adjust',
+    adjustOf: (title: string) => `Adjust stock: ${title}`,
     count: 'Quantity',
     unfillable: (count: number) => ` That is too few for ${count} of the buyers in the queue, who will get an email.`,
     countHint: 'Enter a negative number to remove unsold units.',
@@ -143,16 +130,10 @@ export const useLiveTexts = textsOf({
     paceField: 'Reservations per second',
     noSale: 'No open or upcoming sales.',
     noSaleNext: 'Approved sales appear here.',
-    ready: (count: number) => `All ${count} checks passed`,
-    readyWith: (count: number) => `Checks passed with ${count} ${count === 1 ? 'warning' : 'warnings'}`,
-    notReady: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} failed`,
-    toSale: 'View sale',
-    notAgain: 'The sale can’t open until these checks pass. They rerun automatically.',
   },
   'zh-CN': {
     refusal: reasonIn(refusalsChinese),
     about: (seconds) => `约 ${aboutInChinese(seconds)}`,
-    sales: '活动',
     openFor: (time) => `已开售 ${time}`,
     wall: '大屏',
     leave: '按 Esc 退出大屏。',
@@ -173,7 +154,6 @@ export const useLiveTexts = textsOf({
     now: '现在',
     refused: '最近 10 秒被拒绝',
     attempts: (count) => `尝试 ${n(count)}/秒`,
-    noneRefused: '暂无被拒绝的请求。',
     line: '排队',
     stopped: '已停止',
     pacedAt: (pace) => `限速为每秒 ${n(pace)} 次预订`,
@@ -185,18 +165,8 @@ export const useLiveTexts = textsOf({
     demand: (waiting, left) => `${n(waiting)} 人等待 · 剩余 ${n(left)}`,
     soldOutIn: '售罄时间',
     soldOut: '已售罄',
-    pause: '暂停',
-    pauseAsk: (title) => `暂停“${title}”？`,
-    pauseSays: ({ line, orders }) =>
-      `${line ? `队伍中的 ${n(line.waiting)} 人保留位置。` : ''}${orders ? `${n(orders.open)} 位买家仍可付款。` : ''}恢复之前无人能预订。`,
-    resume: '恢复',
-    resumed: (title) => `“${title}”已恢复销售。`,
-    end: '结束',
-    endAsk: (title) => `永久结束“${title}”？`,
-    endSays: ({ units, line, orders }) =>
-      `${n(units.left)} 件将不再出售。${line ? `排队中的 ${n(line.waiting)} 人将无法购买。` : ''}${orders ? `${n(orders.open)} 位买家仍可付款。` : ''}结束后无法重新开售。`,
-    addUnits: '+ 库存',
-    addTo: (title) => `增加库存：${title}`,
+    adjust: '调整',
+    adjustOf: (title) => `调整库存：${title}`,
     count: '件数',
     unfillable: (count) => `${count} 位排队买家因此无法买到，他们将收到邮件通知。`,
     countHint: '负数会收回未售出的库存。',
@@ -217,10 +187,5 @@ export const useLiveTexts = textsOf({
     paceField: '每秒预订数',
     noSale: '没有进行中或计划中的活动。',
     noSaleNext: '活动获批后会显示在这里。',
-    ready: (count) => `${count} 项检查全部通过`,
-    readyWith: (count) => `检查已通过，但有 ${count} 项警告`,
-    notReady: (count) => `${count} 项检查未通过`,
-    toSale: '打开活动',
-    notAgain: '检查通过后才能开售，平台会自动重新检查。',
   },
 });

@@ -13,7 +13,6 @@ export function Refusals({ sale: { refusals, perSecond } }: { sale: LiveSale }):
     <section class="card live-refusals">
       <h2>{t.refused}</h2>
       <p class="terms">{t.attempts(perSecond.attempts)}</p>
-      {refusals.length === 0 && <p>{t.noneRefused}</p>}
       <ul>
         {refusals.slice(0, shownMax).map((refusal) => (
           <li key={`${refusal.code} ${refusal.scope}`}>

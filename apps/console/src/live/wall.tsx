@@ -2,15 +2,32 @@ import { formatCount, isRaffle } from '@floodgate/client';
 import type { SaleOverview } from '@floodgate/contracts/overview';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { addressOf } from '../frame/place.js';
+import { useOverview } from '../overview/use-overview.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { Clock } from './clock.js';
 import { SoldOutIn, useUrgentItems } from './items.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live-texts.js';
 import { Figures } from './figures.js';
-import { Sentence } from './sentence.js';
+import { useLiveSale } from './follow-sale.js';
+import { Sentence, useAge } from './sentence.js';
+import './live.css';
+import './wall.css';
 
 const itemsShown = 4;
+
+export function WallPage({ saleId }: { saleId: string }): JSX.Element {
+  const t = useLiveTexts();
+  const { sale, error, heardMs } = useLiveSale(saleId);
+  const ageMs = useAge(heardMs);
+  const read = useOverview(saleId);
+  if (error) return <ErrorMessage error={error} onRetry={() => location.reload()} />;
+  if (!sale) return <p role="status">{t.connecting}</p>;
+  const leave = (): void => location.assign(addressOf('sales', [saleId]));
+  return <Wall sale={sale} overview={read.error ? null : read.value} ageMs={ageMs} onLeave={leave} />;
+}
 
 interface Props {
   sale: LiveSale;
@@ -21,7 +38,7 @@ interface Props {
 }
 
 /** For a screen on the wall: no controls, and digits that people read from the other end of the room. */
-export function Wall({ sale, overview, ageMs, onLeave }: Props): JSX.Element {
+function Wall({ sale, overview, ageMs, onLeave }: Props): JSX.Element {
   const t = useLiveTexts();
   const items = useUrgentItems(sale, itemsShown).slice(0, itemsShown);
   const mostWanted = overview?.total.entered

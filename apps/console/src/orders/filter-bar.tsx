@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { AreaPlace, QueryChange } from '../frame/place.js';
 import { useQuery } from '../parts/use-query.js';
@@ -15,8 +15,14 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 const latestSales = { query: { brief: true, limit: 100 } };
 
+interface Props {
+  place: AreaPlace;
+  /** The list is limited to this sale, so there is no sale to choose. */
+  saleId: string | undefined;
+}
+
 /** The search field, the active filters as chips that remove themselves, and a dialog with all filters. */
-export function FilterBar({ place }: { place: AreaPlace }): JSX.Element {
+export function FilterBar({ place, saleId, children }: Props & { children: ComponentChildren }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
   const [isOpen, setOpen] = useState(false);
@@ -48,7 +54,8 @@ export function FilterBar({ place }: { place: AreaPlace }): JSX.Element {
           </button>
         );
       })}
-      {isOpen && <FilterDialog place={place} onClose={() => setOpen(false)} />}
+      {children}
+      {isOpen && <FilterDialog place={place} saleId={saleId} onClose={() => setOpen(false)} />}
     </div>
   );
 }
@@ -75,10 +82,10 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   };
 }
 
-function FilterDialog({ place, onClose }: { place: AreaPlace; onClose: () => void }): JSX.Element {
+function FilterDialog({ place, saleId, onClose }: Props & { onClose: () => void }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
-  const { value: sales } = useQuery('listAdminSales', latestSales);
+  const { value: sales } = useQuery('listAdminSales', !saleId && latestSales);
   const go = (change: QueryChange): void => {
     place.go([], change);
     onClose();
@@ -89,8 +96,8 @@ function FilterDialog({ place, onClose }: { place: AreaPlace; onClose: () => voi
   const titles = (sales?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
   return (
     <Dialog title={t.filter} onClose={onClose}>
-      <Form class="filters-form" onSend={(form) => go(changesIn(form, filters))}>
-        {choice('saleId', t.sale, titles)}
+      <Form class="filters-form" onSend={(form) => go(changesIn(form, filters, saleId))}>
+        {!saleId && choice('saleId', t.sale, titles)}
         {choice('state', t.state, Object.entries(t.states))}
         {choice('delivery', t.delivery, Object.entries(t.deliveries))}
         {(['paidFrom', 'paidUntil'] as const).map((name) => (
@@ -106,11 +113,11 @@ function FilterDialog({ place, onClose }: { place: AreaPlace; onClose: () => voi
 }
 
 /** The filters that somebody has chosen in the dialog. */
-function changesIn({ text }: Entered, filters: Filters): QueryChange {
+function changesIn({ text }: Entered, filters: Filters, fixedSaleId: string | undefined): QueryChange {
   const time = (name: string): string => text(name) && isoOf(text(name));
-  const saleId = text('saleId');
+  const saleId = fixedSaleId ?? text('saleId');
   return {
-    saleId,
+    saleId: text('saleId'),
     state: text('state'),
     delivery: text('delivery'),
     recipient: text('recipient') ? 'missing' : null,

@@ -26,10 +26,17 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 /** The rows that are loaded at once. */
 const rowsMax = 100;
 
+interface Props {
+  me: Me;
+  place: AreaPlace;
+  /** The list is part of this sale's workspace, which has the title. */
+  saleId: string | undefined;
+}
+
 /** Paid and unpaid orders, newest first, with everything that can be done with many of them. */
-export function OrderList({ me, place }: { me: Me; place: AreaPlace }): JSX.Element {
+export function OrderList({ me, place, saleId }: Props): JSX.Element {
   const t = useOrdersTexts();
-  const filters = filtersIn(place.query);
+  const filters = { ...filtersIn(place.query), ...(saleId && { saleId }) };
   const query = { ...filters, unpaid: true, limit: rowsMax };
   const of = JSON.stringify(filters);
   const { items, more, error, isLoading, reload } = usePages('listSoldOrders', query, { everyMs: 30_000 });
@@ -46,21 +53,16 @@ export function OrderList({ me, place }: { me: Me; place: AreaPlace }): JSX.Elem
   const isFull = items !== null && ids.size === items.length && more !== null;
   return (
     <section class="order-list" aria-label={t.title}>
-      <div class="head">
-        <h1>{t.title}</h1>
-        {may(me, 'moveParcels') && (
-          <a class="button" href={place.link(['file'], emptied)}>
-            {t.courierFile}
-          </a>
-        )}
-        {may(me, 'startOrderExport') && (
-          <a class="button" href={place.link(['exports'])}>
-            {t.export}
-          </a>
-        )}
-      </div>
+      {!saleId && (
+        <div class="head">
+          <h1>{t.title}</h1>
+          <Files me={me} place={place} />
+        </div>
+      )}
       <DailyFilters place={place} />
-      <FilterBar place={place} />
+      <FilterBar place={place} saleId={saleId}>
+        {saleId && <Files me={me} place={place} />}
+      </FilterBar>
       <UndoBar />
       {ids.size > 0 && (
         <BulkBar
@@ -81,7 +83,7 @@ export function OrderList({ me, place }: { me: Me; place: AreaPlace }): JSX.Elem
         title={t.title}
         columns={columns}
         rows={items}
-        empty={<NoOrders filters={filters} place={place} />}
+        empty={<NoOrders place={place} />}
         idOf={({ id }) => id}
         linkOf={({ id }) => place.link([id])}
         current={place.parts[0]}
@@ -89,6 +91,24 @@ export function OrderList({ me, place }: { me: Me; place: AreaPlace }): JSX.Elem
       />
       {more && <More onClick={more} />}
     </section>
+  );
+}
+
+function Files({ me, place }: Omit<Props, 'saleId'>): JSX.Element {
+  const t = useOrdersTexts();
+  return (
+    <>
+      {may(me, 'moveParcels') && (
+        <a class="button" href={place.link(['file'], emptied)}>
+          {t.courierFile}
+        </a>
+      )}
+      {may(me, 'startOrderExport') && (
+        <a class="button" href={place.link(['exports'])}>
+          {t.export}
+        </a>
+      )}
+    </>
   );
 }
 
@@ -156,8 +176,9 @@ function Matching({
   );
 }
 
-function NoOrders({ filters, place }: { filters: Filters; place: AreaPlace }): JSX.Element {
+function NoOrders({ place }: { place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
+  const filters = filtersIn(place.query);
   if (Object.keys(filters).length === 0) return <Empty next={t.noneHint}>{t.noneYet}</Empty>;
   const isToShip = filters.delivery === 'open' && Object.keys(filters).length === 2;
   return (

@@ -14,20 +14,29 @@ import { Slips } from './slips.js';
 /** Below this width, an order does not fit beside the list. */
 const narrow = matchMedia('(max-width: 1199px)');
 
+/** The first parts of an address that name a page instead of an order. */
+export const pagesOfOrders: readonly string[] = ['file', 'exports', 'reviews', 'slips'];
+
 /** Orders: find, pack, ship, refund and export them. */
 export default function OrdersPage({ me, place }: PageProps): JSX.Element {
   const [first, second] = place.parts;
-  const isNarrow = useBrowserValue(() => narrow.matches, narrow, 'change');
   if (first === 'file') return <CourierFile place={place} />;
   if (first === 'exports') return <Exports place={place} />;
   if (first === 'reviews')
     return second ? <HouseholdReview key={second} id={second} me={me} place={place} /> : <ReviewList place={place} />;
   if (first === 'slips') return <Slips me={me} place={place} />;
+  return <OrdersAndPanel me={me} place={place} />;
+}
+
+/** The list, and the order that the address names. @param saleId limits the list to one sale */
+export function OrdersAndPanel({ me, place, saleId }: PageProps & { saleId?: string }): JSX.Element {
+  const [id] = place.parts;
+  const isNarrow = useBrowserValue(() => narrow.matches, narrow, 'change');
   // On a phone, the order takes the place of the list. It keeps its place in the tree, so a form survives turning a tablet.
   return (
-    <div class={`orders ${first ? 'with-order' : ''}`}>
-      {!(first && isNarrow) && <OrderList me={me} place={place} />}
-      {first && <OrderPanel key={first} id={first} me={me} place={place} />}
+    <div class={`orders ${id ? 'with-order' : ''}`}>
+      {!(id && isNarrow) && <OrderList me={me} place={place} saleId={saleId} />}
+      {id && <OrderPanel key={id} id={id} me={me} place={place} />}
     </div>
   );
 }

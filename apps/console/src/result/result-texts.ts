@@ -204,7 +204,6 @@ export const useResultTexts = textsOf({
     soldOutIn: (time: string) => `sold out in ${time}`,
     soldOutAfter: 'Sold out after',
     missed: 'Missed attempts',
-    productDetails: 'Prices and product details',
     counting: 'Updating…',
   },
   'zh-CN': {
@@ -247,7 +246,6 @@ export const useResultTexts = textsOf({
     soldOutIn: (time) => `${time}内售罄`,
     soldOutAfter: '售罄用时',
     missed: '售罄后抢购次数',
-    productDetails: '价格与商品详情',
     counting: '更新中…',
   },
 });

@@ -64,8 +64,15 @@ export const useCheckTexts = textsOf({
   en: {
     passed: english,
     notReady: 'This sale cannot open yet.',
+    crowd: 'Plan for the crowd',
     visitors: 'Expected visitors',
     estimate: 'Estimate waiting times',
   },
-  'zh-CN': { passed: chinese, notReady: '此活动暂时无法开售。', visitors: '预计访客数', estimate: '估算等待时间' },
+  'zh-CN': {
+    passed: chinese,
+    notReady: '此活动暂时无法开售。',
+    crowd: '人流预估',
+    visitors: '预计访客数',
+    estimate: '估算等待时间',
+  },
 });

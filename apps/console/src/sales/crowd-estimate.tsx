@@ -22,7 +22,8 @@ export function CrowdEstimate({ saleId }: { saleId: string }): JSX.Element {
     reload();
   };
   return (
-    <div class="crowd-estimate">
+    <section class="card sale-part crowd-estimate">
+      <h2>{t.crowd}</h2>
       <form onSubmit={submit}>
         <Input label={t.visitors} type="number" required min={1} max={100_000_000} value={typed} onText={setTyped} />
         <button>{t.estimate}</button>
@@ -31,6 +32,6 @@ export function CrowdEstimate({ saleId }: { saleId: string }): JSX.Element {
         {value && <CheckList rows={value.rows.filter(({ check }) => check in crowdReasons)} />}
         <ErrorMessage error={error} onRetry={reload} />
       </div>
-    </div>
+    </section>
   );
 }

@@ -5,7 +5,6 @@ import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { CheckList, stateOf, type CheckRow } from './check-list.js';
-import { CrowdEstimate } from './crowd-estimate.js';
 import { useWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
 import { shownChecks } from './shown-checks.js';
@@ -26,7 +25,9 @@ export function SaleChecks({
   isChecked: boolean;
 }): JSX.Element | null {
   const t = useSalesTexts();
-  const { value, error, reload } = useQuery('getPreflight', isChecked && { path: { id: sale.id } });
+  // The platform reruns the checks of an approved sale by itself.
+  const pace = sale.state === 'APPROVED' || sale.state === 'ARMED' ? { everyMs: 15_000 } : {};
+  const { value, error, reload } = useQuery('getPreflight', isChecked && { path: { id: sale.id } }, pace);
   const rows = shownChecks(me, value?.rows ?? []);
   // The checks are newer than the warnings, except for those about what they do not look at.
   const warned = useWarnings(sale)
@@ -50,7 +51,6 @@ export function SaleChecks({
         </summary>
         <CheckList rows={fine} />
       </details>
-      {value && <CrowdEstimate saleId={sale.id} />}
     </section>
   );
 }

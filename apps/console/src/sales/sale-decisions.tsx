@@ -50,6 +50,7 @@ export function Approval({ sale, me }: Props): JSX.Element {
   return (
     <section class="card decision" aria-label={t.approval}>
       <h2>{t.approval}</h2>
+      <p>{t.approvalHint}</p>
       <div class="row">
         <Confirm title={t.approveTitle(sale.title)} action={t.approve} isPrimary onConfirm={approve} done={t.approved}>
           <Consequence sale={sale} />

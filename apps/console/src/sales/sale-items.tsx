@@ -2,7 +2,7 @@ import { formatCount, type Schemas } from '@floodgate/client';
 import { productCountOf } from '@floodgate/contracts/products';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { List } from '../parts/list.js';
+import { List, type Column } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
 import { smallSizeOf } from '../pictures/thumbnail.js';
@@ -28,10 +28,11 @@ interface Props {
   mayAddCodes: boolean;
   /** Absent while it is not known whether codes are missing. */
   shortages: readonly Shortage[] | undefined;
+  lastColumn: Column<Schemas['SaleItem']> | false;
 }
 
 /** The products of a sale. */
-export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element {
+export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): JSX.Element {
   const t = useSalesTexts();
   const { rate } = useTaxTexts();
   const [count, setCount] = useState(rowsAtFirst);
@@ -92,6 +93,7 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
                 </span>
               ),
           },
+          lastColumn,
         ]}
       />
       {count < items.length && <More onClick={() => setCount(count * 4)} />}

@@ -39,7 +39,7 @@ export function SaleReminders({ saleId, isUpcoming }: { saleId: string; isUpcomi
     .map((name): FactRow => [t[name], formatCount(counts[name])]);
   if (rows.length === 0) return null;
   return (
-    <section class="sale-part">
+    <section class="card sale-part">
       <h2>{t.title}</h2>
       <p class="terms">{t.hint}</p>
       <Facts rows={rows} />

@@ -69,9 +69,9 @@ export const useSalesTexts = textsOf({
     withdrawHint:
       'The sale ends immediately, and buyers are refunded for anything they haven’t received. This cannot be undone.',
     withdrawn: 'Sale cancelled',
-    live: 'View live',
 
     approval: 'Your decision',
+    approvalHint: 'The Products and Settings tabs show everything you’re approving.',
     approve: 'Approve',
     approveTitle: (title: string) => `Approve ${title}?`,
     approveHint: (opens: string, units: number, value: string) =>
@@ -181,9 +181,9 @@ export const useSalesTexts = textsOf({
     withdrawTitle: (title) => `取消“${title}”？`,
     withdrawHint: '活动立即结束，买家尚未收到的商品将退款。此操作无法撤销。',
     withdrawn: '活动已取消',
-    live: '查看实时情况',
 
     approval: '审批',
+    approvalHint: '待审批的全部内容见“商品”和“设置”标签页。',
     approve: '通过',
     approveTitle: (title) => `通过 ${title}？`,
     approveHint: (opens, units, value) => `活动将自动开始：${opens}。可售 ${formatCount(units)} 件，总价 ${value}。`,

@@ -27,7 +27,7 @@ export function SaleSessions({ sale, me }: Props): JSX.Element | null {
   if (id !== undefined) return may(me, 'getActivity', sale) ? <Activity sale={sale} me={me} id={id} /> : null;
   if (isRaffle(sale) || !may(me, 'createActivity', sale) || copiesMax(sale) < 1) return null;
   return (
-    <section class="sale-sessions sale-part" aria-label={t.title}>
+    <section class="card sale-sessions sale-part" aria-label={t.title}>
       <h2>{t.title}</h2>
       <p class="terms">{t.none}</p>
       <div class="row">
@@ -43,7 +43,7 @@ function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
   const { value: activity, error, reload } = useQuery('getActivity', { path: { id } });
   if (!activity) return <ErrorMessage error={error} onRetry={reload} />;
   return (
-    <section class="sale-sessions sale-part" aria-label={t.title}>
+    <section class="card sale-sessions sale-part" aria-label={t.title}>
       <h2>{t.of(activity.title)}</h2>
       <p class="terms">{activity.oneSessionPerBuyer ? t.aboutOneEach : t.about}</p>
       <List

@@ -24,7 +24,7 @@ export function SaleWaves({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.
     return titles.length > titlesMax ? t.some(titles.length) : titles.join(', ');
   };
   return (
-    <section class="sale-waves sale-part" aria-label={t.title}>
+    <section class="card sale-waves sale-part" aria-label={t.title}>
       <h2>{t.title}</h2>
       {hasWaves ? (
         <List

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { inMinutes, type Scene, type Scenes } from '../scene.js';
+import { inMinutes, moreActions, type Scene, type Scenes } from '../scene.js';
 import { item, ofSale, sale } from './sales-scenes.js';
 
 const path = '/v1/admin/sales/autumn';
@@ -62,23 +62,24 @@ export const scenes: Scenes = {
         refundByShop: euros(4_990),
       },
     }),
-    act: (page) => page.locator('.actions > .danger').last().click(),
+    act: async (page) => (await moreActions(page)).last().click(),
     shows: '.fates:has-text("99.80") li >> nth=3',
   },
   end: {
     ...ofOwner(),
-    act: (page) => page.locator('.actions > .danger').first().click(),
+    act: async (page) => (await moreActions(page)).nth(1).click(),
     shows: '.units-left:has-text("396")',
   },
   copy: {
     ...ofOwner({ [`POST ${path}/copy`]: open }),
     act: async (page) => {
-      const copy = page.locator('.actions > button', { hasText: /^(Duplicate|复制)$/ });
-      await copy.click();
+      const copy = async () => (await moreActions(page)).first().click();
+      await copy();
       await page.locator('[name=opensAt]').fill('2041-03-03T10:00');
       const [request] = await Promise.all([page.waitForRequest('**/copy'), page.locator('dialog .primary').click()]);
       expect(request.postDataJSON()).toMatchObject({ units: 'left' });
-      await copy.click();
+      await page.locator('dialog').waitFor({ state: 'detached' });
+      await copy();
     },
     shows: 'dialog select:has-text("396")',
   },

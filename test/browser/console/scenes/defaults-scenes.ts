@@ -7,6 +7,7 @@ const shipping = { fee: { amount: 490, currency: 'EUR' }, freeFrom: null, countr
 export const scenes: Scenes = {
   'from-a-sale': {
     ...sales['draft']!,
+    at: '#/sales/autumn/settings',
     answers: {
       ...sales['draft']!.answers,
       'GET /v1/admin/sales/autumn': { ...sale, shipping },

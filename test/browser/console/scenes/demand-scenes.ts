@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { overviewOf } from '../sample-overview.js';
-import { inMinutes, refused, type Scene, type Scenes } from '../scene.js';
+import { inMinutes, moreActions, refused, type Scene, type Scenes } from '../scene.js';
 import { item, ofSale } from './sales-scenes.js';
 
 const path = '/v1/admin/sales/autumn';
@@ -96,20 +96,20 @@ function afterClose(): Omit<Scene, 'shows'> {
   return { ...scene, roles: ['merchant', 'operator'], expectedErrors: /404/ };
 }
 
-const size42 = '.sale-demand tr:has-text("Runner 42") .unmet:text("1,312")';
+const size42 = '.overview-table tr:has-text("Runner 42") .unmet:text("1,312")';
 
 export const scenes: Scenes = {
   review: { ...afterCorrection(), act: review, shows: '.restock-list div:has-text("1.79") .chip' },
   'before-opening': { ...ofShoes({ state: 'APPROVED', opensAt: inMinutes(600) }), shows: size42 },
   'after-end': { ...ofShoes({ state: 'ENDED' }), shows: size42, expectedErrors: /404/ },
-  'old-price': { ...afterCorrection(), shows: '.sale-demand .old-price-notice button' },
+  'old-price': { ...afterCorrection(), shows: '.sale-steps .old-price-notice button' },
   'short-inventory': {
     ...ofShoes(
       { state: 'PAUSED', pausedBy: 'operator' },
       { [`POST ${path}/restock`]: refused(409, 'INSUFFICIENT_STOCK', { itemId: 'autumn-8', available: 12 }) },
     ),
     act: (page) => review(page, '50'),
-    shows: '.actions:has(.paused-by):not(:has(.resume)) .restock [role=alert]:has-text("Runner 43"):has-text("12")',
+    shows: '.workspace:has(.paused-by):not(:has(.resume)) .restock [role=alert]:has-text("Runner 43"):has-text("12")',
     expectedErrors: /409/,
   },
   'bad-quantity': {
@@ -130,13 +130,12 @@ export const scenes: Scenes = {
     },
     shows: 'body:not(:has(dialog, .old-price-notice)) .notices :text("6")',
   },
-  waitlist: { ...afterClose(), shows: '.running-waitlist button' },
   'waitlist-ended': {
     ...afterClose(),
     act: async (page) => {
-      await page.locator('.running-waitlist button').click();
+      await (await moreActions(page)).filter({ hasText: /waitlist|候补/ }).click();
       await page.locator('dialog button.danger').click();
     },
-    shows: '.sale-demand:not(:has(.running-waitlist))',
+    shows: '.more-actions:not(:has-text("waitlist"), :has-text("候补"))',
   },
 };

@@ -85,7 +85,7 @@ export const scenes: Scenes = {
         items: [{ perAccount: 1 }],
       });
     },
-    shows: '.sale-items h2',
+    shows: '.size-grid',
   },
   'short-window': {
     ...newSale,
@@ -100,7 +100,7 @@ export const scenes: Scenes = {
       // The edit keeps the limits that new sales are no longer offered, and adds no default.
       expect(await sent(page)).toEqual({ winnersWindowSeconds: null, limits: { ...limits, perAccount: 4 } });
     },
-    shows: '.sale-items h2',
+    shows: '.size-grid',
   },
   second: {
     ...newSale,
@@ -121,7 +121,7 @@ export const scenes: Scenes = {
         items: shoe.map(({ id: _id, ...one }) => ({ ...one, taxRate: 19 })),
       });
     },
-    shows: '.sale-items h2 >> text=/ 1 · 4 /',
+    shows: '.size-product li >> nth=3',
   },
   details: { ...newSale, at: '#/sales/new/details', act: next, shows: '[name=title][aria-invalid]' },
   checkout: { ...newSale, at: '#/sales/new/checkout', shows: '.shipping-fields summary >> text=27' },
@@ -154,6 +154,23 @@ export const scenes: Scenes = {
       expect(await page.locator('.variant-details, [name="product listPrice"][aria-invalid]').count()).toBe(1);
     },
     shows: '.picture-field legend >> text=Blue',
+  },
+  duplicated: {
+    ...newSale,
+    at: '#/sales/autumn/edit',
+    answers: { ...responses, 'PATCH /v1/admin/sales/autumn': sale },
+    act: async (page) => {
+      await page.locator('.duplicate-product').click();
+      await page.locator('[name="product title"]:focus').waitFor();
+      await page.keyboard.type('Court');
+      await page.locator('[name="product quota"]').last().fill('7');
+      await page.locator('.duplicate-product').first().click();
+      const { items } = await sent(page);
+      expect(items.map(({ quota }: { quota: number }) => quota).join('')).toBe('555577775555');
+      expect(items[4]).toMatchObject({ skuId: 'court-41-red', product: 'Court', imageUrl: pictureOf(0) });
+      expect(items[8].product).toMatch(/^Trail Runner(?: \(copy\)|（副本）)$/);
+    },
+    shows: '.size-grid',
   },
   colours: {
     ...newSale,

@@ -29,7 +29,7 @@ const sale = { id: 'autumn', merchantId: 'ann', title: 'Trail Runner', state: 'O
 const pageOf = (...items: object[]): object => ({ items, nextCursor: null });
 let sent: unknown;
 
-/** The sale's page, with an exclusion that follows the requests. */
+/** The Entrants tab, with an exclusion that follows the requests. */
 function salePage(
   role: string,
   first?: { state: string; refunds?: number },
@@ -44,7 +44,7 @@ function salePage(
     };
   return {
     roles: [role],
-    at: '#/sales/autumn',
+    at: '#/sales/autumn/entrants',
     answers: {
       ...ofSale(sale),
       'GET /v1/admin/entrant-groups': { items: [counted] },
@@ -117,7 +117,9 @@ export const scenes: Scenes = {
   },
   approval: {
     ...salePage('approver', { state: 'pending', refunds: 26 }),
+    at: '#/sales/autumn',
     act: async (page) => {
+      await page.locator('.sale-step:has(q) a').click();
       await page.locator('.exclusion-pending .primary').click();
       await page.locator('dialog .notice >> text=26').waitFor();
       await send(page, { change: 'exclude' });

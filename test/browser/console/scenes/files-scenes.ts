@@ -150,6 +150,7 @@ Straw hat,Regular,HAT,Clothes,N,24.00,,9.00,\nCoffee,Regular,CUP,Café,N,3.00,,,
   },
   codes: {
     ...sales['draft']!,
+    at: '#/sales/autumn/products',
     answers: {
       ...sales['draft']!.answers,
       'POST /v1/admin/sales/autumn/items/autumn-4/codes': {

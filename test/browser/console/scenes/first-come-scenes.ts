@@ -39,7 +39,7 @@ export const scenes: Scenes = {
       expect(await page.locator('[name=winnersHours]').count()).toBe(0);
       expect(await sent(page)).toMatchObject({ mode: 'race', firstCome: true, winnersWindowSeconds: null });
     },
-    shows: '.sale-items h2',
+    shows: '.size-grid',
   },
   live: {
     ...live,

@@ -1,6 +1,7 @@
 import type { LiveItemView, LiveSaleView, SaleSecond } from '@floodgate/contracts';
 import { overviewOf } from '../sample-overview.js';
-import { events, noResponse, type Scene, type Scenes } from '../scene.js';
+import { events, noResponse, openTab, type Scene, type Scenes } from '../scene.js';
+import { item as saleItem, sale as draft } from './sales-scenes.js';
 
 const iso = (inSeconds: number): string => new Date(Date.now() + inSeconds * 1_000).toISOString();
 const titles = ['Headphones', 'Electric kettle', '保温杯 500ml', 'Desk lamp with a very long name, brass, dimmable'];
@@ -66,7 +67,7 @@ export const selling: LiveSaleView = {
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 /** One order was refunded in full, and one in part. */
-export const report = {
+const report = {
   'GET /v1/admin/sales/S/report': {
     refunded: euros(1_000),
     money: { taken: euros(5_315_926), returned: euros(4_990), waiting: euros(1_000) },
@@ -74,19 +75,26 @@ export const report = {
 };
 
 const summary = { id: 'S', title: selling.title, state: 'OPEN', opensAt: selling.opensAt };
-/** An operator who follows this sale. */
+/** An operator who follows the running sale, from a bookmark of the released Live page. */
 export const follow = (sale: object | (() => object), listed: object = summary): Scene => ({
   roles: ['operator'],
   at: '#/live',
   answers: {
     ...report,
+    'GET /v1/admin/sales/S': {
+      ...draft,
+      ...listed,
+      items: selling.items.map(({ id, title, quota }) => saleItem(1, { id, title, quota })),
+    },
+    'GET /v1/admin/sales/S/units': { items: [{ itemId: 'S-0', planned: 400, sold: 311, held: 61, left: 28 }] },
+    'GET /v1/sales/S/stock': { items: [] },
     'GET /v1/admin/sales': ({ query }) => ({
       items: query.get('state') === (listed as typeof summary).state ? [listed] : [],
       nextCursor: null,
     }),
     'GET /v1/admin/live': typeof sale === 'function' ? sale : events(sale),
   },
-  shows: '.live-sentence',
+  shows: '.live-figures',
 });
 
 /** The second event has fewer headphones, so the page knows their speed. */
@@ -138,13 +146,14 @@ export const scenes: Scenes = {
   still: follow(still),
   'pause-dialog': {
     ...follow(selling),
-    act: (page) => page.locator('.live > .head .danger').first().click(),
+    act: (page) => page.locator('.actions > button').first().click(),
     shows: 'dialog .consequence',
   },
   'stock-dialog': {
     ...follow(selling),
     act: async (page) => {
-      await page.locator('.overview-table td button').first().click();
+      await openTab(page, 'products');
+      await page.locator('.sale-items td button').first().click();
       await page.locator('dialog input').first().fill('50');
     },
     shows: 'dialog .consequence',
@@ -153,7 +162,7 @@ export const scenes: Scenes = {
   lost: {
     ...follow(selling),
     act: async (page) => {
-      await page.locator('.live-sentence').waitFor();
+      await page.locator('.live-figures').waitFor();
       await page.route('**/v1/admin/live*', (route) => route.abort('internetdisconnected'));
     },
     shows: '.live.old',
@@ -177,7 +186,7 @@ export const scenes: Scenes = {
         ],
       },
     },
-    shows: '.live-preflight li',
+    shows: '.live:has(.live-sentence) .checks .is-bad',
   },
   warned: {
     ...follow(planned, { ...summary, state: 'ARMED', opensAt }),
@@ -196,11 +205,11 @@ export const scenes: Scenes = {
         ],
       },
     },
-    shows: '.live-preflight .warned',
+    shows: '.checks .is-warned',
   },
-  none: { ...follow(noResponse, { state: 'none' }), shows: 'main .empty' },
+  none: { ...follow(noResponse, { state: 'none' }), shows: '.filter ~ .empty' },
   'winners-pay': { ...paying, shows: '.live:has(.live-sentence.good:has-text("396,000")) tfoot :text("400,000")' },
-  'wall-of-a-queue': { ...paying, at: '#/live/S?view=wall', shows: '.live-wall li:has-text("99,000")' },
+  'wall-of-a-queue': { ...paying, at: '#/live?view=wall', shows: '.live-wall li:has-text("99,000")' },
   'without-overview': {
     ...quiet,
     answers: { ...quiet.answers, 'GET /v1/admin/sales/S/overview': noResponse },

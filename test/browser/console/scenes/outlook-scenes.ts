@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
-import { events, inMinutes, type Scenes } from '../scene.js';
-import { report, selling } from './live-scenes.js';
+import { inMinutes, openTab, type Scenes } from '../scene.js';
+import { follow, selling } from './live-scenes.js';
 import { orderOf, pageOf } from './orders-scenes.js';
 import { item, ofSale, sale } from './sales-scenes.js';
 
@@ -66,7 +66,11 @@ export const scenes: Scenes = {
       }),
       ...shortage('autumn'),
     },
-    shows: 'main:has(.missing-codes) .item-content img',
+    act: async (page) => {
+      await page.locator('.missing-codes').waitFor();
+      await openTab(page, 'products');
+    },
+    shows: '.item-content img',
   },
   postponed: {
     roles: ['merchant'],
@@ -98,8 +102,8 @@ export const scenes: Scenes = {
   live: {
     roles: ['merchant'],
     at: '#/live/S',
-    answers: { ...shortage('S'), ...report, 'GET /v1/admin/sales': pageOf([]), 'GET /v1/admin/live': events(selling) },
-    shows: '.live-sentence.bad a',
+    answers: { ...follow(selling).answers, ...shortage('S') },
+    shows: '.live-sentence.bad:has-text("15")',
   },
   refunded: {
     roles: ['operator'],

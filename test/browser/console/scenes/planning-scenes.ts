@@ -1,4 +1,4 @@
-import { inMinutes, refused, type Scenes } from '../scene.js';
+import { inMinutes, openTab, refused, type Scenes } from '../scene.js';
 
 const day = 24 * 60;
 const hourMs = 3_600_000;
@@ -45,7 +45,7 @@ const sessions = [0, 1, 2].map((days) => ({
 }));
 const ofSale = (change: object = {}) => ({
   roles: ['merchant'],
-  at: '#/sales/club',
+  at: '#/sales/club/settings',
   answers: {
     'GET /v1/admin/sales': { items: [], nextCursor: null },
     'GET /v1/admin/sales/club': { ...sale, ...change },
@@ -115,12 +115,18 @@ export const scenes: Scenes = {
     act: async (page) => {
       await page.locator('[name=invitations]').click();
       await page.locator('dialog .primary').click();
+      await page.locator('.shown-once').waitFor();
+      // The codes can't be shown again, so another tab must not discard them.
+      await openTab(page, 'products');
+      await page.locator('.sale-items').waitFor();
+      await openTab(page, 'settings');
     },
     shows: '.shown-once code',
   },
   waves: {
     ...ofSale(),
     act: async (page) => {
+      await openTab(page, 'products');
       await page.locator('.sale-waves .row button').click();
       await page.locator('dialog [name=more]').click();
       await page.locator('dialog [name=at]').last().fill('2020-01-01T10:00');

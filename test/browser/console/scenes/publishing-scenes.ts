@@ -87,8 +87,10 @@ export const scenes: Scenes = {
   'first-login': {
     roles: ['operator'],
     token: 'fgs_owner',
-    at: '#/live',
-    answers: { 'GET /v1/admin/sales': nothing, 'GET /v1/admin/staff': nothing },
+    at: '',
+    answers: Object.fromEntries(
+      ['sales', 'staff', 'dead-letters', 'sagas'].map((list) => [`GET /v1/admin/${list}`, nothing]),
+    ),
     act: (page) => page.locator('.open-shop .primary').click(),
     shows: '.open-shop [aria-invalid]',
   },

@@ -3,7 +3,7 @@ import { sampleResponse, sampleRoot, sampleTimes } from '../../../../libs/client
 import { stampedRaffle } from '../../../../libs/client/src/testing/stamped-raffle-sample.js';
 import { trustRoot } from '../../own-root.js';
 import { overviewOf } from '../sample-overview.js';
-import { events, inMinutes, type Scenes } from '../scene.js';
+import { events, inMinutes, openTab, type Scenes } from '../scene.js';
 import { selling } from './live-scenes.js';
 import { sale as race } from './sales-scenes.js';
 
@@ -112,15 +112,18 @@ export const scenes: Scenes = {
       await page.locator('.sale-raffle .notice .danger').click();
       await page.locator('dialog [name=reason]').fill('The beacon is down');
       await page.locator('dialog .danger').click();
-      await page.locator('.sale-raffle .card .notice').waitFor();
-      await page.locator('.raffle-proof summary').click();
+      await page.locator('.overview-table td:text-is("371")').waitFor();
+      await openTab(page, 'settings');
+      await page.locator('.sale-terms').waitFor();
       expect(await page.locator('.sale-sessions').count()).toBe(0);
+      await openTab(page, 'entrants');
+      await page.locator('.raffle-proof summary').click();
     },
-    shows: '.overview-table td:text-is("371")',
+    shows: '.sale-raffle .card .notice',
   },
   checked: {
     roles: ['merchant'],
-    at: '#/sales/S1',
+    at: '#/sales/S1/entrants',
     answers: {
       ...responses,
       'GET /v1/admin/sales/S1': {
@@ -151,6 +154,7 @@ export const scenes: Scenes = {
     answers: {
       ...responses,
       'GET /v1/admin/sales/drop/overview': overviewOf('draw-late', entered),
+      'GET /v1/admin/sales/drop/raffle': closed,
       'GET /v1/admin/live': events({
         ...selling,
         saleId: 'drop',

@@ -95,7 +95,7 @@ export const scenes: Scenes = {
     answers: responds(5_000),
     act: (page) => page.locator('.overview-filters input').fill('trail'),
     shows:
-      '.sale-demand:has(.result-advice li:has-text("Trail runner (42)")) .overview-table tbody tr:nth-child(4):last-child',
+      '.workspace:has(.result-advice li:has-text("Trail runner (42)")) .overview-table tbody tr:nth-child(4):last-child',
   },
   'units-that-were-not-sold': {
     roles: ['merchant'],
@@ -116,7 +116,7 @@ export const scenes: Scenes = {
       },
       { writtenOff: 7, passedOn: 40 },
     ),
-    shows: '.sale-demand:has(.result-advice li:nth-child(3)) .overview-table tbody tr > :nth-child(9):last-child',
+    shows: '.workspace:has(.result-advice li:nth-child(3)) .overview-table tbody tr > :nth-child(9):last-child',
   },
   'before-attempts-were-stored': {
     roles: ['merchant'],
@@ -136,6 +136,6 @@ export const scenes: Scenes = {
       },
       { entered: 913, waiting: 713 },
     ),
-    shows: '.sale-demand:not(:has(.result-demand)):has(.result-advice li + li:has-text("713")) tfoot :text("3,652")',
+    shows: '.workspace:not(:has(.result-demand)):has(.result-advice li + li:has-text("713")) tfoot :text("3,652")',
   },
 };

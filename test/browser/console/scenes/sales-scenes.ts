@@ -181,7 +181,7 @@ export const scenes: Scenes = {
   },
   'crowd-estimate': {
     roles: ['merchant'],
-    at: '#/sales/autumn',
+    at: '#/sales/autumn/entrants',
     answers: {
       ...ofSale(),
       'GET /v1/admin/sales/autumn/preflight': ({ query }: { query: URLSearchParams }) => ({
@@ -207,7 +207,7 @@ export const scenes: Scenes = {
   },
   reminders: {
     roles: ['merchant'],
-    at: '#/sales/autumn',
+    at: '#/sales/autumn/entrants',
     answers: ofSale({ state: 'APPROVED' }),
     shows: 'dd >> text=480',
   },

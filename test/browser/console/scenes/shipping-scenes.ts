@@ -75,7 +75,7 @@ export const scenes: Scenes = {
     answers: {
       'GET /v1/admin/sales': sales,
       'GET /v1/admin/orders': ({ query }) =>
-        pageOf([order, refunded].filter(({ state }) => [null, state].includes(query.get('state')))),
+        pageOf([order, refunded].filter(({ state }) => (query.get('state') ?? state) === state)),
     },
     act: async (page) => {
       await page.locator('.list tbody tr').nth(1).waitFor();

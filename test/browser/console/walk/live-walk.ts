@@ -3,7 +3,7 @@ import { expectStatus } from '../../../support/api.js';
 import { eventually } from '../../../support/eventually.js';
 import type { Stage } from './stage.js';
 
-/** The operator watches the sale, adds units, pauses and resumes it. */
+/** The operator opens the sale by its released Live address, adds units, pauses and resumes it. */
 export async function steerSale(stage: Stage): Promise<void> {
   const page = await stage.as('operator', `#/live/${stage.sale.id}`);
   const sentence = page.locator('.live-sentence strong');
@@ -11,12 +11,14 @@ export async function steerSale(stage: Stage): Promise<void> {
   await isSelling.waitFor();
 
   const before = await unitsOf(stage);
-  await page.getByRole('button', { name: '+ Stock' }).first().click();
+  await page.getByRole('tab', { name: 'Products' }).click();
+  await page.getByRole('button', { name: 'Adjust' }).first().click();
   await page.getByLabel('Quantity').fill('5');
   await page.getByLabel('Reason').fill('found on the shelf');
-  await page.getByRole('dialog').getByRole('button', { name: '+ Stock' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Adjust' }).click();
   await page.getByText(/ now has \d+ units/).waitFor();
 
+  await page.getByRole('tab', { name: 'Overview' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.getByRole('dialog').getByText('No new orders can be placed until you resume').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click();

@@ -7,7 +7,7 @@ const patience = { timeout: 60_000 };
 /** A merchant ships the paid orders with a courier's file, and refunds one of them first. Needs at least two. */
 export async function ordersWalk(stage: Stage): Promise<void> {
   const [refunded, ...shipped] = stage.paid.map(({ orderId }) => orderId);
-  const page = await stage.as('merchant', `#/orders?saleId=${stage.sale.id}`);
+  const page = await stage.as('merchant', `#/sales/${stage.sale.id}/orders`);
   await page
     .locator('.list tbody tr')
     .nth(stage.paid.length - 1)
@@ -15,7 +15,7 @@ export async function ordersWalk(stage: Stage): Promise<void> {
   await stage.picture(page, 'orders');
 
   // By keyboard: the order opens beside the list, and the dialog asks for money and units.
-  await stage.as('merchant', `#/orders/${refunded}?saleId=${stage.sale.id}`);
+  await stage.as('merchant', `#/sales/${stage.sale.id}/orders/${refunded}`);
   await page.locator('.order .story li').first().waitFor(patience);
   await page.keyboard.press('r');
   await page.locator('dialog input[name=reason]').fill('The buyer called');

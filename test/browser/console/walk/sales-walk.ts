@@ -51,7 +51,7 @@ export async function salesWalk(stage: Stage, products: number): Promise<void> {
   const approver = await stage.as('approver', `#/sales/${id}`);
   await approver.getByRole('button', { name: 'Approve', exact: true }).click();
   await approver.getByRole('dialog').getByRole('button', { name: 'Approve', exact: true }).click();
-  await approver.locator('main .chip', { hasText: /^(?:Approved|Ready to open|Open)$/ }).waitFor();
+  await approver.locator('.sale-head .chip', { hasText: /^(?:Approved|Ready to open|Open)$/ }).waitFor();
   await stage.picture(approver, 'sale-approved');
   const { items } = expectStatus(200, await stage.api.call('GET', `/v1/admin/sales/${id}`, { token }));
   if (items[0].skuId !== '00000001') throw new Error(`The SKU has lost its zeros: ${items[0].skuId}`);

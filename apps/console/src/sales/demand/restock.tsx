@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../../parts/action.js';
 import { Dialog } from '../../parts/confirm.js';
-import { ErrorMessage } from '../../parts/error-message.js';
 import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import { useQuery } from '../../parts/use-query.js';
@@ -13,10 +12,9 @@ import { RestockForm } from './restock-form.js';
 import { RestockPreview, type DryRun } from './restock-preview.js';
 
 /** Adds stock to any number of sizes: enter the quantities, review who gets them, and confirm. */
-export function Restock({ saleId }: { saleId: string }): JSX.Element {
+export function Restock({ sale }: { sale: Schemas['Sale'] }): JSX.Element {
   const t = useDemandTexts();
   const [isOpen, setOpen] = useState(false);
-  const { value: sale, error, reload } = useQuery('getAdminSale', isOpen && { path: { id: saleId } });
   const close = (): void => setOpen(false);
   return (
     <>
@@ -25,7 +23,7 @@ export function Restock({ saleId }: { saleId: string }): JSX.Element {
       </button>
       {isOpen && (
         <Dialog title={t.add} style="restock" onClose={close}>
-          {sale ? <Steps sale={sale} onClose={close} /> : <ErrorMessage error={error} onRetry={reload} />}
+          <Steps sale={sale} onClose={close} />
         </Dialog>
       )}
     </>

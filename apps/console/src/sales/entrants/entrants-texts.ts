@@ -6,11 +6,12 @@ const entries = (count: number): string => counted(count, 'entry', 'entries');
 
 export const useEntrantsTexts = textsOf({
   en: {
-    title: 'Entrants and exclusions',
+    title: 'Groups and exclusions',
     exclusionsOnly: 'Exclusions',
     hint: (time: string) => `A large group may be one reseller, or a company or university. Counted ${time}.`,
     counting: 'Checking entries…',
     noGroups: 'No unusual groups of entrants so far.',
+    noExclusions: 'No one is excluded from this sale.',
     striking: 'Unusually large',
     otherGroups: (count: number) => `Small or excluded groups (${count})`,
     excluded: (count: number) => `${formatCount(count)} excluded`,
@@ -63,11 +64,12 @@ export const useEntrantsTexts = textsOf({
     refundsStay: 'Refunds aren’t reversed.',
   },
   'zh-CN': {
-    title: '参与者与排除名单',
+    title: '群体与排除名单',
     exclusionsOnly: '排除名单',
     hint: (time) => `人数较多的群体可能是同一个黄牛，也可能是公司或学校。统计时间：${time}。`,
     counting: '正在统计…',
     noGroups: '暂未发现异常的参与者群体。',
+    noExclusions: '本活动没有排除任何人。',
     striking: '人数异常',
     otherGroups: (count) => `较小或已排除的群体（${count}）`,
     excluded: (count) => `已排除 ${formatCount(count)} 名`,

@@ -7,7 +7,6 @@ import { ErrorMessage } from '../../parts/error-message.js';
 import { More } from '../../parts/more.js';
 import { usePages, useQuery, useReloadWhile, type Pages } from '../../parts/use-query.js';
 import { timeText, useLanguage } from '../../parts/values.js';
-import { isOver } from '../code-shortage.js';
 import './entrants.css';
 import { useEntrantsTexts } from './entrants-texts.js';
 import { ExcludeDialog } from './exclude-dialog.js';
@@ -17,7 +16,7 @@ import { useGroupTexts } from './group-texts.js';
 type Group = Schemas['EntrantGroup'];
 
 /** An approved sale's unusual groups of entrants, and whom its merchant has excluded. */
-export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element | null {
+export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element {
   const t = useEntrantsTexts();
   const { share } = useGroupTexts();
   const language = useLanguage();
@@ -34,7 +33,6 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const exclusions = [...(pending.items ?? []), ...(decided.items ?? [])];
   const mayExclude = may(me, 'createExclusion', sale);
   const failed = [counts, pending, decided].find(({ error }) => error);
-  if (groups.length + exclusions.length === 0 && !failed && (!mayExclude || isOver(sale))) return null;
 
   const isOffered = (group: Group): boolean =>
     mayExclude &&
@@ -54,7 +52,7 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const others = groups.filter(({ isStriking }) => !isStriking).map(rowOf);
   return (
     <section class="card sale-entrants">
-      <h2>{sale.firstCome ? t.exclusionsOnly : t.title}</h2>
+      <h2>{hasEntrants ? t.title : t.exclusionsOnly}</h2>
       {failed && <ErrorMessage error={failed.error} onRetry={failed.reload} />}
       <Exclusions pages={pending} me={me} />
       {counts.value && (
@@ -62,6 +60,7 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
           {groups.length > 0 ? t.hint(timeText(countedAt!, language)) : isCounting ? t.counting : t.noGroups}
         </p>
       )}
+      {!hasEntrants && decided.items && exclusions.length === 0 && <p class="when">{t.noExclusions}</p>}
       <ul>{striking}</ul>
       {others.length > 0 && (
         <details>

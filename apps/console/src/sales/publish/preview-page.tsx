@@ -63,9 +63,9 @@ export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.
   );
 }
 
-export function PreviewLink({ saleId }: { saleId: string }): JSX.Element {
+export function PreviewLink({ sale }: { sale: { id: string } }): JSX.Element {
   return (
-    <a class="button" href={addressOf('sales', [saleId, 'preview'])}>
+    <a class="button" href={addressOf('sales', [sale.id, 'preview'])}>
       {usePublishTexts().preview}
     </a>
   );

@@ -15,14 +15,62 @@ export const isShareable = ({ state }: Pick<Schemas['Sale'], 'state'>): boolean 
 const shopOrigin = (): string =>
   document.querySelector<HTMLMetaElement>('meta[name="floodgate-shop"]')?.content ?? location.origin;
 
+interface Props {
+  sale: Schemas['Sale'];
+  me: Me;
+}
+
+const linkOf = ({ id }: Props['sale']): string => `${shopOrigin()}/sale/${id}`;
+
 /** The ways in which buyers find an approved sale. */
-export function ShareSale({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element {
+export function ShareSale({ sale, me }: Props): JSX.Element {
   const t = usePublishTexts();
-  const link = `${shopOrigin()}/sale/${sale.id}`;
+  const copy = useCopy(me);
+  const link = linkOf(sale);
   const embed = `<script type="module" src="${shopOrigin()}/floodgate-sale.js"></script>\n<floodgate-sale sale="${sale.id}"></floodgate-sale>`;
   const code = useMemo(() => qrCodeOf(link), [link]);
   const picture = useMemo(() => code.toDataURL(), [code]);
-  const copy = async (content: string | HTMLCanvasElement): Promise<void> => {
+  return (
+    <section class="card share-sale" aria-label={t.share}>
+      <h2>{t.share}</h2>
+      <div class="to-copy">
+        <a href={link} target="_blank" rel="noreferrer">
+          {link}
+        </a>
+        <CopyLink sale={sale} me={me} />
+      </div>
+      <details>
+        <summary>{t.moreWays}</summary>
+        <div class="share-code">
+          <img src={picture} alt={t.qrCode} width="168" height="168" />
+          <button onClick={() => void copy(code)}>{t.copyCode}</button>
+          <a class="link" href={picture} download={`sale-${sale.id}.png`} onClick={() => noteDone(me, 'share')}>
+            {t.download}
+          </a>
+        </div>
+        <h3>{t.embed}</h3>
+        <div class="to-copy">
+          <code>{embed}</code>
+          <button onClick={() => void copy(embed)}>{t.copyEmbed}</button>
+        </div>
+        <small>{t.embedHint}</small>
+      </details>
+    </section>
+  );
+}
+
+export function CopyLink({ sale, me, isPrimary }: Props & { isPrimary?: boolean }): JSX.Element {
+  const copy = useCopy(me);
+  return (
+    <button class={isPrimary ? 'primary' : ''} onClick={() => void copy(linkOf(sale))}>
+      {usePublishTexts().copyLink}
+    </button>
+  );
+}
+
+function useCopy(me: Me): (content: string | HTMLCanvasElement) => Promise<void> {
+  const t = usePublishTexts();
+  return async (content) => {
     try {
       if (typeof content === 'string') await navigator.clipboard.writeText(content);
       else await navigator.clipboard.write([new ClipboardItem({ 'image/png': pngOf(content) })]);
@@ -32,35 +80,6 @@ export function ShareSale({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.
     noteDone(me, 'share');
     say(t.copied);
   };
-  return (
-    <section class="card share-sale" aria-label={t.share}>
-      <div>
-        <h2>{t.share}</h2>
-        <h3>{t.link}</h3>
-        <div class="to-copy">
-          <a href={link} target="_blank" rel="noreferrer">
-            {link}
-          </a>
-          <button class="primary" onClick={() => void copy(link)}>
-            {t.copyLink}
-          </button>
-        </div>
-        <h3>{t.embed}</h3>
-        <div class="to-copy">
-          <code>{embed}</code>
-          <button onClick={() => void copy(embed)}>{t.copyEmbed}</button>
-        </div>
-        <small>{t.embedHint}</small>
-      </div>
-      <div class="share-code">
-        <img src={picture} alt={t.qrCode} width="168" height="168" />
-        <button onClick={() => void copy(code)}>{t.copyCode}</button>
-        <a class="link" href={picture} download={`sale-${sale.id}.png`} onClick={() => noteDone(me, 'share')}>
-          {t.download}
-        </a>
-      </div>
-    </section>
-  );
 }
 
 /** Large enough for a poster. */

@@ -14,6 +14,7 @@ const isPicture = (url: string): boolean => /^(?:https:\/\/\S+|\/\S*)$/i.test(ur
 const isHours = (text: string): boolean => /^\d+(?:\.\d+)?$/.test(text.trim()) && +text >= 0.01 && +text <= 24;
 const hoursOf = (seconds: number): string => String(Math.max(1, Math.round(seconds / 36)) / 100);
 const secondsOf = (hours: string): number => Math.round(Number(hours) * 3_600);
+const windowText = (seconds: number, language: string): string => lengthText(Math.max(60, seconds) * 1_000, language);
 export const paymentHoursOf = (sale: { paymentWindowSeconds: number }): string => hoursOf(sale.paymentWindowSeconds);
 
 export function kindOf({ payment, items }: Sale): SaleKind {
@@ -90,9 +91,9 @@ const rows = {
     read: (sale) => String(Math.max(1, Math.round(sale.paymentWindowSeconds / 60))),
     send: (text) => ({ paymentWindowSeconds: Number(text) * 60 }),
     error: (text) => required(text) ?? (Number(text) > 1_440 ? 'no-number' : wholeNumber(text)),
-    fact: ({ collectBy, paymentWindowSeconds }, t) => [
+    fact: ({ collectBy, winnersWindowSeconds, paymentWindowSeconds }, t, language) => [
       t.payment,
-      collectBy ? t.atPickup : t.minutes(Math.round(paymentWindowSeconds / 6) / 10),
+      collectBy ? t.atPickup : windowText(winnersWindowSeconds || paymentWindowSeconds, language),
     ],
   }),
   // A pickup sale sends the usual value too, which keeps its waitlist running towards the last pickup time.
@@ -105,9 +106,10 @@ const rows = {
     read: ({ winnersWindowSeconds }) => (winnersWindowSeconds ? hoursOf(winnersWindowSeconds) : ''),
     send: (text) => ({ winnersWindowSeconds: secondsOf(text) || null }),
     error: (text) => (text.trim() === '' || isHours(text) ? null : 'no-hours'),
-    fact: ({ collectBy, winnersWindowSeconds: seconds }, t, language) => [
-      t.winnersWindow,
-      seconds && !collectBy ? lengthText(Math.max(60, seconds) * 1_000, language) : null,
+    // The winners' window is the choice that the merchant made, so it's the "time to pay", and this row has the exception.
+    fact: ({ collectBy, winnersWindowSeconds, paymentWindowSeconds }, t, language) => [
+      t.withoutQueuing,
+      winnersWindowSeconds && !collectBy ? windowText(paymentWindowSeconds, language) : null,
     ],
   }),
   // Winners may get their mail at night.
@@ -118,7 +120,7 @@ const rows = {
     read: paymentHoursOf,
     send: (text) => ({ paymentWindowSeconds: secondsOf(text) }),
     error: (text) => required(text) ?? (isHours(text) ? null : 'no-hours'),
-    fact: (sale, t, language) => [t.payment, lengthText(Math.max(60, sale.paymentWindowSeconds) * 1_000, language)],
+    fact: (sale, t, language) => [t.payment, windowText(sale.paymentWindowSeconds, language)],
   }),
   audience: field<string | null>({
     input: 'audience',

@@ -1,0 +1,31 @@
+import type { JSX } from 'preact';
+import { mayForAll } from '../../frame/may.js';
+import { useLiveTexts } from '../../live/live-texts.js';
+import { SaleWaves } from '../../waves/sale-waves.js';
+import { AdjustStock } from '../demand/adjust-stock.js';
+import { isShareable } from '../publish/share-sale.js';
+import { SaleItems } from '../sale-items.js';
+import { mayAddCodes, type SaleProps } from './sale-props.js';
+
+/** What the sale sells, and when its units are released. */
+export function ProductsTab({ sale, me, overview, shortage }: SaleProps): JSX.Element {
+  const t = useLiveTexts();
+  const left = new Map(overview.value?.items.map((item) => [item.itemId, item.left]));
+  const mayAdjust = mayForAll(me, 'changeStock') && isShareable(sale);
+  return (
+    <div class="stack">
+      <SaleItems
+        sale={sale}
+        mayAddCodes={mayAddCodes(me, sale)}
+        shortages={shortage.value?.items}
+        lastColumn={
+          mayAdjust && {
+            title: t.stock,
+            show: (item) => <AdjustStock saleId={sale.id} item={item} left={left.get(item.id)} />,
+          }
+        }
+      />
+      <SaleWaves sale={sale} me={me} />
+    </div>
+  );
+}
