@@ -994,6 +994,8 @@ CREATE TABLE queue_grant (
   has_left boolean NOT NULL DEFAULT false,
   -- When the grant was last sent to seckill, which starts its lease. 0 makes it due again at once.
   sent_at_ms bigint NOT NULL,
+  -- When the units were granted.
+  granted_at timestamptz NOT NULL DEFAULT statement_timestamp(),
   PRIMARY KEY (sale_id, rid)
 );
 

@@ -21,7 +21,7 @@ const layers: Record<string, string[][]> = {
     ['server'],
     ['queue', 'raffle', 'remind'],
     ['admin', 'doctor', 'order', 'pages', 'partner', 'pictures', 'reservation'],
-    ['direct', 'sale', 'status'],
+    ['direct', 'health', 'sale', 'status'],
     ['admission'],
     ['figures', 'identity'],
     ['sale-cache', 'limits'],
@@ -42,7 +42,7 @@ const layers: Record<string, string[][]> = {
     ['migrations', 'sale'],
   ],
   order: [
-    ['records'],
+    ['health', 'records'],
     ['delivery', 'parked'],
     ['payment'],
     ['exclusion'],

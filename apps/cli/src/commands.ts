@@ -12,6 +12,7 @@ import { doctorCommands } from './doctor/doctor-commands.js';
 import { eventCommands } from './events/event-commands.js';
 import { webhookCommands } from './events/webhook-commands.js';
 import { exclusionCommands } from './exclusions/exclusion-commands.js';
+import { healthCommands } from './health/health-commands.js';
 import { inventoryCommands } from './inventory/inventory-commands.js';
 import { saleQueueCommands } from './sale-queue/sale-queue-commands.js';
 import { mailCommands } from './mails/mail-commands.js';
@@ -53,6 +54,7 @@ export const commands: readonly Command[] = [
   ...exportCommands,
   ...purgeCommands,
   ...reconcileCommands,
+  ...healthCommands,
   ...doctorCommands,
   ...providerCheckCommands,
   ...settlementCommands,

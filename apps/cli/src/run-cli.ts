@@ -54,8 +54,9 @@ export async function runCommand(argv: readonly string[], environment: Environme
 async function run({ command, args, options }: Invocation, environment: Environment): Promise<Result> {
   const isConfirmed = options['yes'] === true || options['dryRun'] === true;
   if (command.confirm && !isConfirmed) await confirm(command.confirm(args), environment);
+  const isOffline = command.offline ?? (command.offlineWith !== undefined && command.offlineWith in options);
   const gateway =
-    command.offline || command.withoutToken
+    isOffline || command.withoutToken
       ? (unused('gateway') as Gateway)
       : await connect(command, args, options, environment);
   const session = command.withoutToken ? sessionOf(options, environment) : (unused('session') as Session);

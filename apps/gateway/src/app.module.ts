@@ -7,6 +7,7 @@ import { DirectModule } from './direct/direct.module.js';
 import { DoctorModule } from './doctor/doctor.module.js';
 import { AdmissionModule } from './admission/admission.module.js';
 import { FiguresModule } from './figures/figures.module.js';
+import { HealthModule } from './health/health.module.js';
 import { HttpModule } from './http/http.module.js';
 import { DevLoginModule } from './identity/dev-login.module.js';
 import { IdentityModule } from './identity/identity.module.js';
@@ -33,6 +34,7 @@ import { SwitchesModule } from './switches/switches.module.js';
     DoctorModule,
     AdmissionModule,
     FiguresModule,
+    HealthModule,
     HttpModule,
     IdentityModule,
     LimitsModule,

@@ -4,6 +4,7 @@ import type { Config } from './config.js';
 import { DeliveryModule, type DeliveryConfig } from './delivery/delivery.module.js';
 import { PartnerEntity } from './delivery/partner/account/partner.entity.js';
 import { ExclusionModule } from './exclusion/exclusion.module.js';
+import { HealthModule } from './health/health.module.js';
 import { migrations } from './migrations/migrations.js';
 import { ParkedModule } from './parked/parked.module.js';
 import { PaymentModule, type PaymentConfig } from './payment/payment.module.js';
@@ -37,6 +38,7 @@ export class AppModule {
     const raffle = RaffleModule.with([stock, purchase], config);
     const exclusion = ExclusionModule.with([stock, purchase, queue, raffle]);
     const payment = PaymentModule.with([stock, purchase, exclusion], config);
+    const parked = ParkedModule.with([purchase]);
     return {
       module: AppModule,
       imports: [
@@ -45,7 +47,7 @@ export class AppModule {
         OutboxModule,
         DeliveryModule.with([stock, purchase, payment], config),
         RecordsModule.with([stock, purchase, queue, payment], config),
-        ParkedModule.with([purchase]),
+        HealthModule.with([queue, payment, parked]),
       ],
     };
   }

@@ -3673,6 +3673,84 @@ export interface components {
             items: components["schemas"]["Switch"][];
             nextCursor: components["schemas"]["NextCursor"];
         };
+        /**
+         * @description - `recovering`: the fault is over, but its backlog hasn't drained yet.
+         *     - `unknown`: it can't be measured right now, or a suspected fault is still being confirmed.
+         *     - `degraded`: it is slow, or fails for some buyers.
+         * @enum {string}
+         */
+        HealthState: "ok" | "recovering" | "unknown" | "degraded" | "down";
+        /** @description Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails. */
+        BuyerHealth: {
+            join: components["schemas"]["HealthState"];
+            order: components["schemas"]["HealthState"];
+            pay: components["schemas"]["HealthState"];
+            email: components["schemas"]["HealthState"];
+        };
+        Health: {
+            at: components["schemas"]["Timestamp"];
+            /** @description The worst state in `buyers`. For operators, it also covers faults and backlogs that buyers don't notice. */
+            state: components["schemas"]["HealthState"];
+            buyers: components["schemas"]["BuyerHealth"];
+            /** @description The root causes, most serious first, without their consequences. Only for operators. */
+            causes?: components["schemas"]["HealthCause"][];
+            /** @description All seven stages, in pipeline order. Only for operators. */
+            stages?: components["schemas"]["HealthStage"][];
+        };
+        /** @enum {string} */
+        HealthStageName: "gateway" | "redis" | "rabbitmq" | "order" | "postgres" | "provider" | "email";
+        HealthCause: {
+            /**
+             * @description Later versions may add codes, so fall back to `text`.
+             * @enum {string}
+             */
+            code: "broker-down" | "broker-memory-alarm" | "broker-disk-alarm" | "postgres-down" | "table-locked" | "redis-down" | "redis-full" | "redis-read-only" | "service-down" | "consumer-frozen" | "provider-down" | "email-server-down" | "switched-off" | "dead-letters" | "messages-failing" | "consumer-stuck" | "outbox-stuck" | "stock-not-loaded" | "orders-stalled" | "emails-stalled";
+            stage: components["schemas"]["HealthStageName"];
+            /** @enum {string} */
+            state: "degraded" | "down";
+            /** @description The service, table, RabbitMQ queue, provider, email stream or switch at fault. */
+            subject: string | null;
+            /** @description How many messages, instances or winners are involved. */
+            count: number | null;
+            /** @description Up to ten sales whose orders are held up. */
+            sales: {
+                id: components["schemas"]["Id"];
+                title: string;
+            }[];
+            since: components["schemas"]["Timestamp"];
+            /** @description The cause, in English. */
+            text: string;
+            /** @description The runbook's path in the repository. */
+            runbook: string;
+            /** @description Its URL, if `RUNBOOK_LINK` is set. */
+            runbookUrl: string | null;
+        };
+        /** @description A figure that can't be measured is null. See `docs/operate/health.md` for what each stage counts. */
+        HealthStage: {
+            name: components["schemas"]["HealthStageName"];
+            state: components["schemas"]["HealthState"];
+            perSecond: number | null;
+            backlog: number | null;
+            /** @description How long the backlog's oldest item has waited. */
+            ageSeconds: number | null;
+            /** @description Where the backlog is. */
+            parts: components["schemas"]["HealthStagePart"][];
+        };
+        HealthStagePart: {
+            /** @enum {string} */
+            kind: "queue" | "outbox" | "sale" | "provider";
+            /** @description A RabbitMQ queue, an outbox's service, a sale's title or a provider. */
+            name: string;
+            backlog: number | null;
+            ageSeconds: number | null;
+        };
+        /** @description What `getHealth` means for the buyers of one sale. */
+        SaleHealth: {
+            state: components["schemas"]["HealthState"];
+            buyers: components["schemas"]["BuyerHealth"];
+            /** @description Winners who have left the queue but have no order yet. Null if they can't be counted. */
+            awaitingOrder: number | null;
+        };
         Lines: {
             /** @description The target rate across all buyer queues. Null if there are none. */
             reservationsPerSecond: number | null;
@@ -3721,6 +3799,7 @@ export interface components {
             entriesCloseAt?: components["schemas"]["Timestamp"];
             state: components["schemas"]["SaleState"];
             condition: components["schemas"]["SaleCondition"];
+            health?: components["schemas"]["SaleHealth"];
             /** @description The units of all items together. */
             units: {
                 left: number;

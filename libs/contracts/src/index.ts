@@ -109,3 +109,6 @@ export * from './sales/waves.js';
 export * from './without-blanks.js';
 export * from './operations/doctor.js';
 export { heartbeatEveryMs, heartbeatOrdersMax } from './requests/deadline-requests.js';
+export * from './operations/health.js';
+export * from './operations/health-causes.js';
+export type * from './requests/health-requests.js';

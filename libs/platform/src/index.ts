@@ -15,6 +15,10 @@ export { hasBearerToken } from './encryption/bearer-token.js';
 export { KeyedHash } from './encryption/keyed-hash.js';
 export { TextCipher, type CipherKey, type SealedText } from './encryption/text-cipher.js';
 export * from './errors.js';
+export { DatabaseHealth } from './health/database-health.js';
+export { InstanceHealth } from './health/instance-health.js';
+export { Rate } from './health/rate.js';
+export { measured, SharedReading } from './health/readings.js';
 export {
   dataFormat,
   newInstance,
@@ -55,7 +59,7 @@ export { parseBy } from './messaging/schema-check.js';
 export { Publisher } from './messaging/publish/publisher.js';
 export { QueueInspector } from './messaging/consume/queue-inspector.js';
 export { RetryQueues } from './messaging/failed/retry-queues.js';
-export { RequestClient } from './messaging/request/request.client.js';
+export { RequestClient, type Replies } from './messaging/request/request.client.js';
 export {
   OutboundClient,
   OutboundFailedError,

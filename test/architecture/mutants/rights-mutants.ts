@@ -3,6 +3,17 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 /** Buyers, merchants, staff and keys see and change only what they may. */
 export const rightsMutants: readonly Mutant[] = [
   {
+    name: 'merchants-see-causes',
+    guard: "merchants don't see the causes of an incident, which name other merchants' sales",
+    file: 'apps/gateway/src/health/verdict.controller.ts',
+    find: "hasRight(actor, 'operate')",
+    replace: "hasRight(actor, 'see')",
+    test: {
+      path: 'apps/gateway/src/health/verdict.controller.spec.ts',
+      name: 'gives merchants only the effect on their own buyers',
+    },
+  },
+  {
     name: 'exports-of-operators',
     guard: 'a merchant gets no export that an operator has made',
     file: 'apps/fulfilment/src/export/order-export.controller.ts',

@@ -69,7 +69,7 @@ const written: Record<string, Row> = {
   ...each(
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
-    explainPlace getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
+    explainPlace getMe getHealth listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
     getSaleDefaults saveSaleDefaults getApprovers
     listEarlierProducts listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere

@@ -119,7 +119,7 @@ export class FakeInstallation {
       .on('examine-servers', () => ({ findings: examineServers(this.servers, this.servers.versions) }))
       .on('examine-fulfilment', () => ({ findings: [] }))
       .on('examine-notifications', async (logins) => ({
-        findings: [...(await examineMail(this.mailConfig, logins, [])), alertFindings[this.alerts]],
+        findings: [...(await examineMail(this.mailConfig, logins)), alertFindings[this.alerts]],
         senderDomain: domain,
         publicUrl: this.serviceUrls.notification,
       }))

@@ -40,7 +40,7 @@ const source = new SourceValues(checker, (declaration) => {
 });
 
 /** Every call that sends SQL through `Database` or `Transaction`. An error stands for a variant that cannot be resolved. */
-export const statements = ['query', 'queryLong', 'page', 'execute']
+export const statements = ['query', 'queryLong', 'page', 'execute', 'observe']
   .flatMap((method) => callsByName.get(method) ?? [])
   .filter((call) => calleeOf(call)?.getSourceFile().fileName.endsWith('/postgres/database.ts'))
   .map((call) => ({

@@ -17,6 +17,14 @@ const ofPoisoned = '--queue order.place-order --error poisoned';
 
 /** Test cases of the commands about queues and dead letters. */
 export const deadLetterCases = (stage: () => DeadLetterStage): Record<string, () => Promise<void>> => ({
+  health: async () => {
+    // A dead letter gives the verdict a known cause, whatever earlier tests have left behind.
+    await stage().fixtures.keptOrder();
+    await eventually(async () => {
+      const { out } = await stage().ended(1, 'health');
+      expect(out).toMatch(/^RabbitMQ queue \S+ has \d+ dead letters?\.$.*dead-letter-waiting\.md.*^postgres +ok/ms);
+    }, patiently);
+  },
   'queues list': async () => {
     expect((await stage().ended(0, 'queues list')).out).toMatch(/^order\.place-order +\d+ +\S+ +\S+ +\d+ +\d+ +1$/m);
   },

@@ -58,7 +58,7 @@ const features: Readonly<Record<string, RegExp>> = {
   'Audits and reports':
     /^\/v1\/admin\/(audit-log|settlements|sale-totals|sales\/.*\/(audit|reconciliation|export|purge|report|result))/,
   'RabbitMQ queues and dead letters': /^\/v1\/admin\/(queues|dead-letter|sagas)/,
-  'Installation checks': /^\/v1\/(admin\/doctor|probes)/,
+  'Installation checks': /^\/v1\/(admin\/(doctor|health)|probes)/,
   'Settings and health': /^\/v1\/admin\/(switches|channels|payment-providers)|^\/(livez|readyz)/,
 };
 const deprecatedTitle = 'Deprecated';

@@ -81,6 +81,8 @@ export interface Command {
   readonly confirm?: (args: readonly string[]) => string;
   /** Set if the command needs no gateway. */
   readonly offline?: true;
+  /** An option with which it needs no gateway. */
+  readonly offlineWith?: string;
   /** Set if the command needs only the gateway's address. It gets a `session` instead of a `gateway`. */
   readonly withoutToken?: true;
   run(call: Call): Promise<Result>;

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { AdmissionModule } from '../admission/admission.module.js';
 import { FiguresModule } from '../figures/figures.module.js';
+import { HealthModule } from '../health/health.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { ServicesModule } from '../services.module.js';
 import { StatusModule } from '../status/status.module.js';
@@ -32,6 +33,7 @@ import { SaleQueuesController } from './sale-queues.controller.js';
   imports: [
     AdmissionModule,
     FiguresModule,
+    HealthModule,
     IdentityModule,
     SaleCacheModule,
     ServicesModule,

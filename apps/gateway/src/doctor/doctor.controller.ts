@@ -1,11 +1,13 @@
-import { accept, findingsOf, type Finding, type Refusal, type ResponseOf, type View } from '@floodgate/contracts';
+import { accept, type Refusal, type ResponseOf, type View } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { HealthMonitor } from '../health/health-monitor.js';
 import { JwtVerifier } from '../identity/jwt.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { examineLogin } from './examine-login.js';
 import { ProbeTickets } from './probe-tickets.js';
+import { withVerdict } from './verdict-findings.js';
 
 /** Collects the checks of `floodgate doctor` that only the services can make. */
 @Controller()
@@ -15,13 +17,14 @@ export class DoctorController {
     private readonly services: Services,
     private readonly tickets: ProbeTickets,
     @Inject(JwtVerifier) private readonly tokens: JwtVerifier,
+    private readonly health: HealthMonitor,
   ) {}
 
   @Operation('examineInstallation')
   async examineInstallation(): Promise<OperationResult<View.Schema<'Examination'>>> {
     const { config, services } = this;
     const logins = { buyersLogIn: config.MAIL_LOGIN_SECRET !== undefined, staffLogIn: config.STAFF_MAIL_LOGIN };
-    const [promotion, seckill, order, fulfilment, notification, providers, login] = await Promise.all([
+    const [promotion, seckill, order, fulfilment, notification, providers, login, verdict] = await Promise.all([
       services.request('examine-servers', {}),
       services.request('examine-beacon', {}),
       services.request('examine-witness', {}),
@@ -29,10 +32,14 @@ export class DoctorController {
       services.request('examine-notifications', logins),
       services.request('name-providers', {}),
       examineLogin(config, this.tokens),
+      this.health.settled(),
     ]);
+    const responses = Object.entries({ promotion, seckill, order, fulfilment, notification });
+    const skipped = responses.filter(([, response]) => isRefusal(response)).map(([name]) => name);
+    const findings = responses.flatMap(([, response]) => (isRefusal(response) ? [] : response.findings));
     const payments = isRefusal(providers) ? [] : (providers.findings ?? []);
     return accept({
-      findings: [...findingsIn({ promotion, seckill, order, fulfilment, notification }), ...login, ...payments],
+      findings: withVerdict([...findings, ...login, ...payments], skipped, verdict?.forOperators() ?? null),
       publicUrl: config.PUBLIC_URL ?? null,
       serviceUrls: { order: publicUrlOf(providers), notification: publicUrlOf(notification) },
       hasConsoleHost: config.CONSOLE_HOST !== undefined,
@@ -51,16 +58,3 @@ export class DoctorController {
 
 const publicUrlOf = (response: ResponseOf<'name-providers' | 'examine-notifications'> | Refusal): string | null =>
   isRefusal(response) ? null : (response.publicUrl ?? null);
-
-function findingsIn(responses: Record<string, { findings: Finding[] } | Refusal>): Finding[] {
-  const { ok, failed } = findingsOf('services');
-  const silent = Object.keys(responses).filter((name) => isRefusal(responses[name]!));
-  const services =
-    silent.length === 0
-      ? ok('All services are responding.')
-      : failed(
-          `These services are not responding, so their checks were skipped: ${silent.join(', ')}.`,
-          'Check their logs. If none is responding, check RabbitMQ first. See docs/runbooks/service-down.md.',
-        );
-  return [services, ...Object.values(responses).flatMap((response) => (isRefusal(response) ? [] : response.findings))];
-}

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { HealthModule } from '../health/health.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
@@ -9,7 +10,7 @@ import { ProbeController } from './probe.controller.js';
 
 /** Collects the findings of all services for `floodgate doctor`. */
 @Module({
-  imports: [IdentityModule, LimitsModule, ServicesModule],
+  imports: [HealthModule, IdentityModule, LimitsModule, ServicesModule],
   controllers: [DoctorController, ProbeController],
   providers: [
     {

@@ -33,6 +33,7 @@ const classes: Record<string, RequestClass> = {
   getLoginCodeStatus: 'logins',
   logInWithCode: 'logins',
   logInWithLink: 'logins',
+  getStaffLoginStatus: 'logins',
   requestStaffLoginCode: 'logins',
   logInStaffWithCode: 'logins',
   logInStaffWithLink: 'logins',

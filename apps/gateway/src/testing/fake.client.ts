@@ -1,5 +1,6 @@
 import type { ResponseOf, RequestOf, RequestName } from '@floodgate/contracts';
-import { RequestError, type RequestErrorCode } from '@floodgate/platform';
+import { RequestError, type Replies, type RequestErrorCode } from '@floodgate/platform';
+import { healthyReadings, repliesIn } from './sample-readings.js';
 
 type Responder<N extends RequestName> = (request: RequestOf<N>) => ResponseOf<N> | Promise<ResponseOf<N>>;
 
@@ -10,6 +11,10 @@ type Responder<N extends RequestName> = (request: RequestOf<N>) => ResponseOf<N>
 export class FakeClient {
   state: 'up' | 'down' = 'up';
   readonly fallback = { isOn: false, transport: 'broker', isOutageConfirmed: false };
+  readonly brokerFault = null;
+  readonly backlog = { count: 0, ageSeconds: 0 };
+  /** What the services report about their health, and how often they were asked. */
+  readonly health = { readings: healthyReadings(), asked: 0 };
   readonly asked: { name: RequestName; body: unknown }[] = [];
   /** The responses of every test: without a block list and switches, a gateway admits no buyers. */
   private readonly responders = new Map<RequestName, Responder<any>>([
@@ -47,6 +52,11 @@ export class FakeClient {
 
   count(name: RequestName): number {
     return this.asked.filter((one) => one.name === name).length;
+  }
+
+  requestEach(name: RequestName): Promise<Replies<unknown>> {
+    this.health.asked++;
+    return Promise.resolve(repliesIn(this.health.readings, name));
   }
 
   async request<N extends RequestName>(name: N, body: RequestOf<N>): Promise<ResponseOf<N>> {

@@ -1,14 +1,22 @@
 import { Global, Module, type INestApplicationContext, type Type } from '@nestjs/common';
 import { ModulesContainer } from '@nestjs/core';
-import { RequestClient, ServiceModule } from '@floodgate/platform';
+import { QueueInspector, RequestClient, ServiceModule } from '@floodgate/platform';
 import { gatewayModule } from '../app.module.js';
 import type { GatewayConfig } from '../config.js';
 import type { FakeClient } from './fake.client.js';
 
 /** The gateway with a fake for the broker. */
 export function fakeModule(client: FakeClient, config: GatewayConfig): Type {
+  const inspector = { look: () => Promise.resolve({ ready: 0, consumers: 1 }) };
+
   @Global()
-  @Module({ providers: [{ provide: RequestClient, useValue: client }], exports: [RequestClient] })
+  @Module({
+    providers: [
+      { provide: RequestClient, useValue: client },
+      { provide: QueueInspector, useValue: inspector },
+    ],
+    exports: [RequestClient, QueueInspector],
+  })
   class FakeModule {}
 
   @Module({ imports: [ServiceModule, FakeModule, gatewayModule(config)] })

@@ -4,7 +4,7 @@ import type { MailProblem } from './delivery-error.js';
 /** `skipped`: the mail was no longer true at its turn. `given-up`: it has failed for too long. */
 export type MailOutcome = 'sent' | 'skipped' | 'given-up' | MailProblem;
 
-const mails = counter(
+export const mails = counter(
   'floodgate_mails_total',
   'Attempts to send a mail, by kind and outcome (sent, skipped, given-up, or the problem).',
   'kind',
@@ -14,8 +14,14 @@ const mails = counter(
 /** A stored kind may end with the id of a refund or a parcel, which must not become a label. */
 export const kindName = (kind: string): string => kind.split(' ')[0]!;
 
+let sentAtMs = performance.now();
+
+/** Since this process last sent an email, or else since its start. */
+export const secondsSinceLastSent = (): number => (performance.now() - sentAtMs) / 1_000;
+
 export function countMail(kind: string, outcome: MailOutcome): void {
   mails.inc({ kind: kindName(kind), outcome });
+  if (outcome === 'sent') sentAtMs = performance.now();
 }
 
 export const mailRateLimit = gaugeFrom(

@@ -60,12 +60,13 @@ export class MailBacklogJob {
 const tooLateSql = `statement_timestamp() + interval '${reminderLeavesByMs} milliseconds'`;
 
 /** Grouped by order, because the later mails of an order wait for the first, and have no problem of their own. */
+export const pendingOrderMailsSql = `
+SELECT count(*) AS mails, min(coalesce(resent_at, created_at)) AS since, bool_or(problem = 'no-address') AS lacks_address,
+  bool_or(problem IN ('no-address', 'mailbox-unavailable')) AS waits_for_buyer, bool_or(problem IS NOT NULL) AS has_failed
+FROM buyer_message WHERE ${isPendingIn('transactional')} GROUP BY rid`;
+
 const backlogSql = `
-WITH orders AS (
-  SELECT count(*) AS mails, min(coalesce(resent_at, created_at)) AS since, bool_or(problem = 'no-address') AS lacks_address,
-    bool_or(problem IN ('no-address', 'mailbox-unavailable')) AS waits_for_buyer
-  FROM buyer_message WHERE ${isPendingIn('transactional')} GROUP BY rid
-), lists AS (
+WITH orders AS (${pendingOrderMailsSql}), lists AS (
   SELECT s.opens_at <= ${tooLateSql} AS is_late,
     (SELECT count(*) FROM reminder r WHERE r.sale_id = s.sale_id AND r.state = 'waiting' AND NOT r.is_stopped) AS mails
   FROM digest_sale s WHERE s.opens_at > statement_timestamp() - interval '1 hour'

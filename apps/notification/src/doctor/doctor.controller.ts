@@ -2,7 +2,6 @@ import { findingsOf, type AlertDelivery, type ResponseOf, type RequestOf, type F
 import { Answers, configToken } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { AlertDeliveryStore } from '../alerts/alert-delivery.store.js';
-import { OutageStore } from '../channels/smtp/outage.store.js';
 import type { Config } from '../config.js';
 import { examineMail } from './examine-mail.js';
 
@@ -26,12 +25,11 @@ export class DoctorController {
   constructor(
     @Inject(configToken) private readonly config: Partial<Config>,
     private readonly alertDelivery: AlertDeliveryStore,
-    private readonly outages: OutageStore,
   ) {}
 
   @Answers('examine-notifications')
   async examine(logins: RequestOf<'examine-notifications'>): Promise<ResponseOf<'examine-notifications'>> {
-    const mail = await examineMail(this.config, logins, await this.outages.current());
+    const mail = await examineMail(this.config, logins);
     return {
       findings: [...mail, alertFindings[await this.alertDelivery.read()]],
       senderDomain: this.config.MAIL_FROM?.address.split('@').at(-1) ?? null,

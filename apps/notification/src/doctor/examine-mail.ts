@@ -1,6 +1,5 @@
 import { findingsOf, type RequestOf, type Finding } from '@floodgate/contracts';
 import { errorText } from '@floodgate/platform';
-import type { Outage } from '../channels/smtp/outage.store.js';
 import { verifyServer } from '../channels/smtp/smtp-client.js';
 import { mailOptions, type Config } from '../config.js';
 import { Settings } from '../settings.js';
@@ -19,7 +18,6 @@ const usualAdvice = (setting: string): string =>
 export async function examineMail(
   config: Partial<Config>,
   { buyersLogIn, staffLogIn }: RequestOf<'examine-notifications'>,
-  outages: readonly Outage[],
 ): Promise<Finding[]> {
   const options = mailOptions(config);
   if (!options) {
@@ -33,7 +31,7 @@ export async function examineMail(
     examineServer('SMTP_URL', smtpUrl, requireTls),
     ...(bulkSmtpUrl === undefined ? [] : [examineServer('BULK_SMTP_URL', bulkSmtpUrl, requireTls)]),
   ]);
-  return [...servers, ...outages.map(outageFinding), ...recipientFindings(config, buyersLogIn)];
+  return [...servers, ...recipientFindings(config, buyersLogIn)];
 }
 
 async function examineServer(setting: string, smtpUrl: string, requireTls: boolean): Promise<Finding> {
@@ -46,9 +44,6 @@ async function examineServer(setting: string, smtpUrl: string, requireTls: boole
     return failed(`${host} cannot be used (${errorText(error)}).`, adviceFor(setting));
   }
 }
-
-const outageFinding = ({ stream, lastError }: Outage): Finding =>
-  failed(`Delivery of ${stream} emails is delayed (${lastError}).`, 'See docs/runbooks/mail-server-down.md.');
 
 function recipientFindings(config: Partial<Config>, buyersLogIn: boolean): Finding[] {
   if (buyersLogIn && !new Settings(config).mailsLogins)

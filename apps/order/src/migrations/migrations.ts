@@ -96,6 +96,7 @@ import { correctOutsideRefunds } from './correct-outside-refunds.migration.js';
 import { indexLateOrders } from './index-late-orders.migration.js';
 import { addReturnedSurplus } from './add-returned-surplus.migration.js';
 import { indexRefundMoves } from './index-refund-moves.migration.js';
+import { dateGrants } from './date-grants.migration.js';
 import { describeQueueColumns } from './describe-queue-columns.migration.js';
 import { dropPreviewShims } from './drop-preview-shims.migration.js';
 import { addWaitlistCursor } from './add-waitlist-cursor.migration.js';
@@ -223,4 +224,5 @@ export const migrations: readonly Migration[] = [
   bookChargebacks,
   describeQueueColumns,
   addFirstCome,
+  dateGrants,
 ];

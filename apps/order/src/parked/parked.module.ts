@@ -42,6 +42,7 @@ import { StuckSagaStore } from './stuck-saga/stuck-saga.store.js';
     AdminActs,
     DeadLetterReplayer,
   ],
+  exports: [DeadLetterTimer],
 })
 export class ParkedModule {
   static with(imports: DynamicModule[]): DynamicModule {

@@ -82,6 +82,7 @@ import { CheckoutMonitor } from './start/checkout-monitor.js';
 import { OpenedPayments } from './start/opened-payments.js';
 import { PaymentClaims } from './start/payment-claims.js';
 import { PaymentWaits } from './start/payment-waits.js';
+import { ProviderHealth } from './start/provider-health.js';
 import { ReturnAddresses } from './start/return-addresses.js';
 import { StartChecks } from './start/start-checks.js';
 import { StartPayment } from './start/start-payment.js';
@@ -94,6 +95,7 @@ export type PaymentConfig = ProviderConfig & Partial<Pick<Config, 'RETURN_SCHEME
 const exported = [
   PaymentWebhookHandler,
   OutsideMoneyStore,
+  ProviderHealth,
   ProviderStatement,
   RefundStore,
   ReplacedPaymentStore,

@@ -99,6 +99,14 @@ export class QueueJob {
     return Math.max(unattendedMs, snapshot?.stillSinceMs ? snapshot.atMs - snapshot.stillSinceMs : 0);
   }
 
+  /** The running queues that have made no progress for over a second. */
+  get stalled(): { saleId: string; ms: number }[] {
+    return this.lag
+      .read()
+      .map(({ saleId }) => ({ saleId, ms: this.stalledMs(saleId) }))
+      .filter(({ ms }) => ms > 1_000);
+  }
+
   /** Each queue is visited in a task of its own, so a slow or failing one delays no other. */
   @Job({ name: 'queues', everyMs: 250, watches: ['queue'] })
   async run(_stopping: AbortSignal, forEach: ForEach = inTurn): Promise<boolean> {

@@ -1,12 +1,15 @@
+import { InstanceHealth } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import { FenceModule } from '../fence/fence.module.js';
 import { StockModule } from '../stock/stock.module.js';
+import { HealthController } from './health.controller.js';
 import { LaneGauges } from './lane-gauges.js';
 import { RedisGauges } from './redis-gauges.js';
 
-/** The metrics of the lanes and of Redis. */
+/** Measures the lanes and Redis, for the metrics and the health verdict. */
 @Module({
   imports: [FenceModule, StockModule],
-  providers: [LaneGauges, RedisGauges],
+  controllers: [HealthController],
+  providers: [InstanceHealth, LaneGauges, RedisGauges],
 })
 export class GaugesModule {}

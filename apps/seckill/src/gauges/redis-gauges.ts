@@ -1,4 +1,4 @@
-import { createLogger, errorText, Job } from '@floodgate/platform';
+import { Job, measured } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Redis } from 'ioredis';
 import { RedisClock } from '../fence/redis-clock.js';
@@ -27,7 +27,6 @@ type Info = ReadonlyMap<string, string>;
  */
 @Injectable()
 export class RedisGauges {
-  private readonly logger = createLogger('redis-gauges');
   private infos: readonly Info[] = [];
 
   constructor(
@@ -63,12 +62,13 @@ export class RedisGauges {
 
   @Job({ name: 'redis-gauges', everyMs, atStart: true })
   async look(): Promise<void> {
-    try {
-      this.infos = await Promise.all(this.servers.all().map(infoOf));
-    } catch (error) {
-      this.infos = [];
-      this.logger.debug(errorText(error));
-    }
+    const infos = await this.readServers();
+    this.infos = infos.every((info) => info !== null) ? infos : [];
+  }
+
+  /** Null for each server that does not respond. */
+  readServers(): Promise<(Info | null)[]> {
+    return Promise.all(this.servers.all().map((server) => measured(infoOf(server))));
   }
 }
 

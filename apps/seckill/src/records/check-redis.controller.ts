@@ -5,6 +5,7 @@ import type { Redis } from 'ioredis';
 import { RedisPersistence } from '../stock/redis-persistence.js';
 import { RedisServers } from '../stock/redis-servers.js';
 import { BeaconClient } from '../beacon/beacon.client.js';
+import { redisFaultOf } from '../gauges/redis-fault.js';
 
 /**
  * Returns how Redis is configured, for the checklist before a sale is armed. For a cluster, each value is the worst of its servers. The
@@ -34,6 +35,7 @@ export class CheckRedisController {
         loading: all.some(({ loading }) => loading),
         maxmemoryPolicy: unlike('noeviction', ({ maxmemoryPolicy }) => maxmemoryPolicy),
         aofEnabled: all.every(({ aofEnabled }) => aofEnabled),
+        fault: all.find(({ fault }) => fault)?.fault ?? null,
         aofRequired: this.persistence.aofRequired,
         hasBeacon: this.beacon.isOn,
         versions: [...new Set(all.flatMap(({ versions = [] }) => versions))],
@@ -57,6 +59,7 @@ async function checked(server: Redis): Promise<RedisCheck> {
     loading: field('loading') !== '0',
     maxmemoryPolicy: field('maxmemory_policy'),
     aofEnabled: field('aof_enabled') === '1',
+    fault: redisFaultOf(field),
     // Valkey also names the version of Redis with which it is compatible.
     versions: [
       field('server_name') === 'valkey' ? `Valkey ${field('valkey_version')}` : `Redis ${field('redis_version')}`,

@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Redis } from 'ioredis';
 import { configSchema } from '../config.js';
-import { hasLogFailed } from '../gauges/redis-gauges.js';
+import { LaneRegistry } from '../fence/lane-registry.js';
+import { HealthController } from '../gauges/health.controller.js';
+import { hasLogFailed, RedisGauges } from '../gauges/redis-gauges.js';
 import { RedisPersistence } from '../stock/redis-persistence.js';
 import { RedisServers } from '../stock/redis-servers.js';
 import { PrivateRedis } from '../support/private-redis.js';
@@ -35,4 +37,19 @@ it.each([
 it('a failed write to an append-only file is a fault with either setting', () => {
   const info = new Map(Object.entries({ aof_enabled: '1', aof_last_write_status: 'err' }));
   expect(hasLogFailed(info, new RedisPersistence(false))).toBe(true);
+});
+
+it('the preflight and the health verdict both find a Redis that is full, and the verdict one that is down', async () => {
+  const [servers, persistence] = [new RedisServers(redis), new RedisPersistence(false)];
+  const gauges = new RedisGauges(servers, null as never, null as never, persistence);
+  const instance = { read: () => Promise.resolve({}) } as never;
+  const read = async () => (await new HealthController(instance, gauges, new LaneRegistry()).read()).redis;
+  expect(await read()).toEqual({ fault: null, isPartial: false, commandsPerSecond: expect.any(Number) });
+  await redis.config('SET', 'maxmemory', '100kb');
+  expect(await read()).toMatchObject({ fault: 'redis-full' });
+  expect(await new CheckRedisController(servers, persistence, noBeacon).check()).toMatchObject({
+    value: { fault: 'redis-full' },
+  });
+  await server.kill();
+  expect(await read()).toMatchObject({ fault: 'redis-down', commandsPerSecond: null });
 });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { RedisFault } from './health-requests.js';
 import { accountSchema } from '../people/account.js';
 import { idSchema } from '../message-parts/message-fields.js';
 import { laneLoadSchema, syncRowSchema, type Allotment, type Reservation } from '../messages.js';
@@ -128,6 +129,8 @@ export interface RedisCheck {
   hasBeacon?: boolean;
   /** Such as `Redis 7.0.15` or `Valkey 8.1.1`. The servers of a cluster may differ. Absent in the responses of older services. */
   versions?: string[];
+  /** Why it can't take reservations right now. Absent in the responses of older services. */
+  fault?: RedisFault | null;
 }
 
 /** The counters of one lane in Redis, for the audit. */

@@ -9,6 +9,7 @@ import { codeRequests } from './code-requests.js';
 import { deadlineRequests } from './deadline-requests.js';
 import { doctorRequests } from './doctor-requests.js';
 import { forwardedRequests, type ForwardedRequests } from './forwarded-requests.js';
+import { healthRequests } from './health-requests.js';
 import { laneRequests } from './lane-requests.js';
 import { loginRequests } from './login-requests.js';
 import { mailCheckRequests } from './mail-check-requests.js';
@@ -63,6 +64,7 @@ type Groups = typeof saleRequests &
   typeof reminderRequests &
   typeof mailCheckRequests &
   typeof doctorRequests &
+  typeof healthRequests &
   ForwardedRequests;
 type Requests = { readonly [N in keyof Groups]: Groups[N] };
 
@@ -124,6 +126,8 @@ export const requests: Requests = {
   ...mailCheckRequests,
   /** all: an operator checks the installation. */
   ...doctorRequests,
+  /** all: a gateway checks whether buyers are being served. */
+  ...healthRequests,
   /** all: the operations of the API that the gateway passes on unchanged. */
   ...forwardedRequests,
 } satisfies Record<string, { to: RequestQueueName; request: z.ZodType; response: z.ZodType }>;

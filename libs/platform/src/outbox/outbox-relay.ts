@@ -1,4 +1,4 @@
-import { fallbackMessages, type MessageName } from '@floodgate/contracts';
+import { fallbackMessages, type Backlog, type MessageName } from '@floodgate/contracts';
 import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { Batcher } from '../batching/batcher.js';
 import { crashPoint } from '../crash-points.js';
@@ -18,6 +18,8 @@ const beatMs = 1_000;
 const confirmMs = 4_000;
 /** The rows are counted only if they wait, because a count reads them all. */
 const countedFromSeconds = 5;
+/** Even an idle relay measures its backlog every five seconds, so an older measurement means that it can't. */
+const backlogValidMs = 15_000;
 
 /** In a rush, the commits of 150 ms share a run: one transaction, and one write to the broker's disk. */
 const together = { sizeMax: 64, batchesInFlightMax: 1, paceMs: () => 50, rushPaceMs: () => 150 };
@@ -42,6 +44,7 @@ interface Row {
 export class OutboxRelay implements OnApplicationBootstrap {
   private readonly logger = new Logger('OutboxRelay');
   private measuredAtMs = Number.NEGATIVE_INFINITY;
+  private measured = { atMs: Number.NEGATIVE_INFINITY, count: 0, ageSeconds: 0 };
   /** Without the broker, rows that wait for it pile up. So only one run a second reads them all, and the others read the newer rows. */
   private readonly scan = { afterId: 0, begunAtMs: Number.NEGATIVE_INFINITY };
   /** Rows that some consumers have got by HTTP. They stay until the broker takes them for the others. */
@@ -60,6 +63,12 @@ export class OutboxRelay implements OnApplicationBootstrap {
       return Promise.resolve(commits);
     }, together);
     this.outbox.onWake(() => void aside(() => wakeUps.request(null)));
+  }
+
+  /** The messages that are held up, which leaves out those just passing through. Null without a recent measurement. */
+  get backlog(): Backlog | null {
+    const { atMs, count, ageSeconds } = this.measured;
+    return performance.now() - atMs < backlogValidMs ? { count, ageSeconds: count > 0 ? ageSeconds : 0 } : null;
   }
 
   /** The number of messages without a confirm. */
@@ -180,7 +189,9 @@ export class OutboxRelay implements OnApplicationBootstrap {
     });
     const seconds = Math.max(0, row?.seconds ?? 0);
     outboxOldest.set(seconds);
-    outboxMessages.set(seconds < countedFromSeconds ? 0 : await this.pending());
+    const count = seconds < countedFromSeconds ? 0 : await this.pending();
+    outboxMessages.set(count);
+    this.measured = { atMs: performance.now(), count, ageSeconds: seconds };
   }
 }
 

@@ -61,7 +61,7 @@ export class Database {
   readonly dataSource: EntitySource;
   /** Only the pool of the route opens connections. */
   private readonly pools: Record<Route, pg.Pool>;
-  /** For {@link reachable}: transactions that wait for locks can occupy all other connections. */
+  /** For {@link reachable} and {@link observe}: transactions that wait for locks can occupy all other connections. */
   private readonly probe: pg.Pool;
   private readonly logger: Logger;
   /** Known when {@link open} has succeeded. */
@@ -156,6 +156,16 @@ export class Database {
     } catch {
       return false;
     }
+  }
+
+  /**
+   * Runs a quick read without parameters, even while transactions occupy the whole pool. It fails rather than wait for a lock, because
+   * the readiness check shares its connection. The statements form one implicit transaction, so the settings also hold behind a pooler.
+   */
+  async observe<T>(text: string): Promise<T[]> {
+    const limits = 'SET LOCAL lock_timeout = 100; SET LOCAL statement_timeout = 1500';
+    const results: unknown = await this.probe.query(`${this.localSettings}; ${limits}; ${text}`);
+    return rowsOf<T>((results as pg.QueryResult[]).at(-1)!);
   }
 
   async close(): Promise<void> {

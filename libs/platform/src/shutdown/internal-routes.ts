@@ -16,7 +16,7 @@ export interface InternalResponse {
 
 export type InternalHandler = (request: InternalRequest) => Promise<InternalResponse>;
 
-/** Routes for POST requests to a service's internal listener. */
+/** A service's own routes on its internal listener. */
 @Injectable()
 export class InternalRoutes {
   private readonly handlers = new Map<string, InternalHandler>();
@@ -24,15 +24,19 @@ export class InternalRoutes {
 
   /** @param path such as `/alerts` */
   post(path: string, handler: InternalHandler, bodyBytesMax = 1_048_576): void {
-    this.handlers.set(path, handler);
+    this.handlers.set(`POST ${path}`, handler);
     this.limits.set(path, bodyBytesMax);
+  }
+
+  get(path: string, handler: InternalHandler): void {
+    this.handlers.set(`GET ${path}`, handler);
   }
 
   bodyBytesMax(path: string): number {
     return this.limits.get(path) ?? 0;
   }
 
-  find(path: string): InternalHandler | undefined {
-    return this.handlers.get(path);
+  find(path: string, method = 'POST'): InternalHandler | undefined {
+    return this.handlers.get(`${method} ${path}`);
   }
 }

@@ -7,7 +7,7 @@ import type { InternalRoutes } from './internal-routes.js';
 import type { Readiness } from './readiness.js';
 
 /**
- * The internal listener: `/livez`, `/readyz`, `/metrics`, and the service's POST routes. It is not reachable from
+ * The internal listener: `/livez`, `/readyz`, `/metrics`, and the service's own routes. It is not reachable from
  * outside, and starts before everything else.
  */
 export class InternalServer {
@@ -45,7 +45,7 @@ export class InternalServer {
 
   private async route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname } = new URL(request.url ?? '/', 'http://internal');
-    const handler = request.method === 'POST' ? this.routes?.find(pathname) : undefined;
+    const handler = this.routes?.find(pathname, request.method);
     if (handler) {
       const body = await readBody(request, this.routes!.bodyBytesMax(pathname));
       // The rest of a body that is too long is not read, so the connection has to close.

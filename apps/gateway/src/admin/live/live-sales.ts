@@ -13,6 +13,7 @@ import { isoTime } from '@floodgate/platform';
 import { AttemptCounts } from '../../figures/attempt-counts.js';
 import { OrderTotals } from '../../figures/order-totals.js';
 import { SaleCourses } from '../../figures/sale-courses.js';
+import { HealthMonitor } from '../../health/health-monitor.js';
 import { nextUnits } from '../../sale-cache/next-units.js';
 import { publicState } from '../../sale-cache/sale-window.js';
 import { Sales } from '../../sale-cache/sales.js';
@@ -34,6 +35,7 @@ export class LiveSales {
     private readonly attempts: AttemptCounts,
     private readonly courses: SaleCourses,
     private readonly totals: OrderTotals,
+    private readonly health: HealthMonitor,
   ) {}
 
   get(saleId: string): SaleDocument | undefined {
@@ -84,6 +86,7 @@ export class LiveSales {
       ...(entriesCloseAtMs ? { entriesCloseAt: isoTime(entriesCloseAtMs) } : {}),
       state,
       condition,
+      health: this.health.ofSale(saleId),
       units,
       items,
       orders: ordersOf(this.totals.of(saleId), document.currency),

@@ -124,6 +124,7 @@ components:
           description: Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations.
         state: { $ref: 'common.yaml#/components/schemas/SaleState' }
         condition: { $ref: '#/components/schemas/SaleCondition' }
+        health: { $ref: 'verdict.yaml#/components/schemas/SaleHealth' }
         units:
           type: object
           required: [left, unpaid, quota, items, soldOutItems]

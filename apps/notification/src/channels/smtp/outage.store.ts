@@ -34,7 +34,7 @@ export class OutageStore {
   constructor(private readonly database: Database) {}
 
   current(): Promise<Outage[]> {
-    return this.database.query<Outage>({ name: 'mail-outages', text: currentSql, values: [] });
+    return this.database.query<Outage>({ name: 'mail-outages', text: currentOutagesSql, values: [] });
   }
 
   async isDown(stream: MailStream): Promise<boolean> {
@@ -80,7 +80,7 @@ export class OutageStore {
   }
 }
 
-const currentSql = `
+export const currentOutagesSql = `
 SELECT stream, (extract(epoch FROM since) * 1000)::bigint AS "sinceMs", last_error AS "lastError" FROM mail_outage WHERE ${isCurrent}`;
 
 const failingSql = `

@@ -2,7 +2,7 @@ import { classifyFailure, createLogger, Database, Job, metrics } from '@floodgat
 import { Injectable } from '@nestjs/common';
 import { Gauge } from '@prometheus-io/client';
 import { DeadLetterService } from './dead-letter.service.js';
-import { DeadLetterStore } from './dead-letter.store.js';
+import { DeadLetterStore, type WaitingLetters } from './dead-letter.store.js';
 import { ParkedOrders } from './parked-orders.js';
 
 /** Time for an operator's decision. After it, parked orders are closed: their buyers and units must not wait for ever. */
@@ -18,6 +18,8 @@ const waitingGauge = new Gauge({
 /** Closes parked orders whose time for a decision is over. */
 @Injectable()
 export class DeadLetterTimer {
+  /** As of the last complete run. Null before the first. */
+  waiting: WaitingLetters[] | null = null;
   private readonly log = createLogger('dead-letter-timer');
 
   constructor(
@@ -38,8 +40,8 @@ export class DeadLetterTimer {
       this.log.error({ rid }, 'an order is parked without a dead letter; it is closed');
       await this.alone({ rid }, () => this.database.transaction((tx) => this.parked.close(tx, [rid])));
     }
-    const counts = [...(await this.letters.waitingByQueue()).values()];
-    waitingGauge.set(counts.reduce((sum, count) => sum + count, 0));
+    this.waiting = await this.letters.waitingByQueue();
+    waitingGauge.set(this.waiting.reduce((sum, { count }) => sum + count, 0));
   }
 
   /** Runs one decision. If it fails, the others still run, and the next tick tries it again. */

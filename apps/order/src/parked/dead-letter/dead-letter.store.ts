@@ -30,6 +30,14 @@ export interface DeadLetterRow {
   occurredAt: Date;
 }
 
+/** The letters of one queue that are waiting for a decision. */
+export interface WaitingLetters {
+  queue: string;
+  count: number;
+  ageSeconds: number;
+  saleIds: string[];
+}
+
 export const deadLetterColumns = `d.id, d.seq::float8 AS seq, d.queue, d.name, d.message_id AS "messageId", d.body, d.headers, d.reason, d.first_error AS "firstError",
   d.last_error AS "lastError", d.attempts, d.state, d.reservation_ids AS "reservationIds", d.occurred_at AS "occurredAt"`;
 
@@ -178,10 +186,11 @@ export class DeadLetterStore {
     return rows.map((row) => row.rid);
   }
 
-  async waitingByQueue(): Promise<Map<string, number>> {
-    const rows = await this.database.query<{ queue: string; count: number }>(
-      `SELECT queue, count(*)::int AS count FROM dead_letter WHERE state = 'waiting' GROUP BY queue`,
+  waitingByQueue(): Promise<WaitingLetters[]> {
+    return this.database.query<WaitingLetters>(
+      `SELECT queue, count(*)::int AS count, extract(epoch FROM clock_timestamp() - min(updated_at))::float8 AS "ageSeconds",
+         array_remove(array_agg(DISTINCT sale_id), NULL) AS "saleIds"
+       FROM dead_letter WHERE state = 'waiting' GROUP BY queue`,
     );
-    return new Map(rows.map(({ queue, count }) => [queue, count]));
   }
 }

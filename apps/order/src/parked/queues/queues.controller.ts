@@ -32,7 +32,7 @@ export class QueuesController {
           name: queue,
           ...look,
           oldestSeconds: oldestAtMs === null ? null : Math.max(0, Math.round((Date.now() - oldestAtMs) / 1_000)),
-          deadLetters: waitingLetters.get(queue) ?? 0,
+          deadLetters: waitingLetters.find((letters) => letters.queue === queue)?.count ?? 0,
         })),
       });
     } catch (error) {

@@ -4,7 +4,7 @@ import {
   ProviderUnavailableError,
   type PaymentProvider,
 } from '@floodgate/payment-providers';
-import { Job } from '@floodgate/platform';
+import { gaugeFrom, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Deadlines } from '../../purchase/deadline/deadlines.js';
 import { OutageStore, type ProviderCause } from '../../purchase/deadline/outage.store.js';
@@ -12,6 +12,12 @@ import { PaymentProviders } from './payment-providers.js';
 
 /** Probes are a tenth of the outage or the payment window apart, within these bounds. */
 const pauseMs = { least: 1_500, most: 30_000 };
+
+const providerDown = gaugeFrom(
+  'floodgate_provider_down',
+  '1 while our own probe finds a payment provider unreachable or refusing every checkout, otherwise 0.',
+  'provider',
+);
 
 /** What this instance has seen of a provider since it last probed it. */
 interface Signs {
@@ -27,12 +33,22 @@ interface Signs {
 @Injectable()
 export class ProviderOutages {
   private readonly signs = new Map<PaymentProvider, Signs>();
+  /** The outages that any instance has declared, as of the last run. */
+  private down = { atMs: 0, lastedMs: new Map<ProviderCause, number>() };
 
   constructor(
     private readonly providers: PaymentProviders,
     private readonly outages: OutageStore,
     private readonly deadlines: Deadlines,
-  ) {}
+  ) {
+    providerDown.read = () => providers.choices.map((name) => [{ provider: name }, Number(this.downMs(name) !== null)]);
+  }
+
+  /** How long a provider has been down. Null if it isn't. */
+  downMs(name: string): number | null {
+    const lastedMs = this.down.lastedMs.get(causeOf({ name }));
+    return lastedMs === undefined ? null : lastedMs + performance.now() - this.down.atMs;
+  }
 
   noteCheckout(provider: PaymentProvider, outcome: 'opened' | 'failed'): void {
     const signs = this.signsOf(provider);
@@ -47,6 +63,7 @@ export class ProviderOutages {
   @Job({ name: 'provider-outages', everyMs: 1_000, watches: ['orders', 'payment'] })
   async run(): Promise<boolean> {
     const down = await this.outages.ofProviders();
+    this.down = { atMs: performance.now(), lastedMs: down };
     const windowMs = await this.deadlines.expiringWindowMs();
     const { all } = this.providers;
     for (const cause of down.keys()) if (!all.map(causeOf).includes(cause)) await this.outages.end(cause);
@@ -101,4 +118,4 @@ async function requireAnyProduct(provider: PaymentProvider): Promise<void> {
   throw new ProviderUnavailableError(`${provider.name} opens no checkout`);
 }
 
-const causeOf = ({ name }: PaymentProvider): ProviderCause => `provider ${name}`;
+const causeOf = ({ name }: Pick<PaymentProvider, 'name'>): ProviderCause => `provider ${name}`;

@@ -1,3 +1,4 @@
+import type { Backlog } from '@floodgate/contracts';
 import {
   PaymentRefusedError,
   ProviderBusyError,
@@ -12,7 +13,7 @@ import { PaymentProviders } from '../provider/payment-providers.js';
 import { ProviderOutages } from '../provider/provider-outages.js';
 
 const outcomes = ['opened', 'refused', 'unavailable', 'trial-refused'] as const;
-const checkouts = counter(
+export const checkouts = counter(
   'floodgate_checkouts_total',
   'Attempts to open a checkout at a payment provider, by outcome (opened, refused, unavailable, trial-refused).',
   'provider',
@@ -27,6 +28,8 @@ const checkouts = counter(
 export class CheckoutMonitor {
   private readonly log = createLogger('start-payment');
   private readonly dueForTrial = new Set<PaymentProvider>();
+  private readonly underWay = new Set<{ provider: PaymentProvider; sinceMs: number }>();
+  private readonly openedAtMs = new Map<PaymentProvider, number>();
 
   constructor(
     providers: PaymentProviders,
@@ -47,11 +50,14 @@ export class CheckoutMonitor {
     opening: Promise<T>,
     isCheckout: (result: T) => boolean = () => true,
   ): Promise<T> {
+    const call = { provider, sinceMs: performance.now() };
+    this.underWay.add(call);
     try {
       const result = await opening;
       if (!isCheckout(result)) return result;
       checkouts.inc({ provider: provider.name, outcome: 'opened' });
       this.outages.noteCheckout(provider, 'opened');
+      this.openedAtMs.set(provider, performance.now());
       if (provider.refusesInBrowser) this.dueForTrial.add(provider);
       return result;
     } catch (error) {
@@ -61,7 +67,20 @@ export class CheckoutMonitor {
         if (provider.credentialsHash !== null) this.dueForTrial.add(provider);
       }
       throw error;
+    } finally {
+      this.underWay.delete(call);
     }
+  }
+
+  /** The checkouts that are being opened right now. */
+  backlogOf(provider: PaymentProvider): Backlog {
+    const calls = [...this.underWay].filter((call) => call.provider === provider);
+    return { count: calls.length, ageSeconds: calls[0] ? (performance.now() - calls[0].sinceMs) / 1_000 : 0 };
+  }
+
+  /** When a checkout last proved that the provider is reachable. One that only the buyer's browser opens proves nothing. */
+  reachedAtMs(provider: PaymentProvider): number {
+    return (provider.refusesInBrowser ? undefined : this.openedAtMs.get(provider)) ?? -Infinity;
   }
 
   /** A refused trial fails the provider's check, so preflight warns until an operator runs it again. */

@@ -4,7 +4,7 @@ import { Counter, Histogram } from '@prometheus-io/client';
 import type { OrderRow } from './order-row.js';
 
 const registers = [metrics];
-const became = new Counter({
+export const ordersCounter = new Counter({
   name: 'floodgate_orders_total',
   help: 'Orders by the state that they came to, and of those closed the reason.',
   labelNames: ['state', 'reason'],
@@ -24,8 +24,8 @@ const finalSeconds = new Histogram({
 });
 
 // Start at 0: rate() misses a first sample of 1.
-for (const state of ['PENDING', 'PAID', 'FULFILLED']) became.inc({ state, reason: '' }, 0);
-for (const reason of releaseReasons) became.inc({ state: 'CLOSED', reason }, 0);
+for (const state of ['PENDING', 'PAID', 'FULFILLED']) ordersCounter.inc({ state, reason: '' }, 0);
+for (const reason of releaseReasons) ordersCounter.inc({ state: 'CLOSED', reason }, 0);
 
 /**
  * Counts orders by their new state, after the commit. Updates the counter once for all orders with the same state and
@@ -37,7 +37,7 @@ export function countOrders(orders: readonly OrderRow[]): void {
     ({ state, reason }) => `${state} ${state === 'CLOSED' ? reason : ''}`,
   )) {
     const [state, reason] = key.split(' ') as [string, string];
-    became.inc({ state, reason }, group.length);
+    ordersCounter.inc({ state, reason }, group.length);
   }
   for (const order of orders) {
     const seconds = Math.max(0, order.updatedAt.getTime() - order.reservedAt.getTime()) / 1_000;

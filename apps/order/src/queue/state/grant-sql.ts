@@ -181,6 +181,14 @@ export async function grantsOfRanks(
   return new Map(rows.map((grant) => [grant.rank, grant]));
 }
 
+/** The winners without an order, by sale. It doesn't read `orders`, so it also works while that table is locked. */
+export function countGrants(database: Database): Promise<{ saleId: string; count: number; ageSeconds: number }[]> {
+  return database.observe<{ saleId: string; count: number; ageSeconds: number }>(
+    `SELECT sale_id AS "saleId", count(*) AS count, extract(epoch FROM clock_timestamp() - min(granted_at))::float8 AS "ageSeconds"
+     FROM queue_grant GROUP BY sale_id`,
+  );
+}
+
 /** Which of these people have an entry that has won, and may still return to the queue. */
 export async function pseudonymsWithGrant(
   tx: Transaction,

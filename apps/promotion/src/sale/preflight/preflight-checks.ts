@@ -1,10 +1,12 @@
 import {
   because,
+  healthCauses,
   laterWaves,
   moneyText,
   unitsOfWaves,
   type Cause,
   type CheckName,
+  type HealthCauseCode,
   type Why,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
@@ -139,14 +141,14 @@ export const checks: readonly Check[] = [
     check: 'broker',
     when: 'before',
     about: 'platform',
-    error: (_sale, { brokerErrors }) => serverError(brokerError(brokerErrors)),
+    error: (_sale, { brokerErrors, brokerFault }) => serverError(faultText(brokerFault) ?? brokerError(brokerErrors)),
     fine: () => 'All RabbitMQ queues are set up correctly.',
   },
   {
     check: 'redis',
     when: 'before',
     about: 'platform',
-    error: (_sale, { redis }) => (redis ? serverError(redisError(redis)) : silent('seckill')),
+    error: (_sale, { redis }) => (redis ? serverError(redisError(redis) ?? faultText(redis.fault)) : silent('seckill')),
     fine: (_sale, { redis }) =>
       redis?.aofEnabled === false
         ? 'Nothing is evicted. There is no append-only file, which REDIS_AOF_REQUIRED=false accepts.'
@@ -243,6 +245,9 @@ export const serverErrors = ({ brokerErrors, redis, clocks }: ServerFacts) => ({
   redis: redisError(redis),
   clocks: clockError(clocks),
 });
+
+const faultText = (fault: HealthCauseCode | null | undefined): string | null =>
+  fault ? healthCauses[fault].text(null, null) : null;
 
 function brokerError(errors: Facts['brokerErrors']): string | null {
   return errors === null ? 'The broker is not responding.' : errors.slice(0, 3).join(' ') || null;

@@ -2,6 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import {
   isRaffle,
   type AlertDelivery,
+  type BrokerFault,
   type RequestOf,
   type ResponseOf,
   type LaneRecord,
@@ -36,6 +37,8 @@ export interface ServerFacts {
   redis: RedisCheck | null;
   /** One description for each queue that is declared wrongly in the broker. */
   brokerErrors: readonly string[] | null;
+  /** Only for a person, because arming simply waits for the broker. */
+  brokerFault?: BrokerFault | null;
   clocks: { redis: ClockReading | null; postgres: ClockReading | null };
 }
 
@@ -109,6 +112,7 @@ export class PreflightFacts {
     return {
       redis: known,
       brokerErrors,
+      brokerFault: use === 'person' ? this.client.brokerFault : null,
       clocks: {
         redis: known && { ...redis, atMs: known.nowMs },
         postgres: { ...postgres, atMs: postgres.value[0]!.atMs },

@@ -27,6 +27,8 @@ export class AmqpConnection extends EventEmitter<ConnectionEvents> {
   model: ChannelModel | undefined;
   /** The broker refuses publishes on this connection (memory or disk alarm). */
   blocked = false;
+  /** The broker's reason for the last block, such as `low on memory`. */
+  blockedReason = '';
   private readonly logger: Logger;
   private recovering: RecoveringChannelModel | undefined;
   private closed = false;
@@ -133,6 +135,7 @@ export class AmqpConnection extends EventEmitter<ConnectionEvents> {
   private block(reason: string): void {
     this.logger.warn(`blocked by the broker: ${reason}`);
     this.blocked = true;
+    this.blockedReason = reason;
     this.emit('blocked');
   }
 

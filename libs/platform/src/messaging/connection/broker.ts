@@ -33,6 +33,13 @@ export class Broker {
     this.request = connection('request');
   }
 
+  /** The broker only tells a connection about an alarm once it publishes, so either of those that do may be the only one to know. */
+  get alarm(): 'memory' | 'disk' | null {
+    const blocked = [this.request, this.publish].find((connection) => connection.blocked);
+    if (!blocked) return null;
+    return blocked.blockedReason.includes('disk') ? 'disk' : 'memory';
+  }
+
   start(): void {
     this.publish.start();
     this.consume.start();

@@ -4,6 +4,7 @@ import {
   requests,
   type MessageName,
   type BrokerQueue,
+  type ConsumerReading,
   type QueueName,
   type RequestName,
   type RequestQueueName,
@@ -99,6 +100,21 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   /** Queues whose consumers wait for a server that is down. */
   pausedQueues(): string[] {
     return this.consumers.filter((consumer) => consumer.paused).map((consumer) => consumer.spec.name);
+  }
+
+  /** The durable queues of this process that have a backlog or failing messages. */
+  readConsumers(): ConsumerReading[] {
+    return this.runners.flatMap(({ queue, lagMs, failures }, at) => {
+      const { unsettled, silence, ackedAtMs } = this.promises[at]!;
+      const { ready = 0, readyMs = 0 } = this.gauge?.readyIn(queue) ?? {};
+      const failedSecondsAgo = failures.secondsSinceLast;
+      if (ready + unsettled === 0 && failedSecondsAgo === null) return [];
+      const sinceAckMs = performance.now() - ackedAtMs;
+      const stuckMs = Math.min(sinceAckMs, Math.max(readyMs, silence.oldestRunMs));
+      // The last batch only shows the age of this backlog if it was part of it.
+      const ageMs = stuckMs + (silence.oldestRunMs > 0 || sinceAckMs < readyMs ? lagMs : 0);
+      return { queue, ready, unsettled, ageSeconds: ageMs / 1_000, stuckSeconds: stuckMs / 1_000, failedSecondsAgo };
+    });
   }
 
   /** Accepts no more messages and settles those under way. What is not finished in time goes back to the broker. */

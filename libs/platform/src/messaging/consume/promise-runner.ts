@@ -34,6 +34,8 @@ const warnEveryMs = 10_000;
  */
 export class PromiseRunner {
   readonly failures = new RepeatedFailures();
+  /** The age of the last batch's oldest message when it was taken up. */
+  lagMs = 0;
   private readonly logger: Logger;
   private readonly row: BrokerQueue;
   private lanes: { scheduler: LaneScheduler<Item>; options: LaneOptions } | undefined;
@@ -77,7 +79,8 @@ export class PromiseRunner {
     // Repeated messages are old on purpose, and say nothing about a backlog.
     const fresh = items.filter(({ delivery }) => delivery.attempt === 1);
     const oldestMs = fresh.reduce((oldest, { delivery }) => Math.min(oldest, delivery.occurredAtMs), Infinity);
-    if (fresh.length > 0) messageAgeSeconds.observe({ queue: this.queue }, Math.max(0, Date.now() - oldestMs) / 1_000);
+    this.lagMs = Math.max(0, Date.now() - oldestMs);
+    if (fresh.length > 0) messageAgeSeconds.observe({ queue: this.queue }, this.lagMs / 1_000);
     await (this.lanes ? this.lanes.scheduler.run(items, stepAside) : this.handle(items));
   };
 

@@ -22,6 +22,8 @@ export class QueueGauge {
   private readonly depths = new Map<QueueName, Depth>();
   /** The result of `settledIn` at each queue's last measurement. */
   private readonly settled = new Map<QueueName, number>();
+  /** Since when each queue has had ready messages at every measurement. */
+  private readonly readySinceMs = new Map<QueueName, number>();
   private round = 0;
   private timer: NodeJS.Timeout | undefined;
   private measuring: Promise<void> | undefined;
@@ -51,6 +53,12 @@ export class QueueGauge {
     return this.measuring;
   }
 
+  /** A queue's ready messages at its last measurement, and for how long it has had some. */
+  readyIn(queue: QueueName): { ready: number; readyMs: number } {
+    const nowMs = performance.now();
+    return { ready: this.depths.get(queue)?.['ready'] ?? 0, readyMs: nowMs - (this.readySinceMs.get(queue) ?? nowMs) };
+  }
+
   private async measureAll(): Promise<void> {
     const isWhole = this.round++ % quietRounds === 0;
     for (const queue of this.own.size > 0 ? (Object.keys(queues) as QueueName[]) : []) {
@@ -61,6 +69,8 @@ export class QueueGauge {
         this.depths.set(queue, depth);
         this.inspector.note(queue, depth['ready']!);
       } else this.depths.delete(queue);
+      if (!depth?.['ready']) this.readySinceMs.delete(queue);
+      else if (!this.readySinceMs.has(queue)) this.readySinceMs.set(queue, performance.now());
     }
   }
 

@@ -144,6 +144,12 @@ export class QueueInspector {
     return (await this.check(this.broker.names.queue(queue))).consumerCount;
   }
 
+  /** A queue's ready messages and consumers, in one round trip. @throws InfrastructureError as {@link ready} */
+  async look(queue: QueueName): Promise<{ ready: number; consumers: number }> {
+    const { messageCount, consumerCount } = await this.check(this.broker.names.queue(queue));
+    return { ready: messageCount, consumers: consumerCount };
+  }
+
   /** The version that the broker named when this process connected. Null without a connection. */
   get brokerVersion(): string | null {
     return this.broker.consume.model?.connection.serverProperties.version ?? null;

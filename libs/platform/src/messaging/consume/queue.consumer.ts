@@ -61,6 +61,8 @@ export interface ConsumerSpec {
  */
 export class QueueConsumer {
   deliveries = 0;
+  /** When it last finished a message, in monotonic milliseconds. */
+  ackedAtMs = -Infinity;
   private readonly logger: Logger;
   private readonly kept: KeptChannel;
   private state: 'flowing' | 'paused' | 'stopped' = 'flowing';
@@ -287,6 +289,7 @@ export class QueueConsumer {
   private settle(received: Received, how: 'ack' | 'nack'): void {
     if (received.settled) return;
     received.settled = true;
+    if (how === 'ack') this.ackedAtMs = performance.now();
     const { session, message } = received;
     if (!session.open) return; // the broker has taken it back and delivers it again
     try {

@@ -27,6 +27,13 @@ export class RepeatedFailures {
     return [...this.errors].map(([error, { count }]) => [error, count]);
   }
 
+  /** Null if no error counts any more. */
+  get secondsSinceLast(): number | null {
+    this.forget();
+    if (this.errors.size === 0) return null;
+    return (performance.now() - Math.max(...this.errors.values().map(({ lastMs }) => lastMs))) / 1_000;
+  }
+
   private forget(): void {
     for (const [error, { lastMs }] of this.errors) if (performance.now() - lastMs > keptMs) this.errors.delete(error);
   }

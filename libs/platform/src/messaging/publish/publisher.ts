@@ -47,7 +47,10 @@ export class Publisher {
     this.stockUpdate = new KeptChannel(broker.request, 'plain', { name: 'board' });
     // Start at 0: rate() misses a first sample of 1.
     for (const message of Object.keys(messages)) published.inc({ message, outcome: 'UNROUTABLE' }, 0);
-    publisherState.read = () => states.map((state) => [{ state }, Number(state === this.state)]);
+    publisherState.read = () => {
+      const current = broker.alarm === null ? this.state : 'blocked';
+      return states.map((state) => [{ state }, Number(state === current)]);
+    };
   }
 
   /** `blocked`: the broker is short of memory or disk and refuses publishes. Then accept no work that has to publish. */

@@ -1,6 +1,8 @@
 import {
   requestQueues,
   requests,
+  type Backlog,
+  type BrokerFault,
   type ResponseOf,
   type RequestOf,
   type RequestName,
@@ -39,6 +41,15 @@ export interface RequestOptions {
   readonly isBundled?: boolean;
 }
 
+/** What the instances of a service have replied to {@link RequestClient.requestEach}. */
+export interface Replies<Response> {
+  responses: Response[];
+  /** Instances that replied with an error, as those of a release without this request do. */
+  errors: number;
+  /** Whether the request went over HTTP, which reaches only one instance. */
+  isByHttp: boolean;
+}
+
 interface Pending {
   name: RequestName;
   json: string;
@@ -46,6 +57,9 @@ interface Pending {
   options: Options.Publish & { correlationId: string; expiration: number; headers: Record<string, string> };
   /** False while more answers are expected. */
   responded: (value: unknown) => boolean;
+  /** Whether an instance's error is passed to `responded`, as undefined, instead of failing the request. */
+  takesErrors: boolean;
+  createdAtMs: number;
   /** Whether it was sent, so that an instance may have it. */
   sent: boolean;
   reject: (error: RequestError) => void;
@@ -95,6 +109,19 @@ export class RequestClient {
 
   get state(): 'up' | 'down' {
     return this.kept.channel && !this.broker.request.blocked ? 'up' : 'down';
+  }
+
+  /** Why this process can't use the broker. */
+  get brokerFault(): BrokerFault | null {
+    const { alarm } = this.broker;
+    if (alarm !== null) return `broker-${alarm}-alarm`;
+    return this.fallback.watch.isAway ? 'broker-down' : null;
+  }
+
+  /** The requests that are waiting for a response through the broker. */
+  get backlog(): Backlog {
+    const oldest = this.pending.values().next().value;
+    return { count: this.pending.size, ageSeconds: oldest ? (performance.now() - oldest.createdAtMs) / 1_000 : 0 };
   }
 
   /**
@@ -152,11 +179,36 @@ export class RequestClient {
               return done;
             },
           );
-          if (!pending) return;
-          pending.sent = true;
-          this.publish(this.broker.names.exchange('answerers'), requests[name].to, pending.json, pending.options);
+          if (pending) this.broadcast(pending);
         }),
     );
+  }
+
+  /** Like {@link requestAll}, but never fails: it resolves with the replies so far once `instances` have replied, or the time is up. */
+  async requestEach<N extends RequestName>(
+    name: N,
+    body: RequestOf<N>,
+    instances: number,
+  ): Promise<Replies<ResponseOf<N>>> {
+    const replies: Replies<ResponseOf<N>> = { responses: [], errors: 0, isByHttp: false };
+    const note = (value: unknown): void =>
+      void (value === undefined ? replies.errors++ : replies.responses.push(value as ResponseOf<N>));
+    const isRouted = await new Promise<boolean>((resolve) => {
+      if (this.fallback.watch.isAway) return resolve(false);
+      const failed = ({ outcome }: RequestError): void => resolve(outcome !== 'not-executed');
+      const pending = this.prepare(name, body, { timeoutMs: requestTimeoutMs, isBundled: false }, failed, (value) => {
+        note(value);
+        const isComplete = replies.responses.length + replies.errors >= instances;
+        if (isComplete) resolve(true);
+        return isComplete;
+      });
+      if (pending) this.broadcast(Object.assign(pending, { takesErrors: true }));
+    });
+    if (isRouted || !this.fallback.takes(name)) return replies;
+    await this.requestByHttp(name, body, requestTimeoutMs).then(note, (error: unknown) => {
+      if (error instanceof RequestError && error.code === 'FAILED') replies.errors++;
+    });
+    return { ...replies, isByHttp: true };
   }
 
   async close(): Promise<void> {
@@ -211,6 +263,8 @@ export class RequestClient {
       responded,
       reject,
       timer,
+      takesErrors: false,
+      createdAtMs: performance.now(),
       sent: false,
     };
     this.pending.set(correlationId, pending);
@@ -225,6 +279,11 @@ export class RequestClient {
     if (!queue) return;
     if (pending.isBundled) this.bundles.add(`${queue} ${name} ${options.expiration}`, { queue, pending });
     else this.publish('', queue, json, options);
+  }
+
+  private broadcast(pending: Pending): void {
+    pending.sent = true;
+    this.publish(this.broker.names.exchange('answerers'), requests[pending.name].to, pending.json, pending.options);
   }
 
   /** The requests of a bundle have the same queue, name and time limit. One that has failed meanwhile is left out. */
@@ -294,9 +353,9 @@ export class RequestClient {
     if (called) return this.onPresence(called, reply);
     const pending = this.pending.get(id);
     if (!pending) return; // answered after its time-out
-    if (!('value' in reply))
+    if (!('value' in reply) && !pending.takesErrors)
       return this.fail(id, 'FAILED', 'error' in reply ? reply.error : 'its instance has stopped');
-    if (!pending.responded(reply.value)) return;
+    if (!pending.responded('value' in reply ? reply.value : undefined)) return;
     this.take(id);
     requestsSent.inc({ request: pending.name, outcome: 'answered' });
   }
