@@ -10,16 +10,27 @@ groups:
         annotations:
           summary: '{{ $labels.provider }} is down, so buyers cannot pay with it'
           runbook: docs/runbooks/provider-away.md
-      # A refused trial shows that the account is at fault. Buyers' refusals also catch what a trial can't, such as a sale's currency.
+      # A buyer's failed checkout prompts a trial, so a product that the account has never had must not page: our probe must agree.
       - alert: CheckoutsRefused
         expr: |
           sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
-          or (sum by (provider) (increase(floodgate_checkouts_total{outcome="refused"}[5m])) >= 5)
-            > sum by (provider) (increase(floodgate_checkouts_total{outcome="opened"}[5m]))
+          unless max by (provider) (floodgate_provider_down) == 0
         labels: { severity: page }
         annotations:
           summary: '{{ $labels.provider }} is refusing checkouts, so buyers cannot pay'
           runbook: docs/runbooks/checkouts-refused.md
+      # Catches what our probe can't, such as one missing product or a sale's currency. Buyers can cause it, so it doesn't page.
+      - alert: SomeCheckoutsRefused
+        expr: |
+          (
+            sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
+            or (sum by (provider) (increase(floodgate_checkouts_total{outcome="refused"}[5m])) >= 5)
+              > sum by (provider) (increase(floodgate_checkouts_total{outcome="opened"}[5m]))
+          ) unless max by (provider) (max_over_time(floodgate_provider_down[5m])) == 1
+        labels: { severity: warn }
+        annotations:
+          summary: "{{ $labels.provider }} is refusing some buyers' checkouts"
+          runbook: docs/runbooks/some-checkouts-refused.md
       # Calls with the purpose `later` are meant to wait while buyers need the budget.
       - alert: ProviderLimitReached
         expr: |

@@ -49,25 +49,10 @@ groups:
         expr: |
           sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
-      # Polls that the provider didn't answer. The outcome `failed` is our own fault, such as a locked table.
-      - record: floodgate:provider_polls_unavailable:ratio_rate1m
-        expr: |
-          sum by (namespace, provider) (rate(floodgate_payment_polls_total{outcome="unavailable"}[1m]))
-            / sum by (namespace, provider) (rate(floodgate_payment_polls_total[1m]))
-      # 1 while a provider is down, and otherwise absent. Buyers can make their own checkouts fail, so failed calls only say which
-      # provider it is: our own probe must also have stopped the payment clock. The rule reads its last result, so that it still holds
-      # once buyers give up. The clock only stops while an order is unpaid, so polls that keep failing are enough by themselves.
+      # 1 while a provider is down, and otherwise absent. Only our own probe decides, because buyers can make their own checkouts fail.
       - record: floodgate:provider_down
         expr: |
-          group by (namespace, provider) (
-            (
-              sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="unavailable"}[1m]))
-                > sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="opened"}[1m]))
-              or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
-              or floodgate:provider_down unless on (namespace, provider) rate(floodgate_checkouts_total{outcome="opened"}[1m]) > 0
-            ) and on (namespace) floodgate_payment_clock_stopped_seconds > 0
-            or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
-              and floodgate:provider_polls_unavailable:ratio_rate1m offset 3m > 0.5)
+          max by (namespace, provider) (floodgate_provider_down) == 1
       # 1 while a RabbitMQ node is so low on the resource that the cluster blocks publishers.
       - record: floodgate:broker_alarm
         expr: |

@@ -2,51 +2,6 @@
 rule_files: [../rules/*.yaml]
 evaluation_interval: 30s
 tests:
-  # Stripe is down while no order is unpaid, so the payment clock says nothing. Alipay fails once.
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_payment_polls_total{provider="stripe",outcome="unavailable"}'
-        values: '0+15x20'
-      - series: 'floodgate_payment_polls_total{provider="alipay",outcome="unavailable"}'
-        values: '0 1x20'
-    alert_rule_test:
-      - { alertname: ProviderAway, eval_time: 2m, exp_alerts: [] }
-      - alertname: ProviderAway
-        eval_time: 4m30s
-        exp_alerts:
-          - exp_labels: { severity: page, role: effect, provider: stripe }
-            exp_annotations:
-              summary: 'stripe is down, so buyers cannot pay with it'
-              runbook: docs/runbooks/provider-away.md
-
-  # Stripe refuses one buyer, and later all of them. Alipay refuses a trial, and WeChat Pay only a few of many buyers.
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_checkouts_total{provider="stripe",outcome="refused"}'
-        values: '0 1 1 1+5x5 26x20'
-      - series: 'floodgate_checkouts_total{provider="stripe",outcome="opened"}'
-        values: '0x30'
-      - series: 'floodgate_checkouts_total{provider="alipay",outcome="trial-refused"}'
-        values: '0x4 1x25'
-      - series: 'floodgate_checkouts_total{provider="wechat-pay",outcome="refused"}'
-        values: '0+5x30'
-      - series: 'floodgate_checkouts_total{provider="wechat-pay",outcome="opened"}'
-        values: '0+50x30'
-    alert_rule_test:
-      - { alertname: CheckoutsRefused, eval_time: 1m, exp_alerts: [] }
-      - alertname: CheckoutsRefused
-        eval_time: 4m
-        exp_alerts:
-          - exp_labels: { severity: page, provider: stripe }
-            exp_annotations:
-              summary: 'stripe is refusing checkouts, so buyers cannot pay'
-              runbook: docs/runbooks/checkouts-refused.md
-          - exp_labels: { severity: page, provider: alipay }
-            exp_annotations:
-              summary: 'alipay is refusing checkouts, so buyers cannot pay'
-              runbook: docs/runbooks/checkouts-refused.md
-      - { alertname: CheckoutsRefused, eval_time: 12m, exp_alerts: [] }
-
   # A quarter of the buyers cannot begin to pay. Refunds wait, as they should.
   - interval: 30s
     input_series:

@@ -3,21 +3,19 @@
 rule_files: [../rules/*.yaml]
 evaluation_interval: 5s
 tests:
-  # Stripe hangs during a rush, and recovers at 6m. Buyers give up at 3m. Alipay keeps working.
+  # Stripe hangs until 6m. With no buyer paying, the probe needs up to 50 s, and one instance learns of it later. Alipay keeps working.
   - interval: 5s
     input_series:
-      - series: 'floodgate_checkouts_total{provider="stripe",outcome="opened"}'
-        values: '0+500x12 6000x70'
-      - series: 'floodgate_checkouts_total{provider="stripe",outcome="unavailable"}'
-        values: '0x13 1+1x22 23x50'
-      - series: 'floodgate_checkouts_total{provider="alipay",outcome="opened"}'
-        values: '0+5x84'
-      - series: 'floodgate_payment_clock_stopped_seconds'
-        values: '0x15 10+5x56 0x12'
+      - series: 'floodgate_provider_down{provider="stripe",instance="a"}'
+        values: '0x21 1x49 0x12'
+      - series: 'floodgate_provider_down{provider="stripe",instance="b"}'
+        values: '0x22 1x48 0x12'
+      - series: 'floodgate_provider_down{provider="alipay",instance="a"}'
+        values: '0x84'
     alert_rule_test:
       - { alertname: ProviderAway, eval_time: 1m, exp_alerts: [] }
       - alertname: ProviderAway
-        eval_time: 2m30s
+        eval_time: 2m15s
         exp_alerts: &stripe
           - exp_labels: { severity: page, role: effect, provider: stripe }
             exp_annotations:
@@ -26,57 +24,64 @@ tests:
       - { alertname: ProviderAway, eval_time: 5m30s, exp_alerts: *stripe }
       - { alertname: ProviderAway, eval_time: 6m15s, exp_alerts: [] }
 
-  # Alipay's checkouts open without a call to Alipay, so only the polls fail.
+  # Buyers make every checkout fail while another outage has stopped the payment clock. WeChat Pay lacks H5, so its trials are
+  # refused too. Our own probe succeeds with both, so nothing pages. Alipay refuses only a few of many buyers.
   - interval: 5s
     input_series:
-      - series: 'floodgate_checkouts_total{provider="alipay",outcome="opened"}'
-        values: '0+50x36'
-      - series: 'floodgate_payment_polls_total{provider="alipay",outcome="open"}'
-        values: '0+100x12 1200x24'
-      - series: 'floodgate_payment_polls_total{provider="alipay",outcome="unavailable"}'
-        values: '_x14 1+0.5x22'
-      - series: 'floodgate_payment_clock_stopped_seconds'
-        values: '0x15 10+5x20'
-    alert_rule_test:
-      - alertname: ProviderAway
-        eval_time: 2m30s
-        exp_alerts:
-          - exp_labels: { severity: page, role: effect, provider: alipay }
-            exp_annotations:
-              summary: 'alipay is down, so buyers cannot pay with it'
-              runbook: docs/runbooks/provider-away.md
-
-  # Stripe recovers at 3m, while an email outage keeps the payment clock stopped.
-  - interval: 5s
-    input_series:
-      - series: 'floodgate_checkouts_total{provider="stripe",outcome="opened"}'
-        values: '0x36 1+1x24'
-      - series: 'floodgate_checkouts_total{provider="stripe",outcome="unavailable"}'
-        values: '0x13 1+1x22 23x24'
-      - series: 'floodgate_payment_clock_stopped_seconds'
-        values: '5+5x60'
-    alert_rule_test:
-      - { alertname: ProviderAway, eval_time: 2m, exp_alerts: *stripe }
-      - { alertname: ProviderAway, eval_time: 4m, exp_alerts: [] }
-
-  # Buyers make every checkout fail, but our own probe succeeds.
-  - interval: 5s
-    input_series:
+      - series: 'floodgate_provider_down{provider="stripe"}'
+        values: '0x72'
       - series: 'floodgate_checkouts_total{provider="stripe",outcome="opened"}'
         values: '0x72'
       - series: 'floodgate_checkouts_total{provider="stripe",outcome="unavailable"}'
         values: '0+50x72'
+      - series: 'floodgate_checkouts_total{provider="stripe",outcome="refused"}'
+        values: '0x12 5+5x59'
+      - series: 'floodgate_payment_polls_total{provider="stripe",outcome="unavailable"}'
+        values: '0+5x72'
       - series: 'floodgate_payment_clock_stopped_seconds'
+        values: '5+5x72'
+      - series: 'floodgate_provider_down{provider="wechat-pay"}'
         values: '0x72'
+      - series: 'floodgate_checkouts_total{provider="wechat-pay",outcome="trial-refused"}'
+        values: '0x24 1x47'
+      - series: 'floodgate_checkouts_total{provider="alipay",outcome="refused"}'
+        values: '0+1x72'
+      - series: 'floodgate_checkouts_total{provider="alipay",outcome="opened"}'
+        values: '0+10x72'
+    promql_expr_test:
+      - expr: 'count_over_time(ALERTS{alertname=~"ProviderAway|CheckoutsRefused"}[6m])'
+        eval_time: 6m
+        exp_samples: []
     alert_rule_test:
-      - { alertname: ProviderAway, eval_time: 6m, exp_alerts: [] }
+      - { alertname: SomeCheckoutsRefused, eval_time: 1m, exp_alerts: [] }
+      - alertname: SomeCheckoutsRefused
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { severity: warn, provider: stripe }
+            exp_annotations:
+              summary: "stripe is refusing some buyers' checkouts"
+              runbook: docs/runbooks/some-checkouts-refused.md
+          - exp_labels: { severity: warn, provider: wechat-pay }
+            exp_annotations:
+              summary: "wechat-pay is refusing some buyers' checkouts"
+              runbook: docs/runbooks/some-checkouts-refused.md
 
-  # A table is locked. Stripe answers every poll, but we can't store the answers, and the payment clock stops.
+  # Alipay restricts the account until 5m, so it refuses every product.
   - interval: 5s
     input_series:
-      - series: 'floodgate_payment_polls_total{provider="stripe",outcome="failed"}'
-        values: '0x12 5+5x60'
-      - series: 'floodgate_payment_clock_stopped_seconds'
-        values: '0x12 5+5x60'
-    promql_expr_test:
-      - { expr: 'count_over_time(ALERTS{alertname="ProviderAway"}[6m])', eval_time: 6m, exp_samples: [] }
+      - series: 'floodgate_provider_down{provider="alipay"}'
+        values: '0x17 1x42 0x24'
+      - series: 'floodgate_checkouts_total{provider="alipay",outcome="trial-refused"}'
+        values: '0x16 1x68'
+    alert_rule_test:
+      - { alertname: CheckoutsRefused, eval_time: 1m, exp_alerts: [] }
+      - alertname: CheckoutsRefused
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: page, provider: alipay }
+            exp_annotations:
+              summary: 'alipay is refusing checkouts, so buyers cannot pay'
+              runbook: docs/runbooks/checkouts-refused.md
+      - { alertname: SomeCheckoutsRefused, eval_time: 2m, exp_alerts: [] }
+      - { alertname: CheckoutsRefused, eval_time: 5m30s, exp_alerts: [] }
+      - { alertname: SomeCheckoutsRefused, eval_time: 5m30s, exp_alerts: [] }

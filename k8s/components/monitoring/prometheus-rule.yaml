@@ -291,14 +291,26 @@ spec:
         - alert: CheckoutsRefused
           expr: |
             sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
-            or (sum by (provider) (increase(floodgate_checkouts_total{outcome="refused"}[5m])) >= 5)
-              > sum by (provider) (increase(floodgate_checkouts_total{outcome="opened"}[5m]))
+            unless max by (provider) (floodgate_provider_down) == 0
           labels:
             namespace: floodgate
             severity: page
           annotations:
             summary: "{{ $labels.provider }} is refusing checkouts, so buyers cannot pay"
             runbook: docs/runbooks/checkouts-refused.md
+        - alert: SomeCheckoutsRefused
+          expr: |
+            (
+              sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
+              or (sum by (provider) (increase(floodgate_checkouts_total{outcome="refused"}[5m])) >= 5)
+                > sum by (provider) (increase(floodgate_checkouts_total{outcome="opened"}[5m]))
+            ) unless max by (provider) (max_over_time(floodgate_provider_down[5m])) == 1
+          labels:
+            namespace: floodgate
+            severity: warn
+          annotations:
+            summary: "{{ $labels.provider }} is refusing some buyers' checkouts"
+            runbook: docs/runbooks/some-checkouts-refused.md
         - alert: ProviderLimitReached
           expr: |
             sum by (purpose) (rate(floodgate_provider_calls_total{purpose!="later",outcome=~"busy|refused"}[1m]))
@@ -747,21 +759,9 @@ spec:
           expr: |
             sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
-        - record: floodgate:provider_polls_unavailable:ratio_rate1m
-          expr: |
-            sum by (namespace, provider) (rate(floodgate_payment_polls_total{outcome="unavailable"}[1m]))
-              / sum by (namespace, provider) (rate(floodgate_payment_polls_total[1m]))
         - record: floodgate:provider_down
           expr: |
-            group by (namespace, provider) (
-              (
-                sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="unavailable"}[1m]))
-                  > sum by (namespace, provider) (rate(floodgate_checkouts_total{outcome="opened"}[1m]))
-                or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
-                or floodgate:provider_down unless on (namespace, provider) rate(floodgate_checkouts_total{outcome="opened"}[1m]) > 0
-              ) and on (namespace) floodgate_payment_clock_stopped_seconds > 0
-              or floodgate:provider_polls_unavailable:ratio_rate1m > 0.5
-                and floodgate:provider_polls_unavailable:ratio_rate1m offset 3m > 0.5)
+            max by (namespace, provider) (floodgate_provider_down) == 1
         - record: floodgate:broker_alarm
           expr: |
             max by (namespace, resource) (

@@ -291,14 +291,26 @@ spec:
         - alert: CheckoutsRefused
           expr: |
             sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="trial-refused"}[5m])) > 0
-            or (sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="refused"}[5m])) >= 5)
-              > sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[5m]))
+            unless max by (provider) (floodgate_provider_down{namespace='<namespace>'}) == 0
           labels:
             namespace: <namespace>
             severity: page
           annotations:
             summary: "{{ $labels.provider }} is refusing checkouts, so buyers cannot pay"
             runbook: docs/runbooks/checkouts-refused.md
+        - alert: SomeCheckoutsRefused
+          expr: |
+            (
+              sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="trial-refused"}[5m])) > 0
+              or (sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="refused"}[5m])) >= 5)
+                > sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[5m]))
+            ) unless max by (provider) (max_over_time(floodgate_provider_down{namespace='<namespace>'}[5m])) == 1
+          labels:
+            namespace: <namespace>
+            severity: warn
+          annotations:
+            summary: "{{ $labels.provider }} is refusing some buyers' checkouts"
+            runbook: docs/runbooks/some-checkouts-refused.md
         - alert: ProviderLimitReached
           expr: |
             sum by (purpose) (rate(floodgate_provider_calls_total{namespace='<namespace>', purpose!="later",outcome=~"busy|refused"}[1m]))
@@ -761,23 +773,9 @@ spec:
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total{namespace='<namespace>'}[6h])), 1e-3)
           labels:
             namespace: <namespace>
-        - record: floodgate:provider_polls_unavailable:ratio_rate1m
-          expr: |
-            sum by (namespace, provider) (rate(floodgate_payment_polls_total{namespace='<namespace>', outcome="unavailable"}[1m]))
-              / sum by (namespace, provider) (rate(floodgate_payment_polls_total{namespace='<namespace>'}[1m]))
-          labels:
-            namespace: <namespace>
         - record: floodgate:provider_down
           expr: |
-            group by (namespace, provider) (
-              (
-                sum by (namespace, provider) (rate(floodgate_checkouts_total{namespace='<namespace>', outcome="unavailable"}[1m]))
-                  > sum by (namespace, provider) (rate(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[1m]))
-                or floodgate:provider_polls_unavailable:ratio_rate1m{namespace='<namespace>'} > 0.5
-                or floodgate:provider_down{namespace='<namespace>'} unless on (namespace, provider) rate(floodgate_checkouts_total{namespace='<namespace>', outcome="opened"}[1m]) > 0
-              ) and on (namespace) floodgate_payment_clock_stopped_seconds{namespace='<namespace>'} > 0
-              or floodgate:provider_polls_unavailable:ratio_rate1m{namespace='<namespace>'} > 0.5
-                and floodgate:provider_polls_unavailable:ratio_rate1m{namespace='<namespace>'} offset 3m > 0.5)
+            max by (namespace, provider) (floodgate_provider_down{namespace='<namespace>'}) == 1
           labels:
             namespace: <namespace>
         - record: floodgate:broker_alarm
