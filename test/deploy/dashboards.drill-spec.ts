@@ -5,13 +5,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { buyerSteps, healthStages, healthStates, type HealthState } from '@floodgate/contracts';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
 import { rulesDir } from '../../tools/local-platform/src/observe/observer.js';
 import { providePrometheus } from '../../tools/local-platform/src/observe/prometheus-programs.js';
 import { files } from '../architecture/source.js';
 import { withoutVariables } from '../support/monitoring/promql.js';
-import { chartServices } from './chart-schema.js';
 
 interface Panel {
   title: string;
@@ -52,88 +52,112 @@ function differences(samples: Samples, expected: [panel: Panel, values: Record<s
   return status === 0 ? '' : `failed: ${stderr}`;
 }
 
-const up = (service: string): string => `up{job="floodgate",service="${service}"}`;
+const gateway = 'up{job="floodgate",service="gateway"}';
+const watchdog = 'ALERTS{alertname="Watchdog",alertstate="firing",severity="ticket"}';
+const step = (name: string, instance = 'a'): string => `floodgate_health{instance="${instance}",step="${name}"}`;
+const stage = (name: string, instance = 'a'): string =>
+  `floodgate_health_stage{instance="${instance}",stage="${name}"}`;
+const cause = (code: string, at: string, subject = '', instance = 'a'): string =>
+  `floodgate_health_cause{instance="${instance}",cause="${code}",stage="${at}",subject="${subject}"}`;
+const state = (name: HealthState): number => healthStates.indexOf(name);
+const verdict = [...buyerSteps.map((name) => step(name)), ...healthStages.map((name) => stage(name))];
 const healthy: Samples = {
-  ...Object.fromEntries(chartServices.map((service) => [up(service), 1])),
-  'ALERTS{alertname="Watchdog",alertstate="firing",severity="ticket"}': 1,
-  'floodgate_postgres_up{service="order"}': 1,
-  'floodgate_redis_up{service="seckill"}': 1,
-  'floodgate_redis_memory_bytes{kind="used"}': 10,
-  'floodgate_redis_memory_bytes{kind="limit"}': 100,
-  'floodgate_broker_away_seconds{service="order"}': 0,
-  'floodgate_waiting_line_stalled_seconds{service="order"}': 0,
-  'floodgate_mail_server_down{stream="transactional"}': 0,
+  [gateway]: 1,
+  [watchdog]: 1,
+  ...Object.fromEntries(verdict.map((one) => [one, state('ok')])),
 };
 const inNamespace = (namespace: string, samples: Samples): Samples =>
   Object.fromEntries(
     Object.entries(samples).map(([series, values]) => [series.replace('{', `{namespace="${namespace}",`), values]),
   );
 const gone = '1x8 stale';
-const tiles = panelsOf('opening-minute').filter(({ type }) => type === 'stat');
+const stats = panelsOf('opening-minute').filter(({ type }) => type === 'stat');
+const causeTile = stats.find(({ title }) => title === 'Cause')!;
+const tiles = stats.filter((tile) => tile !== causeTile);
+const noCause = { '{cause="None"}': state('ok') };
+const unknownCause = { '{cause="Unknown"}': state('unknown') };
 
-it('without any data, no tile has a value', () => {
-  expect(tiles).toHaveLength(8);
+it('without any data, no tile has a state, and the cause is unknown', () => {
+  expect(tiles).toHaveLength(12);
   expect(
-    differences(
-      {},
-      tiles.map((tile) => [tile, {}]),
-    ),
+    differences({}, [[causeTile, unknownCause], ...tiles.map((tile): [Panel, Record<string, number>] => [tile, {}])]),
   ).toBe('');
 });
 
-it.each<[string, Samples, Record<string, string>]>([
-  ['nothing is wrong', {}, {}],
+it.each<[string, Samples, Record<string, string>, Record<string, number>]>([
+  ['nothing is wrong', {}, {}, noCause],
   [
     'the provider hangs',
     {
-      'floodgate_checkouts_total{provider="stripe",outcome="opened"}': 0,
-      'floodgate_checkouts_total{provider="stripe",outcome="unavailable"}': '0+5x12',
-      'floodgate_payment_clock_stopped_seconds{service="order"}': 20,
+      [step('pay')]: state('down'),
+      [stage('provider')]: state('down'),
+      [cause('provider-down', 'provider', 'stripe')]: 1,
       'ALERTS{alertname="ProviderAway",alertstate="firing",severity="page"}': 1,
+      'ALERTS{alertname="PaymentBacklog",alertstate="firing",severity="warn"}': 1,
     },
-    { Payments: 'Provider down', Alerts: 'Paging' },
+    { Paying: 'Down', 'Payment provider': 'Down', Alerts: 'Paging' },
+    { '{cause="provider-down",subject="stripe"}': state('down') },
   ],
   [
-    'RabbitMQ is low on memory',
+    'a table is locked, and there are dead letters',
     {
-      'rabbitmq_alarms_memory_used_watermark{job="rabbitmq"}': 1,
-      'floodgate_broker_away_seconds{service="order"}': 40,
-      'floodgate_outbox_oldest_seconds{service="order"}': 40,
+      [step('order')]: state('down'),
+      [step('pay')]: state('down'),
+      [stage('postgres')]: state('down'),
+      [stage('rabbitmq')]: state('degraded'),
+      [cause('table-locked', 'postgres', 'orders.orders')]: 1,
+      [cause('dead-letters', 'rabbitmq', 'order.place-order')]: 1,
+      'ALERTS{alertname="TransactionOld",alertstate="firing",severity="warn"}': 1,
     },
-    { RabbitMQ: 'Memory alarm', Email: 'Held in outbox' },
-  ],
-  ['Redis is full', { 'floodgate_redis_memory_bytes{kind="used"}': 100 }, { Redis: 'Full' }],
-  [
-    'the notification service has no pod',
-    { [up('notification')]: gone, 'floodgate_mail_server_down{stream="transactional"}': '0x8 stale' },
-    { Services: 'notification down', Email: 'Unknown' },
-  ],
-  [
-    'a table is locked',
+    { 'Getting an order': 'Down', Paying: 'Down', Postgres: 'Down', RabbitMQ: 'Degraded', Alerts: 'Warning' },
     {
-      'floodgate_waiting_line_stalled_seconds{service="order"}': 70,
-      'floodgate_postgres_oldest_transaction_seconds{service="order"}': 70,
+      '{cause="table-locked",subject="orders.orders"}': state('down'),
+      '{cause="dead-letters",subject="order.place-order"}': state('degraded'),
     },
-    { Orders: 'Stalled', Postgres: 'Long transaction' },
   ],
   [
-    'Postgres is down',
-    { 'floodgate_postgres_up{service="order"}': 0 },
-    { Postgres: 'Not answering', Orders: 'Unknown', Payments: 'Unknown', Email: 'Unknown' },
+    'only a second gateway sees that Redis is full',
+    {
+      [step('order', 'b')]: state('down'),
+      [stage('redis', 'b')]: state('down'),
+      [cause('redis-full', 'redis', '', 'b')]: 1,
+    },
+    { 'Getting an order': 'Down', Redis: 'Down' },
+    { '{cause="redis-full"}': state('down') },
   ],
   [
-    'seckill hangs',
-    { [up('seckill')]: 0, 'floodgate_redis_up{service="seckill"}': gone },
-    { Services: 'seckill down', Redis: 'Unknown', Orders: 'Unknown' },
+    'a backlog is draining',
+    { [step('email')]: state('recovering') },
+    { 'Getting emails': 'Recovering' },
+    { '{cause="None"}': state('recovering') },
   ],
-])('the tiles when %s, beside a healthy installation', (_situation, changes, shown) => {
+  ["a stage can't be measured", { [stage('redis')]: state('unknown') }, { Redis: 'Unknown' }, unknownCause],
+  [
+    'no gateway reports',
+    { [gateway]: 0, ...Object.fromEntries(verdict.map((one) => [one, '0x8 stale'])) },
+    { ...Object.fromEntries(tiles.map(({ title }) => [title, 'Unknown'])), Alerts: 'None' },
+    unknownCause,
+  ],
+  ['its rules are not evaluated', { [watchdog]: gone }, { Alerts: 'Unknown' }, noCause],
+])('the tiles when %s, beside a healthy installation', (_situation, changes, shown, causes) => {
   const samples = { ...inNamespace('shop', { ...healthy, ...changes }), ...inNamespace('staging', healthy) };
   const expected = tiles.map((tile): [Panel, Record<string, number>] => {
-    const text = shown[tile.title] ?? 'OK';
-    const state = Object.entries(tile.fieldConfig.defaults.mappings[0]!.options).find(([, one]) => one.text === text);
-    return [tile, text === 'Unknown' ? {} : { '{}': Number(state![0]) }];
+    const text = shown[tile.title] ?? (tile.title === 'Alerts' ? 'None' : 'OK');
+    const [value] = Object.entries(tile.fieldConfig.defaults.mappings[0]!.options).find(
+      ([, one]) => one.text === text,
+    )!;
+    return [tile, { '{}': Number(value) }];
   });
-  expect(differences(samples, expected)).toBe('');
+  expect(differences(samples, [...expected, [causeTile, causes]])).toBe('');
+});
+
+it('a graph of stock differences keeps the sale that is furthest below 0', () => {
+  const sales = [1, 2, 3, 4, 5, 6, 7, 8, -9];
+  const samples = Object.fromEntries(sales.map((n) => [`floodgate_stock_unaccounted_units{sale="s${n}"}`, n]));
+  const panel = panelsOf('stock-and-audit').find(({ title }) => title === 'Units without a fate')!;
+  expect(differences(samples, [[panel, Object.fromEntries(sales.slice(1).map((n) => [`{sale="s${n}"}`, n]))]])).toBe(
+    '',
+  );
 });
 
 const queuePanel = (title: string): Panel => panelsOf('queues').find((panel) => panel.title === title)!;

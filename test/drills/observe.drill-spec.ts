@@ -7,6 +7,7 @@ import { FakeRobot } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { healthStates } from '@floodgate/contracts';
 import type { Redis } from 'ioredis';
 import pg from 'pg';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
@@ -195,19 +196,15 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     },
   );
 
-  it('the status tiles of a healthy platform show no problem, and have evidence for that', async () => {
-    const prometheus = new PrometheusClient(observer.url);
-    const holds = async (query: string): Promise<boolean> =>
-      (await prometheus.query(withoutVariables(query))).length > 0;
-    // This platform sends no email, and the short delays of its rules let a busy machine raise an alert.
-    for (const { title, failures, warnings, evidence } of statusTiles.filter(
-      (tile) => !['Email', 'Alerts'].includes(tile.title),
-    ))
-      await eventually(async () => {
-        for (const [text, query] of Object.entries({ ...failures, ...warnings }))
-          expect([title, text, await holds(query)]).toEqual([title, text, false]);
-        expect([title, await holds(evidence)]).toEqual([title, true]);
-      }, patiently);
+  it("the status tiles show a healthy platform's verdict", async () => {
+    // The short delays of this platform's rules let a busy machine raise an alert.
+    const tiles = statusTiles.filter(({ title }) => title !== 'Alerts');
+    await eventually(async () => {
+      for (const { title, query } of tiles) {
+        const { result } = await request<{ result: { value: [number, string] }[] }>('query', { query });
+        expect([title, result.map(({ value }) => healthStates[Number(value[1])])]).toEqual([title, ['ok']]);
+      }
+    }, patiently);
   });
 
   it('the stock metrics of a sale add up to its quota', async () => {

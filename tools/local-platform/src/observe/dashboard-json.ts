@@ -1,3 +1,4 @@
+import { healthStates, type HealthState } from '@floodgate/contracts';
 import { limitOf } from './alert-limits.js';
 import type { Dashboard, Panel, Tile } from './dashboard.js';
 import { rewriteSelectors } from './selectors.js';
@@ -5,8 +6,16 @@ import { rewriteSelectors } from './selectors.js';
 const datasource = { type: 'prometheus', uid: '${datasource}' };
 const tag = 'floodgate';
 const gridWidth = 24;
-const tileSize = { w: 6, h: 3 };
+const tileHeight = 3;
 const graphSize = { w: 12, h: 8 };
+
+const looks: Readonly<Record<HealthState, { text: string; color: string }>> = {
+  ok: { text: 'OK', color: 'green' },
+  recovering: { text: 'Recovering', color: 'blue' },
+  unknown: { text: 'Unknown', color: 'gray' },
+  degraded: { text: 'Degraded', color: 'orange' },
+  down: { text: 'Down', color: 'red' },
+};
 
 /** A menu of all our dashboards, which keeps the time range and the filters. */
 const menu = {
@@ -23,7 +32,8 @@ const menu = {
 
 /** A dashboard as JSON for Grafana 11 and later: its tiles, and below them two graphs per row. */
 export function dashboardJson(name: string, { title, variables = {}, tiles = [], panels }: Dashboard): string {
-  const graphsTop = Math.ceil((tiles.length * tileSize.w) / gridWidth) * tileSize.h;
+  const columnsBefore = (at: number): number => tiles.slice(0, at).reduce((sum, { width }) => sum + width, 0);
+  const graphsTop = Math.ceil(columnsBefore(tiles.length) / gridWidth) * tileHeight;
   const json = {
     uid: uidOf(name),
     title,
@@ -43,8 +53,14 @@ export function dashboardJson(name: string, { title, variables = {}, tiles = [],
       ],
     },
     panels: [
-      ...tiles.map((tile, at) => ({ ...tileJson(tile), gridPos: positionOf(at, tileSize, 0) })),
-      ...panels.map((panel, at) => ({ ...graphJson(panel), gridPos: positionOf(at, graphSize, graphsTop) })),
+      ...tiles.map((tile, at) => ({
+        ...tileJson(tile),
+        gridPos: positionOf(columnsBefore(at), { w: tile.width, h: tileHeight }, 0),
+      })),
+      ...panels.map((panel, at) => ({
+        ...graphJson(panel),
+        gridPos: positionOf(at * graphSize.w, graphSize, graphsTop),
+      })),
     ].map((panel, at) => ({ id: at + 1, ...panel })),
   };
   return `${JSON.stringify(json, null, 2)}\n`;
@@ -55,8 +71,8 @@ const uidOf = (name: string): string => `floodgate-${name}`;
 const inNamespace = (query: string): string =>
   rewriteSelectors(query, (_, narrow) => narrow('namespace=~"$namespace"'));
 
-function positionOf(at: number, { w, h }: typeof tileSize, top: number): object {
-  return { x: (at * w) % gridWidth, y: top + Math.floor((at * w) / gridWidth) * h, w, h };
+function positionOf(columnsBefore: number, { w, h }: typeof graphSize, top: number): object {
+  return { x: columnsBefore % gridWidth, y: top + Math.floor(columnsBefore / gridWidth) * h, w, h };
 }
 
 const filterJson = (label: string, series: string): object => ({
@@ -73,16 +89,11 @@ const filterJson = (label: string, series: string): object => ({
   allValue: '.*',
 });
 
-/** The query returns the number of a state, or nothing. It is instant, because a range would keep showing the last known state. */
-function tileJson({ title, description, details, failures, warnings, evidence }: Tile): object {
-  const unseen = `up{job="floodgate"} unless on (namespace) (${evidence})`;
-  const states = [
-    ...Object.entries(failures).map(([text, when]) => ({ text, when, color: 'red' })),
-    ...Object.entries(warnings).map(([text, when]) => ({ text, when, color: 'orange' })),
-    { text: 'OK', when: `(${evidence}) unless on () (${unseen})`, color: 'green' },
-  ];
-  const expr = states.map(({ when }, at) => `${at + 1} * group(${when})`).join('\nor ');
-  const texts = Object.fromEntries(states.map(({ text, color }, at) => [at + 1, { text, color }]));
+/** The query is instant, because a range would keep showing the last known state. */
+function tileJson({ title, description, details, query, texts = {}, legend }: Tile): object {
+  const states = healthStates.map(
+    (state, value) => [value, { ...looks[state], text: texts[state] ?? looks[state].text }] as const,
+  );
   const filters = '${__url_time_range}&${datasource:queryparam}&${namespace:queryparam}';
   return {
     title,
@@ -91,15 +102,20 @@ function tileJson({ title, description, details, failures, warnings, evidence }:
     datasource,
     fieldConfig: {
       defaults: {
-        noValue: 'Unknown',
-        color: { mode: 'fixed', fixedColor: 'gray' },
-        mappings: [{ type: 'value', options: texts }],
+        noValue: looks.unknown.text,
+        color: { mode: 'fixed', fixedColor: looks.unknown.color },
+        mappings: [{ type: 'value', options: Object.fromEntries(states) }],
         links: [{ title: 'Show details', url: `/d/${uidOf(details)}?${filters}` }],
       },
       overrides: [],
     },
-    options: { colorMode: 'background', graphMode: 'none', reduceOptions: { calcs: ['last'] } },
-    targets: [{ refId: 'A', datasource, expr: inNamespace(expr), instant: true, range: false }],
+    options: {
+      colorMode: 'background',
+      graphMode: 'none',
+      textMode: legend ? 'name' : 'value',
+      reduceOptions: { calcs: ['last'] },
+    },
+    targets: [{ refId: 'A', datasource, expr: inNamespace(query), legendFormat: legend, instant: true, range: false }],
   };
 }
 

@@ -1,3 +1,5 @@
+import type { HealthState } from '@floodgate/contracts';
+
 /** One graph, with its queries by legend. `{{label}}` in a legend is replaced by the label's value. */
 export interface Panel {
   readonly title: string;
@@ -10,16 +12,20 @@ export interface Panel {
   readonly alert?: string;
 }
 
-/** A status in a word or two. Problems are queries by their text: the first that returns a series is shown. */
+/** A status in a word or two, in the colour of its state. */
 export interface Tile {
   readonly title: string;
   readonly description: string;
   /** The name of the dashboard that a click opens. */
   readonly details: string;
-  readonly failures: Readonly<Record<string, string>>;
-  readonly warnings: Readonly<Record<string, string>>;
-  /** Without a problem, the tile says "OK" if this returns a series for every selected installation, and otherwise "Unknown". */
-  readonly evidence: string;
+  /** In columns, of which a row has 24. */
+  readonly width: number;
+  /** Returns a state as its index in `healthStates`. Without a result, the tile says "Unknown". */
+  readonly query: string;
+  /** Words to show instead of a state's name. */
+  readonly texts?: Readonly<Partial<Record<HealthState, string>>>;
+  /** Shows each series under this legend, instead of a state's name. */
+  readonly legend?: string;
 }
 
 export interface Dashboard {

@@ -1,7 +1,7 @@
 import type { Dashboard } from './dashboard.js';
 import { dropDashboard } from './drop-dashboard.js';
 import { outsideDashboard, providerLatency } from './outside-dashboard.js';
-import { highest, perSecond, quantile, zeroIfGone } from './queries.js';
+import { furthestFromZero, highest, perSecond, quantile, zeroIfGone } from './queries.js';
 import { serviceDashboard } from './service-dashboard.js';
 import { statusTiles } from './status-tiles.js';
 
@@ -294,15 +294,17 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 'short',
         description: 'The invariant. Not 0: a fault.',
         queries: {
-          'without a fate ({{sale}})': 'max by (sale) (floodgate_stock_unaccounted_units{sale=~"$sale"})',
-          'oversold ({{sale}})': 'max by (sale) (floodgate_oversold_units{sale=~"$sale"})',
+          'without a fate ({{sale}})': furthestFromZero(
+            'max by (sale) (floodgate_stock_unaccounted_units{sale=~"$sale"})',
+          ),
+          'oversold ({{sale}})': highest('max by (sale) (floodgate_oversold_units{sale=~"$sale"})'),
         },
       },
       {
         title: 'Postgres less Redis',
         unit: 'short',
         description: 'Above 0 while reservations are under way; never below; 0 at rest.',
-        queries: { '{{sale}}': 'floodgate:available_difference{sale=~"$sale"}' },
+        queries: { '{{sale}}': furthestFromZero('max by (sale) (floodgate:available_difference{sale=~"$sale"})') },
       },
       {
         title: 'Single differences',

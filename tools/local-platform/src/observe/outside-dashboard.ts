@@ -134,7 +134,7 @@ export const outsideDashboard: Dashboard = {
       alert: 'RaffleDrawWaits',
       unit: 's',
       description: "Time since the list's time stamp, or the beacon's round, was due.",
-      queries: { '{{sale}}': orZero('order', 'max by (sale) (floodgate_raffle_draw_waiting_seconds)') },
+      queries: { '{{sale}}': orZero('order', highest('max by (sale) (floodgate_raffle_draw_waiting_seconds)')) },
     },
   ],
 };

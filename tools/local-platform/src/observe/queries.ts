@@ -12,6 +12,10 @@ export const quantile = (q: number, histogram: string, by?: string, matchers = '
 export const highest = (query: string): string =>
   `(${query}) and topk(${seriesMax}, max_over_time((${query})[$__range:$__interval] @ end()))`;
 
+/** As {@link highest}, for values that can also be negative. */
+export const furthestFromZero = (query: string): string =>
+  `(${query}) and topk(${seriesMax}, max_over_time(abs(${query})[$__range:$__interval] @ end()))`;
+
 /** 0 for each series seen in the last day. After `or`, it makes a dead process's line drop instead of ending. */
 export const zeroIfGone = (selector: string, by: string): string =>
   `0 * group by (${by}) (last_over_time(${selector}[1d] @ end()))`;
