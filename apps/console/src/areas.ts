@@ -59,10 +59,10 @@ export const areas: readonly Area[] = [
     load: () => import('./support/support-page.js'),
   },
   {
-    path: 'queues',
+    path: 'pipeline',
     needs: 'listQueues',
-    title: { en: 'Message queues', 'zh-CN': '消息队列' },
-    load: () => import('./queues/queues-page.js'),
+    title: { en: 'Pipeline', 'zh-CN': '链路状态' },
+    load: () => import('./pipeline/pipeline-page.js'),
   },
   {
     path: 'settings',

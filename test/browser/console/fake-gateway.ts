@@ -6,6 +6,7 @@ import { operations } from '../../../apps/gateway/src/openapi/openapi-document.j
 import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
+import { healthOf } from './sample-health.js';
 import { overviewOf } from './sample-overview.js';
 import { events, noResponse, refusalStatus, streamed, type Scene } from './scene.js';
 
@@ -44,6 +45,8 @@ export function fakeGateway({
     'GET /v1/time': () => ({ now: new Date().toISOString() }),
     'GET /v1/login': { kind: 'name' },
     'GET /v1/me': me,
+    'GET /v1/login/staff/status': { state: 'ok' },
+    'GET /v1/admin/health': healthOf(),
     'GET /v1/admin/shop': { name: 'Ann’s kitchen' },
     'GET /v1/admin/shop/defaults': {},
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),

@@ -17,7 +17,6 @@ const elsewhere: Record<string, string> = {
   startTestPayment: byDoctor,
   settleTestPayment: byDoctor,
   saveDoctorReport: byDoctor,
-  getHealth: 'the command line shows it: `floodgate health`',
   removeCodes: byTerminal,
   moveCodes: byTerminal,
   getCodePool: byTerminal,

@@ -7,7 +7,7 @@ const root = path.join(import.meta.dirname, '../../../apps/console/src');
 const sourceOf = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 const files = globSync('**/*-texts.ts', { cwd: root });
 /** Only operators and auditors open these. */
-const isForEngineers = (file: string): boolean => /^(?:queues|settings|records)\//.test(file);
+const isForEngineers = (file: string): boolean => /^(?:pipeline|queues|settings|records)\//.test(file);
 
 /** The sentences and labels in a file of texts, without comments, patterns, keys and the values that are filled in. */
 function textsIn(source: string): string[] {

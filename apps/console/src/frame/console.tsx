@@ -1,6 +1,7 @@
 import type { Language } from '@floodgate/client';
 import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
 import type { JSX } from 'preact';
+import { HealthBanner } from '../health/health-banner.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Toasts } from '../parts/toast.js';
 import { Frame } from './frame.js';
@@ -33,6 +34,7 @@ function Door({ onLanguage }: { onLanguage: () => void }): JSX.Element {
     return (
       <main class="door">
         <h1>Floodgate</h1>
+        <HealthBanner hasLink={false} />
         <ErrorMessage error={error} onRetry={load} />
       </main>
     );

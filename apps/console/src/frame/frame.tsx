@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { areas } from '../areas.js';
+import { HealthBanner } from '../health/health-banner.js';
 import { useBrowserValue } from '../parts/browser-value.js';
 import { Empty } from '../parts/empty.js';
 import { useKeys, type Key } from '../parts/keys.js';
@@ -26,6 +27,8 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
   const own = areas.filter((area) => mayOpen(area, me));
   const area = areas.find(({ path }) => path === address.area);
   const isStart = address.area === '';
+  const hasPipeline = own.some(({ path }) => path === 'pipeline');
+  const showsPipeline = hasPipeline && address.area === 'pipeline' && address.parts.length === 0;
   const [dialog, setDialog] = useState<'search' | 'keys' | null>(null);
   useFrameKeys(own, setDialog);
   useEffect(() => {
@@ -53,8 +56,9 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
             {t.offline}
           </p>
         )}
+        {!showsPipeline && <HealthBanner hasLink={hasPipeline} />}
         {/* The live page itself shows more. */}
-        {address.area !== 'live' && <OpenSale me={me} />}
+        {address.area !== 'live' && !showsPipeline && <OpenSale me={me} />}
         {area && mayOpen(area, me) && <LoadedArea key={area.path} area={area} me={me} place={placeAt(address)} />}
         {area && !mayOpen(area, me) && (
           <Empty isPage next={t.notYoursHint}>

@@ -3,14 +3,13 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useShared } from '../parts/shared.js';
 import { useFrameTexts } from './frame-texts.js';
-import { StaffFields } from './login-page.js';
+import { StaffFields, useLoginsDown } from './login-page.js';
 import { client, isMailLogin, logins, waiting } from './login.js';
 import { openLoginWindow } from './login-window.js';
 import type { Me } from './page.js';
 
 /** The login above a page whose login has expired. The page behind it stays as it is. */
 export function LoginBeside({ me }: { me: Me }): JSX.Element | null {
-  const t = useFrameTexts();
   const request = useShared(waiting);
   useEffect(() => {
     if (!request) return;
@@ -18,14 +17,14 @@ export function LoginBeside({ me }: { me: Me }): JSX.Element | null {
       if (logins.current) void accountOfLogin().then((account) => request.settle(account === me.accountId));
     });
   }, [request, me.accountId]);
-  if (!request) return null;
+  return request && <Sheet me={me} onClose={() => request.settle(false)} />;
+}
+
+function Sheet({ me, onClose }: { me: Me; onClose: () => void }): JSX.Element {
+  const t = useFrameTexts();
+  const reason = useLoginsDown() ? `${t.logInAgain} ${t.loginsDown}` : t.logInAgain;
   return (
-    <LoginSheet
-      logins={logins}
-      reason={t.logInAgain}
-      onRedirect={openLoginWindow}
-      onClose={() => request.settle(false)}
-    >
+    <LoginSheet logins={logins} reason={reason} onRedirect={openLoginWindow} onClose={onClose}>
       <StaffFields chosen={me.roles[0]} />
     </LoginSheet>
   );

@@ -1,5 +1,6 @@
 import { LoginForm } from '@floodgate/pages';
 import type { JSX } from 'preact';
+import { useQuery } from '../parts/use-query.js';
 import { useFrameTexts } from './frame-texts.js';
 import { isMailLogin, logins, logOut, useLoginOffer } from './login.js';
 import { roles, type Me, type Role } from './page.js';
@@ -9,6 +10,7 @@ import { TokenForm } from './token-form.js';
 export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Element {
   const t = useFrameTexts();
   const offer = useLoginOffer();
+  const areLoginsDown = useLoginsDown();
   const reasons = offer?.staffMail
     ? { 'openid-connect': t.logIn, name: t.logInByNameOrMail, none: t.logIn }
     : { 'openid-connect': t.logIn, name: t.logInByName, none: t.logInByToken };
@@ -16,6 +18,11 @@ export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Eleme
     <main class="door">
       <img src="./favicon.svg" alt="" width="44" height="44" />
       <h1>{t.welcome}</h1>
+      {areLoginsDown && (
+        <p class="notice warn logins-down" role="alert">
+          <b>{t.loginsDown}</b> {t.loginsDownHint} <code>floodgate health --internal URL</code>
+        </p>
+      )}
       <LoginForm logins={logins} reason={reasons[offer?.kind ?? 'openid-connect']} hasFocus>
         <StaffFields />
       </LoginForm>
@@ -24,6 +31,12 @@ export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Eleme
       </button>
     </main>
   );
+}
+
+/** Whether the gateway says that staff can't log in by email right now. */
+export function useLoginsDown(): boolean {
+  const isByMail = useLoginOffer()?.staffMail;
+  return useQuery('getStaffLoginStatus', isByMail && {}, { everyMs: 5_000 }).value?.state === 'down';
 }
 
 /** What the console adds to the login form. @param chosen the role at first */

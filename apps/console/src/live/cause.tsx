@@ -1,18 +1,22 @@
-import type { JSX } from 'preact';
-import { Technical } from '../parts/technical.js';
+import { Fragment, type JSX } from 'preact';
+import { CauseText } from '../health/cause-text.js';
+import { useHealth } from '../health/use-health.js';
 import type { LiveSale } from './live-sale.js';
+import { useSentenceTexts } from './sentence-texts.js';
 
-/** Where an operator must look, by the reason why a sale stands still. */
-const causes: Partial<Record<string, string>> = {
-  'switched-off': 'The switch reservations.enabled is off.',
-  'not-armed': 'The sale is not armed: its stock is not in Redis.',
-  'no-news': 'The service seckill has sent nothing for three seconds.',
-  redis: 'Redis is down, or has lost data.',
-  postgres: 'Reservations wait for Postgres.',
-};
-
-/** The technical cause of a stalled sale, which its sentence leaves out. */
-export function Cause({ sale: { condition } }: { sale: LiveSale }): JSX.Element | null {
-  const cause = condition.is === 'still' ? causes[condition.why ?? ''] : undefined;
-  return cause ? <Technical text={cause} /> : null;
+/** The causes that the verdict blames for this sale's missing orders. The gateway sends them only to operators. */
+export function Cause({ sale }: { sale: LiveSale }): JSX.Element | null {
+  const t = useSentenceTexts();
+  const causes = useHealth()?.causes?.filter(({ sales }) => sales.some(({ id }) => id === sale.saleId)) ?? [];
+  if (causes.length === 0) return null;
+  return (
+    <p class="notice live-cause">
+      <b>{t.heldUp}</b>{' '}
+      {causes.map((cause) => (
+        <Fragment key={`${cause.code} ${cause.subject}`}>
+          <CauseText cause={cause} />{' '}
+        </Fragment>
+      ))}
+    </p>
+  );
 }

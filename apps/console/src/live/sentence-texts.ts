@@ -1,8 +1,11 @@
 import { formatCount as n, formatDuration, type Language } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+import { counted } from '../parts/words.js';
 import type { LiveSale } from './live-sale.js';
 import { about, aboutInChinese, peopleWait } from './live-texts.js';
 
-const waitingIn = ({ line }: LiveSale): number => line?.waiting ?? 0;
+/** Winners have left the queue, but are still waiting until they have an order. */
+const waitingIn = ({ line, health }: LiveSale): number => (line?.waiting ?? 0) + (health?.awaitingOrder ?? 0);
 const openIn = ({ orders }: LiveSale): number => orders?.open ?? 0;
 const stillMs = ({ line, atMs }: LiveSale): number => (line?.stillSince ? atMs - Date.parse(line.stillSince) : 0);
 /** A sale is quiet after ten seconds without an attempt. It must have been open for so long. */
@@ -58,8 +61,8 @@ const english = {
     'No updates for three seconds. These figures may be out of date.',
   ],
   'still redis': () => [
-    'Stalled: stock is being restored',
-    'The sale will resume automatically once stock is restored.',
+    'Stalled: stock is unavailable',
+    'The sale will resume automatically once stock is available again.',
   ],
   'still postgres': ({ undecidedMs }) => [
     'Stalled: orders are not being processed',
@@ -109,7 +112,7 @@ const chinese: Record<ConditionName, Sentence> = {
   'still switched-off': () => ['销售停滞：预订已关闭', '平台团队已关闭所有活动的预订。'],
   'still not-armed': () => ['销售停滞：活动未能开售', '活动本应开售，但库存尚未备好。原因见活动检查。'],
   'still no-news': () => ['销售停滞：库存数据未更新', '已有三秒未收到更新，以下数字可能已过时。'],
-  'still redis': () => ['销售停滞：正在加载库存', '预订暂时中断。库存恢复后会自动继续销售。'],
+  'still redis': () => ['销售停滞：库存暂不可用', '预订暂时中断。库存恢复后会自动继续销售。'],
   'still postgres': ({ undecidedMs }) => [
     '销售停滞：订单未处理',
     `预订已等待 ${aboutInChinese(undecidedMs / 1_000)}。处理完之前会拒绝新的预订。`,
@@ -128,3 +131,14 @@ const chinese: Record<ConditionName, Sentence> = {
 };
 
 export const sentences: Record<Language, Record<ConditionName, Sentence>> = { en: english, 'zh-CN': chinese };
+
+export const useSentenceTexts = textsOf({
+  en: {
+    awaitingOrder: (count: number) => `${counted(count, 'winner is', 'winners are')} waiting for an order.`,
+    heldUp: 'Why this sale is held up:',
+  },
+  'zh-CN': {
+    awaitingOrder: (count) => `${n(count)} 位买家已抢到，正在等待订单。`,
+    heldUp: '此活动受阻的原因：',
+  },
+});

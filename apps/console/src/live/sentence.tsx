@@ -3,7 +3,10 @@ import type { SaleOverview } from '@floodgate/contracts/overview';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { addressOf } from '../frame/place.js';
-import { StatusBanner, useStatus, type Status } from '../overview/status-banner.js';
+import { useHealthTexts } from '../health/health-texts.js';
+import { useHealth } from '../health/use-health.js';
+import { withHealth, type Status } from '../overview/status.js';
+import { StatusBanner, useOverviewStatus } from '../overview/status-banner.js';
 import { useLanguage } from '../parts/values.js';
 import { useShortage } from '../sales/code-shortage.js';
 import { useOutlookTexts } from '../sales/outlook-texts.js';
@@ -11,7 +14,7 @@ import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
 import type { LiveSale } from './live-sale.js';
 import { nameOf, sourceOfStatus } from './live-status.js';
 import { useLiveTexts } from './live-texts.js';
-import { sentences } from './sentence-texts.js';
+import { sentences, useSentenceTexts } from './sentence-texts.js';
 
 function signOf({ condition: { is, why } }: LiveSale): Status['sign'] {
   if (why === 'quiet' || why === 'opening') return 'clock';
@@ -46,29 +49,40 @@ export function Sentence({ sale, overview, ageMs }: Props): JSX.Element {
   const language = useLanguage();
   const outlook = useOutlookTexts();
   const words = useRaffleTexts();
+  const healthTexts = useHealthTexts();
+  const { awaitingOrder } = useSentenceTexts();
+  const platform = useHealth();
   const { is, why } = sale.condition;
   const { value: shortage, error } = useShortage(is === 'over' ? null : sale.saleId);
   const missing = shortage?.items[0]?.missing;
   const source = sourceOfStatus(sale, overview);
-  const summary = useStatus(source === 'overview' ? overview : null);
+  const summary = useOverviewStatus(source === 'overview' ? overview : null);
   const said = (): Status => {
-    if (ageMs > 0) return { sign: 'away', headline: t.lost, detail: t.old(ageMs) };
     if (!source) return { sign: 'clock', headline: words.title, detail: words.unknown };
     const [headline, detail] = sentences[language][nameOf(sale)](sale);
-    const status = summary ?? { sign: signOf(sale), headline, detail };
-    if (why === 'opening' && status.sign !== 'bad') return { ...status, headline, sign: missing ? 'warn' : 'clock' };
+    const own = summary ?? { sign: signOf(sale), headline, detail };
+    if (why === 'opening' && own.sign !== 'bad') return { ...own, headline, sign: missing ? 'warn' : 'clock' };
     if (missing)
-      return status.sign === 'good' || (why === 'quiet' && !summary)
+      return own.sign === 'good' || (why === 'quiet' && !summary)
         ? { sign: 'bad', headline: outlook.sellingShort, detail: '' }
-        : { ...status, sign: 'bad' };
+        : { ...own, sign: 'bad' };
     // The page cannot say that all is well before it knows that the codes are there.
-    if (status.sign === 'good' && is !== 'over' && !shortage)
+    if (own.sign === 'good' && is !== 'over' && !shortage)
       return { sign: 'calm', headline: outlook.selling, detail: error ? outlook.unchecked : '' };
-    return status;
+    return own;
   };
+  // The stream of a 1.3 gateway has no verdict for the sale.
+  const { buyers } = sale.health ?? platform ?? {};
+  const isRunning = is === 'selling' || (is === 'still' && why !== 'switched-off');
+  const status: Status =
+    ageMs > 0
+      ? { sign: 'away', headline: t.lost, detail: t.old(ageMs) }
+      : withHealth(said(), buyers, healthTexts, isRunning);
+  const winners = (status.sign === 'bad' || buyers?.order !== 'ok') && sale.health?.awaitingOrder;
   const salePage = addressOf('sales', [sale.saleId]);
   return (
-    <StatusBanner status={said()} isCountdown={why === 'opening'}>
+    <StatusBanner status={status} isCountdown={why === 'opening'}>
+      {winners ? <p>{awaitingOrder(winners)}</p> : null}
       {isRaffle(sale) && <a href={salePage}>{words.live.more}</a>}
       {missing && (
         <p>

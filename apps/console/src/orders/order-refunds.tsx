@@ -62,7 +62,7 @@ export function FailedRefunds({ order, me }: { order: Order; me: Me }): JSX.Elem
     <div key={id} class="notice fault failed-refund">
       <p>{t.failedHint(formatMoney(amount, language))}</p>
       {may(me, 'settleRefund') && (
-        <a class="button" href={addressOf('queues')}>
+        <a class="button" href={addressOf('pipeline', [], { show: 'stuck' })}>
           {t.settle}
         </a>
       )}

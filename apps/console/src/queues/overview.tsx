@@ -1,5 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import type { AreaPlace } from '../frame/place.js';
 import { useQuery } from '../parts/use-query.js';
@@ -17,22 +18,30 @@ type Group = Schemas['DeadLetterGroup'];
 
 const everyMs = 5_000;
 
+/** Failed messages, stuck orders and the RabbitMQ queues. A link with `?show=failed` or `?show=stuck` scrolls to its list. */
 export function Overview({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const groups = useQuery('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs });
   const items = groups.value?.items.toSorted((a, b) => b.orders - a.orders || b.letters - a.letters);
+  const { show } = place.query;
+  const isLoaded = items !== undefined;
+  useEffect(() => {
+    document.getElementById(`list-${show}`)?.scrollIntoView();
+  }, [show, isLoaded]);
   return (
     <>
-      <h1>{t.title}</h1>
-      <ErrorMessage error={groups.error} onRetry={groups.reload} />
-      {items && <Summary groups={items} />}
-      {items && items.length > 0 && (
-        <section>
-          <h2>{t.groups}</h2>
-          <Groups groups={items} place={place} />
-        </section>
-      )}
-      <section>
+      <section id="list-failed">
+        <h2>{t.groups}</h2>
+        <ErrorMessage error={groups.error} onRetry={groups.reload} />
+        {items?.length === 0 && !groups.error && <Empty>{t.calm}</Empty>}
+        {items && items.length > 0 && (
+          <>
+            <Summary groups={items} />
+            <Groups groups={items} place={place} />
+          </>
+        )}
+      </section>
+      <section id="list-stuck">
         <h2>{t.stuck}</h2>
         <StuckOrders place={place} />
       </section>
@@ -50,7 +59,6 @@ function Summary({ groups }: { groups: readonly Group[] }): JSX.Element {
   const { duration } = useSectionTexts();
   const sum = (key: 'letters' | 'orders'): number => groups.reduce((total, group) => total + group[key], 0);
   const closesAt = groups.flatMap((group) => group.closesAt ?? []).toSorted()[0];
-  if (groups.length === 0) return <p class="summary good">{t.calm}</p>;
   return (
     <p class="summary bad">
       {t.decide(sum('letters'), sum('orders'))} {closesAt && t.deadline(duration(secondsUntil(closesAt)))}
@@ -123,8 +131,8 @@ function Queues({ place }: { place: AreaPlace }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
   const { value, error, reload } = useQuery('listQueues', {}, { everyMs });
-  // Queues in which something waits come first.
-  const rows = value?.items.toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a)));
+  // Queues in which something waits come first. Figures from before a failed request would pass for current ones.
+  const rows = (error ? null : value)?.items.toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a)));
   const columns: Column<Schemas['Queue']>[] = [
     { title: t.queue, show: ({ name }) => <QueueName name={name} /> },
     { title: t.waiting, show: ({ waiting }) => waiting.toLocaleString(), isNumber: true },

@@ -4,8 +4,7 @@ import { counted } from '../parts/words.js';
 
 export const useQueueTexts = textsOf({
   en: {
-    title: 'Message queues',
-    calm: 'No messages need attention.',
+    calm: 'No failed messages',
     decide: (letters: number, orders: number) =>
       `${counted(letters, 'message')} failed${orders > 0 ? `. ${counted(orders, 'order is', 'orders are')} on hold` : ''}.`,
     deadline: (time: string) => `Orders start expiring in ${time}.`,
@@ -24,7 +23,7 @@ export const useQueueTexts = textsOf({
       unknown: 'be tested on one message first',
     },
     running: 'In progress',
-    back: 'All queues',
+    back: 'Pipeline',
     failsNow: 'The first message would still fail. Fix the cause before replaying:',
     replayAction: (letters: number) => `Replay ${formatCount(letters)}`,
     replayTitle: (letters: number) => `Replay ${counted(letters, 'message')}?`,
@@ -100,8 +99,7 @@ export const useQueueTexts = textsOf({
     noConsumer: 'none',
   },
   'zh-CN': {
-    title: '消息队列',
-    calm: '没有需要处理的消息。',
+    calm: '没有处理失败的消息',
     decide: (letters, orders) =>
       `${formatCount(letters)} 条消息处理失败${orders > 0 ? `，${formatCount(orders)} 笔订单在等待` : ''}。`,
     deadline: (time) => `最早的订单将在 ${time}后关闭。`,
@@ -115,7 +113,7 @@ export const useQueueTexts = textsOf({
     replay: '重新处理的结果',
     forecasts: { processed: '会成功', acknowledged: '没有变化', fails: '会再次失败', unknown: '需先试一条消息' },
     running: '进行中',
-    back: '全部队列',
+    back: '链路状态',
     failsNow: '目前第一条消息会再次失败。请先排除原因：',
     replayAction: (letters) => `重新处理 ${formatCount(letters)} 条`,
     replayTitle: (letters) => `重新处理 ${formatCount(letters)} 条消息？`,

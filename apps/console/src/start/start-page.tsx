@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { call } from '../frame/api.js';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
+import { useHealth } from '../health/use-health.js';
 import { useLoaded, useReloadWhile } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -24,6 +25,7 @@ export default function StartPage({ me }: PageProps): JSX.Element {
   const loaded = useLoaded(`work of ${me.accountId}`, read, { everyMs: lookAgainMs });
   const { value: work, isLoading, reload } = loaded;
   useReloadWhile(work?.isCounting ?? false, loaded);
+  const isHealthy = useHealth()?.state === 'ok';
   const next = work?.next;
   const opening = next ? t.nextOpening(next.title, timeText(next.opensAt, language)) : t.noOpening;
   return (
@@ -33,7 +35,7 @@ export default function StartPage({ me }: PageProps): JSX.Element {
       {may(me, 'createSale') && <FirstSteps me={me} />}
       <Loading isLoading={isLoading} hasValue={work !== null} />
       <ErrorMessage error={work?.error ?? null} onRetry={reload} />
-      {work?.tasks.length === 0 && !work.error && <Empty next={opening}>{t.nothing}</Empty>}
+      {work?.tasks.length === 0 && !work.error && <Empty next={opening}>{isHealthy ? t.nothing : t.noTasks}</Empty>}
       {work && work.tasks.length > 0 && (
         <>
           <ul class="tasks card">

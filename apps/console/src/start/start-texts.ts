@@ -9,6 +9,8 @@ export const useStartTexts = textsOf({
   en: {
     title: 'To do',
     nothing: 'You are all caught up',
+    /** Claims nothing about the platform, whose state is in the banner above. */
+    noTasks: 'No tasks in this list',
     noOpening: 'No upcoming sales.',
     nextOpening: (sale: string, time: string) => `Your next sale, ${sale}, opens on ${time}.`,
     since: (time: string) => `Waiting since ${time}`,
@@ -44,6 +46,7 @@ export const useStartTexts = textsOf({
   'zh-CN': {
     title: '待办',
     nothing: '没有待处理的事项',
+    noTasks: '此列表暂无任务',
     noOpening: '还没有计划中的活动。',
     nextOpening: (sale, time) => `下一场活动是“${sale}”，${time} 开始。`,
     since: (time) => `最早自 ${time}`,

@@ -43,12 +43,15 @@ function linkOf(task: Task, me: Me): string {
     case 'refunds-late':
       return addressOf('orders', [], { state: 'REFUNDING' });
     case 'refunds-failed':
-      return may(me, 'settleRefund') ? addressOf('queues') : addressOf('orders', [], { refund: 'failed' });
+      return may(me, 'settleRefund')
+        ? addressOf('pipeline', [], { show: 'stuck' })
+        : addressOf('orders', [], { refund: 'failed' });
     case 'webhooks-failing':
       return addressOf('connections');
     case 'dead-letters':
+      return addressOf('pipeline', [], { show: 'failed' });
     case 'stuck-orders':
-      return addressOf('queues');
+      return addressOf('pipeline', [], { show: 'stuck' });
     case 'ended':
       return addressOf('records', [task.sale.id]);
     default:

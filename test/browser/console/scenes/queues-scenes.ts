@@ -91,7 +91,7 @@ const run = (changes: object) => ({
 const page = (...items: object[]) => ({ items, nextCursor: null });
 /** No sale is open. */
 const quiet = { 'GET /v1/admin/sales': page() };
-const responses = {
+export const responses = {
   ...quiet,
   'GET /v1/admin/dead-letter-groups': page(person, place),
   'GET /v1/admin/sagas': page(
@@ -113,25 +113,25 @@ const responses = {
   'POST /v1/admin/dead-letter-groups/replay': run({}),
   'GET /v1/admin/dead-letter-runs/run-1': run({}),
 };
-const group = `#/queues/group?${new URLSearchParams({ queue: place.queue, error: place.error }).toString()}`;
+const group = `#/pipeline/group?${new URLSearchParams({ queue: place.queue, error: place.error }).toString()}`;
 
 export const scenes: Scenes = {
-  overview: { roles, at: '#/queues', answers: responses, shows: '.list >> nth=2' },
+  overview: { roles, at: '#/pipeline', answers: responses, shows: '.list >> nth=2' },
   calm: {
     roles,
-    at: '#/queues',
+    at: '#/pipeline',
     answers: {
       ...quiet,
       'GET /v1/admin/dead-letter-groups': page(),
       'GET /v1/admin/sagas': page(),
       'GET /v1/admin/queues': { items: [queue('order.place-order'), queue('seckill.sync-stock')] },
     },
-    shows: '.summary.good',
+    shows: '#list-failed .empty',
   },
   // From the list to the end of a replay in four clicks.
   replay: {
     roles,
-    at: '#/queues',
+    at: '#/pipeline',
     answers: { ...responses, 'GET /v1/admin/dead-letter-runs/run-1': run({ state: 'done', done: 1_000 }) },
     act: async (page) => {
       await page.locator('.opener', { hasText: 'lane_item' }).click();
@@ -155,12 +155,13 @@ export const scenes: Scenes = {
   },
   stopped: {
     roles,
-    at: '#/queues/run/run-1',
+    at: '#/pipeline/run/run-1',
     answers: {
       ...quiet,
       'GET /v1/admin/dead-letter-runs/run-1': run({ state: 'stopped', failed: 3, problem: 'error: deadlock detected' }),
     },
     shows: '.run .failed',
   },
+  // The address that this page had up to 1.3.
   message: { roles, at: '#/queues/letter/dl-1', answers: responses, shows: 'pre.quoted' },
 };

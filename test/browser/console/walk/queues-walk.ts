@@ -16,7 +16,7 @@ export async function queuesWalk(stage: Stage, letters: number): Promise<void> {
     await addLetters(sql, cause, letters);
     const page = await stage.as('operator', '#/start');
     const clicks = await clicksOf(page, async (click) => {
-      await click('.side nav a[href="#/queues"]');
+      await click('.side nav a[href="#/pipeline"]');
       await click('.opener:has-text("the table sold_order is being repaired")');
       await stage.picture(page, 'queues-group');
       await click('main button.primary');
