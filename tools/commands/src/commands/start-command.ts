@@ -65,6 +65,7 @@ const closingLines = ({ gatewayUrl, mailbox }: RunFile): string[] => [
   `  API         ${gatewayUrl}/docs`,
   `  storefront  ${gatewayUrl}/`,
   `  console     ${gatewayUrl}/console/`,
+  `  pipeline    ${gatewayUrl}/console/#/pipeline (log in as an operator)`,
   `  mailbox     ${mailbox?.url}/`,
 ];
 

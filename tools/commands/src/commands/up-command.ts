@@ -45,6 +45,7 @@ function describe(run: RunFile, note: (line: string) => void): void {
   note(
     `storefront ${run.gatewayUrl}/ · console ${run.gatewayUrl}/console/ · API ${run.gatewayUrl}/docs · sandbox payment provider ${run.sandboxPayment.url}`,
   );
+  note(`pipeline ${run.gatewayUrl}/console/#/pipeline shows operators what is working, and what isn't`);
   if (run.secondSandboxPayment) note(`a second payment provider, sandbox-2, is at ${run.secondSandboxPayment.url}`);
   if (run.mailbox) note(`mailbox ${run.mailbox.url}/ shows login codes and order emails`);
   note(`everything else is in ${path.relative(process.cwd(), runFilePath()) || runFilePath()}`);
