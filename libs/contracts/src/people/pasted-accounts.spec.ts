@@ -86,7 +86,7 @@ describe.each([
   ])('keeps the ID %j', (id) => expect(read(id)).toEqual([id]));
 });
 
-it.each(['Lee, Ann', ' 1001; 1002', `tenant;${ann}`, `bo ${ann}`, '<ann>', 'exact:ann'])(
+it.each(['Lee, Ann', ' 1001; 1002', `tenant;${ann}`, `bo ${ann}`, '<ann>', 'exact:ann', ' "(;<?@A[ '])(
   'a value keeps the ID %j, which a line would not',
   (id) => expect(accountsInValue(id)).toEqual([id]),
 );

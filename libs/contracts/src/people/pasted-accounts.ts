@@ -30,7 +30,8 @@ export function accountsInValue(value: string): string[] | null {
   if (!addressLineSigns.test(text)) return [asciiAccountOf(value.trim())];
   // `tenant;ann@a.example` and `ann lee@a.example` are more likely IDs than lists, and must not be taken for another person.
   if (/^[^\s@<("[:;,]+[;, ][^\s@<>"();,]+@[\w.-]+$/.test(text) && !headerLabel.test(text)) return [value];
-  return readAddressLine(text);
+  // Without an address in it, nobody can be missed, and an ID may contain any punctuation.
+  return readAddressLine(text) ?? (/@[\w-]+\.\w/.test(text) || !isAccountId(value) ? null : [value]);
 }
 
 /** The value that {@link accountsInValue} reads as exactly this ID. For IDs that come from the platform. */
