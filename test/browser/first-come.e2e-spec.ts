@@ -62,6 +62,7 @@ describe('promise: in a first-come sale, a tap is one request and gets its answe
     await loser.page.route('**/stock*', (route) => route.fulfill({ json: stock }));
     expect(await winner.tap('You got it!')).toEqual(['POST reservations 202']);
     expect(await loser.tap(/^Sold out\. Unpaid items/)).toEqual(['POST reservations 409']);
+    expect(await loser.page.locator('.main').getAttribute('aria-disabled')).toBe('true');
     await takePicture(loser.page, 'first-come-real-refused');
 
     await loser.page.unrouteAll();

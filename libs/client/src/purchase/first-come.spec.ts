@@ -139,6 +139,16 @@ describe('a first-come sale', () => {
     expect(names()).not.toContain('queue-entry');
   });
 
+  it('takes a SOLD_OUT answer over a cached stock, but offers a unit that later polls still show', async () => {
+    await open();
+    const offer = (): string => offerFor(purchase.view, purchase.state.chosen);
+    answers['reservations'] = () => problem(409, 'SOLD_OUT', { itemId: '42', remaining: 0, mayReturn: true });
+    await tap();
+    expect([purchase.state.name, offer()]).toEqual(['refused', 'sold-out']);
+    await seconds(6);
+    expect([purchase.state.name, offer()]).toEqual(['open', 'reserve']);
+  });
+
   it.each(['Ann', null])('has no waitlist for %s, but sells a unit that returns', async (buyer) => {
     account = buyer;
     for (const item of drop.stock.items) Object.assign(item, { remaining: 0, unpaid: 1 });

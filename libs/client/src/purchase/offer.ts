@@ -1,6 +1,7 @@
 import { allowanceOf } from '../buyer/allowance.js';
 import type { SaleView } from '../session/sale-view.js';
 import type { SaleItem } from '../types.js';
+import { refusedAsGone } from './last-attempt.js';
 import type { Items, PurchaseState } from './types.js';
 
 /** What a click on a product's button does, or why there is nothing to click. */
@@ -20,7 +21,7 @@ export function offerFor(view: Known, items: readonly SaleItem[], addsToRequest 
   if (!sale || (phase === 'ended' && !canReserve) || name === 'raffle') return 'closed';
   const areIn = (list: Items | null | undefined): boolean =>
     items.every(({ id }) => list?.some(({ itemId }) => itemId === id));
-  const isGone = items.some(({ soldOut }) => soldOut);
+  const isGone = items.some(({ id, soldOut }) => soldOut || id === refusedAsGone(sale, attempt?.refusal));
   if (items.some((item) => allowanceOf(view, item) === 0)) return isGone ? 'sold-out' : 'limit-reached';
   if (unpaid && unpaid.left <= 0) return 'limit-reached';
   if (busy === 'reserving' && areIn(attempt?.items)) return 'sending';

@@ -37,6 +37,7 @@ class Purchase implements PurchaseSession {
   #selection: Items;
   #account: string | null | undefined;
   #attempt: PurchaseAttempt | null = null;
+  #refusedAtMs = 0;
   #declined: string | undefined;
   #isSaving = false;
   /** Set by each sign of a login and used once, so that a token that keeps being refused cannot cause a loop. */
@@ -192,7 +193,7 @@ class Purchase implements PurchaseSession {
     const { view } = this.#sale;
     // A shop's login can change without notice, so each poll checks it.
     if (view.sale !== this.view.sale) void this.#readAccount(false);
-    this.#attempt &&= withoutStaleRefusal(this.#attempt, this.view, view);
+    this.#attempt &&= withoutStaleRefusal(this.#attempt, this.view, view, this.#refusedAtMs);
     this.#unfinished.see(view, !!this.#account);
     this.#unpaid.see(view);
     this.#publish();
@@ -244,7 +245,10 @@ class Purchase implements PurchaseSession {
     try {
       const result = await send();
       const isLatest = this.#attempt === attempt || this.#attempt?.kind === 'code';
-      if (!result.ok && isWorthShowing(result) && isLatest) this.#attempt = { ...attempt, refusal: result };
+      if (!result.ok && isWorthShowing(result) && isLatest) {
+        this.#attempt = { ...attempt, refusal: result };
+        this.#refusedAtMs = this.client.clock.now();
+      }
       return result;
     } finally {
       this.#isSaving = false;

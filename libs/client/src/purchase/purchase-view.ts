@@ -6,6 +6,7 @@ import { emptyView, phaseOf, type SaleView } from '../session/sale-view.js';
 import type { MyReservation, Sale } from '../types.js';
 import type { AddressStatus } from './addresses.js';
 import type { Intent } from './intent.js';
+import { refusedAsGone } from './last-attempt.js';
 import { offerFor } from './offer.js';
 import type { Items, PurchaseAction, PurchaseState, PurchaseView } from './types.js';
 
@@ -156,6 +157,7 @@ function actionAfter(refusal: Refusal, { sale, items, attempt }: PurchaseState):
     case 'SOLD_OUT':
     case 'ITEM_NOT_FOUND':
     case 'INVALID_REQUEST':
+      if (refusedAsGone(sale, refusal) && !hasOthers) return null;
       return canTakeFewer || hasOthers ? 'choose-another' : 'retry';
     default:
       return 'retry';
