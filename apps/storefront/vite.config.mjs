@@ -28,7 +28,10 @@ const repeatableImports = {
   },
 };
 
-const raffleCalls = path.resolve(import.meta.dirname, '../../libs/client/src/raffle/raffle.ts');
+/** Modules that two later scripts share: a raffle's page and the check of its draw, and the lists of sales and of orders. */
+const shared = ['../../libs/client/src/raffle/raffle.ts', 'src/pages/poll-list.ts'].map((file) =>
+  path.resolve(import.meta.dirname, file),
+);
 const puzzle = path.resolve(import.meta.dirname, '../../libs/client/src/entry/puzzle.ts');
 const estimate = path.resolve(import.meta.dirname, '../../libs/client/src/queue/estimate.ts');
 const stream = path.resolve(import.meta.dirname, '../../libs/client/src/follow/reservation-stream.ts');
@@ -38,10 +41,9 @@ const scripts = path.resolve(import.meta.dirname, 'src/scripts/scripts.ts');
 const smallParts = {
   name: 'small-parts',
   transform(code, id) {
-    // A raffle's page and the check of its draw share this module.
-    if (id === raffleCalls) return { code, map: null, moduleSideEffects: 'no-treeshake' };
+    if (shared.includes(id)) return { code, map: null, moduleSideEffects: 'no-treeshake' };
     if (id.endsWith('/scripts/scripts.ts'))
-      return { code: `${code}\nimport ${JSON.stringify(raffleCalls)};`, map: null };
+      return { code: [code, ...shared.map((file) => `import ${JSON.stringify(file)};`)].join('\n'), map: null };
     // The client loads the puzzle solver, the estimate of a position and the event stream on demand, which would be at the busiest moment.
     if (id.endsWith('/pages/second-script.ts'))
       return {

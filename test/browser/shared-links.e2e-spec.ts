@@ -62,6 +62,30 @@ describe('promise: a sale has a link that can be shared', () => {
     await context.close();
   });
 
+  it('each of several products has one too, which survives a reload and "back"', async () => {
+    const sale = await api.armedSale([{ title: 'Lamp' }, { title: 'Vase' }]);
+    const link = `${platform.run.gatewayUrl}/sale/${sale.id}`;
+    const [lamp, vase] = sale.items.map(({ id }) => `?product=${id}`);
+    const page = await browser.newPage({ locale: 'en-GB' });
+    const isAt = async (url: string, heading: string): Promise<void> => {
+      await page.locator('.product-page h2', { hasText: heading }).waitFor();
+      expect(page.url()).toBe(url);
+    };
+    await page.goto(`${platform.run.gatewayUrl}/#/sale/${sale.id}${vase}`);
+    await isAt(link + vase, 'Vase');
+    await page.reload();
+    let loads = 0;
+    page.on('load', () => loads++);
+    await page.getByRole('link', { name: 'Lamp' }).click();
+    await isAt(link + lamp, 'Lamp');
+    await page.goBack();
+    await isAt(link + vase, 'Vase');
+    await page.getByRole('link', { name: 'All items' }).click();
+    await buttonOf(page, 'Buy Lamp').waitFor();
+    expect([page.url(), loads]).toEqual([link, 0]);
+    await page.close();
+  });
+
   it("the demo's shoe has a preview and all its pictures, and an order and its payment name the variant", async () => {
     const stage = new Stage(platform.run, planOf([]));
     const offer = { title: '', sale: { ...openTerms, closesAfterSeconds: 600, paymentWindowSeconds: 60 } };

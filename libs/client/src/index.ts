@@ -79,9 +79,18 @@ export { openSale, type SaleSession } from './session/sale-session.js';
 export { isRaffle, nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
 export { nextStockLookMs, type StockPace } from './session/stock-pace.js';
 export type { TabChannel, Tabs } from './browser/tabs.js';
-export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
+export {
+  countdownMarks,
+  currencyDecimals,
+  formatCount,
+  formatCountdown,
+  formatDuration,
+  formatMoney,
+  formatTime,
+} from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';
-export { placeText, refusalText, saleText } from './texts/built-in.js';
+export { placeText, refusalText } from './texts/built-in.js';
+export { saleText } from './texts/sale-text.js';
 export {
   buyerLanguage,
   buyerLanguages,

@@ -257,7 +257,7 @@ describe('a page stays true', () => {
   it.each(['#/sale/S1', '#/'])('the event "offline" is in view at the end of %s', async (place) => {
     await start({ ...before(), sales: scenes['list']!().sales });
     const page = await open(`${gatewayUrl}/${place}`);
-    await page.locator('li.card').last().scrollIntoViewIfNeeded();
+    await page.locator('li.card, li.item').last().scrollIntoViewIfNeeded();
     await context.setOffline(true);
     const { y, height } = (await page.getByText("You're offline.").boundingBox())!;
     await takePicture(page, 'choice-offline');

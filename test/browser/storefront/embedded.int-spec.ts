@@ -13,8 +13,8 @@ const shopPage = (
 <floodgate-sale sale="S1"></floodgate-sale>`;
 
 const looks = {
-  light: { button: 'rgb(184, 51, 11)', card: 'rgb(255, 255, 255)', text: 'rgb(29, 26, 22)' },
-  dark: { button: 'rgb(255, 148, 112)', card: 'rgb(32, 29, 26)', text: 'rgb(244, 240, 234)' },
+  light: { button: 'rgb(184, 51, 11)', surface: 'rgb(255, 255, 255)', text: 'rgb(29, 26, 22)' },
+  dark: { button: 'rgb(255, 148, 112)', surface: 'rgb(32, 29, 26)', text: 'rgb(244, 240, 234)' },
 };
 
 describe('<floodgate-sale> in a plain page of another host', () => {
@@ -29,13 +29,13 @@ describe('<floodgate-sale> in a plain page of another host', () => {
     await page.route('**/*', fake(scene({}, { account: null }), shopPage(scheme)).answer);
     await page.goto(shopUrl);
     const buy = page.getByRole('button', { name: 'Buy Stoneware mug' });
-    const card = page.locator('li.item', { has: buy });
+    const select = page.getByRole('button', { name: 'Select Stoneware mug' });
     const colour = (of: typeof buy, property: string): Promise<string> =>
       of.evaluate((element, name) => (globalThis as any).getComputedStyle(element).getPropertyValue(name), property);
     expect({
       button: await colour(buy, 'background-color'),
-      card: await colour(card, 'background-color'),
-      text: await colour(card, 'color'),
+      surface: await colour(select, 'background-color'),
+      text: await colour(select, 'color'),
     }).toEqual(look);
     await page.close();
   });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import { accessibilityErrors } from '../../support/browser/browser.js';
+import { accessibilityErrors, isSeen } from '../../support/browser/browser.js';
 import { eventually } from '../../support/eventually.js';
 import { takePicture, withPicturesOnFailure } from '../../support/browser/picture.js';
 import { gatewayUrl, german, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
@@ -37,16 +37,6 @@ async function open(gateway: FakeGateway, look: Look = looks[0]): Promise<Page> 
 const radio = (page: Page, name: string) => page.getByRole('radio', { name, exact: true });
 const styleOf = (of: Locator, property: string): Promise<string> =>
   of.evaluate((element, name) => (globalThis as any).getComputedStyle(element).getPropertyValue(name), property);
-
-/** Whether all of an element is inside the screen, and nothing lies over its middle, top or bottom. */
-const isSeen = (element: Locator): Promise<boolean> =>
-  element.evaluate((one: any) => {
-    const { left, top, right, bottom } = one.getBoundingClientRect();
-    const { innerWidth, innerHeight } = globalThis as any;
-    const isOnTop = (y: number): boolean => one.contains(one.getRootNode().elementFromPoint((left + right) / 2, y));
-    const isInside = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
-    return isInside && [top + 2, (top + bottom) / 2, bottom - 2].every(isOnTop);
-  });
 
 describe("a real shop's first screen on a phone", () => {
   const cases = Object.keys(phases).flatMap((phase) =>

@@ -123,7 +123,7 @@ describe('the login by mail', () => {
 
   it('is offered before the opening, and still waits for the code in a new tab', async () => {
     const page = await tabs.open(withMailLogin(scenes['before']!(), 'openid-connect'), '/#/sale/S1', looks[2]);
-    await shows(page, '登录后即可加入排队');
+    await shows(page, '登录后即可预约排队');
     await buttonOf(page, '登录').click();
     await page.getByLabel('邮箱地址').fill(email);
     expect(await layoutErrors(page, 'mail-login-before')).toEqual([]);
@@ -136,7 +136,7 @@ describe('the login by mail', () => {
     expect(await layoutErrors(page, 'mail-login-code')).toEqual([]);
     await buttonOf(page, '更换邮箱').click();
     await buttonOf(page, '其他登录方式').click();
-    expect(await page.locator('.login button').allTextContents()).toEqual(['登录', '用邮箱登录']);
+    expect(await page.locator('.login button').allTextContents()).toEqual(['登录', '邮箱登录']);
   });
 
   it.each([

@@ -134,7 +134,7 @@ describe('the pages of an order', () => {
   ] as const)('fit a phone and a desktop, and axe finds nothing: %s at %s', async (name, address, look) => {
     const state = orderStates[name]!;
     const page = await open(sceneOf(state), address, look, state.payPage);
-    if (state.kind) await page.getByRole('button', { name: /Show codes|查看兑换码/ }).click();
+    if (state.kind) await page.getByRole('button', { name: /Show codes|查看券码/ }).click();
     const last = { shipped: '[data-status=shipped]', 'address missing': 'form', confirming: 'footer a' };
     await page
       .locator(Object.entries(last).find(([one]) => one === name)?.[1] ?? '.qr-code')

@@ -70,6 +70,20 @@ export function shoeSale(made = scene()): Scene {
 export const manyProducts = (made = scene(), count = 40): Scene =>
   selling(made, gifts(count - 1).toSpliced(2, 0, ...shoe()));
 
+/** A drop of two shoes in five sizes each, and a bag. Its items have ids such as `S1-Ember-42`, and the bag is `S1-bag`. */
+export function threeProducts<Made extends Scene = Scene>(made = scene() as Made): Made {
+  const shoes = shoe()
+    .filter(({ options }) => sizes.slice(1, 6).includes(options![1]!.value))
+    .map((item) => {
+      const [colour, size] = item.options!;
+      const product = `Runner ${colour!.value}`;
+      return { ...item, product, title: `${product} (${size!.value})`, options: [size!] };
+    });
+  selling(made, [...shoes, { ...gifts(5)[4]!, id: 'S1-bag', remaining: 31 }]);
+  made.sale.title = 'Winter drop';
+  return made;
+}
+
 const otherStates = ['sold-out', 'sold-out-with-list', 'paused', 'ended'];
 
 /** The real shop and a sale of many products in every state, by name. first-screen.int-spec.ts has the real shop in the usual states. */
@@ -79,4 +93,5 @@ export const productScenes: Record<string, () => Scene> = Object.fromEntries([
     `forty-${state}`,
     () => manyProducts(scenes[state]!()),
   ]),
+  ['hundreds', () => manyProducts(scene(), 300)],
 ]);

@@ -62,7 +62,7 @@ describe('products in the storefront', () => {
   });
 
   it('replace a selected size if the limit of the product allows only one', async () => {
-    const made = onePair(manyProducts(scene(), 3));
+    const made = onePair(manyProducts(scene(), 60));
     const page = await open(made);
     const shoe = page.locator('.item', { hasText: 'Runner One' });
     await shoe.getByText('Limit 1 per account').waitFor();
@@ -208,14 +208,14 @@ describe('products in the storefront', () => {
     expect(await page.getByRole('radio').count()).toBe(10);
   });
 
-  it('a card has the discount, a bar whose colour follows the stock, and words on its controls', async () => {
+  it('a tile has the discount, a bar whose colour follows the stock, and words on its controls', async () => {
     const page = await open(scene());
     const cards = page.locator('li.item');
     expect(await cards.locator('.discount').allTextContents()).toEqual(['−52%', '−24%', '−20%', '−25%']);
     const colours = await Promise.all([0, 1, 2].map((at) => styleOf(cards.nth(at).locator('.bar'), 'color')));
     expect(new Set(colours).size).toBe(3);
-    const controls = cards.first().locator('.buy button, option:checked');
-    expect(await controls.allTextContents()).toEqual(['Select', 'Qty 1', 'Buy']);
+    const controls = cards.first().locator('.buy button');
+    expect(await controls.allTextContents()).toEqual(['Select', 'Buy']);
     expect(Number.parseFloat(await styleOf(page.locator('.tile').first(), 'font-size'))).toBeGreaterThanOrEqual(16);
   });
 

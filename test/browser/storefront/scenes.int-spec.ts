@@ -87,8 +87,11 @@ describe('the pages of the storefront', () => {
   it('several items are reserved with one press, and paid together', async () => {
     const made = scene();
     const page = await open(made);
-    await page.getByLabel('Quantity of Stoneware mug').selectOption('2');
-    for (const item of ['Stoneware mug', 'Iron lantern']) await button(page, `Select ${item}`).click();
+    await page.getByRole('link', { name: 'Stoneware mug' }).click();
+    await page.locator('.product-page').getByLabel('Quantity of Stoneware mug').selectOption('2');
+    await button(page, 'Select Stoneware mug').click();
+    await page.goBack();
+    await button(page, 'Select Iron lantern').click();
     await eventually(async () =>
       expect(await page.locator('.chosen span').allTextContents()).toEqual([
         '2 × Stoneware mug, forest',

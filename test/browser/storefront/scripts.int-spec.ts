@@ -46,6 +46,7 @@ it('two scripts lead from the link through the login to the payment, and both lo
 it.each([
   ['first-script', '/#/sale/S1', 'Pay £19.99'],
   ['second-script', '/#/sale/S1', 'Pay £19.99'],
+  ['products-script', '/#/sale/S1', 'Pay £19.99'],
   ['second-script', '/#/orders', 'Show codes'],
 ])('if the %s of %s does not arrive, the page says so, and then goes on by itself', async (script, place, name) => {
   lost = script;

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { chromium, type Browser, type Page } from 'playwright-core';
+import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
 
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { canInstall, install } from '../../../tools/local-platform/src/infra/apt.js';
@@ -91,3 +91,13 @@ export async function provideFromDebian(packageName: string, ...programs: string
   if (!installed) throw new Error(`${packageName} is still missing, though apt-get installed it`);
   return installed;
 }
+
+/** Whether all of an element is inside the screen, and nothing lies over its middle, top or bottom. */
+export const isSeen = (element: Locator): Promise<boolean> =>
+  element.evaluate((one: any) => {
+    const { left, top, right, bottom } = one.getBoundingClientRect();
+    const { innerWidth, innerHeight } = globalThis as any;
+    const isOnTop = (y: number): boolean => one.contains(one.getRootNode().elementFromPoint((left + right) / 2, y));
+    const isInside = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
+    return isInside && [top + 2, (top + bottom) / 2, bottom - 2].every(isOnTop);
+  });

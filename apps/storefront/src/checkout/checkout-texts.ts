@@ -13,11 +13,11 @@ export const useCheckoutTexts = buyerTextsOf('checkout', {
   },
   'zh-CN': {
     left: '后截止',
-    hurry: (duration) => `付款时间不足 ${duration}`,
-    timeUp: '付款时间已到',
+    hurry: (duration) => `订单将在 ${duration}内关闭，请尽快付款`,
+    timeUp: '支付已超时',
     moreItems: (count) => `另有 ${count} 款商品`,
     summary: '订单明细',
-    losesPlace: '排队位置也将失效，再次购买需从队尾重新排队。',
+    losesPlace: '排队名次也将失效，再次购买需重新排队。',
     losesWin: '中签资格也将失效。',
   },
 });

@@ -24,8 +24,9 @@ export function PayDeadline({ clock, payBy }: DeadlineProps): JSX.Element {
       <DeadlineWarning leftMs={leftMs}>
         <span>{t.payBy(time(payBy))}</span>
       </DeadlineWarning>
-      <Timer leftMs={leftMs} label={t.payIn} />
-      <small aria-hidden="true">{left}</small>
+      <span class="time-left">
+        <Timer leftMs={leftMs} label={t.payIn} /> <small aria-hidden="true">{left}</small>
+      </span>
     </p>
   );
 }

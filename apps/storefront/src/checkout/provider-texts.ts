@@ -22,14 +22,14 @@ const english: ProviderTexts = {
 
 const chinese: ProviderTexts = {
   means: (names) => `支付方式：${names}`,
-  openInTab: '在新标签页中打开付款页面',
+  openInTab: '在新窗口中付款',
   atPickup: '取货时付款。',
   names: {
     alipay: ['支付宝', '余额、银行卡或花呗'],
     'wechat-pay': ['微信支付', '零钱或银行卡'],
     stripe: ['信用卡', 'Visa、万事达卡等'],
     sandbox: ['测试支付', '不会扣款'],
-    'sandbox-2': ['第二个测试支付', '不会扣款'],
+    'sandbox-2': ['测试支付 2', '不会扣款'],
   },
 };
 

@@ -1,4 +1,4 @@
-import { formatDuration, type ServerClock } from '@floodgate/client';
+import { countdownMarks, formatCountdown, formatDuration, type ServerClock } from '@floodgate/client';
 import { Fragment, type ComponentChildren, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
@@ -35,8 +35,8 @@ export function Countdown({ clock, label, time }: Props): JSX.Element {
           {days}
           {[hours, minutes!, seconds!].map((value, at) => (
             <Fragment key={at}>
-              {at > 0 && ':'}
               <b class="tile">{leftMs === null ? '––' : value.padStart(2, '0')}</b>
+              <i>{countdownMarks(language)[at]}</i>
             </Fragment>
           ))}
         </span>
@@ -67,7 +67,7 @@ export function Timer({ leftMs, label, children }: TimerProps): JSX.Element {
   const seconds = Math.ceil((leftMs ?? 0) / 1_000);
   const ofHour = seconds % 3_600;
   const parts = seconds < 60 ? [seconds] : [seconds - ofHour, ofHour - (seconds % 60)];
-  const digits = leftMs !== null && formatDuration(leftMs, language);
+  const digits = leftMs !== null && formatCountdown(leftMs, language);
   return (
     <span role="timer" aria-label={label}>
       <span class="unseen">{parts.filter(Boolean).map(duration).join(' ') || digits}</span>

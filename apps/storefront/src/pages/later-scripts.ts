@@ -1,11 +1,15 @@
 import type { ScriptLoaders } from '../scripts/scripts.js';
+import type * as products from './products-script.js';
 import type * as raffle from './raffle-script.js';
+import type * as sales from './sales-script.js';
 import type * as second from './second-script.js';
 
 declare module '../scripts/scripts.js' {
   interface ScriptLoaders {
     second: () => Promise<typeof second>;
     raffle: () => Promise<typeof raffle>;
+    products: () => Promise<typeof products>;
+    sales: () => Promise<typeof sales>;
   }
 }
 
@@ -13,4 +17,6 @@ declare module '../scripts/scripts.js' {
 export const laterScripts: ScriptLoaders = {
   second: () => import('./second-script.js'),
   raffle: () => import('./raffle-script.js'),
+  products: () => import('./products-script.js'),
+  sales: () => import('./sales-script.js'),
 };

@@ -7,8 +7,8 @@ export const useLogoutTexts = buyerTextsOf('logout', {
     hint: "Your orders aren't affected. If the device has access to your email, change your email password first.",
   },
   'zh-CN': {
-    question: '手机丢了，或用过公用电脑？',
-    action: '退出所有设备',
-    hint: '您的订单不受影响。如果该设备能收取您的邮件，请先修改邮箱密码。',
+    question: '手机丢失，或在公用电脑上登录过？',
+    action: '退出所有设备的登录',
+    hint: '订单不受影响。如该设备登录了您的邮箱，请先修改邮箱密码。',
   },
 });

@@ -8,7 +8,7 @@ export const useOrderListTexts = buyerTextsOf('orderList', {
   },
   'zh-CN': {
     queues: '排队与候补',
-    noOrders: '还没有订单',
+    noOrders: '暂无订单',
     noOrdersHint: '您抢到的商品会显示在这里。',
   },
 });

@@ -4,7 +4,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 /** A page of the storefront. */
 export type Route =
   | { page: 'sales'; merchantId?: string | undefined }
-  | { page: 'sale'; saleId: string }
+  | { page: 'sale'; saleId: string; productId: string | null }
   | { page: 'activity'; activityId: string }
   | { page: 'orders'; orderId: string | undefined }
   | { page: 'missing' };
@@ -27,12 +27,13 @@ export function goTo(link: string, replaces: boolean): void {
   dispatchEvent(new Event('popstate'));
 }
 
-export function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route {
+export function routeOf({ hash, pathname, search }: Location | HTMLAnchorElement): Route {
   // Some apps add a part after `#` to a shared link.
   const place = hash.startsWith('#/') || !hasPaths ? hash.slice(1) : pathname;
   // Newsletters add a slash to a link, and chats take the full stop of the sentence into it.
   const [, page, id] = /^\/(sale|activity)\/([\w~-]{1,64})/.exec(place) ?? [];
-  if (id !== undefined) return page === 'sale' ? { page, saleId: id } : { page: 'activity', activityId: id };
+  const productId = /[?&]product=([\w~-]+)/.exec(place + search)?.[1] ?? null;
+  if (id !== undefined) return page === 'sale' ? { page, saleId: id, productId } : { page: 'activity', activityId: id };
   // Mails link to one order. Their servers may add parameters.
   const [isOrders, orderId] = /^\/orders\/?(?:\?id=([\w.~-]*[\w~-]).*)?$/.exec(place) ?? [];
   if (isOrders) return { page: 'orders', orderId };
@@ -44,7 +45,8 @@ export function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route
 function currentRoute(): Route {
   const route = routeOf(location);
   const { search, hash } = location;
-  if (hasPaths && route.page === 'sale') history.replaceState(null, '', linkTo.sale(route.saleId) + search);
+  if (hasPaths && route.page === 'sale')
+    history.replaceState(null, '', linkTo.sale(route.saleId) + (/^#\/.*?(\?.*)/.exec(hash)?.[1] ?? search));
   else if (hasPaths && hash.startsWith('#/')) history.replaceState(null, '', root + search + hash);
   return route;
 }
@@ -53,7 +55,7 @@ function currentRoute(): Route {
 function follow(event: MouseEvent): void {
   const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
   if (!link || link.target || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
-  if (link.origin !== location.origin || link.search || !/^\/($|sale\/)/.test(link.pathname)) return;
+  if (link.origin !== location.origin || !/^\/($|sale\/[^?]*($|\?product=))/.test(link.pathname + link.search)) return;
   event.preventDefault();
   goTo(link.href, link.href === location.href);
 }

@@ -40,10 +40,15 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   const phase = phaseOf(sale);
   const { clock } = client;
   const raffle = useRaffleScript(isRaffle(sale));
-  const { chip, left } = isRaffle(sale)
+  const {
+    chip,
+    left,
+    opensAt = t.opensAt,
+  } = isRaffle(sale)
     ? (raffle?.raffleSummary(sale, phase, clock, language) ?? {})
     : {
         chip: phase === 'sold-out' && sale.nextUnitsAt ? t.moreAt(time(sale.nextUnitsAt)) : t.phases[phase],
+        opensAt: t.opensAt,
         left: (phase === 'open' || phase === 'sold-out') && { label: t.endsIn, time: sale.closesAt },
       };
   // Older gateways do not send these fields.
@@ -63,7 +68,7 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
         {offer.length > 0 && <p class="offer">{offer.join(' · ')}</p>}
         {phase === 'upcoming' &&
           (isHero ? (
-            <Countdown clock={clock} label={t.opensAt(time(sale.opensAt))} time={sale.opensAt} />
+            <Countdown clock={clock} label={opensAt(time(sale.opensAt))} time={sale.opensAt} />
           ) : (
             <ShortCountdown clock={clock} label={t.opensIn} time={sale.opensAt} />
           ))}

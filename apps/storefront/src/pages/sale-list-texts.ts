@@ -7,8 +7,8 @@ export const useSaleListTexts = buyerTextsOf('saleList', {
     ended: 'Recently ended',
   },
   'zh-CN': {
-    noSales: '目前没有活动',
-    noSalesHint: '新活动会自动显示在这里。',
-    ended: '近期结束',
+    noSales: '暂无活动',
+    noSalesHint: '新活动敬请期待。',
+    ended: '往期活动',
   },
 });

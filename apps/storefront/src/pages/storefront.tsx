@@ -7,13 +7,11 @@ import { useShopPage } from '../look/use-shop-page.js';
 import { useAccount } from '../login/use-account.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
 import { StillLoading } from '../sale/outdated-banner.js';
-import { useSecondScript } from '../scripts/scripts.js';
+import { useSalesScript, useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
 import { linkTo, useRoute, type Route } from './route.js';
-import { SaleListPage } from './sale-list-page.js';
 import type { ShownActivity } from './session-links.js';
-import { ActivityPage } from './sessions.js';
 import { Footer, Header, type Owner } from './shop-frame.js';
 
 interface StorefrontProps {
@@ -59,13 +57,14 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const route = useRoute();
   const account = useAccount(logins, null);
   useMailLanguage(logins.client, account);
-  const place = JSON.stringify(route);
+  // The sale's element moves the focus between its products itself.
+  const place = JSON.stringify({ ...route, productId: null });
   const main = useFocusOfNewPage(place, t);
   // Undefined until a page has said whose it is.
   const [owner, setOwner] = useState<Owner>();
   const shop = owner?.shop;
   const [activity, setActivity] = useState<ShownActivity | null>(null);
-  const second = useSecondScript(!!activity);
+  const lists = useSalesScript(!!activity);
   const shownSale = route.page === 'sale' ? route.saleId : null;
   const sales = useOpenSales(logins.client, shownSale, account);
   const isLoading = !owner && route.page === 'sale';
@@ -90,8 +89,8 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
       <main ref={main} tabIndex={-1}>
         {shownSale && activity && (
           <div class="sessions-place">
-            {second && (
-              <second.SessionLinks key={activity.id} client={logins.client} activity={activity} saleId={shownSale} />
+            {lists && (
+              <lists.SessionLinks key={activity.id} client={logins.client} activity={activity} saleId={shownSale} />
             )}
           </div>
         )}
@@ -100,7 +99,10 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
             key: sale,
             sale,
             lang: language,
-            'data-away-from': sale === shownSale ? undefined : linkTo.sale(sale),
+            'data-link': linkTo.sale(sale),
+            ...(route.page === 'sale' && sale === shownSale
+              ? { product: route.productId }
+              : { 'data-away-from': linkTo.sale(sale) }),
             'onfloodgate-shown': showSale,
           }),
         )}
@@ -121,12 +123,15 @@ interface OtherPageProps extends StorefrontProps {
 /** Every page except that of a sale. */
 function OtherPage({ route, logins, merchantId, onOwner }: OtherPageProps): JSX.Element {
   const { client, isLoggedIn } = logins;
-  const second = useSecondScript(route.page === 'orders' || route.page === 'missing');
-  if (route.page === 'sales') {
+  const isList = route.page === 'sales' || route.page === 'activity';
+  const lists = useSalesScript(isList);
+  const second = useSecondScript(!isList);
+  if (isList) {
+    if (!lists) return <StillLoading />;
+    if (route.page === 'activity') return <lists.ActivityPage client={client} activityId={route.activityId} />;
     const listed = merchantId ?? route.merchantId;
-    return <SaleListPage key={listed} client={client} merchantId={listed} onOwner={onOwner} />;
+    return <lists.SaleListPage key={listed} client={client} merchantId={listed} onOwner={onOwner} />;
   }
-  if (route.page === 'activity') return <ActivityPage client={client} activityId={route.activityId} />;
   if (!second) return <StillLoading />;
   if (route.page === 'missing') return <second.MissingPage />;
   return (

@@ -1,7 +1,7 @@
 import {
   describeOrder,
   describePaymentWait,
-  formatDuration,
+  formatCountdown,
   formatMoney,
   refusalText,
   type Client,
@@ -117,7 +117,7 @@ function Main({ client, payment, shop }: { client: Client; payment: Payment; sho
           <strong>{formatMoney(page.amount, language)}</strong>
           {page.inclTax && <span>{words.inclTax}</span>}
           {page.orderNumber && <span>{words.order(page.orderNumber)}</span>}
-          {isToPay && leftMs !== null && <span role="timer">{t.left(formatDuration(leftMs, language))}</span>}
+          {isToPay && leftMs !== null && <span role="timer">{t.left(formatCountdown(leftMs, language))}</span>}
           {isToPay && <DeadlineWarning leftMs={leftMs} />}
         </p>
       )}

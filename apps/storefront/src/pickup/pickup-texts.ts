@@ -14,12 +14,12 @@ export const usePickupTexts = buyerTextsOf('pickup', {
   },
   'zh-CN': {
     show: '取货时请出示：',
-    code: '订单二维码',
-    codes: '您的兑换码',
-    showCodes: '查看兑换码',
+    code: '取货二维码',
+    codes: '我的券码',
+    showCodes: '查看券码',
     voucher: (code) => `${code} 的二维码`,
     copy: '复制',
     copied: '已复制',
-    copyByHand: '已选中兑换码，请手动复制。',
+    copyByHand: '已选中券码，请手动复制。',
   },
 });

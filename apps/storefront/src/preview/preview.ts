@@ -52,10 +52,10 @@ function memory(): Storage {
   };
 }
 
-/** The frame stays on the sale. The shop's own pages open in another tab. */
+/** The frame stays on the sale and its products. The shop's own pages open in another tab. */
 function follow(event: MouseEvent): void {
   const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
-  if (!link || link.download) return;
+  if (!link || link.download || link.href.split('?product=')[0] === location.href.split('?product=')[0]) return;
   if (link.origin === location.origin) event.preventDefault();
   else link.target = '_blank';
 }

@@ -10,9 +10,9 @@ export const useCancelPaidTexts = buyerTextsOf('cancelPaid', {
   },
   'zh-CN': {
     offer: '不在配送范围？取消此订单',
-    question: '要取消整个订单吗？款项将全额退回。',
+    question: '确定取消订单吗？款项将全额原路退回。',
     confirm: '取消并退款',
-    done: '订单已取消，款项将全额退回。',
+    done: '订单已取消，款项将全额原路退回。',
     refused: '此订单已无法取消，请联系商家。',
   },
 });

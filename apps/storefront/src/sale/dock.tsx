@@ -6,7 +6,7 @@ import type { Purchase } from './request/use-purchase.js';
 interface Props {
   clock: ServerClock;
   purchase: Purchase;
-  /** The selected items of a list. */
+  /** The cart of a sale with several products. */
   children?: ComponentChildren;
 }
 

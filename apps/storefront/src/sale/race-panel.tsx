@@ -4,7 +4,7 @@ import type { Logins } from '../login/logins.js';
 import { PaymentMeans } from '../checkout/payment-means.js';
 import { GetReady } from '../recipient/get-ready.js';
 import { Reminders } from '../remind/reminders.js';
-import { useSecondScript } from '../scripts/scripts.js';
+import { useProductsScript, useSecondScript } from '../scripts/scripts.js';
 import { laterIn } from './choice.js';
 import { Dock } from './dock.js';
 import { OutdatedBanner } from './outdated-banner.js';
@@ -37,7 +37,9 @@ export function RacePanel(props: Props): JSX.Element {
   // A product page shows a choice that is no request by its options.
   const hasChoice =
     (phase !== 'ended' || !!view.wanted) && (!!state.request || (!isPage && state.selection.length > 0));
-  const choice = hasChoice && second && <second.ChoiceBar sale={sale} purchase={purchase} />;
+  const products = useProductsScript(!isPage);
+  const Choice = second && (isPage ? second.ChoiceBar : products?.Cart);
+  const choice = hasChoice && Choice && <Choice sale={sale} purchase={purchase} pictureBase={client.url} />;
   const login = !isLoginCard(state) && (
     <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />
   );
@@ -61,21 +63,18 @@ export function RacePanel(props: Props): JSX.Element {
               {isPage && choice}
               <Notes {...props} />
               {isLoginFirst && login}
-              {!isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
             </>
           }
           offers={
-            <>
-              <GetReady
-                sale={sale}
-                client={client}
-                account={account}
-                isWaiting={(phase === 'upcoming' || laterIn(view) !== null) && !('reservation' in state)}
-                isCommitted={!!state.request}
-              />
-              {isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
-            </>
+            <GetReady
+              sale={sale}
+              client={client}
+              account={account}
+              isWaiting={(phase === 'upcoming' || laterIn(view) !== null) && !('reservation' in state)}
+              isCommitted={!!state.request}
+            />
           }
+          reminders={<Reminders logins={logins} sale={sale} phase={phase} account={account} />}
           facts={
             <>
               <SaleTerms sale={sale} view={view} clock={clock} />

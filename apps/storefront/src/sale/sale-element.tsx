@@ -5,6 +5,7 @@ import { loginStoreOf, type Logins } from '../login/logins.js';
 import type { shopLoginOf, TokenSource } from '../login/shop-login.js';
 import { showShopLook } from '../look/shop-look.js';
 import { styles } from '../look/styles.js';
+import { ShownProductContext } from './product/shown-product.js';
 import { SalePanel } from './sale-panel.js';
 import type { SaleSteps } from './sale-steps.js';
 
@@ -20,12 +21,20 @@ interface Embedding {
 }
 
 /**
- * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `lang`, `gateway` (default: the host of the
+ * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `product`, `lang`, `gateway` (default: the host of the
  * script), and `token-url`, or the property `token`, with `login-url`, for a shop with its own login.
  * `checkout="shop"`: the page takes the payment. It sends an event for each step of a purchase.
  */
 class FloodgateSale extends HTMLElement {
-  static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout', 'data-away-from'];
+  static readonly observedAttributes = [
+    'sale',
+    'product',
+    'lang',
+    'gateway',
+    'token-url',
+    'checkout',
+    'data-away-from',
+  ];
   static gateway = '';
   static embedding: Embedding | undefined;
   private source: TokenSource | null = null;
@@ -68,18 +77,21 @@ class FloodgateSale extends HTMLElement {
     if (!this.isConnected || !this.shadowRoot || !saleId) return;
     this.logins ??= this.chooseLogin();
     const Below = FloodgateSale.embedding?.Below;
+    const shown = { productId: this.getAttribute('product'), saleUrl: this.getAttribute('data-link'), open: this.open };
     render(
       <LanguageContext.Provider value={language}>
         <div lang={language}>
           <SaleContext.Provider value={saleId}>
-            <SalePanel
-              key={saleId}
-              saleId={saleId}
-              logins={this.logins}
-              emit={this.emit}
-              isPaidInShop={this.getAttribute('checkout') === 'shop'}
-              awayFrom={this.getAttribute('data-away-from')}
-            />
+            <ShownProductContext.Provider value={shown}>
+              <SalePanel
+                key={saleId}
+                saleId={saleId}
+                logins={this.logins}
+                emit={this.emit}
+                isPaidInShop={this.getAttribute('checkout') === 'shop'}
+                awayFrom={this.getAttribute('data-away-from')}
+              />
+            </ShownProductContext.Provider>
             {Below && <Below logins={this.logins} saleId={saleId} />}
           </SaleContext.Provider>
         </div>
@@ -92,6 +104,12 @@ class FloodgateSale extends HTMLElement {
     const gateway = this.getAttribute('gateway') ?? FloodgateSale.gateway;
     return FloodgateSale.embedding?.shopLoginOf(this, gateway, this.source) ?? loginStoreOf(gateway);
   }
+
+  private readonly open = (product: string | null): void => {
+    if (product) this.setAttribute('product', product);
+    else this.removeAttribute('product');
+    this.emit('browsed', { product });
+  };
 
   private readonly emit = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]): void => {
     if (step === 'shown') showShopLook(this, (detail as SaleSteps['shown']).shop);

@@ -4,9 +4,10 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { isShopLogin } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
-import { useRaffleScript, useSecondScript } from '../scripts/scripts.js';
+import { useProductsScript, useRaffleScript, useSecondScript } from '../scripts/scripts.js';
 import { useWords } from '../texts/words.js';
 import { StillLoading } from './outdated-banner.js';
+import { isOneProduct } from './product/products.js';
 import { RacePanel } from './race-panel.js';
 import { beginSteps, emitStates, type EmitStep } from './sale-steps.js';
 import { usePurchase, type Purchase, type PurchaseProps } from './request/use-purchase.js';
@@ -46,7 +47,9 @@ function ShownSale({ logins, emit, purchase }: Props & { purchase: Purchase }): 
   const onServed = (reservationId: string): void => showServed(reservationId, session, emit);
   const showsRaffle = isRaffle(sale);
   const raffle = useRaffleScript(showsRaffle);
-  if (!sale || phase === 'loading' || (showsRaffle && !raffle))
+  const hasSeveral = !!sale && !isOneProduct(sale.items);
+  const products = useProductsScript(hasSeveral);
+  if (!sale || phase === 'loading' || (showsRaffle && !raffle) || (hasSeveral && !products))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)
     return (

@@ -10,6 +10,7 @@ export interface SaleSteps {
     activityId: string | undefined;
     activityTitle: string | undefined;
   };
+  browsed: { product: string | null };
   reserved: { reservationId: string };
   ordered: Reservation;
   paid: Reservation;

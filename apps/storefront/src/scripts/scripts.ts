@@ -13,3 +13,7 @@ export function provideScripts(given: ScriptLoaders): void {
 export const { load: loadSecondScript, use: useSecondScript } = laterScript(() => loaders.second());
 
 export const { use: useRaffleScript } = laterScript(() => loaders.raffle());
+
+export const { use: useProductsScript } = laterScript(() => loaders.products());
+
+export const { use: useSalesScript } = laterScript(() => loaders.sales());

@@ -82,6 +82,9 @@ export const english = {
   find: 'Find an item',
   found: (items: number) => `${items} ${items === 1 ? 'item' : 'items'}`,
   left: (count: number) => `${formatCount(count)} left`,
+  /** What the stock's bar shows by this language's convention: the share that is `left`, or the share that is `claimed`. */
+  stockBar: 'left',
+  claimed: (percent: number) => `${percent}% claimed`,
   available: (count: number) => `${formatCount(count)} available`,
   fewLeft: (count: number) => `Only ${count} left`,
   soldOut: 'Sold out',
@@ -95,6 +98,7 @@ export const english = {
   enlarge: 'Enlarge picture',
   /** Of a combination of options that does not exist. */
   unavailable: 'Unavailable',
+  /** Of the list price, rounded down. */
   discount: (percent: number) => `−${percent}%`,
   pieces: (count: number) => `Qty ${count}`,
   select: 'Select',

@@ -15,12 +15,12 @@ export const waitTexts = textTable('wait', {
   },
   'zh-CN': {
     aheadAbout: (count) => `您前面约有 ${formatCount(count)} 人。`,
-    byEmail: '抢到后我们会发邮件通知您。',
-    byShop: '抢到后我们会通知您。',
-    keepOpen: '请不要关闭页面，结果将在这里显示。',
+    byEmail: '抢到后将邮件通知您。',
+    byShop: '抢到后将通知您。',
+    keepOpen: '请勿关闭页面，结果将在本页公布。',
     timeToPay: (duration) => `届时请在 ${duration}内付款。`,
-    eitherTimeToPay: (long, short) => `届时请在 ${long}内付款；等待不足一分钟的，请在 ${short}内付款。`,
+    eitherTimeToPay: (long, short) => `届时请在 ${long}内付款（排队不足 1 分钟则为 ${short}）。`,
     collectBy: (time) => `届时请在 ${time} 前取货。`,
-    waitlistUntil: (time) => `候补最晚持续到 ${time}。`,
+    waitlistUntil: (time) => `候补最晚于 ${time} 截止。`,
   },
 });

@@ -358,6 +358,8 @@ export const storefront = {
   find: 'Artikel suchen',
   found: (items: number) => `${number(items)} Artikel`,
   left: (count: number) => `Noch ${number(count)}`,
+  stockBar: 'left',
+  claimed: (percent: number) => `${percent}\u00A0% vergeben`,
   available: (count: number) => `${number(count)} verfügbar`,
   fewLeft: (count: number) => `Nur noch ${count}`,
   soldOut: 'Ausverkauft',
@@ -557,6 +559,14 @@ export const checkout = {
   summary: 'Bestellübersicht',
   losesPlace: 'Sie verlieren auch Ihren Platz in der Warteschlange und müssten sich wieder hinten anstellen.',
   losesWin: 'Auch Ihr Kaufrecht aus der Verlosung verfällt.',
+};
+
+export const severalProducts = {
+  overview: 'Alle Artikel',
+  others: 'Mehr aus dieser Aktion',
+  chooseSize: 'Größe wählen',
+  chooseOptions: 'Variante wählen',
+  view: 'Ansehen',
 };
 
 export const zoom = { close: 'Schließen', previous: 'Vorheriges Bild', next: 'Nächstes Bild' };
@@ -1185,6 +1195,8 @@ export const raffle = {
     drawn: 'Ausgelost',
     over: 'Verlosung beendet',
   },
+  opensAt: (time: string) => `Ab ${time}`,
+  notYet: 'Demnächst',
   closesIn: 'Teilnahme endet in',
   oneEntry: 'Eine Teilnahme pro Konto',
   closesAt: (time: string) => `Teilnahmeschluss: ${time}`,

@@ -56,14 +56,14 @@ const chinese: OrderTexts = {
   },
   causes: {
     'cancelled-by-staff': '商家已取消该订单。',
-    'cancelled-by-partner': '销售方已取消该订单。',
-    'price-changed': '价格有变，因此未下单。您无需付款。',
-    'not-collected': '未及时取货，预留已失效。',
+    'cancelled-by-partner': '卖家已取消该订单。',
+    'price-changed': '价格有变动，未生成订单，不会扣款。',
+    'not-collected': '超时未取货，订单已关闭。',
     'units-missing': '取货时部分商品缺货，其余商品已转入新订单。',
-    'codes-missing': '该订单的兑换码不足。',
+    'codes-missing': '券码库存不足。',
     'refunded-by-staff': '商家已为该订单退款。',
     'refunded-by-shop': '商家已为该订单退款。',
-    'refunded-by-partner': '销售方已为该订单退款。',
+    'refunded-by-partner': '卖家已为该订单退款。',
     'refunded-at-provider': '付款已由商家或银行撤回。',
     'one-per-household': '抱歉，本场活动每户限购一单，而您的订单与另一订单的地址或电话相同。如有误，请联系商家。',
     refunded: '该订单已退款。',
@@ -74,8 +74,8 @@ const chinese: OrderTexts = {
   tracking: (number, step) => `物流：${number}${step ? `（${step}）` : ''}`,
   parcels: { packed: '已打包', shipped: '已发货', delivered: '已送达' },
   preparing: '商家正在为您备货。',
-  codesFollow: '兑换码稍后即可查看。',
-  kept: '商家在交付之后取消了本场活动。此订单仍归您所有，不会自动退款。如果您购买的是无法如期举行的演出或活动，请联系商家退款。',
+  codesFollow: '券码发放中，请稍后查看。',
+  kept: '本场活动已取消。订单已交付，商品无需退回，不会自动退款。如所购演出或活动无法如期举行，请联系商家退款。',
 };
 
 export const orderTexts = textTable('order', { en: english, 'zh-CN': chinese });

@@ -1,5 +1,5 @@
 import type { BuyerLanguage } from '../texts/buyer-language.js';
-import { formatDuration } from '../texts/format.js';
+import { formatCountdown } from '../texts/format.js';
 import { textTable } from '../texts/translation.js';
 
 export const paymentWaitTexts = textTable('paymentWait', {
@@ -16,5 +16,5 @@ export const paymentWaitTexts = textTable('paymentWait', {
 /** The texts for a buyer who is waiting for a turn to pay. The notice never changes, so it suits a live region. */
 export function describePaymentWait(waitMs: number, language: BuyerLanguage): { notice: string; countdown: string } {
   const { notice, countdown } = paymentWaitTexts(language);
-  return { notice, countdown: countdown(formatDuration(waitMs, language)) };
+  return { notice, countdown: countdown(formatCountdown(waitMs, language)) };
 }

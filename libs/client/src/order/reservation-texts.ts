@@ -53,14 +53,14 @@ export const leanReservationTexts = splitTextTable<'reservation', ReservationTex
 export const chineseReservationTexts: ReservationTexts = {
   hints: {
     declined: '商品仍为您保留。请重试，或更换付款方式。',
-    confirming: '无需其他操作。',
+    confirming: '请稍候，无需重复付款。',
   },
   reasons: {
     'payment-timeout': '支付超时，商品不再保留。',
     'payment-declined': '支付失败，商品不再保留。',
     'cancelled-by-buyer': '订单取消后，商品不再保留。',
     'out-of-inventory': '抱歉，商品缺货。如已付款，将原路退款。',
-    'order-rejected': '订单未能受理，您无需付款。',
+    'order-rejected': '下单失败，不会扣款。',
     'sale-withdrawn': '本场活动已取消。如已付款，将原路退款。',
   },
   payThere: (amount) => `取货时付款${amount ? ` ${amount}` : ''}。`,

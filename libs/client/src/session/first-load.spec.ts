@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
-import { saleText } from '../texts/built-in.js';
+import { saleText } from '../texts/sale-text.js';
 import { openSale } from './sale-session.js';
 
 const lost = (): never => {

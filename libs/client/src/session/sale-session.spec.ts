@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals
 import { connectedTabs } from '../testing/connected-tabs.js';
 import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
-import { saleText } from '../texts/built-in.js';
+import { saleText } from '../texts/sale-text.js';
 import type { Reservation } from '../types.js';
 import { openSale, type SaleSession } from './sale-session.js';
 

@@ -1,11 +1,8 @@
 import type { Refusal } from '../http/refusal.js';
-import { reservationTexts } from '../order/reservation-texts.js';
 import type { Place } from '../token-clients/place.js';
-import type { SaleView } from '../session/sale-view.js';
 import type { BuyerLanguage } from './buyer-language.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import * as states from './state-texts.js';
 import * as texts from './texts.js';
 
 /** Adds the texts at the first use and not at the import, so that bundlers leave them out of pages that show none. */
@@ -13,10 +10,6 @@ export function withBuiltIn(language: BuyerLanguage): BuyerLanguage {
   texts.addMissingTexts({ en: english, 'zh-CN': chinese });
   return language;
 }
-
-/** The text that a buyer needs most now: why the last action failed, or the state of a reservation, of the place in line or of the sale. */
-export const saleText = (view: SaleView, language: BuyerLanguage): string =>
-  states.saleTextFrom(reservationTexts(language), view, withBuiltIn(language));
 
 /** A text about the buyer's place in the waiting line, with the units left, the waiting time and the odds. */
 export const placeText = (place: Place, language: BuyerLanguage): string =>

@@ -1,16 +1,16 @@
 import { formatCount, formatMoney, formatTime } from './format.js';
 import { roughly, secondsOf, type TextTable } from './text-table.js';
 
-const peopleAhead = (count: number): string => (count === 0 ? '您排在最前面' : `您前面还有 ${formatCount(count)} 人`);
+const peopleAhead = (count: number): string => (count === 0 ? '下一位就是您' : `您前面还有 ${formatCount(count)} 人`);
 const reload = '页面已过期，请刷新后重试。';
 
 export const chinese: TextTable = {
   refusals: {
-    INVALID_REQUEST: '请求内容有误，请刷新页面后重试。',
+    INVALID_REQUEST: '提交失败，请刷新页面后重试。',
     UNAUTHENTICATED: '请先登录。',
     BAD_SIGNATURE: '签名无效。',
     FORBIDDEN: '您的账号没有此权限。',
-    ENTRY_TOKEN_INVALID: '入场资格已过期，请重试。',
+    ENTRY_TOKEN_INVALID: '页面停留过久，请重试。',
     CHALLENGE_FAILED: '安全验证未通过，请重试。',
     BUYER_BLOCKED: '您的账号暂时无法购买，请联系商家。',
     NOT_ELIGIBLE: '本场活动仅限受邀用户，请凭邀请码参加。',
@@ -21,7 +21,7 @@ export const chinese: TextTable = {
     SOLD_OUT: ({ remaining, mayReturn, nextUnitsAt }) =>
       nextUnitsAt
         ? `${remaining > 0 ? `目前仅剩 ${remaining} 件` : '本轮已抢完'}，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢。`
-        : `${remaining > 0 ? `仅剩 ${remaining} 件。` : '已售罄。'}${mayReturn ? '超时未付款的商品将重新开售。' : ''}`,
+        : `${remaining > 0 ? `仅剩 ${remaining} 件。` : '已抢光。'}${mayReturn ? '超时未付款的商品将重新开售。' : ''}`,
     NOT_SOLD_OUT: '商品已到货，可直接购买。',
     NO_WISHES: '本场活动不支持候补，请留意本页补货。',
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
@@ -35,18 +35,18 @@ export const chinese: TextTable = {
               ip: `同一网络最多可购买 ${limit} 件。`,
             }[scope],
     PRICE_CHANGED: ({ total, maxTotal }) =>
-      `价格有变，合计现为 ${formatMoney(total, 'zh-CN')}，而非 ${formatMoney(maxTotal, 'zh-CN')}。尚未下单。`,
+      `价格有变动，合计由 ${formatMoney(maxTotal, 'zh-CN')} 变为 ${formatMoney(total, 'zh-CN')}，尚未下单。`,
     SALE_PAUSED: '活动已暂停，稍后继续。',
     SALE_ENDED: '活动已结束。已抢到的商品仍可付款。',
-    INSUFFICIENT_STOCK: '可用库存不足。',
+    INSUFFICIENT_STOCK: '库存不足。',
     INVALID_TRANSITION: '当前状态下无法进行此操作。',
     PAYLOAD_TOO_LARGE: '请求内容过大。',
     UNSUPPORTED_MEDIA_TYPE: reload,
-    IDEMPOTENCY_KEY_REUSED: '您已在此下过其他订单，请查看订单后重试。',
-    SALE_NOT_OPEN: '活动尚未开始。',
+    IDEMPOTENCY_KEY_REUSED: '您已提交过其他订单，请先查看订单。',
+    SALE_NOT_OPEN: '还没到开抢时间，请稍候。',
     RATE_LIMITED: (refusal) => `操作过于频繁，请在 ${secondsOf(refusal)} 秒后重试。`,
-    INTERNAL: '系统出错，请重试。',
-    OVERLOADED: '当前抢购人数过多，请重试。',
+    INTERNAL: '系统繁忙，请稍后重试。',
+    OVERLOADED: '抢购太火爆了，请稍后重试。',
     UNAVAILABLE: '活动暂时无法访问，请重试。',
     OUTCOME_UNKNOWN: '暂时无法确认抢购结果，请重试，不会重复下单。',
     NO_ANSWER: ({ blockedOrigin }) =>
@@ -55,20 +55,19 @@ export const chinese: TextTable = {
   },
   phases: {
     loading: '正在加载活动。',
-    upcoming: '活动尚未开始。',
+    upcoming: '活动即将开抢。',
     open: '活动进行中。',
-    'sold-out': '已售罄。超时未付款的商品将重新开售。',
+    'sold-out': '已抢光。超时未付款的商品将重新开售。',
     paused: '活动已暂停，稍后继续。',
     ended: '活动已结束。',
   },
   moreAt: (time) => `本轮已抢完，${time} 再次开抢。`,
-  repeated: '该商品已为您保留。如需更多，请选择其他数量，或先付款。',
+  repeated: '您已抢到该商品。如需加购，请先付款或修改数量。',
   places: {
     joining: ({ ahead, unitsLeft }) =>
-      `当前排队人数较多，请不要关闭页面，系统会自动为您分配排队号。${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。`,
-    draw: ({ joined }) =>
-      `您已参加排队抽签${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。排队顺序随机分配。`,
-    drawn: ({ ahead, unitsLeft }) => `您已在排队。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。`,
+      `当前排队人数较多，请勿关闭页面，系统会自动为您分配排队号。${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。`,
+    draw: ({ joined }) => `已参与摇号${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。排队顺序随机产生。`,
+    drawn: ({ ahead, unitsLeft }) => `已加入排队。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。${
         waitMs === null
@@ -79,14 +78,14 @@ export const chinese: TextTable = {
               (count) => `${count} 分钟`,
             )}后轮到您。`
       }`,
-    paused: ({ ahead }) => `排队已暂停。${peopleAhead(ahead)}，您的位置不变。`,
+    paused: ({ ahead }) => `排队已暂停。${peopleAhead(ahead)}，您的名次不变。`,
     called: () => '轮到您了，现在可以抢购。',
     late: () => '您已过号，请重新排队。',
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
         ? `本轮已抢完，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢，届时将自动按顺序叫号。${peopleAhead(ahead)}。`
-        : `已售罄，但还有 ${formatCount(unitsUnpaid)} 件尚未付款。商品重新放出时，将按顺序叫号。${peopleAhead(ahead)}。`,
-    over: () => '商品已全部售出。',
+        : `已抢光，但还有 ${formatCount(unitsUnpaid)} 件尚未付款。商品重新放出时，将按顺序叫号。${peopleAhead(ahead)}。`,
+    over: () => '商品已全部抢光。',
   },
   odds: {
     likely: '抢到的机会较大。',

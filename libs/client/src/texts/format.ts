@@ -56,6 +56,23 @@ export function formatDuration(ms: number, language: string): string {
   return `${days ? `${dayText(days, language)} ` : ''}${clock}:${two(seconds)}`;
 }
 
+/** Languages in which `14:55` would be read as a time of day name the units of a countdown instead. */
+const countdownUnits: Partial<Record<string, readonly [string, string, string]>> = { 'zh-CN': ['小时', '分', '秒'] };
+
+/** What follows the hours, the minutes and the seconds of a countdown. */
+export const countdownMarks = (language: string): readonly [string, string, string] =>
+  countdownUnits[language] ?? [':', ':', ''];
+
+/** A countdown as buyers expect it in their language: `14:55`, or `14分55秒` in Chinese. */
+export function formatCountdown(ms: number, language: string): string {
+  const [hours, minutes, seconds] = countdownMarks(language);
+  return (
+    formatDuration(ms, language)
+      .replace(/:(?=.*:)/, hours)
+      .replace(/:(?=\d+$)/, minutes) + seconds
+  );
+}
+
 /** The buyer's region, if its language is that of the page: people with `en-GB` expect 23 December, others December 23. */
 export const regionOf = (language: string): string =>
   globalThis.navigator?.languages?.find((one) => one.startsWith(language)) ?? language;

@@ -3,8 +3,9 @@ import { currencyDecimals as contractDecimals, problems } from '@floodgate/contr
 import { createClient } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
 import { openSale } from '../session/sale-session.js';
-import { refusalText, saleText } from './built-in.js';
-import { currencyDecimals, formatDuration, formatMoney } from './format.js';
+import { refusalText } from './built-in.js';
+import { saleText } from './sale-text.js';
+import { currencyDecimals, formatCountdown, formatDuration, formatMoney } from './format.js';
 import { browserLanguage, type Language } from './language.js';
 import { stateText } from './state-texts.js';
 
@@ -125,4 +126,12 @@ it('says that the buyer keeps an order of which only a part was refunded', () =>
     'Order partially refunded. Your refund of £2.50 is being processed.',
     'Your refund of £2.50 is being processed.',
   ]);
+});
+
+it.each([
+  [895_000, '14:55', '14分55秒'],
+  [3_845_000, '1:04:05', '1小时04分05秒'],
+  [90_000_000, '1 day 1:00:00', '1 天 1小时00分00秒'],
+])('a countdown of %i ms cannot be read as a time of day in Chinese', (ms, english, chinese) => {
+  expect([formatCountdown(ms, 'en'), formatCountdown(ms, 'zh-CN')]).toEqual([english, chinese]);
 });

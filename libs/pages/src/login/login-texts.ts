@@ -19,6 +19,6 @@ export const useLoginTexts = buyerTextsOf('login', {
     nameFault: '请输入 1 至 64 个字母、数字、点、短横线或下划线。',
     loginFailed: '登录失败，请重试。',
     retry: '重试',
-    noLogin: '请先在商店登录，再打开此页面。',
+    noLogin: '请先登录本店，再打开此页面。',
   },
 });

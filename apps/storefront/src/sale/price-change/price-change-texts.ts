@@ -11,12 +11,12 @@ export const usePriceChangeTexts = buyerTextsOf('priceChange', {
     accept: (total: string) => `Continue at ${total}`,
   },
   'zh-CN': {
-    title: '价格有变',
-    before: '原合计',
-    now: '现合计',
-    withShipping: '合计均含运费。',
+    title: '价格有变动',
+    before: '变动前',
+    now: '变动后',
+    withShipping: '以上金额均含运费。',
     nothingOrdered: '未经您确认，不会按新价格下单。',
-    keepsPlace: '您的位置不变。',
-    accept: (total) => `按 ${total} 继续`,
+    keepsPlace: '排队名次不变。',
+    accept: (total) => `按 ${total} 继续购买`,
   },
 });

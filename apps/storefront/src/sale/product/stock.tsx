@@ -1,4 +1,4 @@
-import type { Sale, SaleItem, SaleView } from '@floodgate/client';
+import { offerFor, type PurchaseView, type Sale, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
 import { awaitsResult } from '../choice.js';
@@ -13,25 +13,30 @@ const fewUnitsScale = 4 * fewUnits;
 export const showsCounts = (sale: Sale | null): boolean => sale?.shop?.stockCounts !== 'hidden';
 
 /** What is left. It has a row in every state, so that the options do not move under the buyer's finger. */
-export function Stock({ item, view }: { item: SaleItem | undefined; view: SaleView }): JSX.Element {
+export function Stock({ item, view }: { item: SaleItem | undefined; view: PurchaseView }): JSX.Element {
   const { t } = useWords();
   if (!item) return <p class="stock">{t.unavailable}</p>;
   const { remaining, quota, unpaid, nextUnitsAt } = item;
   if (awaitsResult(view)) return <p class="stock" />;
   const hasCounts = showsCounts(view.sale);
-  if (remaining === 0) return <p class="stock">{hasCounts && unpaid ? t.unpaid(unpaid) : t.soldOut}</p>;
+  // A refusal may know better than the last poll.
+  if (remaining === 0 || offerFor(view, [item]) === 'sold-out')
+    return <p class="stock">{hasCounts && unpaid ? t.unpaid(unpaid) : t.soldOut}</p>;
   if (!hasCounts) return <p class="stock" />;
   // An item is only running out once some have sold and no more are planned.
   if (view.phase === 'upcoming' || remaining >= quota || nextUnitsAt)
     return <p class="stock">{t.available(remaining)}</p>;
   const isFew = remaining <= fewUnits;
+  const claimed = Math.floor((100 * (quota - remaining)) / quota);
+  const isFilling = t.stockBar === 'claimed';
+  if (isFilling && claimed === 0) return <p class="stock">{t.available(remaining)}</p>;
   const share = remaining / Math.max(isFew ? fewUnitsScale : 1, quota);
   return (
-    <p class={`stock ${isFew ? 'few' : share < lowShare ? 'low' : ''}`}>
+    <p class={`stock ${isFew ? 'few' : share < lowShare ? 'low' : ''} ${t.stockBar}`}>
       <span class="bar" aria-hidden="true">
-        <span style={{ width: `${Math.ceil(100 * share)}%` }} />
+        <span style={{ width: `${isFilling ? claimed : Math.ceil(100 * share)}%` }} />
       </span>
-      {isFew ? t.fewLeft(remaining) : t.left(remaining)}
+      {isFew ? t.fewLeft(remaining) : isFilling ? t.claimed(claimed) : t.left(remaining)}
     </p>
   );
 }

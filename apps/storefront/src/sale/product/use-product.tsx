@@ -19,15 +19,15 @@ export interface ProductParts {
   title: string;
   /** Those of the picked colour. */
   pictureUrls: string[];
-  /** Name, price and stock. */
+  /** Price and stock. */
   head: JSX.Element;
   /** Options and button. */
   picker: JSX.Element;
   about: JSX.Element[];
 }
 
-/** @param isPage whether it is the only product of the sale */
-export function useProduct({ variants, pictureBase, ...buying }: ProductProps, isPage: boolean): ProductParts {
+/** @param isOnly whether it is the only product of the sale */
+export function useProduct({ variants, pictureBase, ...buying }: ProductProps, isOnly: boolean): ProductParts {
   const { view, sale, purchase, rows } = buying;
   const { session, state } = purchase;
   const { values, missing, matches, show } = useVariant(variants, rows?.entered[0] ? rows.entered : cartOf(state));
@@ -44,7 +44,7 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
   };
   const offer = { item, askForOption: missing ? askForOption : undefined };
   const shownId = item?.id;
-  useLayoutEffect(() => void (isPage && session.choose(shownId || [])), [session, shownId]);
+  useLayoutEffect(() => void (isOnly && session.choose(shownId || [])), [session, shownId]);
   const askForAnother = (): void => {
     show(new Map(values).set(sizeOptionOf(variants) ?? swatchOptionOf(variants) ?? '', noValue));
     setAsking(true);
@@ -52,15 +52,14 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
   };
   // Merchants often describe only one of the variants.
   const description = priced.description ?? variants.find((one) => one.description)?.description;
-  const texts = new Set([isPage && sale.description, description, priced.deliveryNote]);
+  const texts = new Set([isOnly && sale.description, description, priced.deliveryNote]);
   return {
     title,
-    pictureUrls: model ? picturesOf(model) : isPage ? (sale.imageUrls ?? []) : [],
+    pictureUrls: model ? picturesOf(model) : isOnly ? (sale.imageUrls ?? []) : [],
     head: (
       <>
-        <h2 dir="auto">{title}</h2>
         <Price item={priced} sale={sale} isLowest={matches.some(({ price }) => price.amount > priced.price.amount)} />
-        {rows ? rows.stock(matches) : !isOver && <Stock item={item} view={view} />}
+        {rows ? rows.stock(matches) : !isOver && <Stock item={item} view={purchase.view} />}
       </>
     ),
     picker: (
@@ -77,7 +76,7 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
         </div>
         {rows
           ? rows.buy(offer)
-          : !isOver && <BuyRow {...buying} {...offer} askForAnother={askForAnother} hasOthers={!isPage} />}
+          : !isOver && <BuyRow {...buying} {...offer} askForAnother={askForAnother} hasOthers={!isOnly} />}
       </>
     ),
     about: [...texts].flatMap((text) => (text ? <LinkedText text={text} /> : [])),

@@ -48,7 +48,7 @@ export function EnterRow({ item, askForOption, stage, sale, entering }: Props): 
   const items = item ? [{ itemId: item.id, quantity: 1 }] : [];
   function button(): { text: string; onClick?: () => void } {
     if (!item || item.soldOut) return { text: usual.unavailable };
-    if (stage === 'upcoming') return { text: usual.notYet };
+    if (stage === 'upcoming') return { text: t.notYet };
     if (own?.isBusy) return { text: t.entering };
     if (entry?.itemId === item.id) return { text: t.isEntered };
     return {

@@ -122,9 +122,9 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
           {isLoginFirst && login}
           {card}
           <Invitation {...props} />
-          <Reminders logins={logins} sale={sale} phase={phase} account={account} />
         </>
       }
+      reminders={<Reminders logins={logins} sale={sale} phase={phase} account={account} />}
       offers={<GetReady sale={sale} client={client} account={account} isWaiting={isWaiting} isCommitted />}
       facts={
         <>

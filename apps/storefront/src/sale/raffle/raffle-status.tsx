@@ -15,11 +15,11 @@ interface Props {
 /** The raffle's title, its stage, and the time until entries open or close. */
 export function RaffleStatus({ sale, stage, clock }: Props & { clock: ServerClock }): JSX.Element {
   const t = useRaffleTexts();
-  const { t: usual, time } = useWords();
+  const { time } = useWords();
   const { opensAt, entriesCloseAt = sale.closesAt } = sale;
   return (
     <SaleBand sale={sale} state={t.stages[stage]} isLive={takesEntries(stage)}>
-      {stage === 'upcoming' && <Countdown clock={clock} label={usual.opensAt(time(opensAt))} time={opensAt} />}
+      {stage === 'upcoming' && <Countdown clock={clock} label={t.opensAt(time(opensAt))} time={opensAt} />}
       {stage === 'open' && <Countdown clock={clock} label={t.closesIn} time={entriesCloseAt} />}
     </SaleBand>
   );

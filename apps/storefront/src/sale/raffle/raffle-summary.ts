@@ -4,6 +4,7 @@ import { stageOf } from './stage.js';
 
 export interface RaffleSummary {
   chip: string;
+  opensAt: (time: string) => string;
   /** The countdown while entries are open. */
   left: { label: string; time: string } | null;
 }
@@ -18,5 +19,5 @@ export function raffleSummary(
   const t = useRaffleTexts.table(language);
   const stage = stageOf(sale, phase, null, clock.isKnown ? clock.now() : 0);
   const time = stage === 'open' && sale.entriesCloseAt;
-  return { chip: t.stages[stage], left: time ? { label: t.closesIn, time } : null };
+  return { chip: t.stages[stage], opensAt: t.opensAt, left: time ? { label: t.closesIn, time } : null };
 }

@@ -1,5 +1,4 @@
 import type { PurchaseState, ReservationItem } from '@floodgate/client';
-import { useLayoutEffect } from 'preact/hooks';
 import { laterIn, withinLimit, withoutProductOf } from '../choice.js';
 import type { Purchase } from './use-purchase.js';
 
@@ -30,14 +29,4 @@ export function setInCart(purchase: Purchase, itemId: string, quantity: number):
 export function clearCart({ session, state }: Purchase): void {
   if (state.request) void session.leaveQueue();
   else session.choose([]);
-}
-
-/** Takes items out of a list's selection once they are requested or reserved. */
-export function useEmptiedCart({ session, view, state, newest }: Purchase): void {
-  const reserved = view.reservations.find(({ id }) => id === newest);
-  useLayoutEffect(() => {
-    const isTaken = ({ itemId }: ReservationItem): boolean =>
-      !!state.request || !!reserved?.items.some((one) => one.itemId === itemId);
-    session.choose(state.selection.filter((one) => !isTaken(one)));
-  }, [reserved?.id, !state.request, !view.wanted]);
 }

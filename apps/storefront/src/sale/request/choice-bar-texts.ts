@@ -15,12 +15,12 @@ export const useChoiceBarTexts = buyerTextsOf('choiceBar', {
     take: (count: number) => `Change to ${count}`,
   },
   'zh-CN': {
-    reserveAll: '一起抢购',
+    reserveAll: '合并抢购',
     clear: '清空',
     reserveOne: '立即抢购',
     cancelRequest: '退出排队',
     leaveWaitlist: '退出候补',
-    leave: { question: '退出后将失去当前的位置，确定退出吗？', keep: '保留位置', confirm: '退出排队' },
+    leave: { question: '退出后排队名次将失效，确定退出吗？', keep: '再等等', confirm: '确定退出' },
     take: (count) => `改为 ${count} 件`,
   },
 });

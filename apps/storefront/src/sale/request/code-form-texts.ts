@@ -8,9 +8,9 @@ export const useCodeFormTexts = buyerTextsOf('codeForm', {
     codeAccepted: 'Invitation code applied.',
   },
   'zh-CN': {
-    code: '您有邀请码吗？',
+    code: '输入邀请码',
     enterCode: '使用',
-    codeWrong: '邀请码无效。请检查输入，或联系商家。',
+    codeWrong: '邀请码无效，请核对后重试或联系商家。',
     codeAccepted: '邀请码已生效。',
   },
 });

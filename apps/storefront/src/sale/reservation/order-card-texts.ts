@@ -11,9 +11,9 @@ export const useCardTexts = buyerTextsOf('orderCard', {
   },
   'zh-CN': {
     refunded: (count) => `已退款 ${count} 件`,
-    yourOrder: '您的订单',
+    yourOrder: '订单详情',
     logInToSeeOne: '请使用下单时的账号登录。',
     otherAccount: '当前账号下没有这笔订单。如果您是用其他账号或邮箱下单的，请退出后用该账号登录。',
-    allOrders: '我的全部订单',
+    allOrders: '查看全部订单',
   },
 });

@@ -10,7 +10,7 @@ export const useReservationCardTexts = buyerTextsOf('reservationCard', {
   },
   'zh-CN': {
     again: '重新抢购',
-    delayed: '订单生成比平时慢。商品已为您保留，无需重复下单。',
+    delayed: '订单正在生成，请稍候。商品已为您保留，请勿重复下单。',
     cancelSure: '确认取消',
     cancelHint: '取消后，商品将不再为您保留。',
     ahead: (count) => `前面还有 ${count} 单。商品已为您保留，请稍候。`,

@@ -8,8 +8,8 @@ export const useReservationListTexts = buyerTextsOf('reservationList', {
     earlier: (count: number) => `Earlier reservations (${count})`,
   },
   'zh-CN': {
-    reservations: () => '您抢到的商品',
-    orders: () => '您的订单',
-    earlier: (count) => `之前的记录（${count}）`,
+    reservations: () => '已抢到的商品',
+    orders: () => '本场订单',
+    earlier: (count) => `历史记录（${count}）`,
   },
 });

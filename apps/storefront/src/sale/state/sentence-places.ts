@@ -4,7 +4,7 @@ import type { BuyerState } from '@floodgate/client';
  * Where the page says each state. Each has one place, so no two parts can contradict each other.
  * - `phase`: the band's word for the sale's phase says it all.
  * - `band`: a sentence in the band.
- * - `choice`: in the band of a product page, or above the selected items of a list.
+ * - `choice`: in the band if the sale has one product, or else in the cart.
  * - `button`: below the button that the buyer has pressed.
  * - `card`: the heading of a card above the sale, which also has the main action.
  */

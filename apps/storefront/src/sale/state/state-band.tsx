@@ -20,7 +20,7 @@ interface Props {
   view: SaleView;
   state: PurchaseState;
   clock: ServerClock;
-  /** Whether the selected items of a list are at the bottom of the screen. */
+  /** Whether a cart is at the bottom of the screen. It then has the buyer's status, and the outlook of a queue entry. */
   hasDock: boolean;
 }
 
@@ -34,7 +34,7 @@ export function StateBand({ sale, view, state, clock, hasDock }: Props): JSX.Ele
   if (phase === 'loading') return null;
   const isChoice = sentencePlaces[state.name] === 'choice';
   const hasSentence = isInBand(state) && !(isChoice && hasDock);
-  const isGone = state.name === 'size-gone';
+  const isGone = state.name === 'size-gone' && !hasDock;
   // The headline only says what has sold out. The outlook below it covers the waitlist.
   const sentence = stateSentence(isGone ? { ...state, isKept: false } : state, language);
   const isDeciding = state.name === 'will-reserve' && !state.entry?.skipReason && awaitsResult(view);
@@ -46,13 +46,14 @@ export function StateBand({ sale, view, state, clock, hasDock }: Props): JSX.Ele
     phase === 'sold-out'
       ? !more && (isGone || state.name === 'sold-out' || state.name === 'lost')
       : phase === 'open' && isGone;
+  const hasOutlook = isInBand(state) && !(hasDock && state.entry);
   return (
     <SaleBand
       sale={sale}
       state={isSoldOut || isDeciding ? null : chip}
       isLive={(phase === 'upcoming' || phase === 'open') && !isGone}
       update={isDeciding ? t.deciding : hasSentence ? sentence : null}
-      hint={deadline ?? (isInBand(state) && second ? second.outlookOf(state, view, words) : null)}
+      hint={deadline ?? (hasOutlook && second ? second.outlookOf(state, view, words) : null)}
     >
       {phase === 'upcoming' && <Countdown clock={clock} label={t.opensAt(time(sale.opensAt))} time={sale.opensAt} />}
       {hasEnd && <Countdown clock={clock} label={t.endsIn} time={sale.closesAt} />}

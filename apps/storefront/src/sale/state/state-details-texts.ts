@@ -17,14 +17,14 @@ export const useDetailTexts = buyerTextsOf('stateDetails', {
   },
   'zh-CN': {
     yourPlace: '您的排队号',
-    promise: '轮到您时如有库存，会自动为您下单。',
+    promise: '排到您时如仍有货，将自动为您下单。',
     takesPart: '若部分商品售罄，其余商品照常下单。',
-    sound: '轮到我时播放提示音',
+    sound: '排到时响铃提醒',
     exclusions: (count, entries) =>
-      `商家在抽签后调整了本场活动的排除名单（共 ${count} 项，涉及 ${entries} 个排队申请）。抽签顺序保持不变。`,
+      `摇号后，商家调整了本场的限制参与名单（共 ${count} 项，涉及 ${entries} 条排队记录），摇号顺序不变。`,
     exits: {
-      left: '您已退出，未生成订单。',
-      ordered: '取消前订单已生成。未付款的订单可在下方取消。',
+      left: '已退出排队，未生成订单。',
+      ordered: '退出前已为您下单。如不需要，可在付款前取消订单。',
       removed: '您的排队已结束。',
     },
     missing: (items) => `仅部分商品有货，以下商品未下单：${items}。`,

@@ -1,11 +1,11 @@
 import type { SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { useDetailTexts } from '../state/state-details-texts.js';
+import { useSecondScript } from '../../scripts/scripts.js';
+import { essentialsOf } from '../request/essentials.js';
+import { sidePurchase } from '../request/side-purchase.js';
+import type { Purchase } from '../request/use-purchase.js';
 import { useEntryTermsTexts } from './entry-terms-texts.js';
-import { essentialsOf } from './essentials.js';
-import { sidePurchase } from './side-purchase.js';
-import type { Purchase } from './use-purchase.js';
 
 /** Whether an item of a waiting cart is essential. Guests see the default, and can change it once they've joined. */
 export function EssentialBox({ item, purchase }: { item: SaleItem; purchase: Purchase }): JSX.Element | null {
@@ -35,7 +35,7 @@ export function EssentialBox({ item, purchase }: { item: SaleItem; purchase: Pur
 /** What happens if only some items are available, and when another order would cost the buyer a turn. */
 export function EntryTerms({ purchase }: { purchase: Purchase }): JSX.Element {
   const t = useEntryTermsTexts();
-  const { takesPart } = useDetailTexts();
+  const { takesPart } = useSecondScript()!.useDetailTexts();
   const { view, state } = purchase;
   const essentials = shownEssentials(purchase);
   const isLastUnpaid = !!state.entry && state.unpaid?.left === 1;

@@ -1,23 +1,20 @@
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
-import { productLimitOf } from '../limits.js';
-import { Pictures } from './pictures.js';
-import { useProduct, type ProductProps } from './use-product.js';
+import { Pictures } from '../product/pictures.js';
+import { useProduct, type ProductProps } from '../product/use-product.js';
+import { isGone, OwnLimit } from './product-facts.js';
+import { ProductLink } from './product-link.js';
 
 /**
- * One of several products, with its pictures, price, options and button.
+ * A product in the compact list, with its pictures, price, options and button. Its name leads to its page.
  * @param isFirst whether the buyer sees this product first
  */
 export function ProductCard({ isFirst, ...props }: ProductProps & { isFirst: boolean }): JSX.Element {
-  const { variants, pictureBase, view, sale, rows } = props;
+  const { variants, pictureBase } = props;
   const { t } = useWords();
   const { title, pictureUrls, head, picker, about } = useProduct(props, false);
-  const isGone = variants.every(({ soldOut, nextUnitsAt }) => soldOut && !nextUnitsAt);
-  const limit = productLimitOf(variants[0]);
-  // The terms of the sale state the sale's limit.
-  const hasOwnLimit = !rows && view.phase !== 'ended' && limit < (sale.limits.perAccount ?? Infinity);
   return (
-    <li class={`item card ${isGone ? 'gone' : ''}`} data-items={variants.map(({ id }) => id).join(' ')}>
+    <li class={`item card ${isGone(variants) ? 'gone' : ''}`} data-items={variants.map(({ id }) => id).join(' ')}>
       <Pictures
         urls={pictureUrls}
         title={title}
@@ -26,8 +23,11 @@ export function ProductCard({ isFirst, ...props }: ProductProps & { isFirst: boo
         sizes="(min-width: 700px) 280px, 38vw"
       />
       <div class="item-text">
+        <h2 dir="auto">
+          <ProductLink productId={variants[0].id}>{title}</ProductLink>
+        </h2>
         {head}
-        {hasOwnLimit && <small>{t.perAccount(limit)}</small>}
+        <OwnLimit {...props} />
         {about[0] && (
           <details class="about">
             <summary>{t.details}</summary>
