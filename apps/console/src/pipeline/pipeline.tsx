@@ -24,7 +24,7 @@ export function Pipeline(): JSX.Element {
           {isLive ? t.measured(clockTime(health.at)) : loaded ? t.notLive : t.checking}
         </p>
       </div>
-      <dl class="answers">
+      <dl class="buyer-answers">
         {steps.map((step) => (
           <div key={step} data-answer={step} data-state={health.buyers[step]}>
             <dt>{t.questions[step]}</dt>
