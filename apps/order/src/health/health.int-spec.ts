@@ -64,6 +64,7 @@ describe("the order service's health reading", () => {
 
   it('names the queue of a poison message', async () => {
     await at.service.publisher.publishJson('place-order', '{"saleId":7}');
-    await untilReading({ deadLetters: [{ queue: 'order.place-order', count: 1 }] });
+    const { deadLetters } = await untilReading({ deadLetters: [{ count: 1 }] });
+    expect(deadLetters).toMatchObject([{ queue: 'order.place-order', saleIds: [] }]);
   });
 });

@@ -1,0 +1,80 @@
+import { readFileSync } from 'node:fs';
+import { AppProcess, TcpProxy } from '@floodgate/platform/testing';
+import { Api, expectStatus } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import { startPlatform, type OwnPlatform } from '../../support/platform.js';
+
+export const operator = 'olga@shop.example';
+export const saleTitle = 'Sneaker drop';
+const buyerEveryMs = 1_000;
+
+/** A platform with email login, and a queue sale in which a new buyer joins, wins and pays every second. */
+export class LiveSale {
+  platform!: OwnPlatform;
+  api!: Api;
+  /** The services reach Postgres through it, because the supervisor would restart a stopped server at once. */
+  postgres!: TcpProxy;
+  sale!: Awaited<ReturnType<Api['armedSale']>>;
+  paid = 0;
+  /** What to clean up once the current incident is over. */
+  readonly afterwards: (() => Promise<void>)[] = [];
+  private buyers = 0;
+  private arrivals: NodeJS.Timeout | undefined;
+  private readonly purchases = new Set<Promise<unknown>>();
+
+  async start(): Promise<void> {
+    this.platform = await startPlatform({
+      privateServers: ['rabbitmq'],
+      mailbox: true,
+      serviceEnv: async ({ databaseUrl }) => {
+        this.postgres = new TcpProxy(new URL(databaseUrl));
+        const database = { DATABASE_URL: await this.postgres.start() };
+        const gateway = { STAFF_OPERATORS: operator };
+        return { gateway, promotion: database, order: database, fulfilment: database, notification: database };
+      },
+    });
+    this.api = new Api(this.platform.run);
+    const closesAt = new Date(Date.now() + 3_600_000).toISOString();
+    this.sale = await this.api.armedSale([{ quota: 5_000 }], { title: saleTitle, closesAt });
+    this.arrivals = setInterval(() => {
+      // Buyers who run into an incident give up.
+      const purchase = this.purchase().catch(() => undefined);
+      this.purchases.add(purchase);
+      void purchase.then(() => this.purchases.delete(purchase));
+    }, buyerEveryMs);
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.arrivals);
+    await Promise.all(this.purchases);
+    await this.platform?.stop();
+    await this.postgres?.stop();
+  }
+
+  service(name: string): { pid: number; internalUrl: string } {
+    return this.platform.run.services.find((service) => service.name === name)!;
+  }
+
+  /** Starts another instance with the same settings. */
+  startSecond(name: string): Promise<AppProcess> {
+    const settings = readFileSync(`/proc/${this.service(name).pid}/environ`, 'utf8').split('\0');
+    return AppProcess.start(name, Object.fromEntries(settings.filter(Boolean).map((one) => one.split(/=(.*)/s, 2))));
+  }
+
+  private async purchase(): Promise<void> {
+    const buyer = this.api.buyer(`buyer-${++this.buyers}@shop.example`);
+    const { token } = buyer;
+    const path = `/v1/sales/${this.sale.id}/queue-entry`;
+    await this.api.call('PUT', path, { token, body: { items: [{ itemId: this.sale.items[0]!.id, quantity: 1 }] } });
+    const orderId = await eventually(
+      async () => {
+        const { state, reservationId } = expectStatus(200, await this.api.call('GET', path, { token }));
+        if (state !== 'ORDERED') throw new Error(`the entry is ${state}`);
+        return reservationId as string;
+      },
+      { timeoutMs: 5_000 },
+    );
+    await buyer.pay(orderId);
+    this.paid++;
+  }
+}
