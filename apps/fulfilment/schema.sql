@@ -207,9 +207,12 @@ CREATE TABLE sale_news (
   read_at_ms bigint NOT NULL DEFAULT 0,
   mode text NOT NULL DEFAULT 'race',
   told_draw boolean NOT NULL DEFAULT false,
+  selling_ended_at_ms bigint,
+  is_selling_end_due boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id)
 );
 CREATE INDEX sale_news_live ON sale_news (sale_id) WHERE told_version < version OR (told_state <> ALL (ARRAY['ENDED', 'WITHDRAWN']));
+CREATE INDEX sale_news_selling_end ON sale_news (sale_id) WHERE is_selling_end_due;
 
 -- Which recipient details each sale asks for.
 CREATE TABLE sale_recipient (

@@ -1234,6 +1234,9 @@ CREATE TABLE sale (
   edits jsonb,
   one_per_household boolean NOT NULL DEFAULT false,
   first_come boolean NOT NULL DEFAULT false,
+  waitlist_ends_at_ms bigint,
+  selling_ended_at_ms bigint,
+  stock_handed_over boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id),
   CHECK (lanes > 0),
   CHECK (payment_window_ms > 0)
@@ -1241,6 +1244,7 @@ CREATE TABLE sale (
 CREATE INDEX sale_being_withdrawn ON sale (sale_id) WHERE state = 'WITHDRAWN' AND NOT withdrawal_done;
 CREATE INDEX sale_in_redis ON sale (closes_at_ms) WHERE archived_at IS NULL;
 CREATE INDEX sale_of_activity ON sale (activity_id, opens_at_ms) WHERE activity_id IS NOT NULL;
+CREATE INDEX sale_still_selling ON sale (closes_at_ms) WHERE stock_freed AND selling_ended_at_ms IS NULL;
 CREATE INDEX sale_stock_not_freed ON sale (closes_at_ms) WHERE NOT stock_freed;
 CREATE TRIGGER note_offer_prices AFTER UPDATE OF versions ON sale FOR EACH ROW WHEN (new.versions IS DISTINCT FROM old.versions) EXECUTE FUNCTION note_offer_prices();
 

@@ -258,6 +258,8 @@ CREATE TABLE sale (
   person_rule text NOT NULL DEFAULT 'letter-case',
   draw_terms jsonb,
   edits jsonb,
+  selling_ended_at timestamptz,
+  remaining_stock jsonb,
   PRIMARY KEY (id),
   UNIQUE ("position"),
   FOREIGN KEY (activity_id) REFERENCES activity(id),

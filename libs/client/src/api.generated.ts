@@ -39,6 +39,7 @@ export interface components {
             entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
+            waitlistEndsAt?: components["schemas"]["WaitlistEndsAt"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
             limits: components["schemas"]["Limits"];
@@ -76,6 +77,7 @@ export interface components {
             entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
+            waitlistEndsAt?: components["schemas"]["WaitlistEndsAt"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
             limits: components["schemas"]["Limits"];
@@ -111,6 +113,7 @@ export interface components {
             entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
+            waitlistEndsAt?: components["schemas"]["WaitlistEndsAt"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
             limits: components["schemas"]["Limits"];
@@ -1536,6 +1539,18 @@ export interface components {
         PaymentWindowSeconds: number;
         /** @description Makes a `race` a first-come sale, which never has a queue: buyers get an entry token in advance and call `createReservation`, and returned units go back on sale. It can't be combined with `winnersWindowSeconds` or `returns: list`, or changed after approval. Absent if off. */
         FirstCome: boolean;
+        /**
+         * Format: date-time
+         * @description When the waitlist ends. The last unit is allocated one `paymentWindowSeconds` before it, and new wins are due by then. If it's absent, a race with `winnersWindowSeconds` or `onePerHousehold` allocates units for three days after `closesAt`.
+         */
+        WaitlistEndsAt: string;
+        /** @description Whether the sale can place more orders, now or later. It stays true after the sale has `ENDED` until the last reservations have arrived, the waitlist is over and no late payment can reacquire a unit. */
+        CanSell: boolean;
+        /**
+         * Format: date-time
+         * @description Present while the sale has closed and its waitlist is running. It's the latest time at which a waiting buyer can win.
+         */
+        RunningWaitlistUntil: string;
         /** @description Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off. */
         OnePerHousehold: boolean;
         /** @description How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. */
@@ -1578,6 +1593,8 @@ export interface components {
             entriesCloseAt?: components["schemas"]["TimestampInput"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
+            /** @description When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default. */
+            waitlistEndsAt?: components["schemas"]["TimestampInput"] | null;
             onePerHousehold?: components["schemas"]["OnePerHousehold"] | null;
             firstCome?: components["schemas"]["FirstCome"] | null;
             latePayment?: components["schemas"]["LatePayment"];
@@ -1602,6 +1619,8 @@ export interface components {
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
             endedAt?: components["schemas"]["SetByPlatform"];
+            canSell?: components["schemas"]["SetByPlatform"];
+            waitlistUntil?: components["schemas"]["SetByPlatform"];
             preview?: components["schemas"]["SetByPlatform"];
             pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
@@ -1622,6 +1641,8 @@ export interface components {
             entriesCloseAt?: components["schemas"]["TimestampInput"];
             /** @description Only for `payment: at-pickup`. By default, it shifts with the opening. */
             collectBy?: components["schemas"]["TimestampInput"];
+            /** @description By default, it shifts with the close. */
+            waitlistEndsAt?: components["schemas"]["TimestampInput"];
             /**
              * @description Which `getSaleUnits` figure becomes each item's quota, by default `planned`. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
              * @enum {string}
@@ -1643,6 +1664,8 @@ export interface components {
             entriesCloseAt?: components["schemas"]["TimestampInput"];
             paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
+            /** @description When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default. */
+            waitlistEndsAt?: components["schemas"]["TimestampInput"] | null;
             onePerHousehold?: components["schemas"]["OnePerHousehold"] | null;
             firstCome?: components["schemas"]["FirstCome"] | null;
             latePayment?: components["schemas"]["LatePayment"];
@@ -1667,6 +1690,8 @@ export interface components {
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
             endedAt?: components["schemas"]["SetByPlatform"];
+            canSell?: components["schemas"]["SetByPlatform"];
+            waitlistUntil?: components["schemas"]["SetByPlatform"];
             preview?: components["schemas"]["SetByPlatform"];
             pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
@@ -1756,6 +1781,9 @@ export interface components {
             entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
+            waitlistEndsAt?: components["schemas"]["WaitlistEndsAt"];
+            canSell?: components["schemas"]["CanSell"];
+            waitlistUntil?: components["schemas"]["RunningWaitlistUntil"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
             latePayment?: components["schemas"]["LatePayment"];
@@ -1881,6 +1909,9 @@ export interface components {
             entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"];
+            waitlistEndsAt?: components["schemas"]["WaitlistEndsAt"];
+            canSell?: components["schemas"]["CanSell"];
+            waitlistUntil?: components["schemas"]["RunningWaitlistUntil"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
             latePayment?: components["schemas"]["LatePayment"];
@@ -2419,6 +2450,8 @@ export interface components {
             mode?: components["schemas"]["SaleMode"];
             /** @description Only in a raffle. */
             entriesCloseAt?: components["schemas"]["Timestamp"];
+            canSell?: components["schemas"]["CanSell"];
+            waitlistUntil?: components["schemas"]["RunningWaitlistUntil"];
         };
         EventItem: {
             id: components["schemas"]["Id"];
@@ -2532,7 +2565,7 @@ export interface components {
             /** @description An HTTPS URL without a user name. */
             url: string;
             /** @description The event types to send. Null sends all except `order.won`, `order.ended-unpaid` and `entry.…`, which you must list explicitly. */
-            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
+            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.selling-ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
         };
         Webhook: {
             merchantId: string;

@@ -204,6 +204,8 @@ export const messages = {
     closesAtMs: timeMs.optional(),
     collectByMs: timeMs.optional(),
     entriesCloseAtMs: timeMs.optional(),
+    /** Null: the default. Absent in the messages of earlier releases. */
+    waitlistEndsAtMs: timeMs.nullable().optional(),
     ...changedTerms,
     edits: saleEditsSchema.optional(),
     reworded: z.boolean().optional(),
@@ -365,6 +367,8 @@ export const messages = {
       .min(1)
       .max(1_000),
   }),
+  /** order: a closed or cancelled sale will place no more orders. Its unpaid orders can still be paid. */
+  'sale.selling-ended': z.object({ saleId: idSchema, atMs: timeMs }),
   /** order: an ended sale leaves Redis for good. Its orders and records stay in Postgres. */
   'sale.archived': z.object({ saleId: idSchema }),
   /** order: the records of a sale are being deleted, because an export has them. */

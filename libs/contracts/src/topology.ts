@@ -31,6 +31,7 @@ export const queues = {
   'order.record-line': { binds: ['record-line'], prefetch: 4, attempts: 20 },
   'seckill.sync-stock': { binds: ['sync-stock'], prefetch: 64, attempts: 20 },
   'promotion.note-stock': { binds: ['stock.changed'], prefetch: 8, attempts: 20 },
+  'promotion.note-selling-end': { binds: ['sale.selling-ended'], prefetch: 8, attempts: 20 },
   'promotion.note-archived': { binds: ['sale.archived'], prefetch: 8, attempts: 20 },
   'promotion.forget-sale': { binds: ['sale.purged'], prefetch: 1, attempts: 20 },
   'fulfilment.follow-orders': {
@@ -52,6 +53,7 @@ export const queues = {
     attempts: 20,
   },
   'fulfilment.note-draw': { binds: ['raffle.drawn'], prefetch: 1, attempts: 20 },
+  'fulfilment.note-selling-end': { binds: ['sale.selling-ended'], prefetch: 8, attempts: 20 },
   'fulfilment.note-wins': { binds: ['order.created', 'order.closed'], prefetch: 50, attempts: 20 },
   'fulfilment.note-losses': {
     binds: ['queue.waitlisted', 'queue.lost', 'raffle.results', 'sale.purged'],

@@ -102,6 +102,10 @@ const rows: Record<TermName, 'fixed' | [Row, ...Row[]]> = {
     [{ winnersWindowSeconds: undefined }, both('payment-window'), { winnersWindowSeconds: 3_600 }],
     [{ winnersWindowSeconds: 3_600 }],
   ],
+  waitlistEndsAtMs: [
+    [{ waitlistEndsAtMs: closesAtMs + hourMs }, both('waitlist'), { winnersWindowSeconds: 3_600 }],
+    [{ waitlistEndsAtMs: closesAtMs + hourMs }],
+  ],
   limits: [[{ limits: { perAccount: 1 } }, { ann: 'limit' }], [{ limits: { perAccount: 3 } }]],
   onePerHousehold: [
     [{ onePerHousehold: true }, both('household'), { recipient: 'address' }],

@@ -85,7 +85,7 @@ export function changesPage(terms: Terms): string {
     '',
     '- **at once**: the change applies immediately. A draft must then be submitted again.',
     '- **with consent**: the change waits until a second person approves it, unless the merchant [publishes alone](../operate/publish-alone.md). [Sales and stock](../build/sales.md#changes-after-the-approval) has the limits of the times.',
-    '- **–**: refused.',
+    '- **–**: refused. A sale that has ENDED accepts changes only while its waitlist is running.',
     '',
     `| field | ${[...columns.values()].map((same) => same.join(', ')).join(' | ')} |`,
     `| --- | ${[...columns].map(() => '---').join(' | ')} |`,

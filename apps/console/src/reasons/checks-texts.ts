@@ -34,6 +34,10 @@ const askTeam: Pair = ['Contact your platform team.', '请联系平台团队。'
 
 export const checkTexts: ReasonTable<typeof checkReasons> = {
   // Dates.
+  'original-still-sells': () => [
+    'The original sale or its waitlist can still sell this stock. This copy won’t open until that ends, and units sold in the meantime are deducted from it.',
+    '原活动或其候补仍可能售出这些库存。在其结束前，本活动不会开始；期间售出的数量将从本活动中扣除。',
+  ],
   'window-closed': () => ['The closing time has passed. Choose new dates.', '结束时间已过，请重新设置时间。'],
   'opening-far-ahead': ({ days, opensAt }, f) => [
     `The sale opens in ${days} days, on ${f.time(opensAt)}. Is the year right?`,

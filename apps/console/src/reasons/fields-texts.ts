@@ -112,6 +112,14 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
   'needed-for-raffle': required,
   'raffle-setting-fixed': () => ['Not available for raffles.', '抽签活动不支持此设置。'],
   'first-come-raffle': ['A raffle cannot also be a first-come sale.', '抽签活动不能同时设为秒杀。'],
+  'waitlist-ends-too-soon': ({ earliest }, f) => [
+    `The waitlist can’t end before ${f.time(earliest)}, because the last buyer needs time to pay after the sale closes.`,
+    `候补不能早于 ${f.time(earliest)} 结束，需为活动结束前的最后一位买家留出付款时间。`,
+  ],
+  'waitlist-ends-too-late': ({ maxDays }) => [
+    `The waitlist must end within ${maxDays} days after the sale closes.`,
+    `候补须在活动结束后 ${maxDays} 天内结束。`,
+  ],
   'first-come-has-no-queue': [
     'Not available for first-come sales, which have no queue.',
     '秒杀活动没有排队，不支持此设置。',

@@ -103,6 +103,10 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
     `The end time has been locked since ${f.time(until)}.`,
     `结束时间只能在 ${f.time(until)} 之前修改。`,
   ],
+  'waitlist-end-passed': [
+    'That time has passed. To stop now, use End waitlist.',
+    '该时间已过。如需立即停止，请结束候补。',
+  ],
   'closing-too-soon': ({ earliest }, f) => [
     `The earliest end time is ${f.time(earliest)}. To stop selling right away, use End now on the sale page.`,
     `活动最早可于 ${f.time(earliest)} 结束。如需立即停止，请在活动页面结束活动。`,

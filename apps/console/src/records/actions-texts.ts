@@ -9,6 +9,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   approve: ['Approved a sale', '通过活动'],
   'approve-change': ['Approved a change', '通过修改'],
   arm: ['Prepared a sale to open', '活动准备就绪'],
+  'take-over-stock': ['Took over the remaining stock of the original sale', '接收原活动的剩余库存'],
   block: ['Blocked an account', '封禁账号'],
   'cancel-order': ['Cancelled an order', '取消订单'],
   'change-alone': ['Edited a published sale without approval', '未经第二人审核修改已发布的活动'],

@@ -35,9 +35,11 @@ export class EventDocuments {
       this.orders.of([...new Set(rids)]),
       this.sales([...new Set([...saleIds, ...itemIds.map(saleOfItem)])]),
     ]);
+    // Promotion may not have heard of the end yet.
+    const over = new Set(about('sale.selling-ended'));
     const documents = new Map<string, OrderDocumentView | EventSaleView | EventItemView>([
       ...orders.map((order) => [order.id, order] as const),
-      ...sales.flatMap((sale) => [[sale.id, saleOf(sale)] as const, ...itemsOf(sale, itemIds)]),
+      ...sales.flatMap((sale) => [[sale.id, saleOf(sale, over.has(sale.id))] as const, ...itemsOf(sale, itemIds)]),
     ]);
     return events.map(({ number, type, at, subject, accountId }) => ({
       ...(feed !== 'main' && { feed }),
@@ -65,16 +67,20 @@ const entryOf = (saleId: string, accountId: string): EventEntryView => ({
 /** An item's id is the id of its sale, a hyphen and a number. */
 const saleOfItem = (itemId: string): string => itemId.replace(/-\d+$/, '');
 
-const saleOf = ({ id, mode, state, version, title, opensAt, entriesCloseAt, closesAt }: SaleView): EventSaleView => ({
-  id,
-  mode,
-  state,
-  version,
-  title,
-  opensAt,
-  closesAt,
-  ...(entriesCloseAt && { entriesCloseAt }),
-});
+function saleOf(sale: SaleView, isOver: boolean): EventSaleView {
+  const { id, mode, state, version, title, opensAt, entriesCloseAt, closesAt, canSell, waitlistUntil } = sale;
+  return {
+    id,
+    mode,
+    state,
+    version,
+    title,
+    opensAt,
+    closesAt,
+    ...(entriesCloseAt && { entriesCloseAt }),
+    ...(isOver && state !== 'OPEN' ? { canSell: false } : { canSell, waitlistUntil }),
+  };
+}
 
 function itemsOf({ id: saleId, closesAt, items }: SaleView, itemIds: readonly string[]): [string, EventItemView][] {
   const wanted = new Set(itemIds);

@@ -253,3 +253,17 @@ it('a raffle is drawn once, and its units that pass on are no news', async () =>
   await expectTypes(after, ['sale.opened', 'sale.drawn', 'sale.ended']);
   expect((await page(after)).items[1]!.data).toMatchObject({ id: saleId, mode: 'lottery' });
 });
+
+it('the end of the selling is told once, after the end of the sale', async () => {
+  const { after } = await page(null);
+  const saleId = 'Over';
+  const ended = { saleId, atMs: Date.now() };
+  await publish('sale.approved', { ...mugSale(saleId), mode: 'lottery', state: 'ARMED', opensAtMs: Date.now() });
+  await expectTypes(after, ['sale.opened']);
+  await at.get(SaleUpdateStore).noteSellingEnd(ended);
+  await at.get(Jobs).run('watch-sales');
+  await publish('sale.changed', { saleId, version: 5, state: 'ENDED' });
+  await expectTypes(after, ['sale.opened', 'sale.ended', 'sale.selling-ended']);
+  await at.get(SaleUpdateStore).noteSellingEnd(ended);
+  expect((await at.get(SaleUpdateStore).live()).map((sale) => sale.saleId)).not.toContain(saleId);
+});

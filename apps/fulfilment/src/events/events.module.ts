@@ -4,6 +4,7 @@ import { EventDocuments } from './event-documents.js';
 import { EventStore } from './event.store.js';
 import { EventsController } from './events.controller.js';
 import { NoteDrawConsumer } from './note-draw.consumer.js';
+import { NoteSellingEndConsumer } from './note-selling-end.consumer.js';
 import { NumberEventsJob } from './number-events.job.js';
 import { NoteOutcomesConsumer } from './opt-in/note-outcomes.consumer.js';
 import { OptInFeedStore } from './opt-in/opt-in-feed.store.js';
@@ -13,7 +14,7 @@ import { WatchSalesJob } from './watch-sales.job.js';
 /** What has happened to each merchant's orders, sales and items, for the merchants' own systems. */
 @Module({
   imports: [DocumentModule],
-  controllers: [EventsController, NoteDrawConsumer, NoteOutcomesConsumer],
+  controllers: [EventsController, NoteDrawConsumer, NoteOutcomesConsumer, NoteSellingEndConsumer],
   providers: [EventDocuments, EventStore, NumberEventsJob, OptInFeedStore, SaleUpdateStore, WatchSalesJob],
   exports: [EventDocuments, SaleUpdateStore],
 })

@@ -21,6 +21,7 @@ export interface LiveSale {
   toldVersion: number;
   toldState: string;
   soldOut: string[];
+  isSellingEndDue: boolean;
 }
 
 /** What merchants were told of their sales. Messages may come twice and in any order. */
@@ -90,8 +91,8 @@ export class SaleUpdateStore {
       name: 'sale-news-live',
       text: `SELECT sale_id AS "saleId", mode, lanes, version, state, (extract(epoch FROM opens_at) * 1000)::float8 AS "opensAtMs",
           (extract(epoch FROM closes_at) * 1000)::float8 AS "closesAtMs", told_version AS "toldVersion",
-            told_state AS "toldState", sold_out AS "soldOut"
-        FROM sale_news WHERE (told_version < version OR told_state NOT IN ('ENDED', 'WITHDRAWN')) AND merchant_no IS NOT NULL`,
+            told_state AS "toldState", sold_out AS "soldOut", is_selling_end_due AS "isSellingEndDue"
+        FROM sale_news WHERE (told_version < version OR told_state NOT IN ('ENDED', 'WITHDRAWN') OR is_selling_end_due) AND merchant_no IS NOT NULL`,
       values: [],
     });
   }
@@ -104,6 +105,24 @@ export class SaleUpdateStore {
            AND told_state = $5 RETURNING merchant_no
        ) INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, $6, $1 FROM told`,
       [saleId, version, state, toldVersion, toldState, type],
+    );
+  }
+
+  async noteSellingEnd({ saleId, atMs }: MessageBody<'sale.selling-ended'>): Promise<void> {
+    if (isRehearsal(saleId)) return;
+    await this.database.query(
+      `INSERT INTO sale_news AS s (sale_id, version, state, selling_ended_at_ms, is_selling_end_due) VALUES ($1, 0, 'APPROVED', $2, true)
+       ON CONFLICT (sale_id) DO UPDATE SET selling_ended_at_ms = $2, is_selling_end_due = true WHERE coalesce(s.selling_ended_at_ms, 0) < $2`,
+      [saleId, atMs],
+    );
+  }
+
+  /** Writes the event that a sale can no longer sell, once. */
+  async publishSellingEnd(saleId: string): Promise<void> {
+    await this.database.query(
+      `WITH told AS (UPDATE sale_news SET is_selling_end_due = false WHERE sale_id = $1 AND is_selling_end_due RETURNING merchant_no)
+       INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, 'sale.selling-ended', $1 FROM told`,
+      [saleId],
     );
   }
 

@@ -45,6 +45,8 @@ export class WatchSalesJob {
       const state = saleStateAt(sale, nowMs);
       if (state !== sale.toldState || sale.version > sale.toldVersion)
         await this.sales.notify(sale, state, (state !== sale.toldState && types[state]) || 'sale.changed');
+      // It always follows `sale.ended`, whichever message came first.
+      if (sale.isSellingEndDue && types[state] === 'sale.ended') await this.sales.publishSellingEnd(sale.saleId);
     }
     const open = live.filter((sale) => saleStateAt(sale, nowMs) === 'OPEN');
     // The units of a raffle pass from one number to the next, and nobody can buy them in between.

@@ -164,7 +164,8 @@ export class SaleCatalogue {
    * Applies a newer version. Returns false if the sale must be listed: it is unknown, more of it has changed than the message says, or its
    * version is older than after a restored backup.
    */
-  changed({ saleId, beforeArming: _, reworded = false, prices = [], ...change }: MessageBody<'sale.changed'>): boolean {
+  changed(message: MessageBody<'sale.changed'>): boolean {
+    const { saleId, beforeArming: _, waitlistEndsAtMs: _reread, reworded = false, prices = [], ...change } = message;
     const known = this.sales.get(saleId);
     if (!known) return false;
     if (change.version < known.version) {
@@ -220,9 +221,11 @@ export class SaleCatalogue {
   private async lookUp(saleId: string): Promise<SaleDocument | Refusal> {
     const found = await this.services.request('get-sale', { actor: reader, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!found.ok) return found.code === 'NOT_FOUND' || found.code === 'SALE_NOT_FOUND' ? notFound() : found;
-    const { state, closesAt } = found.value;
+    const { state, closesAt, waitlistEndsAt } = found.value;
     if (!publishedStates.has(state)) return notFound();
-    const endMs = waitlistLimitMs({ ...(!isRaffle(found.value) && found.value), closesAtMs: Date.parse(closesAt) });
+    const endMs = waitlistEndsAt
+      ? Date.parse(waitlistEndsAt)
+      : waitlistLimitMs({ ...(!isRaffle(found.value) && found.value), closesAtMs: Date.parse(closesAt) });
     if (endMs < this.clock.nowOrLocalMs() - searchedAfterEndMs)
       return isRaffle(found.value) && !found.value.purgedAt ? this.lookUpPastRaffle(saleId) : notFound();
     this.wholeWantedAtMs = performance.now(); // A listing of changes may lack the sale.

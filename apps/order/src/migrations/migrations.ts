@@ -109,6 +109,7 @@ import { addHouseholdTerm } from './add-household-term.migration.js';
 import { addLongTasks } from './add-long-tasks.migration.js';
 import { listUnemailedWins } from './list-unemailed-wins.migration.js';
 import { serveTheFront } from './serve-the-front.migration.js';
+import { addSellingEnd } from './add-selling-end.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -225,4 +226,5 @@ export const migrations: readonly Migration[] = [
   describeQueueColumns,
   addFirstCome,
   dateGrants,
+  addSellingEnd,
 ];

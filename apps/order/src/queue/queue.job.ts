@@ -54,7 +54,8 @@ interface Visit {
   /** Since when the queue has had work without the stock changing. */
   stuckSinceMs: number | null;
   snapshot: QueueSnapshot | null;
-  isCopyComplete: boolean;
+  /** The version of the sale that `completeCopy` has last checked. */
+  completedVersion: number;
 }
 
 /**
@@ -138,8 +139,9 @@ export class QueueJob {
     const sale = await this.sales.find(saleId);
     if (!sale) return;
     await this.settings.refreshOldSwitches();
-    let { isCopyComplete = false } = last ?? {};
-    if (sale.copy && !this.settings.isPromotionDown) isCopyComplete ||= await this.sales.completeCopy(sale.copy);
+    let { completedVersion = 0 } = last ?? {};
+    if (sale.copy && completedVersion < sale.version && !this.settings.isPromotionDown)
+      if (await this.sales.completeCopy(sale.copy)) completedVersion = sale.version;
     await this.prepare(queue, sale);
 
     let { state = 'idle', nextRoundAtMs = 0 } = last ?? {};
@@ -166,7 +168,7 @@ export class QueueJob {
       obstacles,
       stuckSinceMs,
       snapshot,
-      isCopyComplete,
+      completedVersion,
     });
   }
 

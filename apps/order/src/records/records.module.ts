@@ -31,6 +31,8 @@ import { AuditSale } from './reconcile/audit-sale.js';
 import { DifferenceRepairer } from './reconcile/difference-repairer.js';
 import { DriftJob } from './reconcile/drift.job.js';
 import { FreeStockJob } from './reconcile/free-stock.job.js';
+import { HandOverStockController } from './selling-end/hand-over-stock.controller.js';
+import { SellingEnd } from './selling-end/selling-end.js';
 import { PostgresRecordsStore } from './reconcile/postgres-records.store.js';
 import { ReconcileSale } from './reconcile/reconcile-sale.js';
 import { ReconcileController } from './reconcile/reconcile.controller.js';
@@ -57,6 +59,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     DescribeOrdersController,
     SoldOrdersController,
     OverviewController,
+    HandOverStockController,
     PersonController,
     ProofController,
     PurgeSale,
@@ -92,6 +95,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     DifferenceRepairer,
     DriftJob,
     FreeStockJob,
+    SellingEnd,
     PostgresRecordsStore,
     ReconcileSale,
     RedisRecordsClient,

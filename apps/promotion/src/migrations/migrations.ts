@@ -41,6 +41,7 @@ import { shop } from './1769000030001-shop.migration.js';
 import { staff } from './1777000077600-staff.migration.js';
 import { switches } from './1765000007000-switch.migration.js';
 import { termsText } from './1778000078401-terms-text.migration.js';
+import { sellingEnd } from './1799060007001-selling-end.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -86,4 +87,5 @@ export const migrations: readonly Migration[] = [
   doctorReport,
   blockedPicture,
   saleEdits,
+  sellingEnd,
 ];

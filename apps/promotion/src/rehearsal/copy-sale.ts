@@ -49,6 +49,7 @@ export function copySale(sale: Sale, random: string, secretHex: string, plan: Re
     neverOpened: false,
     proposal: null,
     archived: false,
+    remainingStock: null,
     ridSecret: secretHex,
     lanes: sale.approvedBy === null ? lanesFor(sale, lanesMax) : sale.lanes,
     createdAtMs: nowMs,

@@ -74,6 +74,8 @@ export function saleOf(row: SaleEntity): Sale {
     shop: row.shop ?? undefined,
     activity: row.activity ?? undefined,
     copiedFrom: row.copiedFrom ?? undefined,
+    remainingStock: row.remainingStock ?? undefined,
+    sellingEndedAtMs: row.sellingEndedAtMs ?? undefined,
     purgedAtMs: row.purgedAtMs ?? undefined,
   };
 }
@@ -93,6 +95,8 @@ export function auditedPart(sale: Sale): Record<string, unknown> {
     purgedAtMs: _purge,
     shop: _shop,
     endedAtMs: _end,
+    sellingEndedAtMs: _sellingEnd,
+    remainingStock: _remaining,
     isCopied: _copy,
     edits,
     proposal,

@@ -58,6 +58,18 @@ describe('transitions of a sale', () => {
     expect(checkAction(withWindow, 'close', holder('close'), null, nowMs)).toMatchObject({ ok });
   });
 
+  it.each([{ winnersWindowSeconds: 3_600 }, { returns: 'list' as const }])(
+    'its merchant can end a waitlist without a second person, but not an open sale: %j',
+    (terms) => {
+      const own = { ...sale('ARMED'), ...terms };
+      const close = (accountId: string, nowMs: number) =>
+        checkAction(own, 'close', { accountId, roles: ['merchant'] }, null, nowMs);
+      expect(close(own.merchantId, closesAtMs)).toMatchObject({ ok: true });
+      expect(close(own.merchantId, closesAtMs - 1)).toMatchObject({ reason: 'needs-second-person' });
+      expect(close('stranger', closesAtMs)).toMatchObject({ code: 'FORBIDDEN' });
+    },
+  );
+
   it.each(saleActions)('%s needs its role', (action) => {
     const others = saleActions.map(roleOf).filter((role) => role !== roleOf(action));
     for (const stored of storedSaleStates) {

@@ -21,6 +21,7 @@ import {
 } from '@floodgate/contracts';
 import type { Sale } from './sale.js';
 import { decidesAlone, type CheckedActor } from './second-person.js';
+import { lastWinAtMs } from './selling/selling.js';
 
 /** The right that each action needs. The table `saleTransitions` defines in which states each action is possible. */
 export const actionRights = {
@@ -38,7 +39,7 @@ export const actionRights = {
 /** Actions of operators that merchants may do too, with their own sales. */
 const alsoForOwners: readonly SaleAction[] = ['pause', 'resume'];
 
-/** Actions that merchants may do only if they need no second person. */
+/** Actions that merchants may do only if they need no second person. Any merchant can end a waitlist. */
 const forOwnersAlone: readonly SaleAction[] = ['publish', 'close', 'withdraw'];
 
 /** Whether the action makes a sale public. */
@@ -72,7 +73,8 @@ export function checkAction(
   nowMs: number,
 ): Outcome<Changes> {
   const isAsOwner = !hasRight(actor, actionRights[action]);
-  const forbidden = refuseActor(sale, action, actor);
+  const endsWaitlist = action === 'close' && mayHaveWaitlist(sale, nowMs);
+  const forbidden = endsWaitlist && isOwner(sale, actor) ? null : refuseActor(sale, action, actor);
   if (forbidden) return forbidden;
   if (decisions.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
     return refuse('FORBIDDEN', because('own-sale', { action }));
@@ -84,8 +86,6 @@ export function checkAction(
   const from: readonly SaleState[] = saleTransitions[action].from;
   // Otherwise an operator could stop a sale that its merchant has paused only by letting it sell first.
   const takesPauseOver = action === 'pause' && state === 'PAUSED' && sale.pausedByMerchant && !isAsOwner;
-  const endsWaitlist =
-    action === 'close' && state === 'ENDED' && sale.state === 'ARMED' && nowMs < waitlistLimitMs(sale);
   if (!from.includes(state) && !takesPauseOver && !endsWaitlist)
     return refuse('INVALID_TRANSITION', because('state-forbids-action', { state, action }), { state });
   if (approves(action) && nowMs >= sale.closesAtMs) {
@@ -100,6 +100,12 @@ export function checkAction(
   return action === 'withdraw' && (sale.state === 'APPROVED' || nowMs < sale.opensAtMs)
     ? accept({ ...changes, neverOpened: true })
     : accept(changes);
+}
+
+/** It goes by the terms alone, so that ending a waitlist doesn't fail because its last buyer has just left. */
+function mayHaveWaitlist(sale: Sale, nowMs: number): boolean {
+  const untilMs = Math.max(lastWinAtMs(sale), sale.state === 'ARMED' ? waitlistLimitMs(sale) : 0);
+  return (sale.state === 'ARMED' || sale.state === 'PAUSED') && nowMs >= sale.closesAtMs && nowMs < untilMs;
 }
 
 function refuseActor(sale: Sale, action: SaleAction, actor: CheckedActor): Refusal | null {

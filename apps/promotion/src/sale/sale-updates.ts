@@ -33,6 +33,7 @@ export class SaleUpdates {
         paymentWindowMs: after.paymentWindowSeconds * 1_000,
         ...(after.collectByMs === null ? {} : { collectByMs: after.collectByMs }),
         ...(isRaffle(after) ? { entriesCloseAtMs: after.entriesCloseAtMs! } : {}),
+        waitlistEndsAtMs: after.waitlistEndsAtMs ?? null,
         recipient: after.recipient,
         ...changedPrices(after),
         ...(after.edits && { edits: after.edits }),

@@ -12,6 +12,7 @@ import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime } from '@floodgate/platform';
 import { proposalView } from './change/proposal-view.js';
 import { currencyOf, idOfItem, type Sale, type SaleContent } from './sale.js';
+import { sellingView } from './selling/selling.js';
 
 /** The sale as staff see it (schema `Sale` of the public API). Its state is the one at the time `nowMs`. */
 export function saleView(sale: Sale, nowMs: number): SaleView {
@@ -21,6 +22,7 @@ export function saleView(sale: Sale, nowMs: number): SaleView {
     state,
     ...(state === 'PAUSED' ? { pausedBy: sale.pausedByMerchant ? 'merchant' : 'operator' } : {}),
     ...earlyEndOf(sale),
+    ...sellingView(sale, nowMs),
     version: sale.version,
     ...termsOf(sale),
     ...(sale.activity ? { activityId: sale.activity.id, activityTitle: sale.activity.title } : {}),

@@ -71,6 +71,7 @@ describe('a sale, from draft to withdrawn', () => {
           opensAtMs: Date.parse(sale.opensAt),
           closesAtMs: Date.parse(sale.closesAt),
           paymentWindowMs: 600_000,
+          waitlistEndsAtMs: null,
           ...(Number(version) > 6 ? { endedAtMs: expect.any(Number) } : {}),
         })),
       ),

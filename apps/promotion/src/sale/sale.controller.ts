@@ -18,7 +18,7 @@ import { Answers, Jobs } from '@floodgate/platform';
 import { SelfPublisherStore } from './self-publisher.store.js';
 import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight-facts.js';
-import { preflight, visibleChecks, warnings } from './preflight/preflight.js';
+import { preflight, visibleChecks, warnings, withWarnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
 import { isPublic } from './sale-updates.js';
@@ -27,6 +27,7 @@ import { lanesMaxToken, lanesFor } from './sale-lanes.js';
 import { SaleStore } from './sale.store.js';
 import { approves, isInReach, checkAction, loggedAction, maySee } from './sale-transitions.js';
 import { briefView, saleDocument, saleView } from './sale-view.js';
+import { RemainingStock } from './selling/remaining-stock.js';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
 @Controller()
@@ -36,6 +37,7 @@ export class SaleController {
     private readonly facts: PreflightFacts,
     private readonly jobs: Jobs,
     private readonly publishers: SelfPublisherStore,
+    private readonly remainingStock: RemainingStock,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
@@ -83,7 +85,11 @@ export class SaleController {
     if (outcome.ok && approves(action)) this.jobs.wake('arm-sales');
     if (!outcome.ok || (action !== 'submit' && action !== 'publish')) return viewed(outcome, nowMs);
     const facts = await this.facts.ofSale(outcome.value);
-    const found = [...warnings(outcome.value, facts, nowMs), ...pictureWarnings(outcome.value)];
+    const found = [
+      ...warnings(outcome.value, facts, nowMs),
+      ...pictureWarnings(outcome.value),
+      ...(await this.remainingStock.warnings(outcome.value, nowMs)),
+    ];
     return accept({ ...saleView(outcome.value, nowMs), warnings: found });
   }
 
@@ -98,7 +104,8 @@ export class SaleController {
     const found = await this.findFor(actor, saleId);
     if (!found.ok) return found;
     const facts = await this.facts.gather(found.value, 'person');
-    return accept(visibleChecks(actor, preflight(found.value, facts, nowMs, query.visitors)));
+    const view = preflight(found.value, facts, nowMs, query.visitors);
+    return accept(visibleChecks(actor, withWarnings(view, await this.remainingStock.warnings(found.value, nowMs))));
   }
 
   @Answers('getChangeRules')

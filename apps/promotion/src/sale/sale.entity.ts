@@ -79,11 +79,13 @@ export class SaleEntity {
   @Column('boolean') pausedByMerchant: boolean;
   @Column('boolean') neverOpened: boolean;
   @Column(time('ended_at', { nullable: true })) endedAtMs: number | null;
+  @Column(time('selling_ended_at', { nullable: true, insert: false, update: false })) sellingEndedAtMs: number | null;
   @Column('boolean') archived: boolean;
   @Column(time('purged_at', { nullable: true })) purgedAtMs: number | null;
 
   @Column('text', { nullable: true, select: false }) activityId?: string | null;
   @Column({ type: 'text', nullable: true, update: false }) copiedFrom: string | null;
+  @Column('jsonb', { nullable: true }) remainingStock: NonNullable<Sale['remainingStock']> | null;
   @Column({ type: 'text', nullable: true, update: false, select: false }) requestKey?: string | null;
   @Column({ type: 'text', nullable: true, update: false, select: false }) requestBody?: string | null;
   @Column(time('created_at', { update: false })) createdAtMs: number;

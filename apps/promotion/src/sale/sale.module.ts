@@ -27,6 +27,8 @@ import { SaleStore } from './sale.store.js';
 import { EarlierProductsController } from './search/earlier-products.controller.js';
 import { SaleWords } from './search/sale-words.store.js';
 import { SearchController } from './search/search.controller.js';
+import { RemainingStock } from './selling/remaining-stock.js';
+import { SellingEndConsumer } from './selling/selling-end.consumer.js';
 import { SelfPublisherStore } from './self-publisher.store.js';
 import { StockConsumer } from './stock.consumer.js';
 import { SaleUnitsController } from './units/sale-units.controller.js';
@@ -48,6 +50,7 @@ import { SaleUnits } from './units/sale-units.js';
     SaleController,
     SaleUnitsController,
     SearchController,
+    SellingEndConsumer,
     StockConsumer,
     UpdateController,
   ],
@@ -58,6 +61,7 @@ import { SaleUnits } from './units/sale-units.js';
     DraftCodes,
     LostData,
     PreflightFacts,
+    RemainingStock,
     SaleUnits,
     SaleUpdates,
     WaitingBuyers,

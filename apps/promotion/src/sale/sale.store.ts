@@ -5,6 +5,7 @@ import {
   accept,
   isRehearsalSql,
   waitlistAfterCloseMs,
+  waitlistDaysMax,
   type RequestOf,
   type Outcome,
   type Refusal,
@@ -39,6 +40,8 @@ const charactersPerPageMax = 2_000_000;
 const publishedPerPage = 20;
 /** How long gateways show a sale after its end, or after the latest end of its waitlist. */
 const publishedAfterEndMs = 2 * 24 * 3_600_000;
+
+const waitlistMaxMs = waitlistDaysMax * 86_400_000;
 
 /** Which sales a list has. */
 type SaleFilter = Omit<RequestOf<'listAdminSales'>['query'], 'limit' | 'cursor' | 'merchantId'> & {
@@ -133,11 +136,14 @@ export class SaleStore {
     return rows.map(({ account }) => account);
   }
 
-  /** The approved sales with vouchers that are not over, by their opening. @param merchantId null: of all merchants */
+  /** The approved sales with vouchers that are not over or still have a waitlist, by their opening. @param merchantId null: of all merchants */
   async withVouchers(merchantId: string | null, nowMs: number, limit: number): Promise<Sale[]> {
     const query = this.rows
       .createQueryBuilder('sale')
-      .where(`${isRunningSql} AND items @> '[{"kind": "voucher"}]'`, { now: new Date(nowMs) });
+      .where({ closesAtMs: MoreThan(nowMs - waitlistMaxMs) })
+      .andWhere(`(${isRunningSql} OR ${mayHaveWaitlistSql}) AND items @> '[{"kind": "voucher"}]'`, {
+        now: new Date(nowMs),
+      });
     if (merchantId !== null) query.andWhere({ merchantId });
     return (await query.orderBy('sale.opensAtMs').limit(limit).getMany()).map(saleOf);
   }
@@ -158,13 +164,8 @@ export class SaleStore {
     const oldestMs = nowMs - publishedAfterEndMs;
     const rows = await this.rows
       .createQueryBuilder('sale')
-      .where({ state: publicState, id: MoreThan(after ?? ''), closesAtMs: MoreThan(oldestMs - waitlistAfterCloseMs) })
-      .andWhere(
-        `(closes_at > :oldest OR more_terms ->> 'winnersWindowSeconds' IS NOT NULL OR more_terms ->> 'onePerHousehold' = 'true')`,
-        {
-          oldest: new Date(oldestMs),
-        },
-      )
+      .where({ state: publicState, id: MoreThan(after ?? ''), closesAtMs: MoreThan(oldestMs - waitlistMaxMs) })
+      .andWhere(`${waitlistLimitSql} > :oldest`, { oldest: new Date(oldestMs) })
       .andWhere('changed_in >= CAST(:since AS xid8)', { since: since ?? '0' })
       .orderBy('sale.id')
       .limit(publishedPerPage + 1)
@@ -231,6 +232,14 @@ export class SaleStore {
     });
   }
 
+  /** The version stays, because nobody has changed the sale. */
+  async noteSellingEnd(id: string, atMs: number): Promise<void> {
+    await this.database.query('UPDATE sale SET selling_ended_at = greatest(selling_ended_at, $2) WHERE id = $1', [
+      id,
+      new Date(atMs),
+    ]);
+  }
+
   /** Stores why an approved sale is not armed. The version does not change, because other services do not need the error. */
   async noteArmError(id: string, error: string): Promise<void> {
     await this.rows.update({ id, state: 'APPROVED' }, { armError: error.replaceAll('\u0000', '').slice(0, 500) });
@@ -273,6 +282,13 @@ WHERE approved_by <> submitted_by GROUP BY approved_by ORDER BY max(position) DE
 
 /** The sale is approved, and not over at the time `:now`. */
 const isRunningSql = `state IN ('APPROVED', 'ARMED', 'PAUSED') AND closes_at > :now`;
+
+/** As `waitlistLimitMs`. */
+const waitlistLimitSql = `coalesce(to_timestamp(CAST(more_terms ->> 'waitlistEndsAtMs' AS float8) / 1000), closes_at
+  + CASE WHEN more_terms ->> 'winnersWindowSeconds' IS NOT NULL OR more_terms ->> 'onePerHousehold' = 'true'
+    THEN interval '${waitlistAfterCloseMs} milliseconds' ELSE interval '0' END)`;
+
+const mayHaveWaitlistSql = `state = 'ARMED' AND selling_ended_at IS NULL AND ${waitlistLimitSql} > :now`;
 
 /** The state of a sale at the time `:now`. It must have the same rules as `saleStateAt`. */
 const stateAtSql = `CASE WHEN state = 'ARMED' AND opens_at <= :now AND closes_at > :now THEN 'OPEN'

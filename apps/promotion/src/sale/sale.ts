@@ -86,6 +86,8 @@ export interface Sale extends SaleContent {
   isCopied?: boolean;
   /** When the sale was closed or withdrawn. Absent if it was not. */
   endedAtMs?: number;
+  /** When the order service found that the sale can no longer sell. Read it through `canSell`. */
+  sellingEndedAtMs?: number | null;
   /** Whether the sale has left Redis. Only the order service decides this. */
   archived?: boolean;
   /** When the sale was purged. Absent if it was not. */
@@ -102,6 +104,8 @@ export interface Sale extends SaleContent {
   activity?: Activity;
   /** The sale of which this one is a copy. */
   copiedFrom?: string;
+  /** What the original had left when it was copied with its remaining stock. Null once this copy has taken those units over. */
+  remainingStock?: { skuId: string; left: number }[] | null;
   /** The profile of the merchant's shop, which is stored once for all sales. Absent if the merchant has none. */
   shop?: Shop;
   createdAtMs: number;

@@ -47,7 +47,8 @@ export class ShopStore {
       // An unchanged write marks the merchant's sales as changed, so the next listing of each gateway has them with the new profile.
       await tx.query(
         `UPDATE sale SET merchant_id = merchant_id WHERE id IN (
-           SELECT id FROM sale WHERE merchant_id = $1 AND closes_at > clock_timestamp() - interval '2 days' ORDER BY id FOR UPDATE)`,
+           SELECT id FROM sale WHERE merchant_id = $1 AND (closes_at > clock_timestamp() - interval '2 days'
+             OR state = 'ARMED' AND selling_ended_at IS NULL AND NOT archived) ORDER BY id FOR UPDATE)`,
         [merchantId],
       );
       await notePictureUses(tx, pictures);

@@ -17,7 +17,7 @@ export const changeTexts = textTable('queueChanges', {
     window: (duration: string) => `If your turn comes, you’ll now have ${duration} to pay.`,
     closing: (time: string) => `The sale has a new closing time: ${time}.`,
     household: 'This sale is now limited to one order per household.',
-    waitlist: (time: string) => `The waitlist now ends when the sale closes: ${time}.`,
+    waitlist: (time: string) => `The waitlist has a new end time: ${time}.`,
   },
   'zh-CN': {
     removed: (item) => `${item} 已下架，可改选其他商品，排队名次不变。`,
@@ -30,7 +30,7 @@ export const changeTexts = textTable('queueChanges', {
     window: (duration) => `轮到您时，付款时限已改为 ${duration}。`,
     closing: (time) => `活动结束时间已改为 ${time}。`,
     household: '本场活动现已改为每户限购一单。',
-    waitlist: (time) => `候补将随活动一同结束：${time}。`,
+    waitlist: (time) => `候补结束时间已改为 ${time}。`,
   },
 });
 

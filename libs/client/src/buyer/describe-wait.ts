@@ -29,7 +29,8 @@ function deadlineOf(entry: QueueEntry, sale: Sale, language: BuyerLanguage): str
   const longSeconds = winnersWindowOf(entry, sale);
   if (longSeconds === null) return t.timeToPay(short);
   const long = inWords(longSeconds, language);
-  return hasWaited(entry, sale, Date.parse(sale.asOf)) ? t.timeToPay(long) : t.eitherTimeToPay(long, short);
+  const usual = hasWaited(entry, sale, Date.parse(sale.asOf)) ? t.timeToPay(long) : t.eitherTimeToPay(long, short);
+  return sale.waitlistEndsAt ? joined(language, usual, t.dueBy(formatTime(sale.waitlistEndsAt, language))) : usual;
 }
 
 /** Uses the largest unit that gives a whole number, so it never promises too much. */

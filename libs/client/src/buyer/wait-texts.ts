@@ -10,6 +10,7 @@ export const waitTexts = textTable('wait', {
     timeToPay: (duration: string) => `You'll then have ${duration} to pay.`,
     eitherTimeToPay: (long: string, short: string) =>
       `You'll then have ${long} to pay, or ${short} if you waited less than a minute.`,
+    dueBy: (time: string) => `Payment is due by ${time} at the latest.`,
     collectBy: (time: string) => `You'll then have until ${time} to pick it up.`,
     waitlistUntil: (time: string) => `The waitlist continues until ${time} at the latest.`,
   },
@@ -20,6 +21,7 @@ export const waitTexts = textTable('wait', {
     keepOpen: '请勿关闭页面，结果将在本页公布。',
     timeToPay: (duration) => `届时请在 ${duration}内付款。`,
     eitherTimeToPay: (long, short) => `届时请在 ${long}内付款（排队不足 1 分钟则为 ${short}）。`,
+    dueBy: (time) => `最晚须在 ${time} 前付款。`,
     collectBy: (time) => `届时请在 ${time} 前取货。`,
     waitlistUntil: (time) => `候补最晚于 ${time} 截止。`,
   },

@@ -443,6 +443,7 @@ export const wait = {
   eitherTimeToPay: (long: string, short: string) =>
     `Zahlungsfrist: ${long}, bei weniger als einer Minute Wartezeit ${short}.`,
   collectBy: (time: string) => `Abholen können Sie dann bis ${time} Uhr.`,
+  dueBy: (time: string) => `Die Zahlung ist spätestens bis ${time} Uhr fällig.`,
   waitlistUntil: (time: string) => `Die Warteliste läuft längstens bis ${time} Uhr weiter.`,
 };
 
@@ -1070,7 +1071,7 @@ export const queueChanges = {
   window: (duration: string) => `Wenn Sie an der Reihe sind, haben Sie jetzt ${duration} Zeit zum Bezahlen.`,
   closing: (time: string) => `Die Aktion hat ein neues Ende: ${time}.`,
   household: 'In dieser Aktion ist jetzt nur noch eine Bestellung pro Haushalt möglich.',
-  waitlist: (time: string) => `Die Warteliste endet jetzt zusammen mit der Aktion: ${time}.`,
+  waitlist: (time: string) => `Die Warteliste hat ein neues Ende: ${time}.`,
 };
 
 export const queueMails = {

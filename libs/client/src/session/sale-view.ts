@@ -74,8 +74,8 @@ export const emptyView: SaleView = {
 export type SalePhase = 'loading' | 'upcoming' | 'open' | 'sold-out' | 'paused' | 'ended';
 
 /** Whether returned units go to those who wait, even after the sale has closed. */
-export const hasWaitlist = ({ returns, winnersWindowSeconds }: Sale): boolean =>
-  returns === 'list' || !!winnersWindowSeconds;
+export const hasWaitlist = ({ returns, winnersWindowSeconds, waitlistEndsAt }: Sale): boolean =>
+  returns === 'list' || !!(winnersWindowSeconds || waitlistEndsAt);
 
 /** When the sale releases more units, as an RFC 3339 time. Null if all have come. */
 export const nextUnitsAt = ({ items }: Pick<Sale, 'items'>): string | null =>

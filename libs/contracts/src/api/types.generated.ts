@@ -36,6 +36,7 @@ export interface Schemas {
         entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
+        waitlistEndsAt?: Schemas["WaitlistEndsAt"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
         limits: Schemas["Limits"];
@@ -73,6 +74,7 @@ export interface Schemas {
         entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
+        waitlistEndsAt?: Schemas["WaitlistEndsAt"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
         limits: Schemas["Limits"];
@@ -108,6 +110,7 @@ export interface Schemas {
         entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
+        waitlistEndsAt?: Schemas["WaitlistEndsAt"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
         limits: Schemas["Limits"];
@@ -1533,6 +1536,18 @@ export interface Schemas {
     PaymentWindowSeconds: number;
     /** @description Makes a `race` a first-come sale, which never has a queue: buyers get an entry token in advance and call `createReservation`, and returned units go back on sale. It can't be combined with `winnersWindowSeconds` or `returns: list`, or changed after approval. Absent if off. */
     FirstCome: boolean;
+    /**
+     * Format: date-time
+     * @description When the waitlist ends. The last unit is allocated one `paymentWindowSeconds` before it, and new wins are due by then. If it's absent, a race with `winnersWindowSeconds` or `onePerHousehold` allocates units for three days after `closesAt`.
+     */
+    WaitlistEndsAt: string;
+    /** @description Whether the sale can place more orders, now or later. It stays true after the sale has `ENDED` until the last reservations have arrived, the waitlist is over and no late payment can reacquire a unit. */
+    CanSell: boolean;
+    /**
+     * Format: date-time
+     * @description Present while the sale has closed and its waitlist is running. It's the latest time at which a waiting buyer can win.
+     */
+    RunningWaitlistUntil: string;
     /** @description Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off. */
     OnePerHousehold: boolean;
     /** @description How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. */
@@ -1575,6 +1590,8 @@ export interface Schemas {
         entriesCloseAt?: Schemas["TimestampInput"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
+        /** @description When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default. */
+        waitlistEndsAt?: Schemas["TimestampInput"] | null;
         onePerHousehold?: Schemas["OnePerHousehold"] | null;
         firstCome?: Schemas["FirstCome"] | null;
         latePayment?: Schemas["LatePayment"];
@@ -1599,6 +1616,8 @@ export interface Schemas {
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
         endedAt?: Schemas["SetByPlatform"];
+        canSell?: Schemas["SetByPlatform"];
+        waitlistUntil?: Schemas["SetByPlatform"];
         preview?: Schemas["SetByPlatform"];
         pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
@@ -1619,6 +1638,8 @@ export interface Schemas {
         entriesCloseAt?: Schemas["TimestampInput"];
         /** @description Only for `payment: at-pickup`. By default, it shifts with the opening. */
         collectBy?: Schemas["TimestampInput"];
+        /** @description By default, it shifts with the close. */
+        waitlistEndsAt?: Schemas["TimestampInput"];
         /**
          * @description Which `getSaleUnits` figure becomes each item's quota, by default `planned`. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
          * @enum {string}
@@ -1640,6 +1661,8 @@ export interface Schemas {
         entriesCloseAt?: Schemas["TimestampInput"];
         paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
+        /** @description When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default. */
+        waitlistEndsAt?: Schemas["TimestampInput"] | null;
         onePerHousehold?: Schemas["OnePerHousehold"] | null;
         firstCome?: Schemas["FirstCome"] | null;
         latePayment?: Schemas["LatePayment"];
@@ -1664,6 +1687,8 @@ export interface Schemas {
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
         endedAt?: Schemas["SetByPlatform"];
+        canSell?: Schemas["SetByPlatform"];
+        waitlistUntil?: Schemas["SetByPlatform"];
         preview?: Schemas["SetByPlatform"];
         pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
@@ -1753,6 +1778,9 @@ export interface Schemas {
         entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
+        waitlistEndsAt?: Schemas["WaitlistEndsAt"];
+        canSell?: Schemas["CanSell"];
+        waitlistUntil?: Schemas["RunningWaitlistUntil"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
         latePayment?: Schemas["LatePayment"];
@@ -1878,6 +1906,9 @@ export interface Schemas {
         entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"];
+        waitlistEndsAt?: Schemas["WaitlistEndsAt"];
+        canSell?: Schemas["CanSell"];
+        waitlistUntil?: Schemas["RunningWaitlistUntil"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
         latePayment?: Schemas["LatePayment"];
@@ -2416,6 +2447,8 @@ export interface Schemas {
         mode?: Schemas["SaleMode"];
         /** @description Only in a raffle. */
         entriesCloseAt?: Schemas["Timestamp"];
+        canSell?: Schemas["CanSell"];
+        waitlistUntil?: Schemas["RunningWaitlistUntil"];
     };
     EventItem: {
         id: Schemas["Id"];
@@ -2529,7 +2562,7 @@ export interface Schemas {
         /** @description An HTTPS URL without a user name. */
         url: string;
         /** @description The event types to send. Null sends all except `order.won`, `order.ended-unpaid` and `entry.…`, which you must list explicitly. */
-        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
+        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.selling-ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
     };
     Webhook: {
         merchantId: string;

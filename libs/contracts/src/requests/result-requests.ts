@@ -21,4 +21,9 @@ export const resultRequests = {
   'count-units': toOrder({ saleId }).response<{
     items: { itemId: string; sold: number; held: number; left: number }[];
   }>(),
+  /**
+   * Gives the unsold units of a sale to its copy, so that neither a late payment nor a later session takes them. Null while the sale
+   * still sells. Repeating it is harmless.
+   */
+  'hand-over-stock': toOrder({ saleId }).response<{ items: { itemId: string; left: number }[] | null }>(),
 };

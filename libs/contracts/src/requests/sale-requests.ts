@@ -36,6 +36,8 @@ export const saleRequests = {
     /** Absent: it moves with the opening. */
     collectBy: z.string().optional(),
     entriesCloseAt: z.string().optional(),
+    /** Absent: it moves with the close. */
+    waitlistEndsAt: z.string().optional(),
     units: z.enum(['planned', 'left']).optional(),
     key: idempotencyKey,
   }).outcome<CreatedSale>(),

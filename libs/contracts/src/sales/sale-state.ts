@@ -44,24 +44,53 @@ export function saleStateAt(
   return sellable && nowMs >= sale.closesAtMs ? 'ENDED' : sale.state;
 }
 
-/** Returned units go to a lasting waitlist for at most this long after the sale closes. */
+/** A lasting waitlist ends this long after the sale closes, unless the merchant sets another time. */
 export const waitlistAfterCloseMs = 3 * 86_400_000;
+/** Audiences and reminders are deleted 30 days after the close, so a waitlist has to end well before that. */
+export const waitlistDaysMax = 14;
+/** With `returns: list`, returned units go to the queue for this long after the sale closes. */
+export const servedAfterCloseMs = 86_400_000;
 
 interface WaitlistTerms {
   winnersWindowSeconds?: number | null | undefined;
   onePerHousehold?: boolean | undefined;
+  waitlistEndsAtMs?: number | null | undefined;
   /** Only raffles have it, and they have no queue. */
   entriesCloseAtMs?: number | null | undefined;
   firstCome?: boolean | undefined;
 }
 
-/** Both terms bring units back after the close: from winners who don't pay, and from household reviews. */
+/** A waitlist outlasts its sale if the merchant has set its end, or if units come back late: from unpaid wins and household reviews. */
 export const hasLastingWaitlist = (sale: WaitlistTerms): boolean =>
-  Boolean(sale.winnersWindowSeconds || sale.onePerHousehold) && !sale.entriesCloseAtMs && !isFirstCome(sale);
+  Boolean(sale.winnersWindowSeconds || sale.onePerHousehold || sale.waitlistEndsAtMs) &&
+  !sale.entriesCloseAtMs &&
+  !isFirstCome(sale);
 
 /** The latest time at which a lasting waitlist ends. Without one, it is the closing time. */
 export const waitlistLimitMs = (sale: WaitlistTerms & { closesAtMs: number }): number =>
-  sale.closesAtMs + (hasLastingWaitlist(sale) ? waitlistAfterCloseMs : 0);
+  hasLastingWaitlist(sale) ? (sale.waitlistEndsAtMs ?? sale.closesAtMs + waitlistAfterCloseMs) : sale.closesAtMs;
+
+interface AllocationTerms extends WaitlistTerms {
+  state: StoredSaleState;
+  closesAtMs: number;
+  collectByMs: number | null;
+  paymentWindowMs: number;
+  returns: 'line' | 'list';
+}
+
+/**
+ * The latest time at which a sale's terms let its queue allocate units. The order service can end the queue sooner.
+ * @param handOverAtMs when the next session needs the leftover units
+ */
+export function allocatesUntilMs(sale: AllocationTerms, handOverAtMs = Infinity): number {
+  const { state, closesAtMs, collectByMs, waitlistEndsAtMs } = sale;
+  if (state === 'ENDED' || state === 'WITHDRAWN') return 0;
+  const byReturnsMs = closesAtMs + (sale.returns === 'list' ? servedAfterCloseMs : 0);
+  // A sale cannot be resumed after its close.
+  const lastingMs = state === 'PAUSED' ? 0 : Math.min(waitlistLimitMs(sale), handOverAtMs);
+  const lastWinMs = waitlistEndsAtMs ? waitlistEndsAtMs - sale.paymentWindowMs : Infinity;
+  return Math.min(Math.max(byReturnsMs, lastingMs), lastWinMs, collectByMs ?? Infinity);
+}
 
 /** The states of a reservation that buyers see. */
 export const reservationStates = ['QUEUED', 'ORDERED', 'PAID', 'FULFILLED', 'RELEASED'] as const;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { accountSchema } from '../people/account.js';
 import { recipientKinds } from '../people/recipient.js';
 import { skuSchema } from '../sales/sku.js';
-import { afterApproval, itemTerm, saleTerm, type ChangeRule, type Terms } from './term.js';
+import { afterApproval, itemTerm, saleTerm, whileSelling, type ChangeRule, type Terms } from './term.js';
 import * as kind from './term-kinds.js';
 
 const always = afterApproval('now', 'now', 'now');
@@ -54,6 +54,13 @@ export const saleTerms = {
     kind.optionalWindowSeconds,
     beforeArming,
     { ...rehearsedAs(undefined), raffles: { only: undefined } },
+    'list',
+  ),
+  /** When the last win from the waitlist is due. It stays put if the opening moves, and a copy keeps its distance from the close. */
+  waitlistEndsAtMs: saleTerm(
+    kind.removableTime,
+    whileSelling(always),
+    { ...rehearsedAs(undefined), copy: 'new', raffles: { only: undefined } },
     'list',
   ),
   /** The gateways enforce `attemptsPerMinute`, which is per account, and `totalAttemptsPerMinute`. */

@@ -100,6 +100,12 @@ export const optionalTime = {
   send: (ms: number | null) => ms ?? undefined,
 };
 
+/** A time that null removes. */
+export const removableTime = {
+  ...readAs(timestamp.nullish(), time.message.optional(), (given) => (given ? Date.parse(given) : undefined)),
+  show: (ms: number | undefined) => (ms === undefined ? undefined : timeText(ms)),
+};
+
 /** How long a buyer has to pay. */
 export const windowSeconds = plain(z.int().min(1).max(86_400), z.int());
 export const optionalWindowSeconds = readAs(

@@ -37,6 +37,9 @@ export const afterApproval = (approved: Effect, armed: Effect, open: Effect): Ch
   WITHDRAWN: 'refused',
 });
 
+/** For a term that can still change after the close, for as long as the waitlist runs. */
+export const whileSelling = (rule: ChangeRule): ChangeRule => ({ ...rule, ENDED: rule.OPEN });
+
 /** What becomes of a term in the sales that are made from a sale, and in a raffle. */
 export interface CopyRule<Value> {
   /** In a copy, also as a session. `new`: the request names it, or it gets its default. `moves`: by as much as the opening. */

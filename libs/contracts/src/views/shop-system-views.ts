@@ -17,6 +17,7 @@ export const eventTypes = [
   'sale.opened',
   'sale.drawn',
   'sale.ended',
+  'sale.selling-ended',
   'sale.changed',
   'item.sold-out',
   'item.back',

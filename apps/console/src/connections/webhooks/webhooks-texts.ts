@@ -18,6 +18,7 @@ export const standardLabels: Record<Exclude<EventType, OptInEventType>, string> 
   'sale.changed': 'Sale updated',
   'sale.drawn': 'Raffle drawn',
   'sale.ended': 'Sale ended',
+  'sale.selling-ended': 'Sale and waitlist over',
   'item.sold-out': 'Product sold out',
   'item.back': 'Product back in stock',
 };
@@ -111,6 +112,7 @@ export const useWebhookTexts = textsOf({
       'sale.changed': '活动有更新',
       'sale.drawn': '抽签已开奖',
       'sale.ended': '活动已结束',
+      'sale.selling-ended': '活动及候补均已结束',
       'item.sold-out': '商品已售罄',
       'item.back': '商品恢复有货',
       'order.won': '买家已抢到或中签',

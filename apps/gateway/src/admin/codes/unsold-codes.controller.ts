@@ -51,7 +51,8 @@ export class UnsoldCodesController {
     const item = next.ok ? next.value.items.find(({ id }) => id === to.itemId) : undefined;
     if (!next.ok || !item) return refuse('NOT_FOUND', 'target-item-not-found');
     if (item.kind !== 'voucher') return wrongItem('target-is-no-voucher');
-    if (overStates.has(next.value.state)) return wrongItem(because('target-sale-over', { state: next.value.state }));
+    if (overStates.has(next.value.state) && !next.value.waitlistUntil)
+      return wrongItem(because('target-sale-over', { state: next.value.state }));
     if (to.itemId === from.itemId) return wrongItem('target-is-source');
     return repeat('moved', (part) => this.services.request('move-codes', { actor: call.actor, from, to, part }));
   }

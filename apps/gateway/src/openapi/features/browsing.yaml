@@ -235,6 +235,7 @@ components:
           description: When entries close. Raffles only.
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }
+        waitlistEndsAt: { $ref: 'sales.yaml#/components/schemas/WaitlistEndsAt' }
         onePerHousehold: { $ref: 'sales.yaml#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
@@ -280,6 +281,7 @@ components:
           description: When entries close. Raffles only.
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }
+        waitlistEndsAt: { $ref: 'sales.yaml#/components/schemas/WaitlistEndsAt' }
         onePerHousehold: { $ref: 'sales.yaml#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
@@ -319,6 +321,7 @@ components:
           description: When entries close. Raffles only.
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }
+        waitlistEndsAt: { $ref: 'sales.yaml#/components/schemas/WaitlistEndsAt' }
         onePerHousehold: { $ref: 'sales.yaml#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: 'sales.yaml#/components/schemas/FirstCome' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }

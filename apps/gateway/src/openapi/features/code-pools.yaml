@@ -102,7 +102,7 @@ paths:
     post:
       operationId: moveCodes
       summary: Move unissued codes to another sale's item
-      description: The source sale must have ended or be a draft, and keeps enough codes to cover its open orders. PINs move with their codes.
+      description: The source sale must have ended or be a draft, and keeps enough codes to cover its open orders. While buyers are on its waitlist, it also keeps one for each free unit, so end the waitlist first (`closeSale`) to move them all. PINs move with their codes.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:

@@ -74,6 +74,8 @@ components:
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
         entriesCloseAt: { $ref: 'common.yaml#/components/schemas/Timestamp', description: Only in a raffle. }
+        canSell: { $ref: 'sales.yaml#/components/schemas/CanSell' }
+        waitlistUntil: { $ref: 'sales.yaml#/components/schemas/RunningWaitlistUntil' }
     EventItem:
       type: object
       required: [id, saleId, skuId, title, price, listPrice, until]

@@ -73,9 +73,9 @@ paths:
       operationId: closeSale
       summary: End a sale early, or end its waitlist
       description: |-
-        Takes effect at all gateways within a second, and also ends the waitlist. A race with `winnersWindowSeconds` or
-        `onePerHousehold` therefore accepts it for three days after `closesAt`. Merchants get 403 unless they can
-        self-publish (`allowSelfPublishing`).
+        Takes effect at all gateways within a second, and also ends the waitlist. After `closesAt`, it is accepted for as long as
+        the waitlist could run, and any merchant can call it. Before that, merchants get 403 unless they can self-publish
+        (`allowSelfPublishing`).
       x-roles: [merchant, operator]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
@@ -105,7 +105,8 @@ paths:
       summary: Add units to an item, or remove unsold ones, during a sale
       description: |-
         Removing more units than are free, or adding more than the inventory has free, gets `INSUFFICIENT_STOCK` and
-        changes nothing. Returns `INVALID_TRANSITION` before the sale is armed and after it ends. After a 503
+        changes nothing. Returns `INVALID_TRANSITION` before the sale is armed and after it ends, except that units can be
+        added while its waitlist runs. After a 503
         `UNAVAILABLE` with `outcome: "unknown"`, the stock may have changed; a request with the same key returns the
         result.
 

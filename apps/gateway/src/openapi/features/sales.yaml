@@ -154,6 +154,9 @@ paths:
         Creates a draft with the same items, limits, texts and pictures, but with new times. Waves move with the
         opening. `warnings` says if uploaded accounts or presale codes must be uploaded again. Transfer voucher codes
         with `moveCodes`.
+
+        A copy with `units: left` isn't armed while the original or its waitlist is still selling, and `warnings` says so. Units that the
+        original sells in the meantime are deducted from the copy's quotas.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:
@@ -249,6 +252,21 @@ components:
       description: >-
         Makes a `race` a first-come sale, which never has a queue: buyers get an entry token in advance and call `createReservation`, and
         returned units go back on sale. It can't be combined with `winnersWindowSeconds` or `returns: list`, or changed after approval. Absent if off.
+    WaitlistEndsAt:
+      type: string
+      format: date-time
+      description: >-
+        When the waitlist ends. The last unit is allocated one `paymentWindowSeconds` before it, and new wins are due by then. If it's
+        absent, a race with `winnersWindowSeconds` or `onePerHousehold` allocates units for three days after `closesAt`.
+    CanSell:
+      type: boolean
+      description: >-
+        Whether the sale can place more orders, now or later. It stays true after the sale has `ENDED` until the last reservations have
+        arrived, the waitlist is over and no late payment can reacquire a unit.
+    RunningWaitlistUntil:
+      type: string
+      format: date-time
+      description: Present while the sale has closed and its waitlist is running. It's the latest time at which a waiting buyer can win.
     OnePerHousehold:
       type: boolean
       description: Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off.
@@ -314,6 +332,9 @@ components:
           description: Required for raffles, and only for them. Entries are accepted from `opensAt` until this time, and units go to the drawn numbers until `closesAt`.
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { oneOf: [{ $ref: '#/components/schemas/WinnersWindowSeconds' }, { type: 'null' }] }
+        waitlistEndsAt:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/TimestampInput' }, { type: 'null' }]
+          description: When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default.
         onePerHousehold: { oneOf: [{ $ref: '#/components/schemas/OnePerHousehold' }, { type: 'null' }] }
         firstCome: { oneOf: [{ $ref: '#/components/schemas/FirstCome' }, { type: 'null' }] }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
@@ -339,6 +360,8 @@ components:
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
         endedAt: { $ref: '#/components/schemas/SetByPlatform' }
+        canSell: { $ref: '#/components/schemas/SetByPlatform' }
+        waitlistUntil: { $ref: '#/components/schemas/SetByPlatform' }
         preview: { $ref: '#/components/schemas/SetByPlatform' }
         pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
@@ -364,6 +387,9 @@ components:
         collectBy:
           $ref: 'common.yaml#/components/schemas/TimestampInput'
           description: 'Only for `payment: at-pickup`. By default, it shifts with the opening.'
+        waitlistEndsAt:
+          $ref: 'common.yaml#/components/schemas/TimestampInput'
+          description: By default, it shifts with the close.
         units:
           type: string
           enum: [planned, left]
@@ -386,6 +412,9 @@ components:
           description: Required for raffles, and only for them. Entries are accepted from `opensAt` until this time, and units go to the drawn numbers until `closesAt`.
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { oneOf: [{ $ref: '#/components/schemas/WinnersWindowSeconds' }, { type: 'null' }] }
+        waitlistEndsAt:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/TimestampInput' }, { type: 'null' }]
+          description: When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default.
         onePerHousehold: { oneOf: [{ $ref: '#/components/schemas/OnePerHousehold' }, { type: 'null' }] }
         firstCome: { oneOf: [{ $ref: '#/components/schemas/FirstCome' }, { type: 'null' }] }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
@@ -411,6 +440,8 @@ components:
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
         endedAt: { $ref: '#/components/schemas/SetByPlatform' }
+        canSell: { $ref: '#/components/schemas/SetByPlatform' }
+        waitlistUntil: { $ref: '#/components/schemas/SetByPlatform' }
         preview: { $ref: '#/components/schemas/SetByPlatform' }
         pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
@@ -563,6 +594,9 @@ components:
           description: When entries close. Raffles only.
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: '#/components/schemas/WinnersWindowSeconds' }
+        waitlistEndsAt: { $ref: '#/components/schemas/WaitlistEndsAt' }
+        canSell: { $ref: '#/components/schemas/CanSell' }
+        waitlistUntil: { $ref: '#/components/schemas/RunningWaitlistUntil' }
         onePerHousehold: { $ref: '#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: '#/components/schemas/FirstCome' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
@@ -715,6 +749,9 @@ components:
           description: When entries close. Raffles only.
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds: { $ref: '#/components/schemas/WinnersWindowSeconds' }
+        waitlistEndsAt: { $ref: '#/components/schemas/WaitlistEndsAt' }
+        canSell: { $ref: '#/components/schemas/CanSell' }
+        waitlistUntil: { $ref: '#/components/schemas/RunningWaitlistUntil' }
         onePerHousehold: { $ref: '#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: '#/components/schemas/FirstCome' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }

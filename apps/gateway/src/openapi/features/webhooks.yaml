@@ -157,6 +157,7 @@ components:
               - sale.opened
               - sale.drawn
               - sale.ended
+              - sale.selling-ended
               - sale.changed
               - item.sold-out
               - item.back

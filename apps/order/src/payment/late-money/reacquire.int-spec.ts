@@ -93,6 +93,14 @@ describe('late money (captured after its order was closed) in a sale that reserv
     expect(harness.refundsOf(paymentId)).toEqual([]);
   });
 
+  it('is refunded once a copy has taken the remaining stock', async () => {
+    const all = await harness.late();
+    await at.database.query('UPDATE sale SET stock_handed_over = true WHERE sale_id = $1', [all.sale.saleId]);
+    await harness.notify(all, 'captured');
+    await eventually(async () => expect(await harness.paymentNow(all.paymentId)).toMatchObject({ late: 'REFUNDED' }));
+    expect(reserveAttempts.filter(({ rid }) => rid === all.renewed.rid)).toEqual([]);
+  });
+
   it('pays a new order whose price was lowered meanwhile, and the difference goes back', async () => {
     const all = await harness.late();
     const { saleId } = all.sale;

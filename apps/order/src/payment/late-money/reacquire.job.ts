@@ -56,6 +56,8 @@ export class ReacquireJob {
     if (await this.orders.find(late.newRid)) return this.money.settle(late);
     if (!late.captured) return this.money.giveUp(late, 'the provider gave it back', late.attempts > 1);
     const { saleId, accountId } = late;
+    if (await this.isHandedOver(saleId))
+      return this.money.giveUp(late, 'a copy has the remaining stock', late.attempts > 1);
     const isExcluded = (await excludedAmong(this.database, saleId, [accountId])).length > 0;
     const verdict = await this.gate.check('late-payment', { accountId, isExcluded });
     if (late.ageSeconds > giveUpAfterSeconds)
@@ -74,5 +76,11 @@ export class ReacquireJob {
     // An earlier request may have succeeded although its response was lost.
     if (answer === 'refused') return this.money.giveUp(late, word, late.attempts > 1);
     throw new Error(`the reservation was answered with ${word}`);
+  }
+
+  private async isHandedOver(saleId: string): Promise<boolean> {
+    return (
+      (await this.database.query('SELECT FROM sale WHERE sale_id = $1 AND stock_handed_over', [saleId])).length > 0
+    );
   }
 }

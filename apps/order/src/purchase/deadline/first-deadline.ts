@@ -8,9 +8,18 @@ const perWinnerMs = minuteMs / 1_000;
 /** Unpaid units are not kept from the rest of the queue for longer than this. */
 const extraMaxMs = 60 * minuteMs;
 
-/** Buyers who pay at pickup have until the sale's date. Those who come later have as long as others have to pay. */
-export const payByOf = ({ collectByMs, paymentWindowMs }: SaleCopy, nowMs: number): Date =>
-  new Date(Math.max(collectByMs ?? 0, nowMs + paymentWindowMs));
+/**
+ * Everyone gets the checkout window, and buyers who pay at pickup have until the sale's date.
+ * @param extraMs a winner's additional time, which ends with the waitlist
+ */
+export function payByOf(
+  { collectByMs, paymentWindowMs, waitlistEndsAtMs }: SaleCopy,
+  nowMs: number,
+  extraMs = 0,
+): Date {
+  const usualMs = nowMs + paymentWindowMs;
+  return new Date(Math.max(collectByMs ?? 0, usualMs, Math.min(usualMs + extraMs, waitlistEndsAtMs ?? Infinity)));
+}
 
 interface Round {
   nowMs: number;

@@ -78,7 +78,7 @@ export class CreateOrder {
     if (stuck.length === 0 || work.sale.state === 'WITHDRAWN') return [];
     const unparked: OrderRow[] = [];
     for (const { win, rids } of await readParkedWins(work.tx, work.sale.saleId, stuck)) {
-      const payBy = payByOf(work.sale, work.nowMs + (win?.extraWindowMs ?? 0));
+      const payBy = payByOf(work.sale, work.nowMs, win?.extraWindowMs);
       const rows = await this.orders.unpark(work.tx, work.sale.saleId, rids, payBy);
       await this.announcer.sync(work.tx, rows);
       await this.announcer.notify(work.tx, rows, win ? eventFieldsOf(win) : undefined);

@@ -79,7 +79,7 @@ export function newPurchase(
     ...offerFieldsOf(work, lane, reservation),
     maxTotal: null,
     currency: sale.currency,
-    payBy: state === 'PENDING' ? payByOf(sale, nowMs + (reservation.queueWin?.extraWindowMs ?? 0)) : null,
+    payBy: state === 'PENDING' ? payByOf(sale, nowMs, reservation.queueWin?.extraWindowMs) : null,
     reservedAt: new Date(reservation.reservedAtMs),
     createdAt: now,
     updatedAt: now,

@@ -2,7 +2,6 @@ import {
   itemLimitOf,
   priceOf,
   productLimitsOf,
-  waitlistLimitMs,
   type ChargeTerms,
   type ItemQuantity,
   type PersonRule,
@@ -13,14 +12,11 @@ import { Database, InfrastructureError, isoTime, RequestClient, texts, type Tran
 import { Injectable } from '@nestjs/common';
 import QuickLRU from 'quick-lru';
 import { saleColumns, type SaleCopy } from '../../stock/sale/sale.store.js';
+import { servedUntilMs, waitlistFactsSql, type WaitlistFacts } from '../../stock/sale/waitlist.js';
 import { hasExclusionsSql } from '../../purchase/gate/excluded-sql.js';
 import type { ItemLimits, Limits } from '../../purchase/steps/purchase-limits.js';
 import { unlessDown } from '../../common/unless-down.js';
 
-/** With `returns: list`, returned units go to the queue for this long after the sale closes. */
-export const servedAfterCloseMs = 86_400_000;
-/** A waitlist ends this long before the next session opens, so that session starts with the leftover units and knows who has bought. */
-const beforeNextSessionMs = 60_000;
 const documentKeptMs = 2_000;
 
 type Shared =
@@ -32,25 +28,20 @@ type Shared =
   | 'closesAtMs'
   | 'collectByMs'
   | 'winnersWindowSeconds'
+  | 'waitlistEndsAtMs'
+  | 'paymentWindowMs'
   | 'returns'
   | 'currency'
   | 'perAccount'
   | 'perIp';
 
 /** A sale as its queue needs it. */
-export interface QueueSale extends Pick<SaleCopy, Shared>, ChargeTerms {
+export interface QueueSale extends Pick<SaleCopy, Shared>, WaitlistFacts, ChargeTerms {
   title: string;
   ridSecret: string;
   personRule: PersonRule;
-  onePerHousehold?: boolean | undefined;
-  firstCome?: boolean | undefined;
   /** The sale's activity, if each buyer may buy in only one of its sessions. */
   exclusiveActivityId: string | null;
-  /** When the next session of its activity opens. Null until that session is armed. */
-  nextSessionAtMs: number | null;
-  /** The queue has ended for good, and its buyers are being told. */
-  isQueueClosed: boolean;
-  isArchived: boolean;
   /** Only known for an armed sale. */
   hasExclusions?: boolean;
   edits?: SaleEdits | null;
@@ -78,21 +69,7 @@ interface OfferedItem extends ItemLimits {
   reducedAtMs?: number | null;
 }
 
-/** When the queue stops allocating units. A waitlist that nobody is on ends sooner. */
-export function servedUntilMs(sale: QueueSale): number {
-  const { state, closesAtMs, collectByMs } = sale;
-  if (state === 'ENDED' || state === 'WITHDRAWN') return 0;
-  const untilMs = sale.isArchived || sale.isQueueClosed ? closesAtMs : waitlistEndMs(sale);
-  return Math.min(untilMs, collectByMs ?? Infinity);
-}
-
-function waitlistEndMs(sale: QueueSale): number {
-  const byReturnsMs = sale.closesAtMs + (sale.returns === 'list' ? servedAfterCloseMs : 0);
-  // A sale cannot be resumed after its close.
-  if (sale.state === 'PAUSED') return byReturnsMs;
-  const byWindowMs = Math.min(waitlistLimitMs(sale), (sale.nextSessionAtMs ?? Infinity) - beforeNextSessionMs);
-  return Math.max(byReturnsMs, byWindowMs);
-}
+export { servedUntilMs };
 
 /** The API's field for a queue that is still served, and outlasts its sale. */
 export function waitlistUntilOf(sale: QueueSale, nowMs: number): { waitlistUntil?: string } {
@@ -115,13 +92,21 @@ export class QueueSales {
     return (await readCopiedSale(this.database, saleId)) ?? this.findAnnounced(saleId, version);
   }
 
-  /** Adds the winners' window to a copy that 1.2 made without it during a rolling update. Returns false if promotion is down. */
-  async completeCopy({ saleId, winnersWindowSeconds }: SaleCopy): Promise<boolean> {
-    if (winnersWindowSeconds !== null) return true;
+  /** Adds the terms that an earlier release dropped when it copied or changed the sale. Returns false if promotion is down. */
+  async completeCopy({ saleId, winnersWindowSeconds, waitlistEndsAtMs }: SaleCopy): Promise<boolean> {
     const response = await unlessDown(this.client.request('get-published', { saleId }, { timeoutMs: 1_000 }));
-    const seconds = response?.sale?.winnersWindowSeconds;
-    if (seconds)
-      await this.database.query('UPDATE sale SET winners_window_seconds = $2 WHERE sale_id = $1', [saleId, seconds]);
+    const published = response?.sale;
+    if (winnersWindowSeconds === null && published?.winnersWindowSeconds)
+      await this.database.query('UPDATE sale SET winners_window_seconds = $2 WHERE sale_id = $1', [
+        saleId,
+        published.winnersWindowSeconds,
+      ]);
+    if (published?.waitlistEndsAtMs && published.waitlistEndsAtMs !== waitlistEndsAtMs)
+      await this.database.query('UPDATE sale SET waitlist_ends_at_ms = $2 WHERE sale_id = $1 AND version <= $3', [
+        saleId,
+        published.waitlistEndsAtMs,
+        published.version,
+      ]);
     return Boolean(response);
   }
 
@@ -143,12 +128,8 @@ export async function readCopiedSale(
 ): Promise<(QueueSale & { copy: SaleCopy }) | null> {
   const [row] = await from.query<SaleCopy & Omit<QueueSale, 'copy' | 'document'>>({
     name: 'queue-sale',
-    text: `SELECT ${saleColumns}, title, rid_secret AS "ridSecret", edits, archived_at IS NOT NULL AS "isArchived",
-      CASE WHEN one_session_per_buyer THEN activity_id END AS "exclusiveActivityId", one_per_household AS "onePerHousehold",
-      first_come AS "firstCome",
-      (SELECT min(opens_at_ms) FROM sale later
-       WHERE activity_id = sale.activity_id AND opens_at_ms > sale.opens_at_ms AND state <> 'WITHDRAWN') AS "nextSessionAtMs",
-      EXISTS (SELECT FROM queue WHERE sale_id = $1 AND closed_at IS NOT NULL) AS "isQueueClosed",
+    text: `SELECT ${saleColumns}, ${waitlistFactsSql}, title, rid_secret AS "ridSecret", edits,
+      CASE WHEN one_session_per_buyer THEN activity_id END AS "exclusiveActivityId",
       ${hasExclusionsSql('$1')} AS "hasExclusions"
       FROM sale WHERE sale_id = $1`,
     values: [saleId],
@@ -196,6 +177,7 @@ export const saleOfDocument = (document: SaleDocument): QueueSale => ({
   // A sale that closes without having been armed has no units that could return.
   winnersWindowSeconds: Date.now() < document.closesAtMs ? (document.winnersWindowSeconds ?? null) : null,
   onePerHousehold: Date.now() < document.closesAtMs && document.onePerHousehold,
+  waitlistEndsAtMs: Date.now() < document.closesAtMs ? (document.waitlistEndsAtMs ?? null) : null,
   exclusiveActivityId: null,
   nextSessionAtMs: null,
   isQueueClosed: false,

@@ -1,6 +1,6 @@
+import { servedAfterCloseMs } from '@floodgate/contracts';
 import { InfrastructureError, texts, type Database, type Transaction } from '@floodgate/platform';
 import { nowMsSql } from './queue-row.js';
-import { servedAfterCloseMs } from './queue-sales.js';
 
 /** What earlier releases have left behind, as lists of sales. */
 export interface Leftovers {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { SaleDocument } from '@floodgate/contracts';
 import { isoTime, Outbox } from '@floodgate/platform';
 import { eventually, neverStopping } from '@floodgate/platform/testing';
@@ -8,11 +9,14 @@ import { QueueJob } from '../../queue/queue.job.js';
 import { readQueue } from '../../queue/state/queue-row.js';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
+import { Restock } from '../../stock/stock-change/restock.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture } from '../../support/queue-fixture.js';
 import { ArchiveStore } from '../reconcile/archive.store.js';
 import type { AuditSale } from '../reconcile/audit-sale.js';
 import { FreeStockJob } from '../reconcile/free-stock.job.js';
+import { HandOverStockController } from '../selling-end/hand-over-stock.controller.js';
+import { SellingEnd } from '../selling-end/selling-end.js';
 
 const hourMs = 3_600_000;
 let at: PurchaseFixture;
@@ -24,11 +28,14 @@ beforeAll(async () => {
 afterEach(() => void jest.restoreAllMocks());
 afterAll(() => at.drop());
 
+const selling = (): SellingEnd => new SellingEnd(at.database, at.get(Outbox));
+
 async function runJobs(): Promise<void> {
   await at.get(QueueJob).run(neverStopping);
-  // No lane is loaded here, so the job never asks the audit.
-  await new FreeStockJob(at.database, at.inventory, {} as AuditSale).run(neverStopping);
+  const audit = { isSettling: async () => false } as unknown as AuditSale;
+  await new FreeStockJob(at.database, at.inventory, audit).run(neverStopping);
   await at.get(PassOnUnitsJob).run(neverStopping);
+  await selling().run(neverStopping);
 }
 
 /** Ann holds the only unit of the first item and Bob waits for it. Nobody wants the ten socks. */
@@ -143,5 +150,113 @@ describe('the waitlist of a closed sale', () => {
     await eventually(async () => expect(await handOver()).toEqual(['over', true, 20]));
     await queues.change(next, { state: 'WITHDRAWN' });
     expect(await returnUnit(first)).toBe('ENDED');
+  });
+});
+
+describe('the end of the selling', () => {
+  const plain = { winnersWindowSeconds: undefined };
+  const timesPublished = async (saleId: string): Promise<number> =>
+    (await at.messages('sale.selling-ended', saleId)).length;
+  const handOver = async (saleId: string): Promise<number[] | undefined> =>
+    (await new HandOverStockController(at.database, at.sales, selling()).handOver({ saleId })).items
+      ?.map(({ left }) => left)
+      .toSorted((one, other) => one - other);
+
+  it.each(['ENDED', 'WITHDRAWN'] as const)('is published once, when a running waitlist is %s', async (state) => {
+    const saleId = await closedAgo(1);
+    expect([await timesPublished(saleId), await handOver(saleId)]).toEqual([0, undefined]);
+    await queues.change(saleId, { state });
+    await runJobs();
+    expect(await handOver(saleId)).toEqual([0, 10]);
+    await runJobs();
+    expect(await timesPublished(saleId)).toBe(1);
+  });
+
+  it('comes with the close of a sale that has no queue, and again after a late extension', async () => {
+    const saleId = await at.sale({ more: { firstCome: true } });
+    for (const times of [0, 1]) {
+      await queues.change(saleId, { closesAtMs: Date.now() + hourMs });
+      await runJobs();
+      expect([await timesPublished(saleId), await handOver(saleId)]).toEqual([times, undefined]);
+      await queues.change(saleId, { closesAtMs: Date.now() - 1 });
+      await runJobs();
+      expect(await timesPublished(saleId)).toBe(times + 1);
+    }
+  });
+
+  it('waits for late payments, unless a copy takes the stock', async () => {
+    const saleId = await closedAgo(1, { ...plain, latePayment: 'reacquire' });
+    expect([await phaseOf(saleId), await timesPublished(saleId)]).toEqual(['over', 0]);
+    await handOver(saleId);
+    expect(await timesPublished(saleId)).toBe(1);
+  });
+
+  it('gives units to a copy or to the next session, never to both', async () => {
+    const activity = { id: 'A000000002', title: 'Series' };
+    const first = await closedAgo(1, { ...plain, activity });
+    await handOver(first);
+    const next = await at.sale({ items: [{ skuId: 'socks' }], more: { activity, opensAtMs: Date.now() + 600_000 } });
+    await at.tx((tx) => at.sales.noteLoaded(tx, next, 0, 1));
+    await runJobs();
+    expect(await at.database.query('SELECT allotment FROM lane_item WHERE sale_id = $1', [next])).toEqual([
+      { allotment: 10 },
+    ]);
+  });
+});
+
+describe('a restock after the close', () => {
+  async function restock(saleId: string, nth: number): Promise<string> {
+    const { copy, ridSecret } = await queues.sale(saleId);
+    const items = [{ itemId: `${saleId}-${nth}`, quantity: 1 }];
+    const request = { sale: copy!, ridSecret, accountId: 'merchant', key: randomUUID(), items, reason: 'Found' };
+    const added = await at.tx((tx) => at.get(Restock).add(tx, request));
+    return added.ok ? 'ok' : added.code;
+  }
+
+  it('is accepted only while the waitlist runs, and only for units that exist', async () => {
+    const saleId = await closedAgo(1);
+    expect([await restock(saleId, 1), await restock(saleId, 2)]).toEqual(['INSUFFICIENT_STOCK', 'ok']);
+    await queues.change(saleId, { state: 'ENDED' });
+    expect(await restock(saleId, 2)).toBe('INVALID_TRANSITION');
+    expect(await restock(await closedAgo(1, { winnersWindowSeconds: undefined }), 2)).toBe('INVALID_TRANSITION');
+  });
+});
+
+describe("the waitlist's end that a merchant has set", () => {
+  const checkoutMs = 600_000;
+  const payByOf = async (saleId: string, accountId: string): Promise<number> =>
+    (await at.orders.find((await queues.entry(saleId, accountId))!.reservationId!))!.payBy!.getTime();
+
+  it.each([
+    [100, checkoutMs + 60_000, 'ORDERED'],
+    [1, checkoutMs, 'ENDED'],
+  ])('%d hours after the close and %d ms ahead, leaves the next entry %s', async (hours, aheadMs, state) => {
+    const saleId = await closedAgo(hours, { winnersWindowSeconds: undefined, waitlistEndsAtMs: Date.now() + hourMs });
+    await queues.change(saleId, { waitlistEndsAtMs: Date.now() + aheadMs });
+    expect(await returnUnit(saleId)).toBe(state);
+  });
+
+  it('is the latest deadline of new wins, and leaves earlier ones alone', async () => {
+    const saleId = await closedAgo(1);
+    await at.database.query("UPDATE wish SET joined_at = joined_at - interval '1 hour' WHERE sale_id = $1", [saleId]);
+    await at.database.query("UPDATE orders SET pay_by = now() + interval '12 hours' WHERE sale_id = $1", [saleId]);
+    const first = await payByOf(saleId, 'ann');
+    const waitlistEndsAtMs = Date.now() + hourMs;
+    await queues.change(saleId, { waitlistEndsAtMs });
+    await queues.change(saleId, {}); // As an earlier release sends it.
+    expect(await payByOf(saleId, 'ann')).toBe(first);
+    await returnUnit(saleId);
+    expect(await payByOf(saleId, 'bob')).toBe(waitlistEndsAtMs);
+  });
+
+  it('is read from promotion if an earlier release has applied the change without it', async () => {
+    const saleId = await closedAgo(1);
+    await queues.change(saleId, {});
+    const { version } = await queues.sale(saleId);
+    queues.answers['get-published'] = (asked: { saleId: string }) => ({
+      sale: asked.saleId === saleId ? { version, waitlistEndsAtMs: Date.now() + 1 } : null,
+    });
+    await runJobs();
+    expect(await returnUnit(saleId)).toBe('ENDED');
   });
 });

@@ -50,6 +50,12 @@ export class InventoryStore {
       throw new StockShortError(short.map(({ skuId, free }) => ({ skuId, missing: -free })));
   }
 
+  /** A closed sale sets nothing aside, so its waitlist can only get free units. Throws StockShortError if there are too few. */
+  async demandFree(tx: Transaction, merchantId: string, skuId: string, units: number): Promise<void> {
+    const free = (await this.spare(tx, { merchantId, stockFreed: true }, [skuId])).get(skuId)!;
+    if (free < units) throw new StockShortError([{ skuId, missing: units - free }]);
+  }
+
   /**
    * Call it after sales have set units aside or freed some, in the same transaction. An outside warehouse then delivers
    * missing units, or gets back units that no sale needs.

@@ -45,6 +45,8 @@ export interface SaleCopy extends ChargeTerms {
   paymentWindowMs: number;
   /** The payment window of buyers who waited in the queue. Null: they get the usual one. */
   winnersWindowSeconds: number | null;
+  /** When the last win from the waitlist is due. Null unless the merchant has set it. */
+  waitlistEndsAtMs: number | null;
   latePayment: SaleDocument['latePayment'];
   currency: string;
   perAccount: number | null;
@@ -82,7 +84,8 @@ const hasQueueSql = (sale: string): string =>
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
   ${modeSql('entries_close_at_ms')} AS mode, entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
-  late_payment AS "latePayment", winners_window_seconds AS "winnersWindowSeconds", ${termsHistorySql} AS "termsHistory", ${hasQueueSql('sale')},
+  late_payment AS "latePayment", winners_window_seconds AS "winnersWindowSeconds", waitlist_ends_at_ms::float8 AS "waitlistEndsAtMs",
+  ${termsHistorySql} AS "termsHistory", ${hasQueueSql('sale')},
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
 /** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */
@@ -127,9 +130,9 @@ export class SaleStore {
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
          unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms,
            needs_all_codes, one_session_per_buyer, shop_name, entries_close_at_ms,
-         person_rule, winners_window_seconds, one_per_household, first_come, ${chargeKinds.map(chargeColumn).join(', ')})
+         person_rule, winners_window_seconds, one_per_household, first_come, waitlist_ends_at_ms, ${chargeKinds.map(chargeColumn).join(', ')})
        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-         $26, $27, ${chargeKinds.map((_, index) => `$${28 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         $26, $27, $28, ${chargeKinds.map((_, index) => `$${29 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -158,6 +161,7 @@ export class SaleStore {
         sale.winnersWindowSeconds ?? null,
         sale.onePerHousehold ?? false,
         isFirstCome(sale),
+        sale.waitlistEndsAtMs ?? null,
         ...chargeKinds.map((kind) => (sale[kind] ? JSON.stringify(sale[kind]) : null)),
       ],
     );
@@ -178,7 +182,10 @@ export class SaleStore {
     return true;
   }
 
-  /** Applies a newer version of a sale: its state, and its times, payment window and prices if the message has them. */
+  /**
+   * Applies a newer version of a sale: its state, and its times, payment window and prices if the message has them.
+   * An extension that arrives after the old closing time lets the sale sell again.
+   */
   async change(tx: Transaction, change: MessageBody<'sale.changed'>): Promise<'applied' | 'outdated' | 'missing'> {
     const { saleId, version, state, opensAtMs, closesAtMs, paymentWindowMs } = change;
     if (!(await this.read(tx, saleId))) return (await this.isPurged(tx, saleId)) ? 'outdated' : 'missing';
@@ -189,6 +196,8 @@ export class SaleStore {
          opens_at_ms = coalesce($5::bigint, opens_at_ms), closes_at_ms = coalesce($6::bigint, closes_at_ms),
          payment_window_ms = coalesce($7::bigint, payment_window_ms), versions = coalesce($8::jsonb, versions),
          collect_by_ms = coalesce($9::bigint, collect_by_ms), entries_close_at_ms = coalesce($10::bigint, entries_close_at_ms),
+         waitlist_ends_at_ms = CASE WHEN $12 THEN $13::bigint ELSE waitlist_ends_at_ms END,
+         selling_ended_at_ms = CASE WHEN $4 OR coalesce($6::bigint, 0) <= greatest(closes_at_ms, selling_ended_at_ms) THEN selling_ended_at_ms END,
          edits = coalesce($11::jsonb, edits)
        WHERE sale_id = $1 AND version < $2 RETURNING sale_id`,
       [
@@ -196,6 +205,8 @@ export class SaleStore {
         ...[paymentWindowMs ?? null, versions && JSON.stringify(versions), change.collectByMs ?? null],
         change.entriesCloseAtMs ?? null,
         change.edits ? JSON.stringify(change.edits) : null,
+        change.waitlistEndsAtMs !== undefined,
+        change.waitlistEndsAtMs ?? null,
       ],
     );
     return rows.length > 0 ? 'applied' : 'outdated';

@@ -11,10 +11,11 @@ import {
   type Refusal,
   type StockChangeView,
 } from '@floodgate/contracts';
-import { Database, RequestClient, RequestError } from '@floodgate/platform';
+import { Database, RequestClient, RequestError, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockShortError } from '../inventory/inventory.store.js';
 import { SaleStore, type SaleCopy } from '../sale/sale.store.js';
+import { readRunningWaitlist } from '../sale/waitlist.js';
 import { unitsMax } from '../warehouse/warehouse.js';
 import { changeId, StockChangeStore, type NewStockChange, type StockChange } from './stock-change.store.js';
 import { CodesShortError, StockRecorder } from './stock-recorder.js';
@@ -63,7 +64,7 @@ export class ChangeStock {
     const wanted: NewStockChange = { saleId, rid, lane, itemId, delta, accountId, reason };
     // Redis may hold the units already, so the change is finished whatever the state of the sale is now.
     if (known?.state === 'ASKED') return this.takeBack(wanted, nowMs, true);
-    const refusal = refusalForState(sale, nowMs);
+    const refusal = delta > 0 ? await refusalToAdd(this.database, sale, nowMs) : refusalForState(sale, nowMs);
     if (refusal) return refusal;
     return delta > 0 ? this.add(wanted, item.lanes) : this.takeBack(wanted, nowMs, false);
   }
@@ -118,7 +119,17 @@ export class ChangeStock {
   }
 }
 
-export function refusalForState(sale: SaleCopy, nowMs: number): Refusal | null {
+/** Units can be added for as long as anyone can get them. */
+export async function refusalToAdd(
+  from: Database | Transaction,
+  sale: SaleCopy,
+  nowMs: number,
+): Promise<Refusal | null> {
+  const refusal = refusalForState(sale, nowMs);
+  return refusal && (await readRunningWaitlist(from, sale.saleId)) ? null : refusal;
+}
+
+function refusalForState(sale: SaleCopy, nowMs: number): Refusal | null {
   const state = stateOf(sale, nowMs);
   if (state === 'ARMED' || state === 'OPEN' || state === 'PAUSED') return null;
   return refuse('INVALID_TRANSITION', 'stock-not-changeable', { state });

@@ -127,7 +127,8 @@ export class PassOnUnitsJob {
 }
 
 const countsSql = `
-SELECT (SELECT sum(allotment - held - sold - burned)::int FROM lane_item WHERE sale_id = $1 AND item_id = $2) AS free,
+SELECT CASE WHEN s.stock_handed_over THEN 0
+    ELSE (SELECT sum(allotment - held - sold - burned)::int FROM lane_item WHERE sale_id = $1 AND item_id = $2) END AS free,
   i.passed_on AS "passedOn", i.passed_out AS "passedOut", s.archived_at IS NOT NULL AS "isArchived"
 FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id = $2`;
 
@@ -164,7 +165,7 @@ FROM sale n JOIN sale e ON e.activity_id = n.activity_id AND e.opens_at_ms < n.o
 WHERE n.activity_id IS NOT NULL AND n.armed AND NOT n.stock_freed AND n.state NOT IN ('ENDED', 'WITHDRAWN')
   AND n.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 + 10000
   AND e.stock_freed AND e.state <> 'WITHDRAWN' AND (e.archived_at IS NOT NULL OR e.late_payment = 'refund' AND e.returns = 'line')
-  AND NOT ${keepsWaitlistSql('e')}
+  AND NOT ${keepsWaitlistSql('e')} AND NOT e.stock_handed_over
   AND free.units > i.passed_on - i.passed_out
   AND (i.kind = 'goods' OR EXISTS (SELECT FROM code c JOIN code_pool p USING (pool_id)
       WHERE p.sale_id = i.sale_id AND p.item_id = i.item_id AND c.state = 'FREE'))

@@ -39,6 +39,7 @@ export class QuotaRecorder {
     // Throws if this would put more units on sale than there are.
     if (delta > 0 && !isWave) await this.inventory.setAside(tx, sale.merchantId, [item.skuId]);
     else await this.inventory.balance(tx, sale.merchantId, [item.skuId]);
+    if (delta > 0 && sale.stockFreed) await this.inventory.demandFree(tx, sale.merchantId, item.skuId, delta);
     await this.outbox.add(tx, 'stock.changed', [
       {
         saleId,

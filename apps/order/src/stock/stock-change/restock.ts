@@ -16,7 +16,7 @@ import { lockAllLanes } from '../ledger/lane-stock.js';
 import { readPricedItems } from '../offer/present-prices.js';
 import type { SaleCopy } from '../sale/sale.store.js';
 import { unitsMax } from '../warehouse/warehouse.js';
-import { refusalForShortage, refusalForState } from './change-stock.js';
+import { refusalForShortage, refusalToAdd } from './change-stock.js';
 import { changeId, StockChangeStore } from './stock-change.store.js';
 import { StockRecorder } from './stock-recorder.js';
 
@@ -44,7 +44,9 @@ export class Restock {
     const { saleId, lanes } = sale;
     await lockAllLanes(tx, sale);
     const decided =
-      (await this.replay(tx, request)) ?? refusalForState(sale, sale.readAtMs) ?? (await refusalForItems(tx, request));
+      (await this.replay(tx, request)) ??
+      (await refusalToAdd(tx, sale, sale.readAtMs)) ??
+      (await refusalForItems(tx, request));
     if (decided) return decided;
     await tx.query('SAVEPOINT restock');
     const added: StockChangeView[] = [];

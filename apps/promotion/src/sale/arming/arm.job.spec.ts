@@ -2,7 +2,7 @@ import { expect, it, jest } from '@jest/globals';
 import { ArmJob } from './arm.job.js';
 
 it('one run checks all due sales, a few at a time, even if the first ones fail their checklist', async () => {
-  const job = new ArmJob(null as never, null as never, null as never, null as never);
+  const job = new ArmJob(null as never, null as never, null as never, null as never, null as never);
   const rounds = [
     { lookedAt: 5, asked: [] },
     { lookedAt: 5, asked: ['a', 'b'] },

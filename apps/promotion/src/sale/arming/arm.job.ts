@@ -9,6 +9,7 @@ import type { Sale } from '../sale.js';
 import { SaleEntity } from '../sale.entity.js';
 import { saleOf, type SaleRepository } from '../sale-rows.js';
 import { saleDocument } from '../sale-view.js';
+import { RemainingStock } from '../selling/remaining-stock.js';
 
 const everyMs = 1_000;
 
@@ -29,6 +30,7 @@ export class ArmJob {
     @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly outbox: Outbox,
     private readonly facts: PreflightFacts,
+    private readonly remainingStock: RemainingStock,
   ) {}
 
   /** Checks due sales until none is left, or until it is time for the next run. Thousands of sales may open in the same minute. */
@@ -82,6 +84,8 @@ export class ArmJob {
   }
 
   private async errorOf(sale: Sale, nowMs: number): Promise<string | null> {
+    // Taking the stock over changes the sale's version, so it is checked in the next round.
+    if (sale.remainingStock) return this.remainingStock.takeOver(sale, nowMs);
     return armError(sale, await this.facts.gather(sale, 'before'), nowMs, 'before')?.slice(0, 500) ?? null;
   }
 }

@@ -43,6 +43,7 @@ describe('arming', () => {
           opensAtMs: Date.parse(sale.opensAt),
           closesAtMs: Date.parse(sale.closesAt),
           paymentWindowMs: 600_000,
+          waitlistEndsAtMs: null,
         },
       ]),
     );

@@ -25,8 +25,9 @@ const iso = (ms: number): string => new Date(ms).toISOString();
 
 /** The sale in a state, and a time at which it is in this state. */
 function saleIn(state: SaleState): { sale: Sale; nowMs: number } {
+  if (state === 'ENDED') return { sale: draftSale({ state: 'ARMED', winnersWindowSeconds: 3_600 }), nowMs: closesAtMs };
   const stored: StoredSaleState = state === 'OPEN' ? 'ARMED' : state;
-  const isOpen = state === 'OPEN' || state === 'PAUSED' || state === 'ENDED';
+  const isOpen = state === 'OPEN' || state === 'PAUSED';
   const nowMs = opensAtMs + (isOpen ? minuteMs : -60 * minuteMs);
   const sale = draftSale({ state: stored, audience: { accounts: ['ann'], byCode: false } });
   expect(saleStateAt(sale, nowMs)).toBe(state);
@@ -47,6 +48,7 @@ const patches = {
   entriesCloseAtMs: { entriesCloseAt: iso(closesAtMs - minuteMs) },
   mode: { mode: 'lottery', entriesCloseAt: iso(closesAtMs - minuteMs) },
   limits: { limits: { perAccount: 9 } },
+  waitlistEndsAtMs: { waitlistEndsAt: iso(closesAtMs + 60 * minuteMs) },
   collectByMs: { payment: 'at-pickup', collectBy: iso(closesAtMs + minuteMs) },
   shipping: { shipping: { fee: price } },
   codes: { codes: 'all' },
@@ -101,6 +103,29 @@ describe('a change of a sale', () => {
     const at = saleIn(state);
     return editSale(at.sale, patch, merchant, nowMs ?? at.nowMs);
   };
+
+  it("of the waitlist's end needs a time that leaves everyone time to pay, and a waitlist that still runs", () => {
+    const { sale, nowMs } = saleIn('ENDED');
+    const reasonOf = (afterCloseMs: number, more: Partial<Sale> = {}, atMs = nowMs): string | undefined => {
+      const outcome = editSale(
+        { ...sale, ...more },
+        { waitlistEndsAt: iso(closesAtMs + afterCloseMs) },
+        merchant,
+        atMs,
+      );
+      return outcome.ok
+        ? undefined
+        : ((outcome.extra as { errors?: { reason: string }[] }).errors?.[0]?.reason ?? outcome.reason);
+    };
+    const windowMs = sale.paymentWindowSeconds * 1_000;
+    const longestMs = 14 * 86_400_000;
+    expect([reasonOf(windowMs), reasonOf(longestMs)]).toEqual([undefined, undefined]);
+    expect(reasonOf(windowMs - 1)).toBe('waitlist-ends-too-soon');
+    expect(reasonOf(longestMs + 1)).toBe('waitlist-ends-too-late');
+    expect(reasonOf(windowMs, {}, nowMs + windowMs)).toBe('waitlist-end-passed');
+    for (const over of [{ sellingEndedAtMs: nowMs }, { state: 'ENDED' }, { winnersWindowSeconds: undefined }] as const)
+      expect(reasonOf(longestMs, over)).toBe('state-forbids-edit');
+  });
 
   it('changes nothing if the sale is sent back as it is', () => {
     const { items, title, limits } = draftSale();

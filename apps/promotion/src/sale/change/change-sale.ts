@@ -24,6 +24,7 @@ import { armLeadMs } from '../arming/arm-time.js';
 import { patchedContent } from '../draft/sale-input.js';
 import type { FieldChange, Sale, SaleItem } from '../sale.js';
 import { decidesAlone, type CheckedActor } from '../second-person.js';
+import { hasRunningWaitlist } from '../selling/selling.js';
 import { applied, changedFields } from './changed-fields.js';
 import { nameOf } from './proposal-view.js';
 import { regroupingError } from './regrouped-variants.js';
@@ -130,9 +131,10 @@ function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChan
   return allTerms[field].change[ruledAs(sale, nowMs)];
 }
 
-/** A sale that is being armed has the rules of an armed one. */
+/** A sale that is being armed has the rules of an armed one. Once its waitlist is over, it is as fixed as a cancelled one. */
 function ruledAs(sale: Sale, nowMs: number): SaleState {
   const state = saleStateAt(sale, nowMs);
+  if (state === 'ENDED' && !hasRunningWaitlist(sale, nowMs)) return 'WITHDRAWN';
   return state === 'APPROVED' && sale.isCopied ? 'ARMED' : state;
 }
 
@@ -153,14 +155,15 @@ export function changeRules(sale: Sale, nowMs: number, actor?: CheckedActor): Vi
 }
 
 /**
- * Times that change with the opening wait with it: the closing, because otherwise the sale could be much longer than both versions, and
- * `collectBy`, if it moves by as much.
+ * Times that change with the opening wait with it: the closing and the waitlist's end, because otherwise the sale could be much longer than
+ * both versions, and `collectBy`, if it moves by as much.
  */
 function goesWithOpening(change: FieldChange, changes: readonly FieldChange[]): boolean {
-  if (change.field !== 'closesAtMs' && allTerms[change.field].copy !== 'moves') return false;
+  const isEnd = change.field === 'closesAtMs' || change.field === 'waitlistEndsAtMs';
+  if (!isEnd && allTerms[change.field].copy !== 'moves') return false;
   const opening = changes.find(({ field }) => field === 'opensAtMs');
   const movedMs = ({ from, to }: FieldChange): number => Number(to) - Number(from);
-  return opening !== undefined && (change.field === 'closesAtMs' || movedMs(change) === movedMs(opening));
+  return opening !== undefined && (isEnd || movedMs(change) === movedMs(opening));
 }
 
 /** Whether a change of the audience only adds accounts. */
@@ -173,7 +176,8 @@ function isLonger({ from, to }: FieldChange): boolean {
 }
 
 function timeError(sale: Sale, changes: Partial<Sale>, nowMs: number): Cause | null {
-  const { opensAtMs, closesAtMs } = changes;
+  const { opensAtMs, closesAtMs, waitlistEndsAtMs = Infinity } = changes;
+  if (waitlistEndsAtMs <= nowMs) return 'waitlist-end-passed';
   if (opensAtMs !== undefined) {
     if (opensAtMs < sale.opensAtMs && opensAtMs < nowMs + leadTimeMs.earlierOpening)
       return because('opening-too-soon', { earliest: isoTime(nowMs + leadTimeMs.earlierOpening) });

@@ -1,5 +1,6 @@
 import { hasLastingWaitlist, type Schema, type TermName } from '@floodgate/contracts';
 import type { Sale, SaleItem } from '../sale.js';
+import { lastWinAtMs } from '../selling/selling.js';
 
 export type ChangeKind = Schema<'QueueChange'>['kind'];
 
@@ -27,6 +28,7 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
   entriesCloseAtMs: 'none',
   paymentWindowSeconds: shorterWindow,
   winnersWindowSeconds: shorterWindow,
+  waitlistEndsAtMs: ({ before, after }) => lastWinAtMs(after) < lastWinAtMs(before) && 'waitlist',
   limits: 'per-entry',
   onePerHousehold: ({ after }) => (after.onePerHousehold ? 'household' : endsAtClose(after) && 'waitlist'),
   challenge: 'none', // A rank needs no second solution.
@@ -60,7 +62,7 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
 
 export const windowOf = (sale: Sale): number => Math.max(sale.winnersWindowSeconds ?? 0, sale.paymentWindowSeconds);
 
-export const endsAtClose = (sale: Sale): boolean => sale.returns === 'line' && !hasLastingWaitlist(sale);
+const endsAtClose = (sale: Sale): boolean => sale.returns === 'line' && !hasLastingWaitlist(sale);
 
 const movedMs = ({ before, after }: Edit, time: 'opensAtMs' | 'closesAtMs' | 'collectByMs'): number =>
   Number(after[time]) - Number(before[time]);

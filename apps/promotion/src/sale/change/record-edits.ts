@@ -2,8 +2,9 @@ import { isFirstCome, isRaffle, type PriceRise, type SaleEdits, type Schema } fr
 import { isoTime } from '@floodgate/platform';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { isPublic } from '../sale-updates.js';
+import { lastWinAtMs } from '../selling/selling.js';
 import { changedFields } from './changed-fields.js';
-import { endsAtClose, queueEffects, windowOf } from './queue-effects.js';
+import { queueEffects, windowOf } from './queue-effects.js';
 
 /** Whether anyone could be waiting, and the edit could matter to them. */
 export const mayAffectQueue = (before: Sale, after: Sale): boolean =>
@@ -50,7 +51,7 @@ function detailsOf(kind: string, sale: Sale, item?: SaleItem): Omit<Schema<'Queu
     case 'closing':
       return { time: isoTime(sale.closesAtMs) };
     case 'waitlist':
-      return endsAtClose(sale) ? { time: isoTime(sale.closesAtMs) } : null;
+      return { time: isoTime(Math.max(sale.closesAtMs, lastWinAtMs(sale))) };
     case 'pickup':
       return sale.collectByMs === null ? null : { time: isoTime(sale.collectByMs) };
     case 'payment-window':

@@ -4,6 +4,7 @@ import { Controller } from '@nestjs/common';
 import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
 import { isOwner } from '../sale-transitions.js';
+import { RemainingStock } from '../selling/remaining-stock.js';
 import { SaleUnits } from '../units/sale-units.js';
 import { notAMerchant } from './draft.controller.js';
 import { notFound } from './edit-sale.js';
@@ -17,6 +18,7 @@ export class CopyController {
     private readonly sales: SaleStore,
     private readonly lostData: LostData,
     private readonly units: SaleUnits,
+    private readonly remainingStock: RemainingStock,
   ) {}
 
   /**
@@ -31,6 +33,7 @@ export class CopyController {
     closesAt,
     collectBy,
     entriesCloseAt,
+    waitlistEndsAt,
     units,
     key,
   }: RequestOf<'copy-sale'>): Promise<ResponseOf<'copy-sale'>> {
@@ -42,6 +45,7 @@ export class CopyController {
       closesAt,
       ...(collectBy === undefined ? {} : { collectBy }),
       ...(entriesCloseAt && { entriesCloseAt }),
+      ...(waitlistEndsAt && { waitlistEndsAt }),
     };
     const counted = units === 'left' ? await this.units.of(original) : undefined;
     if (counted === null) return refuseField('/units', 'units-purged');
@@ -53,10 +57,17 @@ export class CopyController {
     if (!content.ok) return content;
     const choices = [...Object.values(times), ...(counted ? ['left'] : [])];
     const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], choices);
-    const stored = await this.sales.insert(newDraft(content.value, actor, original), request);
+    const draft = newDraft(content.value, actor, original);
+    if (counted && original.isCopied)
+      draft.remainingStock = draft.items.map(({ skuId, quota }) => ({ skuId, left: quota }));
+    const stored = await this.sales.insert(draft, request);
     if (!stored.ok) return stored;
     const view = createdView(stored.value);
-    const warnings = [...(view.warnings ?? []), ...(await this.lostData.notCopied(original))];
+    const warnings = [
+      ...(view.warnings ?? []),
+      ...(await this.remainingStock.warnings(stored.value.sale, Date.now())),
+      ...(await this.lostData.notCopied(original)),
+    ];
     return accept({ ...view, ...(warnings.length > 0 ? { warnings } : {}) });
   }
 }

@@ -1,11 +1,14 @@
 import {
   accept,
+  apiName,
   authorOf,
   because,
   isRehearsal,
   merchantOf,
+  namesOf,
   refuse,
   saleStateAt,
+  saleTerms,
   type Actor,
   type Outcome,
   type Refusal,
@@ -14,6 +17,7 @@ import {
 import { changeSale } from '../change/change-sale.js';
 import type { Sale } from '../sale.js';
 import { isOwner } from '../sale-transitions.js';
+import { hasRunningWaitlist } from '../selling/selling.js';
 import { withFormerTitles } from '../variants.js';
 import { keepHiddenAudience } from './hidden-audience.js';
 import { numberItems } from './item-numbers.js';
@@ -33,7 +37,8 @@ export const notFound = (): Refusal => refuse('NOT_FOUND', 'sale-not-found');
  */
 export function editSale(sale: Sale, given: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
   const patch = keepHiddenAudience(given, sale, actor);
-  if (isRunningFor(sale, actor, nowMs)) return changeSale(sale, patch, actor, nowMs);
+  if (isRunningFor(sale, actor, nowMs) || changesWaitlist(sale, patch, actor, nowMs))
+    return changeSale(sale, patch, actor, nowMs);
   const editable = checkEditor(sale, actor, nowMs);
   if (!editable.ok) return editable;
   const content = patchedContent(sale, patch, merchantOf(actor));
@@ -62,6 +67,14 @@ export function ifSeen<T>(change: Outcome<T>, sale: Sale, seenVersion: number | 
 /** Whether the sale is approved and not over, so that its merchant can change a part of it. */
 export const isRunningFor = (sale: Sale, actor: Actor, nowMs: number): boolean =>
   isOwner(sale, actor) && !isRehearsal(sale.id) && runningStates.includes(saleStateAt(sale, nowMs));
+
+const waitlistFields = namesOf(saleTerms)
+  .filter((name) => saleTerms[name].change.ENDED !== 'refused')
+  .map(apiName);
+
+/** Whether the patch is for a closed sale, and names a term that can change while its waitlist runs. */
+const changesWaitlist = (sale: Sale, patch: unknown, actor: Actor, nowMs: number): boolean =>
+  isOwner(sale, actor) && hasRunningWaitlist(sale, nowMs) && waitlistFields.some((field) => field in Object(patch));
 
 /** Whether this account may change or delete the sale now. Refuses with `NOT_FOUND`, or with `INVALID_TRANSITION` and `state`. */
 export function checkEditor(sale: Sale, actor: Actor, nowMs: number): Outcome<null> {

@@ -13,6 +13,7 @@ import type { Sale, SaleContent } from '../sale.js';
 import { newSaleId } from '../sale-id.js';
 import { saleView } from '../sale-view.js';
 import { plannedUnits } from '../units/sale-units.js';
+import { movedTime } from '../waves.js';
 import { numberItems } from './item-numbers.js';
 import { inputOf, readSalePatch } from './sale-input.js';
 
@@ -46,7 +47,13 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
  */
 export function copiedContent(
   original: Sale,
-  times: { opensAt: string; closesAt: string; collectBy?: string | undefined; entriesCloseAt?: string | undefined },
+  times: {
+    opensAt: string;
+    closesAt: string;
+    collectBy?: string | undefined;
+    entriesCloseAt?: string | undefined;
+    waitlistEndsAt?: string;
+  },
   quotas?: readonly number[],
 ): Outcome<SaleContent> {
   const input = inputOf(original);
@@ -55,7 +62,10 @@ export function copiedContent(
     const quota = quotas?.[at] ?? planned;
     return { ...item, ...notCopied(itemTerms), quota, ...(quota !== planned && { waves: undefined }) };
   });
-  return readSalePatch({ ...input, items }, { ...notCopied(saleTerms), ...times }, original.merchantId);
+  // A malformed time is refused later.
+  const movedByMs = Date.parse(times.closesAt) - original.closesAtMs || 0;
+  const waitlistEndsAt = input.waitlistEndsAt && movedTime(input.waitlistEndsAt, movedByMs);
+  return readSalePatch({ ...input, items }, { ...notCopied(saleTerms), waitlistEndsAt, ...times }, original.merchantId);
 }
 
 /** The response to a request that makes a sale. */

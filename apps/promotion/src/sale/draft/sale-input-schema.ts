@@ -39,6 +39,8 @@ const ignoredInSale = {
   armError: ignored,
   rejectionReason: ignored,
   endedAt: ignored,
+  canSell: ignored,
+  waitlistUntil: ignored,
   preview: ignored,
   pausedBy: ignored,
   warnings: ignored,

@@ -16,6 +16,7 @@ import { notFound } from '../draft/edit-sale.js';
 import { idOfItem, type Sale } from '../sale.js';
 import { SaleStore } from '../sale.store.js';
 import { maySee } from '../sale-transitions.js';
+import { hasRunningWaitlist } from '../selling/selling.js';
 
 const salesMax = 100;
 
@@ -38,7 +39,7 @@ export class CodeShortageController {
     }
     const sale = await this.sales.find(saleId);
     if (!sale || !maySee(sale, actor)) return notFound();
-    const isOver = ['ENDED', 'WITHDRAWN'].includes(saleStateAt(sale, nowMs));
+    const isOver = ['ENDED', 'WITHDRAWN'].includes(saleStateAt(sale, nowMs)) && !hasRunningWaitlist(sale, nowMs);
     return accept({ items: isOver ? [] : await this.shortOf([sale]) });
   }
 

@@ -38,6 +38,15 @@ export function preflight(sale: Sale, facts: Facts, nowMs: number, visitors?: nu
   return { ok: rows.every((row) => row.ok), rows };
 }
 
+/** Adds warnings to the rows of their checks, unless those have failed. */
+export function withWarnings({ ok, rows }: PreflightView, found: readonly SaleWarning[]): PreflightView {
+  const warned = rows.map((row) => {
+    const warning = row.ok && found.find(({ check }) => check === row.check);
+    return warning ? { ...row, ...warning, check: row.check, detail: row.detail, warning: warning.detail } : row;
+  });
+  return { ok, rows: warned };
+}
+
 /** Only operators can run the doctor, so only they get its row. */
 export const visibleChecks = (actor: Actor, view: PreflightView): PreflightView =>
   hasRight(actor, 'operate') ? view : { ...view, rows: view.rows.filter(({ check }) => check !== 'installation') };

@@ -7,6 +7,7 @@ import {
   isRaffle,
   namesOf,
   saleTerms,
+  waitlistDaysMax,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { InputError, SaleInput, StoredInput } from '../draft/sale-input-schema.js';
@@ -49,6 +50,7 @@ export function saleErrors(
     ...errors,
     ...raffleErrors(sale, isSession),
     ...firstComeErrors(sale),
+    ...waitlistErrors(sale),
     ...pickupErrors(sale),
     ...shippingErrors(sale),
     ...householdErrors(sale),
@@ -65,8 +67,21 @@ function firstComeErrors(sale: Partial<SaleInput>): InputError[] {
   if (isRaffle(sale)) return [fieldError('/firstCome', 'first-come-raffle')];
   return [
     ...(sale.winnersWindowSeconds ? [fieldError('/winnersWindowSeconds', 'first-come-has-no-queue')] : []),
+    ...(sale.waitlistEndsAt ? [fieldError('/waitlistEndsAt', 'first-come-has-no-queue')] : []),
     ...(sale.returns === 'list' ? [fieldError('/returns', 'first-come-has-no-queue')] : []),
   ];
+}
+
+/** The lower limit makes every order due by the waitlist's end, including one that is placed just before the close. */
+function waitlistErrors({ waitlistEndsAt, closesAt, paymentWindowSeconds = 0 }: Partial<SaleInput>): InputError[] {
+  if (!waitlistEndsAt || !closesAt) return [];
+  const endsAtMs = Date.parse(waitlistEndsAt);
+  const earliestMs = Date.parse(closesAt) + paymentWindowSeconds * 1_000;
+  if (endsAtMs < earliestMs)
+    return [fieldError('/waitlistEndsAt', because('waitlist-ends-too-soon', { earliest: isoTime(earliestMs) }))];
+  return endsAtMs > Date.parse(closesAt) + waitlistDaysMax * 86_400_000
+    ? [fieldError('/waitlistEndsAt', because('waitlist-ends-too-late', { maxDays: waitlistDaysMax }))]
+    : [];
 }
 
 /** Orders keep their units until then, and the sale stays in Redis for as long. */

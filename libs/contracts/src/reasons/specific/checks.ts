@@ -9,7 +9,7 @@ import {
   type RaffleDoubts,
   type TaxDoubts,
 } from '../check-sentences.js';
-import { sampleMoney, sampleTime, withParams, type Catalogue } from '../entry.js';
+import { sampleId, sampleMoney, sampleTime, withParams, type Catalogue } from '../entry.js';
 import { costText, itemList, itemSentence, rangesText, sampleItems } from '../named-items.js';
 
 const sampleCosts = sampleItems({ cost: sampleMoney, charges: ['shipping'] });
@@ -159,6 +159,11 @@ export const checkReasons = {
     "Winners may not be told, because no buyer's token has supplied an email address yet. Add the `email` claim to your tokens, and join a sale once to confirm it.",
   'mails-wait': 'Emails are delayed because a mail server is not accepting them.',
   'window-closed': withParams({ closesAt: sampleTime }, ({ closesAt }) => `The sale closed at ${closesAt}.`),
+  'original-still-sells': withParams(
+    { saleId: sampleId },
+    ({ saleId }) =>
+      `Sale ${saleId} or its waitlist can still sell this stock. This copy won't open until that ends, and units sold in the meantime are deducted from it. To end it now, close that sale.`,
+  ),
   'no-units': 'There is nothing to sell: every quota is 0.',
   'audience-empty': 'Nobody can buy: the audience has no accounts or codes.',
 } satisfies Catalogue;

@@ -100,6 +100,14 @@ export const fieldReasons = {
   ),
   'first-come-raffle': 'cannot be combined with a raffle (`mode: "lottery"`)',
   'first-come-has-no-queue': 'needs a queue, which a first-come sale never has',
+  'waitlist-ends-too-soon': withParams(
+    { earliest: sampleTime },
+    ({ earliest }) => `must be ${earliest} or later, so that the last buyer before closesAt has time to pay`,
+  ),
+  'waitlist-ends-too-late': withParams(
+    { maxDays: 14 },
+    ({ maxDays }) => `must be at most ${maxDays} days after closesAt`,
+  ),
   'session-not-found': "is not one of this merchant's sales",
   'session-in-other-activity': withParams(
     { activityId: sampleId },

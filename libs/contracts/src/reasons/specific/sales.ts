@@ -4,7 +4,8 @@ import { sampleId, sampleTime, withParams, type Catalogue } from '../entry.js';
 /** Why a sale, its stock or its codes cannot be changed. */
 export const saleReasons = {
   'codes-move-too-early': 'Codes can only be moved after their sale has ended.',
-  'stock-not-changeable': 'Stock can only be changed after a sale is armed and before it ends.',
+  'stock-not-changeable':
+    'Stock can only be changed after a sale is armed and before it closes. You can also add units while its waitlist runs.',
   'free-codes-short': 'There are not enough unassigned codes.',
   'free-codes-needed': 'This sale needs its unassigned codes to cover its stock. Import more first.',
   'sale-over': 'The sale is over.',
@@ -111,6 +112,7 @@ export const saleReasons = {
     { earliest: sampleTime },
     ({ earliest }) => `The closing time cannot be before ${earliest}. To end the sale now, close it.`,
   ),
+  'waitlist-end-passed': 'That time has passed. To end the waitlist now, close the sale.',
   'variants-fixed': withParams(
     { skuId: 'SHOE-42' },
     ({ skuId }) =>

@@ -37,10 +37,14 @@ const redeemedAndRefundedSql = `SELECT coalesce(sum(greatest(0,
  */
 @Injectable()
 export class MissingCodesStore {
-  /** How many free codes an item must keep. */
-  async needed(tx: Transaction, saleId: string, itemId: string): Promise<number> {
+  /** How many free codes an item must keep. @param coversFreeUnits whether they count even if the sale doesn't need all codes */
+  async needed(tx: Transaction, saleId: string, itemId: string, coversFreeUnits = false): Promise<number> {
     await this.lock(tx, saleId);
-    const [row] = await tx.query<{ needed: number }>(`SELECT ${neededSql}::int AS needed`, [saleId, itemId]);
+    const [row] = await tx.query<{ needed: number }>(
+      `SELECT greatest(${neededSql}, ${promisedSql}
+         + (SELECT sum(allotment - held - sold - burned) FROM lane_item WHERE sale_id = $1 AND item_id = $2 AND $3))::int AS needed`,
+      [saleId, itemId, coversFreeUnits],
+    );
     return row!.needed;
   }
 

@@ -63,6 +63,22 @@ describe('codes that no buyer has', () => {
     );
   });
 
+  it('stay with the free units while anyone is on the waitlist', async () => {
+    const closed = await vouchers.sale(named('w', 12));
+    const next = await vouchers.sale([], vouchers.draft(closed.merchantId));
+    const run = (sql: string) => vouchers.at.database.query(sql, [closed.saleId]);
+    await run(
+      `UPDATE sale SET closes_at_ms = extract(epoch FROM now()) * 1000 - 1, winners_window_seconds = 60 WHERE sale_id = $1`,
+    );
+    await run(
+      `INSERT INTO queue (sale_id, draw_lead_ms, draw_at_ms, priced_version, phase) VALUES ($1, 0, 0, 9, 'over')`,
+    );
+    await run(`INSERT INTO queue_demand (sale_id, item_id, block, entries) VALUES ($1, '', -1, 1)`);
+    expect(await move(closed, next)).toEqual({ moved: 2, isDone: true });
+    await run(`UPDATE sale SET state = 'ENDED' WHERE sale_id = $1`);
+    expect(await move(closed, next)).toEqual({ moved: 10, isDone: true });
+  });
+
   it('stay the same codes with their PINs, which a till takes with or without them', async () => {
     const cards = ['a', 'b'].map((name) => ({ code: `${name} PIN card`, pin: '4711' }));
     const ended = await vouchers.sale(cards);
