@@ -2,6 +2,7 @@ import { command, type Command, type Parameter } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { checkedId } from '../gateway/checked-input.js';
 import { counted } from '../output/plain-text.js';
+import { keepsWaitlist } from '../sale/keeps-waitlist.js';
 
 const voucher: Parameter = { name: 'item-id', about: 'a voucher item in that sale' };
 
@@ -17,10 +18,20 @@ export const unsoldCodeCommands: readonly Command[] = [
       { name: 'to-sale-id', about: 'the destination sale' },
       { name: 'to-item-id', about: 'a voucher item in that sale' },
     ],
-    async run({ gateway, args: [id, itemId, toSale, toItem] }) {
+    options: [
+      {
+        flags: '--end-waitlist',
+        about: "first end the sale's waitlist, which otherwise keeps a code for each free unit",
+      },
+    ],
+    async run({ gateway, options, args: [id, itemId, toSale, toItem] }) {
       const body = { to: { saleId: checkedId(toSale), itemId: checkedId(toItem) } };
+      const isRunning = await keepsWaitlist(gateway, id, options.endWaitlist);
       const moved = await untilDone(() => gateway.call('moveCodes', { path: { id, itemId }, body }), 'moved');
-      return { value: { moved }, lines: [`${counted(moved, 'code')} moved to ${toItem}`] };
+      return {
+        value: { moved },
+        lines: [`${counted(moved, 'code')} moved to ${toItem}`, ...(isRunning ? [waitlistNote] : [])],
+      };
     },
   }),
   command({
@@ -36,6 +47,9 @@ export const unsoldCodeCommands: readonly Command[] = [
     },
   }),
 ];
+
+const waitlistNote =
+  'The waitlist is still running, and keeps a code for each free unit. Add --end-waitlist to move those too.';
 
 /** Adds up a count of the responses. If `isDone` is false, there are more codes, and the same request continues with them. */
 async function untilDone<Name extends string>(

@@ -7,6 +7,7 @@ import { pagedTable } from '../output/list.js';
 import { pairs, table } from '../output/table.js';
 import { checkWarnings } from '../output/warnings.js';
 import { armSale, armSeconds } from './arm-sale.js';
+import { keepsWaitlist } from './keeps-waitlist.js';
 
 const modeOf = (sale: Pick<SaleView, 'mode' | 'firstCome'>): string =>
   isRaffle(sale) ? 'raffle' : isFirstCome(sale) ? 'first-come' : 'race';
@@ -68,10 +69,21 @@ export const saleCommands: readonly Command[] = [
         flags: '--entries-close <time>',
         about: "a raffle's entry deadline (default: shifted along with the opening time)",
       },
+      { flags: '--waitlist-ends <time>', about: "the waitlist's end (default: shifted along with the closing time)" },
       { flags: '--units-left', about: "use the sale's remaining stock instead of its original quantities" },
+      {
+        flags: '--end-waitlist',
+        about: "first end the sale's waitlist, which a copy with --units-left has to wait for",
+      },
     ],
     async run({ gateway, options, args: [id] }) {
-      const body = { opensAt: options.opens, closesAt: options.closes, entriesCloseAt: options.entriesClose };
+      const body = {
+        opensAt: options.opens,
+        closesAt: options.closes,
+        entriesCloseAt: options.entriesClose,
+        waitlistEndsAt: options.waitlistEnds,
+      };
+      if (options.endWaitlist) await keepsWaitlist(gateway, id, true);
       const sale = await gateway.call('copySale', {
         path: { id },
         body: options.unitsLeft ? { ...body, units: 'left' } : body,
@@ -132,10 +144,27 @@ export const saleCommands: readonly Command[] = [
     run: (call) => move('resumeSale', call),
   }),
   command({
+    name: 'sale waitlist',
+    about: "set when a sale's waitlist ends; new wins are due by then",
+    operation: 'updateSale',
+    asMerchantOfSale: true,
+    parameters: [saleId],
+    options: [{ flags: '--ends <time>', about: 'such as 2026-11-29T19:00:00+01:00, or "default"', required: true }],
+    async run({ gateway, options, args: [id] }) {
+      const body = { waitlistEndsAt: options.ends === 'default' ? null : options.ends };
+      const sale = await gateway.call('updateSale', { path: { id }, body });
+      const warnings = (sale.warnings ?? []).map(({ detail }) => detail);
+      return {
+        value: sale,
+        lines: [`the waitlist of ${id} ends at ${sale.waitlistEndsAt ?? 'its default time'}`, ...warnings],
+      };
+    },
+  }),
+  command({
     name: 'sale close',
     about: 'end a sale early, or end its waitlist after it has closed; existing orders can still be paid',
     operation: 'closeSale',
-    roleNote: 'Merchants need self-publishing permission.',
+    roleNote: 'Before the close, merchants need self-publishing permission.',
     parameters: [saleId],
     confirm: ([id]) => `End sale ${id}? This cannot be undone.`,
     run: (call) => move('closeSale', call),
@@ -224,6 +253,8 @@ const saleLines = (sale: SaleView): string[] =>
     ['opens', sale.opensAt],
     ...(sale.entriesCloseAt ? [['entries close', sale.entriesCloseAt] as const] : []),
     ['closes', sale.endedAt ?? sale.closesAt],
+    ...(sale.waitlistEndsAt ? [['waitlist ends', sale.waitlistEndsAt] as const] : []),
+    ...(sale.state === 'ENDED' && sale.canSell !== undefined ? [['can still sell', sellingText(sale)] as const] : []),
     ['seconds to pay', sale.paymentWindowSeconds],
     ...(sale.winnersWindowSeconds ? [['after queuing', sale.winnersWindowSeconds] as const] : []),
     ...(sale.onePerHousehold ? [['per household', 'one order'] as const] : []),
@@ -240,6 +271,9 @@ const saleLines = (sale: SaleView): string[] =>
     ['version', sale.version],
     ...(sale.purgedAt ? [['records deleted', sale.purgedAt] as const] : []),
   ]);
+
+const sellingText = ({ canSell, waitlistUntil }: SaleView): string =>
+  waitlistUntil ? `to the waitlist, until ${waitlistUntil}` : canSell ? 'yes' : 'no';
 
 const shippingText = ({ fee, freeFrom, countries }: NonNullable<SaleView['shipping']>): string =>
   `${moneyText(fee)}${freeFrom ? `, free from ${moneyText(freeFrom)}` : ''}, to ${countries?.join(' ') ?? 'all countries'}`;
