@@ -25,4 +25,4 @@ export const isOver = ({ state }: Pick<Schemas['Sale'], 'state'>): boolean =>
   state === 'ENDED' || state === 'WITHDRAWN';
 
 export const needsCodes = (sale: Schemas['Sale']): boolean =>
-  !isOver(sale) && sale.items.some(({ kind }) => kind === 'voucher');
+  (!isOver(sale) || Boolean(sale.waitlistUntil)) && sale.items.some(({ kind }) => kind === 'voucher');

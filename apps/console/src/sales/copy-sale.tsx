@@ -19,7 +19,7 @@ import { paymentHoursOf, type FormValues } from './terms/terms.js';
 import { withUsualTimes } from './terms/usual-times.js';
 
 interface Props extends Pick<PageProps, 'place'> {
-  sale: Pick<Schemas['Sale'], 'id' | 'title' | 'state' | 'mode' | 'paymentWindowSeconds'>;
+  sale: Pick<Schemas['Sale'], 'id' | 'title' | 'state' | 'mode' | 'paymentWindowSeconds' | 'waitlistUntil'>;
 }
 
 const choices = ['left', 'planned'] as const;
@@ -40,7 +40,7 @@ export function CopySale(props: Props): JSX.Element {
 function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): JSX.Element {
   const t = useSalesTexts();
   const { run, isBusy, error } = useAction();
-  const { unknownLeft, stillRuns } = useConsequenceTexts();
+  const { unknownLeft, stillRuns, waitlistRuns, endWaitlistFirst } = useConsequenceTexts();
   const counted = useFreshQuery('getSaleUnits', { path: { id: sale.id } });
   const isPurged = counted.error?.reason === 'units-purged';
   const [choice, setChoice] = useState<Choice>('left');
@@ -50,6 +50,7 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
     mode: sale.mode,
     paymentHours: paymentHoursOf(sale),
   });
+  const [endsWaitlist, setEndsWaitlist] = useState(false);
   const [wasTried, setTried] = useState(false);
   const errors = formErrors(times, Date.now());
   const copy = async (): Promise<void> => {
@@ -57,6 +58,8 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
     if (Object.keys(errors).length > 0) return;
     const { opensAt, entriesCloseAt, closesAt } = fieldsOf(times);
     const body = { opensAt, closesAt, units: isPurged ? 'planned' : choice, ...(entriesCloseAt && { entriesCloseAt }) };
+    if (endsWaitlist && sale.waitlistUntil && !(await run('closeSale', { path: { id: sale.id } })).ok) return;
+    setEndsWaitlist(false);
     const response = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
     if (!response.ok) return;
     onClose();
@@ -77,6 +80,15 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
         <UnitsChoice counted={counted} choice={choice} onChoose={setChoice} />
       )}
       {['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(sale.state) && <p class="notice warn">{stillRuns}</p>}
+      {sale.waitlistUntil && (
+        <>
+          <p class="notice warn">{waitlistRuns}</p>
+          <label class="check">
+            <input type="checkbox" checked={endsWaitlist} onChange={() => setEndsWaitlist(!endsWaitlist)} />
+            <span>{endWaitlistFirst}</span>
+          </label>
+        </>
+      )}
       <Submit action={t.copy} onClick={copy} isBusy={isBusy} error={error} />
     </Dialog>
   );

@@ -81,19 +81,19 @@ async function review(page: Page, units = '5'): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+/** The merchant needs a second person for everything else. */
 function afterClose(): Omit<Scene, 'shows'> {
   let waitlistUntil: string | undefined = inMinutes(4_000);
-  const scene = ofShoes(
-    { state: 'ENDED', winnersWindowSeconds: 43_200 },
-    {
-      [`GET ${path}/overview`]: () => ({ ...overviewOf(waitlistUntil ? 'waitlist' : 'ended', sizes), waitlistUntil }),
-      [`POST ${path}/close`]: () => {
-        waitlistUntil = undefined;
-        return {};
-      },
+  const sale = { state: 'ENDED', winnersWindowSeconds: 43_200, items };
+  const scene = ofShoes(sale, {
+    [`GET ${path}`]: () => ofSale({ ...sale, waitlistUntil })[`GET ${path}`],
+    [`GET ${path}/overview`]: () => ({ ...overviewOf(waitlistUntil ? 'waitlist' : 'ended', sizes), waitlistUntil }),
+    [`POST ${path}/close`]: () => {
+      waitlistUntil = undefined;
+      return {};
     },
-  );
-  return { ...scene, roles: ['merchant', 'operator'], expectedErrors: /404/ };
+  });
+  return { ...scene, expectedErrors: /404/ };
 }
 
 const size42 = '.overview-table tr:has-text("Runner 42") .unmet:text("1,312")';
@@ -130,10 +130,20 @@ export const scenes: Scenes = {
     },
     shows: 'body:not(:has(dialog, .old-price-notice)) .notices :text("6")',
   },
+  'waitlist-end': {
+    ...afterClose(),
+    act: async (page) => (await moreActions(page)).filter({ hasText: /waitlist end|候补结束时间/ }).click(),
+    shows: 'body:has(.add-units) dialog [type=datetime-local]',
+  },
+  'waitlist-copy': {
+    ...afterClose(),
+    act: async (page) => (await moreActions(page)).filter({ hasText: /Duplicate|复制/ }).click(),
+    shows: 'dialog:has(.notice.warn) .check',
+  },
   'waitlist-ended': {
     ...afterClose(),
     act: async (page) => {
-      await (await moreActions(page)).filter({ hasText: /waitlist|候补/ }).click();
+      await (await moreActions(page)).filter({ hasText: /End waitlist|结束候补/ }).click();
       await page.locator('dialog button.danger').click();
     },
     shows: '.more-actions:not(:has-text("waitlist"), :has-text("候补"))',

@@ -38,6 +38,9 @@ export const useConsequenceTexts = textsOf({
     },
     noWaves: 'Waves are only copied for products with all their stock left.',
     stillRuns: 'This sale hasn’t ended and could still sell the same stock.',
+    waitlistRuns:
+      'This sale’s waitlist can still sell the same stock. A copy with the remaining stock won’t open until it ends.',
+    endWaitlistFirst: 'End the waitlist now. This cannot be undone.',
     unknownLeft:
       'This sale’s records were deleted, so the copy uses the original quantities. Check them before publishing.',
   },
@@ -73,6 +76,8 @@ export const useConsequenceTexts = textsOf({
     },
     noWaves: '只有库存全部剩余的商品才会复制分批放量计划。',
     stillRuns: '此活动尚未结束，仍可能售出这些库存。',
+    waitlistRuns: '此活动的候补仍可能售出这些库存。候补结束前，使用剩余库存的副本不会开售。',
+    endWaitlistFirst: '立即结束候补（无法撤销）',
     unknownLeft: '此活动的记录已删除，副本将使用原计划库存，请核对。',
   },
 });

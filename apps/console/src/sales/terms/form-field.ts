@@ -22,6 +22,7 @@ export type FormError =
   | 'before-draw'
   | 'before-orders'
   | 'long-after-closing'
+  | 'waitlist-out-of-range'
   | 'no-hours'
   | 'no-number'
   | 'over-hundred'

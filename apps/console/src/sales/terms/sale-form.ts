@@ -47,6 +47,7 @@ export function formOf(sale: Sale): FormValues {
 }
 
 const collectLaterMaxMs = 90 * 86_400_000;
+const waitlistMaxMs = 14 * 86_400_000;
 
 /** What is missing or cannot be. @param openedBefore whether the sale has opened, so that its opening may be over */
 export function formErrors(values: FormValues, nowMs: number, openedBefore = false): FormErrors {
@@ -64,6 +65,9 @@ export function formErrors(values: FormValues, nowMs: number, openedBefore = fal
   else if (closes <= opens) errors.closesAt = 'before-opening';
   else if (closes <= nowMs) errors.closesAt = 'past';
   else if (opens <= nowMs && !openedBefore) errors.opensAt = 'past';
+  const waitlistEnds = hasField(values, 'waitlistEndsAt') ? new Date(values.waitlistEndsAt).getTime() : NaN;
+  const lastDue = closes + Number(values.paymentMinutes) * 60_000;
+  if (waitlistEnds < lastDue || waitlistEnds > closes + waitlistMaxMs) errors.waitlistEndsAt = 'waitlist-out-of-range';
   const collects = values.kind === 'pickup' ? new Date(values.collectBy).getTime() : NaN;
   if (collects <= (draws ?? opens)) errors.collectBy = 'before-orders';
   else if (collects > closes + collectLaterMaxMs) errors.collectBy = 'long-after-closing';

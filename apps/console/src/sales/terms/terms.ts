@@ -112,6 +112,18 @@ const rows = {
       winnersWindowSeconds && !collectBy ? windowText(paymentWindowSeconds, language) : null,
     ],
   }),
+  waitlistEndsAt: field<string>({
+    input: 'time',
+    isRare: true,
+    only: { types: ['race'], otherwise: '' },
+    empty: '',
+    read: ({ waitlistEndsAt }) => (waitlistEndsAt ? localTime(waitlistEndsAt) : ''),
+    send: (local) => ({ waitlistEndsAt: local ? isoOf(local) : null }),
+    fact: ({ waitlistEndsAt }, t, language) => [
+      t.waitlistEnds,
+      waitlistEndsAt ? timeText(waitlistEndsAt, language) : null,
+    ],
+  }),
   // Winners may get their mail at night.
   paymentHours: field<string>({
     input: 'count',
@@ -216,6 +228,7 @@ export const shownAs: Readonly<
   opensAt: 'time',
   closesAt: 'time',
   collectBy: 'time',
+  waitlistEndsAt: 'time',
   price: 'money',
   listPrice: 'money',
   audience: 'audience',

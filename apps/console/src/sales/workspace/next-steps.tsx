@@ -51,7 +51,7 @@ interface NextStep {
 const steps: Record<string, NextStep> = {
   rejected: { Card: Rejected, when: ({ sale }) => sale.rejectionReason },
   notReady: { Card: ({ sale }) => <NotReady error={sale.armError!} />, when: ({ sale }) => sale.armError },
-  codes: { Card: Codes, when: ({ sale }) => !isOver(sale) },
+  codes: { Card: Codes, when: ({ sale }) => !isOver(sale) || sale.waitlistUntil },
   held: { Card: Held, when: ({ sale, me }) => sale.state === 'PAUSED' && !mayForAll(me, 'closeSale') },
   draw: { Card: Draw, when: ({ sale }) => isRaffle(sale) && !isOver(sale) },
   approve: { Card: Approval, when: ({ sale, me }) => isApprover(me, sale) },

@@ -7,6 +7,7 @@ import { Confirm } from '../../parts/confirm.js';
 import { MoreActions } from '../../parts/more-actions.js';
 import { WithdrawalPreview } from '../consequences/withdrawal-preview.js';
 import { CopySale } from '../copy-sale.js';
+import { ChangeWaitlistEnd } from '../demand/change-waitlist-end.js';
 import { EndWaitlist } from '../demand/end-waitlist.js';
 import { Restock } from '../demand/restock.js';
 import { PreviewLink } from '../publish/preview-page.js';
@@ -26,21 +27,25 @@ interface SaleAction {
   isMain?: boolean;
 }
 
-const hasWaitlist = ({ sale, overview }: SaleProps): boolean =>
-  Boolean(overview.value?.waitlistUntil && (sale.winnersWindowSeconds || sale.onePerHousehold));
+const hasWaitlist = ({ sale }: SaleProps): boolean => Boolean(sale.waitlistUntil);
+const isSelling = (props: SaleProps): boolean => ['ARMED', ...running].includes(props.sale.state) || hasWaitlist(props);
+/** A merchant who needs a second person to end a sale needs none for its waitlist. */
+const mayEndWaitlist = (props: SaleProps): boolean =>
+  hasWaitlist(props) && (may(props.me, 'closeSale', props.sale) || may(props.me, 'updateSale', props.sale));
 
 /** Everything that can be done to a sale as a whole, in the order of its buttons. */
 const actions: Record<string, SaleAction> = {
   resume: { Button: Resume, needs: 'pauseSale', states: ['PAUSED'], isMain: true },
   pause: { Button: Pause, needs: 'pauseSale', states: ['OPEN'], isMain: true },
   preview: { Button: PreviewLink, needs: 'getAdminSale', states: [...unpublished, ...upcoming], isMain: true },
-  restock: { Button: Restock, needs: 'restockSale', states: ['ARMED', ...running], isMain: true },
+  restock: { Button: Restock, needs: 'restockSale', when: isSelling, isMain: true },
   edit: { Button: Edit, needs: 'updateSale', states: editable, isMain: true },
   wall: { Button: WallLink, needs: 'streamLiveSale', states: [...upcoming, ...running] },
   duplicate: { Button: CopySale, needs: 'updateSale' },
   recall: { Button: Recall, needs: 'recallSale', states: ['SUBMITTED'] },
   end: { Button: End, needs: 'closeSale', states: running },
-  endWaitlist: { Button: EndWaitlist, needs: 'closeSale', states: ['ENDED'], when: hasWaitlist },
+  changeWaitlistEnd: { Button: ChangeWaitlistEnd, needs: 'updateSale', when: hasWaitlist },
+  endWaitlist: { Button: EndWaitlist, needs: 'getAdminSale', when: mayEndWaitlist },
   delete: { Button: Delete, needs: 'updateSale', states: ['DRAFT', 'REJECTED'] },
   cancel: { Button: Cancel, needs: 'withdrawSale', states: [...upcoming, ...running, 'ENDED'] },
 };

@@ -32,7 +32,7 @@ export const isBeforeOpening = (sale: Sale): boolean => !isPublished(sale) || up
 
 export const mayEdit = (me: Me, sale: Sale): boolean => may(me, 'updateSale', sale) && editable.includes(sale.state);
 export const mayAddCodes = (me: Me, sale: Sale): boolean =>
-  may(me, 'updateSale', sale) && [...editable, 'SUBMITTED'].includes(sale.state);
+  may(me, 'updateSale', sale) && ([...editable, 'SUBMITTED'].includes(sale.state) || Boolean(sale.waitlistUntil));
 /** Whether the sale awaits this person's approval. A merchant who publishes alone needs none. */
 export const isApprover = (me: Me, sale: Sale): boolean =>
   sale.state === 'SUBMITTED' && may(me, 'approveSale', sale) && !may(me, 'publishSale', sale);
