@@ -40,6 +40,8 @@ export const optInCases = [
   'a cart waits for its essential item',
   'an entry wins after an honoured price rise',
   'a unit is passed on after the close',
+  'a restock is allocated after the close',
+  'a copy takes over the remaining stock',
   'an excluded entry is skipped',
   'an entry wins after its exclusion is undone',
 ] as const;

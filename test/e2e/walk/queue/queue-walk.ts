@@ -6,6 +6,7 @@ import { entryActs, join } from './entry-acts.js';
 import { compareExclusions, exclusionActs, exclusionStory } from './exclusion-acts.js';
 import { announceSale, draw, open } from './queue-sale.js';
 import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
+import { endSelling } from './remainder-acts.js';
 import { compareOverview, compareReason } from './reports.js';
 import { payAndKeep, resume, staffActs } from './staff-acts.js';
 import { takePlace, tokenActs } from './token-acts.js';
@@ -30,7 +31,7 @@ export class QueueWalk {
   run(): Promise<void> {
     return this.unlessFailed(async () => {
       const scene = (this.scene = await announceSale(this.stage, this.seed));
-      const { caller, cast, records } = scene;
+      const { caller, records } = scene;
       for (const play of firstActs) await this.play(scene, { play });
       const lastLine = this.timeline.length + counts.all;
       if (records.phase === 'announced') {
@@ -49,7 +50,7 @@ export class QueueWalk {
       await caller.until(() => compareExclusions(scene));
       await caller.until(() => compareOverview(scene));
       for (const buyer of records.buyers) await caller.until(() => compareReason(scene, buyer));
-      await caller.must(cast.operator, 'closeSale', { at: [scene.saleId] });
+      await endSelling(scene);
     });
   }
 

@@ -1,9 +1,11 @@
+import { openTicketSale } from '../../after-the-close/closed-sale.js';
 import { awaited } from '../waiting.js';
 import { timeOf } from '../world.js';
 import { restockAll } from './demand-acts.js';
 import { change, join } from './entry-acts.js';
 import { priceRise, prices } from './queue-records.js';
 import type { QueueAct, QueueFeatures, QueueScene } from './queue-scene.js';
+import { copyRemainder, moveCodesAfterClose } from './remainder-acts.js';
 import { changePrices, orderEndings } from './staff-acts.js';
 
 type Act = Omit<QueueAct, 'weight'>;
@@ -18,7 +20,15 @@ export function waitlistActsOf({ optsIn, stock }: QueueFeatures): readonly Act[]
   if (stock !== 'two lanes')
     return [...waiting, { play: restockAll, serves: 'an entry wins after an honoured price rise' }];
   const returns = orderEndings.map(({ play }): Act => ({ play, serves: 'a unit is passed on after the close' }));
-  return [...waiting, { play: reachClosingTime }, { play: change }, ...returns];
+  return [
+    ...waiting,
+    { play: reachClosingTime },
+    ...returns.slice(0, 1),
+    { play: copyRemainder },
+    { play: change },
+    ...returns.slice(1),
+    { play: restockAll, serves: 'a restock is allocated after the close' },
+  ];
 }
 
 async function passMinute({ stage, records, saleId }: QueueScene): Promise<string> {
@@ -44,9 +54,12 @@ async function honourRise(scene: QueueScene): Promise<string> {
 }
 
 /** The model needs no event, because the close changes nothing for those who are already waiting. */
-async function reachClosingTime({ stage, caller, cast, records, saleId }: QueueScene): Promise<string> {
+async function reachClosingTime(scene: QueueScene): Promise<string> {
+  const { stage, caller, cast, dice, records, saleId } = scene;
+  const spare = { units: dice.pick([1, 2, 4])!, codes: dice.pick([1, 3, 6])! };
+  const tickets = openTicketSale(caller, spare).then((sale) => moveCodesAfterClose(scene, sale, spare));
   const at = [saleId];
-  await caller.until(async () => {
+  const closing = caller.until(async () => {
     const { closesAt } = await caller.read(cast.merchant, 'getAdminSale', { at });
     // The API needs five seconds of notice.
     const soonMs = Date.now() + 8_000;
@@ -58,6 +71,7 @@ async function reachClosingTime({ stage, caller, cast, records, saleId }: QueueS
     );
     awaited(rowCount === 1, 'the sale closes', closesAt);
   });
+  await Promise.all([closing, tickets]);
   records.hasClosed = true;
-  return 'the sale closes';
+  return 'the sale closes, and the codes of another closed sale are moved';
 }
