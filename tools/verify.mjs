@@ -86,6 +86,7 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
   const { draw, notes } = await checkLine(dir, ledger, line, ranks);
   const exclusions = await Exclusions.read(dir, ledger, report);
   notes.push(...(await checkQueue(dir, ledger, { ranks, exclusions }, report)));
+  exclusions.checkOrders(orders.values(), report);
   const ofWaitlist = await checkWaitlist(dir, ledger, report);
   // Who got the units of a raffle is read from the orders and the ledger, so a fault in them is one of the raffle too.
   raffle.isWrong = findings.length > 0;
@@ -602,6 +603,7 @@ class Ranks {
 class Exclusions {
   #all = [];
   #skipped = 0;
+  #cancelled = 0;
 
   static async read(dir, { certificate, earlier }, report) {
     const name = 'exclusions.ndjson';
@@ -639,6 +641,14 @@ class Exclusions {
     }
   }
 
+  checkOrders(orders, report) {
+    for (const { id, cause } of orders) {
+      if (cause !== 'buyer-excluded') continue;
+      this.#cancelled += 1;
+      if (this.#all.length === 0) report(`order ${id} was cancelled because of an exclusion, but the sale has none`);
+    }
+  }
+
   checkRaffle(entries, { closedAt }, report) {
     this.#checkTimes(({ at }) => Date.parse(at) > Date.parse(closedAt), report);
     const skipped = entries.filter(({ out }) => out === 'excluded');
@@ -655,6 +665,7 @@ class Exclusions {
     return [
       `exclusions by the merchant: ${this.#all.length}; entries skipped: ${this.#skipped}`,
       `exclusions made or undone after the draw: ${late.length}; entries covered: ${covered}`,
+      ...(this.#cancelled > 0 ? [`unpaid orders cancelled by exclusions: ${this.#cancelled}`] : []),
     ];
   }
 

@@ -187,6 +187,7 @@ CREATE TABLE excluded_account (
   exclusion_id uuid NOT NULL,
   sale_id text COLLATE "C" NOT NULL,
   person text COLLATE "C" NOT NULL,
+  is_erased boolean NOT NULL DEFAULT false,
   PRIMARY KEY (exclusion_id, person),
   FOREIGN KEY (exclusion_id) REFERENCES exclusion(exclusion_id) ON DELETE CASCADE
 );
@@ -214,10 +215,17 @@ CREATE TABLE exclusion (
   undone_at timestamptz,
   undone_clock bigint,
   undone_after_draw boolean NOT NULL DEFAULT false,
+  unpaid_orders integer,
+  cancelled_rids text[] NOT NULL DEFAULT '{}'::text[],
+  sweep_at timestamptz NOT NULL DEFAULT '-infinity'::timestamp with time zone,
+  copied_from text COLLATE "C",
+  leader_id uuid,
   PRIMARY KEY (exclusion_id),
   CHECK ((domain IS NULL) = (accounts > 0)),
   CHECK (state = ANY (ARRAY['pending', 'rejected', 'active', 'undo-pending', 'undone']))
 );
+CREATE INDEX exclusion_cancelling ON exclusion (sweep_at) WHERE unpaid_orders IS NOT NULL;
+CREATE INDEX exclusion_of_leader ON exclusion (leader_id) WHERE leader_id IS NOT NULL;
 CREATE INDEX exclusion_of_sale ON exclusion (sale_id, domain);
 
 -- Abandoned orders that no longer count toward a buyer's limit of unpaid reservations.

@@ -988,8 +988,9 @@ export interface components {
             reference?: string | null;
             /** @description The fulfilment status of each item, in the same order as `items`. */
             lines?: components["schemas"]["OrderLine"][];
-            /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
+            /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
             cause?: string;
+            hold?: components["schemas"]["OrderHold"];
             /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
             declinable?: boolean;
             /** @description Only with an order link, where it replaces `declinable` once the order's codes have been read. */
@@ -1056,11 +1057,18 @@ export interface components {
             /** @description Those of the order's `codes` that belong to this item. */
             codes?: string[];
         };
+        /**
+         * @description Only for staff. Why this paid order shouldn't be shipped or handed over for now. Absent if it isn't on hold.
+         * @enum {string}
+         */
+        OrderHold: "dispute" | "household";
         OrderPage: {
             items: components["schemas"]["Order"][];
             nextCursor: components["schemas"]["NextCursor"];
             /** @description Only in the list of a sale's orders. */
             merchantId?: string;
+            /** @description Only in the list of a sale's orders. The fulfilment service is down, so an order without `hold` may be on hold. */
+            holdsUnknown?: boolean;
         };
         OrderCancelled: {
             id: components["schemas"]["Id"];
@@ -1648,6 +1656,7 @@ export interface components {
              * @enum {string}
              */
             units?: "planned" | "left";
+            keepExclusions?: components["schemas"]["KeepExclusions"];
         };
         /** @description Each given field replaces the old one completely. */
         SalePatch: {
@@ -2017,6 +2026,7 @@ export interface components {
             /** @description The sale that is copied for each of the `sessions`, in any state. */
             copyOf?: components["schemas"]["Id"];
             sessions?: components["schemas"]["SaleCopyRequest"][];
+            keepExclusions?: components["schemas"]["KeepExclusions"];
         };
         Activity: {
             id: components["schemas"]["Id"];
@@ -2231,6 +2241,16 @@ export interface components {
                 price: components["schemas"]["Money"];
             }[];
         };
+        EntrantLookUpRequest: {
+            /** @description An email address or account ID. */
+            accountId: components["schemas"]["Account"];
+        };
+        EntrantLookUp: {
+            /** @description Whether the person has an entry or an order in this sale. */
+            isFound: boolean;
+            /** @description One timeline for each of their accounts. If none is found, a single one that only says how the sale went, and whether the account is excluded. */
+            items: components["schemas"]["Story"][];
+        };
         SaleEntrantGroups: {
             saleId: components["schemas"]["Id"];
             entrants: number;
@@ -2260,6 +2280,18 @@ export interface components {
         ExcludedAccounts: components["schemas"]["Account"][];
         /** @description Saved in the audit log. Buyers don't see it. */
         ExclusionReason: string;
+        /** @description Also cancels the buyers' unpaid orders while the exclusion is in force, with the cause `buyer-excluded`. A payment that is already under way may still complete, and that order then stays paid. An order in a shop's own checkout is cancelled once the shop's hold ends. */
+        CancelUnpaid: boolean;
+        /** @description Makes the same exclusion in each of the activity's later sessions that hasn't ended. Each needs approval only if its own draw's list has closed. */
+        LaterSessions: boolean;
+        /** @description Copies the exclusions too, as `copyExclusions` does. If any are left behind, the response has a warning. */
+        KeepExclusions: boolean;
+        ExclusionSource: {
+            fromSaleId: components["schemas"]["Id"];
+        };
+        CopiedExclusions: {
+            copied: number;
+        };
         /** @description Either `domain` or `accountIds`. */
         ExclusionTarget: {
             domain?: components["schemas"]["ExcludedDomain"];
@@ -2270,6 +2302,8 @@ export interface components {
             domain?: components["schemas"]["ExcludedDomain"];
             accountIds?: components["schemas"]["ExcludedAccounts"];
             reason: components["schemas"]["ExclusionReason"];
+            cancelUnpaid?: components["schemas"]["CancelUnpaid"];
+            laterSessions?: components["schemas"]["LaterSessions"];
         };
         ExclusionUndo: {
             reason: components["schemas"]["ExclusionReason"];
@@ -2288,8 +2322,10 @@ export interface components {
             entries: number;
             /** @description All entries that have no order. */
             totalEntries: number;
-            /** @description Matching paid and unpaid orders, which an exclusion leaves alone. */
+            /** @description Matching paid and unpaid orders. */
             orders: number;
+            /** @description Those of them that `cancelUnpaid` would cancel. */
+            unpaidOrders?: number;
             needsApproval: boolean;
         };
         /**
@@ -2310,6 +2346,19 @@ export interface components {
             entries: number;
             /** @description The orders that are refunded along with it. */
             refunds: number;
+            /** @description Null without `cancelUnpaid`. */
+            cancellation?: {
+                /** @description The buyers' unpaid orders when it was requested. */
+                expected: number;
+                /** @description The orders that it has cancelled or is cancelling. */
+                cancelled: number;
+                /** @description The orders whose payment completed before it could be stopped. Refund them to get their units back. */
+                paidOrderIds: string[];
+            } | null;
+            /** @description The sale or earlier session that it came from. */
+            copiedFrom?: string | null;
+            /** @description The sessions in which an exclusion made along with this one is pending or in force. */
+            laterSessions?: string[];
             /** @description Whether it took effect or was undone after the draw. */
             afterDraw: boolean;
             /** @description For an API key, the person who created the key. */
@@ -2792,6 +2841,8 @@ export interface components {
                 id: components["schemas"]["Id"];
                 /** @enum {string} */
                 status: "held" | "released" | "shipped";
+                /** @description Its address was edited while it was on hold, so it may no longer resemble the others. */
+                editedOnHold?: boolean;
             }[];
         };
         HouseholdReviewPage: {
@@ -2814,6 +2865,8 @@ export interface components {
             keepOrderId: components["schemas"]["Id"];
             domain?: components["schemas"]["ExcludedDomain"];
             reason: components["schemas"]["ExclusionReason"];
+            cancelUnpaid?: components["schemas"]["CancelUnpaid"];
+            laterSessions?: components["schemas"]["LaterSessions"];
         };
         HouseholdSettlementPreview: {
             /** @description The number of orders to refund. */
@@ -2833,6 +2886,8 @@ export interface components {
             entries: number;
             /** @description The orders that the excluded buyers keep, paid or not. */
             remainingOrders: number;
+            /** @description Those of them that `cancelUnpaid` would cancel. */
+            unpaidOrders?: number;
             needsApproval: boolean;
         };
         /** @description The complete order, for staff and for storing in your order management system. */
@@ -2851,11 +2906,6 @@ export interface components {
             reservedAt: components["schemas"]["Timestamp"];
             /** @description Null if the order was never paid. */
             paidAt: components["schemas"]["Timestamp"] | null;
-            /**
-             * @description Why this paid order shouldn't be shipped or handed over for now. Absent if it isn't on hold.
-             * @enum {string}
-             */
-            hold?: "dispute" | "household";
             /** @description A full refund is in progress, so the order must not be delivered. The buyer still sees `PAID`. */
             refunding: boolean;
             /** @description The shipping address or contact details. Null if not provided yet, and absent if temporarily unavailable. */
@@ -2923,6 +2973,7 @@ export interface components {
             redeemedAt: components["schemas"]["Timestamp"];
             /** @description In request order. */
             codes: {
+                hold?: components["schemas"]["OrderHold"];
                 orderId: components["schemas"]["Id"];
                 itemId: components["schemas"]["Id"];
                 skuId: components["schemas"]["Sku"];
@@ -2930,6 +2981,7 @@ export interface components {
             }[];
         };
         CodeRedemption: {
+            hold?: components["schemas"]["OrderHold"];
             orderId: components["schemas"]["Id"];
             redeemed: number;
             /** @description Codes of the order that are not redeemed yet. */
@@ -2990,8 +3042,9 @@ export interface components {
             missing?: components["schemas"]["ReservationItemInput"][];
         };
         HandedOver: {
-            /** @description Present if the buyer has an open withdrawal. */
+            /** @description Present if the order was on hold, its hold couldn't be checked, or the buyer has an open withdrawal. */
             warning?: string;
+            hold?: components["schemas"]["OrderHold"];
             orderId: components["schemas"]["Id"];
             state: components["schemas"]["ReservationState"];
             amount: components["schemas"]["Money"];
@@ -3064,6 +3117,7 @@ export interface components {
             code?: string;
             /** @description True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it. */
             withdrawn?: boolean;
+            hold?: components["schemas"]["OrderHold"];
             redeemedAt?: components["schemas"]["Timestamp"];
             orderId: components["schemas"]["Id"];
             itemId: components["schemas"]["Id"];

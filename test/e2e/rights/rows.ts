@@ -136,6 +136,8 @@ const written: Record<string, Row> = {
   previewExclusion: sale(() => ({ domain: 'reseller.example' })),
   createExclusion: sale(() => ({ domain: 'reseller.example', reason })),
   ...each(exclusion({ change: 'exclude' }), 'approveExclusion rejectExclusion'),
+  copyExclusions: sale(({ sale }) => ({ fromSaleId: sale.id })),
+  lookUpEntrant: sale(() => ({ accountId: 'nobody' })),
   undoExclusion: exclusion({ reason }),
   restockSale: sale(({ sale }) => ({ items: [{ itemId: sale.items[0]!.id, quantity: 1 }], reason })),
   changeStock: {

@@ -35,6 +35,10 @@ export function exclusionCases(stage: () => RaffleStage): { beforeDraw: Cases; a
     },
   };
   const afterDraw: Cases = {
+    'sale entrant': async () => {
+      expect(await out(`sale entrant ${saleId} FAN@fans.example`)).toMatch(/^outcome\b/m);
+      expect(await out(`sale entrant ${saleId} nobody`)).toContain('has no entry or order');
+    },
     'exclusions add': async () => {
       const { ended } = stage();
       const add = `exclusions add ${saleId} --domain`;
@@ -44,7 +48,9 @@ export function exclusionCases(stage: () => RaffleStage): { beforeDraw: Cases; a
       await eventually(async () => expect(await out(`${add} ${domain} --dry-run`)).toContain('once approved'), {
         timeoutMs: 2 * entriesOpenMs,
       });
-      exclusionId = /exclusions approve \S+ (\S+)/.exec(await out(`${add} ${domain} --reason resells`))![1]!;
+      exclusionId = /exclusions approve \S+ (\S+)/.exec(
+        await out(`${add} ${domain} --reason resells --cancel-unpaid`),
+      )![1]!;
     },
     'exclusions list': async () =>
       expect(await out(`exclusions list --sale ${saleId} --pending`, approver)).toMatch(
@@ -52,6 +58,15 @@ export function exclusionCases(stage: () => RaffleStage): { beforeDraw: Cases; a
       ),
     'exclusions approve': async () =>
       expect(await out(`exclusions approve ${saleId} ${exclusionId}`, approver)).toContain('is active'),
+    'exclusions copy': async () => {
+      const [opens, closes] = [1, 2].map((days) => new Date(Date.now() + days * 86_400_000).toISOString());
+      const copy = `sale copy ${saleId} --opens ${opens} --closes ${closes} --json`;
+      const plain = JSON.parse(await out(copy));
+      expect(plain.warnings).toContainEqual(expect.objectContaining({ reason: 'exclusions-not-copied' }));
+      expect(await out(`exclusions copy ${plain.id} ${saleId}`)).toBe('copied 1 exclusion\n');
+      const kept = JSON.parse(await out(`${copy} --keep-exclusions`));
+      expect(await out(`exclusions list --sale ${kept.id}`)).toMatch(new RegExp(` active +reseller.* ${saleId}`));
+    },
     'exclusions undo': async () =>
       expect(await out(`exclusions undo ${saleId} ${exclusionId} --reason club`)).toContain(`${exclusionId} --undo`),
     'exclusions reject': async () => {

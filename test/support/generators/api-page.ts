@@ -45,7 +45,7 @@ const features: Readonly<Record<string, RegExp>> = {
   Activities: /^\/v1\/admin\/activities/,
   Raffles: /\/raffle\b/,
   'Stock and audiences': /^\/v1\/admin\/(inventory|.*\/(stock|audience))/,
-  Resellers: /\/(exclusions|entrant-group)/,
+  Resellers: /\/(exclusions|entrant)/,
   'Running a sale': /^\/v1\/admin\/(live|lines|rehearsals|sales\/.*\/(rehearsal|pause|resume|close|withdraw))/,
   'Orders for staff': /^\/v1\/admin\/(order|household|parcels|refunds|sales\/.*\/(orders|sold-items))/,
   'Voucher codes': /\/(codes|code-pool)\b|\/code-shortages$/,

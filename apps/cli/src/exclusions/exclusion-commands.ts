@@ -5,16 +5,24 @@ import { pause } from '../command/pause.js';
 import { usageFailure } from '../failure.js';
 import { checkedAccounts } from '../gateway/checked-input.js';
 import { pagedTable } from '../output/list.js';
+import { counted } from '../output/plain-text.js';
+import { explainEntrant } from '../persons/explain-person.js';
 import { table } from '../output/table.js';
 
 type Exclusion = Schema<'Exclusion'>;
 
 const exclusionParameter = { name: 'exclusion-id', about: 'the ID from `exclusions list`' } as const;
 
+/** How far an exclusion reaches beyond one sale's entries. */
+export const reachOptions = [
+  { flags: '--cancel-unpaid', about: "also cancel the excluded buyers' unpaid orders" },
+  { flags: '--later-sessions', about: "also exclude them from the activity's later sessions" },
+] as const;
+
 const decision = (verb: 'approve' | 'reject'): Command =>
   command({
     name: `exclusions ${verb}`,
-    about: `${verb} a pending exclusion, including any refunds that come with it`,
+    about: `${verb} a pending exclusion, including any refunds and cancellations that come with it`,
     operation: `${verb}Exclusion`,
     parameters: [saleId, exclusionParameter],
     options: [{ flags: '--undo', about: `${verb} the request to undo it instead` }],
@@ -52,6 +60,14 @@ export const exclusionCommands: readonly Command[] = [
     },
   }),
   command({
+    name: 'sale entrant',
+    about: 'explain what happened to a person in your sale, including why they won or lost',
+    operation: 'lookUpEntrant',
+    asMerchantOfSale: true,
+    parameters: [saleId, { name: 'account', about: "the person's email address or account ID" }],
+    run: ({ gateway, args: [id, accountId] }) => explainEntrant(gateway, id, accountId),
+  }),
+  command({
     name: 'exclusions add',
     about: 'exclude an email domain or accounts from one sale',
     operation: 'createExclusion',
@@ -64,14 +80,27 @@ export const exclusionCommands: readonly Command[] = [
         about: 'up to 1,000 accounts, separated by commas or whitespace, or pasted from an email',
       },
       { flags: '--reason <text>', about: 'the reason, for the audit log (required without --dry-run)' },
+      ...reachOptions,
       { flags: '--dry-run', about: 'only count the matching entries and orders' },
     ],
-    async run({ gateway, args: [id], options: { domain, accounts, reason, dryRun } }) {
+    async run({ gateway, args: [id], options: { domain, accounts, reason, dryRun, cancelUnpaid, laterSessions } }) {
       if ((domain === undefined) === (accounts === undefined)) throw usageFailure('pass either --domain or --accounts');
       const target = domain === undefined ? { accountIds: checkedAccounts(accounts!) } : { domain };
       if (dryRun) return previewOf(await gateway.call('previewExclusion', { path: { id }, body: target }));
       if (!reason) throw usageFailure('pass --reason, or --dry-run for a preview');
-      return resultOf(await gateway.call('createExclusion', { path: { id }, body: { ...target, reason } }));
+      const body = { ...target, reason, cancelUnpaid, laterSessions };
+      return resultOf(await gateway.call('createExclusion', { path: { id }, body }));
+    },
+  }),
+  command({
+    name: 'exclusions copy',
+    about: "add another sale's exclusions to this one, before its draw",
+    operation: 'copyExclusions',
+    asMerchantOfSale: true,
+    parameters: [saleId, { name: 'from', about: 'the ID of the sale that has them' }],
+    async run({ gateway, args: [id, fromSaleId] }) {
+      const value = await gateway.call('copyExclusions', { path: { id }, body: { fromSaleId } });
+      return { value, lines: [`copied ${counted(value.copied, 'exclusion')}`] };
     },
   }),
   command({
@@ -97,6 +126,11 @@ export const exclusionCommands: readonly Command[] = [
           { head: 'refunds', cell: (row) => row.refunds },
           { head: 'by', cell: (row) => row.undoBy ?? row.createdBy },
           { head: 'reason', cell: (row) => row.undoReason ?? row.reason, widthMax: 60 },
+          {
+            head: 'cancels',
+            cell: ({ state, cancellation }) => cancellation?.[state === 'pending' ? 'expected' : 'cancelled'],
+          },
+          { head: 'from', cell: (row) => row.copiedFrom },
         ],
       ),
   }),
@@ -134,14 +168,22 @@ function targetText({ domain, accountIds }: Exclusion): string {
 }
 
 function previewOf(value: Schema<'ExclusionPreview'>): Result {
-  const { entries, totalEntries, orders, needsApproval } = value;
+  const { entries, totalEntries, orders, unpaidOrders, needsApproval } = value;
   const skips = `would skip ${entries} of ${totalEntries} entries${needsApproval ? ', once approved' : ''}`;
-  return { value, lines: [skips, `existing orders that they would keep: ${orders}`] };
+  const unpaid = unpaidOrders ? [`of those, unpaid orders that --cancel-unpaid would cancel: ${unpaidOrders}`] : [];
+  return { value, lines: [skips, `existing orders that they would keep: ${orders}`, ...unpaid] };
 }
 
 function resultOf(value: Exclusion): Result {
-  const { id, state } = value;
+  const { id, state, cancellation, laterSessions = [] } = value;
   const lines = [`the exclusion ${id} of ${targetText(value)} is ${state}`];
+  if (cancellation && state === 'pending')
+    lines.push(`it will cancel ${counted(cancellation.expected, 'unpaid order')}`);
+  if (cancellation && state === 'active')
+    lines.push(`it has cancelled ${counted(cancellation.cancelled, 'unpaid order')}`);
+  for (const orderId of cancellation?.paidOrderIds ?? [])
+    lines.push(`${orderId} was paid before it could be cancelled`);
+  if (laterSessions.length > 0) lines.push(`later sessions: ${laterSessions.join(', ')}`);
   if (state === 'pending' || state === 'undo-pending')
     lines.push(
       `an approver must run: floodgate exclusions approve ${value.saleId} ${id}${state === 'pending' ? '' : ' --undo'}`,

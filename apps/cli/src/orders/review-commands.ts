@@ -1,6 +1,7 @@
 import { saleOfReservation, type Schema } from '@floodgate/contracts';
 import { command, type Command } from '../command/command.js';
 import { auditReason, limitOption } from '../command/options.js';
+import { reachOptions } from '../exclusions/exclusion-commands.js';
 import { pagedTable } from '../output/list.js';
 import { counted } from '../output/plain-text.js';
 
@@ -17,6 +18,7 @@ export const reviewCommands: readonly Command[] = [
         { head: 'version', cell: ({ version }) => version },
         { head: 'orders', cell: ({ orders }) => orders.length },
         { head: 'held', cell: ({ orders }) => orders.filter(({ status }) => status === 'held').length },
+        { head: 'edited on hold', cell: ({ orders }) => orders.filter(({ editedOnHold }) => editedOnHold).length },
       ]),
   }),
   command({
@@ -44,11 +46,16 @@ export const reviewCommands: readonly Command[] = [
     options: [
       auditReason,
       { flags: '--domain <domain>', about: "exclude the buyers' whole email domain" },
+      ...reachOptions,
       { flags: '--dry-run', about: 'only show what would happen, and whether waiting buyers would get the units' },
     ],
     confirm: ([, , kept]) =>
       `Refund every held order in this group except ${kept}? Use --dry-run to see who would get the units.`,
-    async run({ args: [id, version, keepOrderId], options: { reason, domain, dryRun }, ...call }) {
+    async run({
+      args: [id, version, keepOrderId],
+      options: { reason, domain, dryRun, cancelUnpaid, laterSessions },
+      ...call
+    }) {
       const gateway = await call.gateway.asMerchantOf(saleOfReservation(id) ?? id);
       if (dryRun) {
         const value = await gateway.call('previewHouseholdSettlement', {
@@ -59,7 +66,7 @@ export const reviewCommands: readonly Command[] = [
       }
       const value = await gateway.call('settleHouseholdReview', {
         path: { id },
-        body: { version, keepOrderId, domain, reason },
+        body: { version, keepOrderId, domain, reason, cancelUnpaid, laterSessions },
       });
       const when = value.state === 'pending' ? `once exclusion ${value.id} is approved` : 'now';
       return { value, lines: [`keeping ${keepOrderId}, and refunding ${counted(value.refunds, 'order')} ${when}`] };
@@ -72,6 +79,7 @@ function previewLines(preview: Schema<'HouseholdSettlementPreview'>): string[] {
   return [
     `would refund ${counted(refunds, 'order')}${needsApproval ? ' after approval' : ''}`,
     `waiting entries excluded: ${entries}`,
+    ...(preview.unpaidOrders ? [`unpaid orders that --cancel-unpaid would cancel: ${preview.unpaidOrders}`] : []),
     ...(sharedDomain ? [`all of the refunded buyers use ${sharedDomain}`] : []),
     reallocatesUntil
       ? `other buyers are waiting for ${unitsWanted} of ${counted(units, 'unit')}, and can get them until ${reallocatesUntil}`

@@ -1,4 +1,4 @@
-import { moneyText, type Schema } from '@floodgate/contracts';
+import { moneyText, type Schema, type TimelineView } from '@floodgate/contracts';
 import type { Call, Result } from '../command/command.js';
 import { Failure } from '../failure.js';
 import { mailListOf } from '../mails/mail-commands.js';
@@ -39,16 +39,28 @@ export async function explainPerson(gateway: Call['gateway'], accountId: string,
   const story = await gateway.call('tellPerson', { path: { accountId }, query: { saleId } });
   const entries = [];
   for (const entry of story.entries ?? []) entries.push({ ...entry, emails: await emailsOf(gateway, entry) });
-  if (entries.length === 0) return { value: story, lines: timelineLines(story) };
-  // Next to the actual reason, general facts about the sale would suggest other ones.
-  const events = story.events.filter(({ orderId }) => orderId !== null);
+  if (entries.length === 0) return { value: story, lines: eventLines(story) };
   const details = entries.flatMap(({ emails, ...entry }) => [
     '',
     ...entryLines(entry),
     ...(emails ? mailListOf(emails).lines : ['the status of their emails is unavailable right now']),
   ]);
-  return { value: { ...story, entries }, lines: [...timelineLines({ ...story, events }), ...details] };
+  return { value: { ...story, entries }, lines: [...eventLines(story), ...details] };
 }
+
+/** The same for a merchant's own sale, without the emails. */
+export async function explainEntrant(gateway: Call['gateway'], id: string, accountId: string): Promise<Result> {
+  const value = await gateway.call('lookUpEntrant', { path: { id }, body: { accountId } });
+  const lines = value.items.flatMap((story) => [
+    ...eventLines(story as TimelineView),
+    ...(story.entries ?? []).flatMap((entry) => ['', ...entryLines(entry)]),
+  ]);
+  return { value, lines: value.isFound ? lines : [`${accountId} has no entry or order in this sale`, ...lines] };
+}
+
+/** Next to an entry's actual reason, general facts about the sale would suggest other ones. */
+const eventLines = (story: TimelineView): string[] =>
+  timelineLines({ ...story, events: story.events.filter(({ orderId }) => orderId !== null || !story.entries?.length) });
 
 function entryLines({ kind, saleId, saleTitle, items, maxTotal, rank, reason, isWaiting, orderId }: Entry): string[] {
   const request = items.map(({ quantity, title, soldOut }) => `${quantity} x ${title}${soldOut ? ' (sold out)' : ''}`);

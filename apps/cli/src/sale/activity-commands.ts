@@ -39,6 +39,7 @@ export const activityCommands: readonly Command[] = [
       },
       { flags: '--every <minutes>', about: 'the interval between openings', parse: integer('--every', 1, 525_600) },
       { flags: '--count <n>', about: 'number of sessions, with --every', parse: integer('--count', 2, 100) },
+      { flags: '--keep-exclusions', about: 'keep out the buyers who are excluded from the sale' },
     ],
     async run({ gateway, options, args: [id, openings] }) {
       const opensAtMs = series(openings.split(',').map(timeOf), options);
@@ -48,7 +49,7 @@ export const activityCommands: readonly Command[] = [
         minutes === undefined ? Date.parse(sale.closesAt) - Date.parse(sale.opensAt) : minutes * minuteMs;
       const iso = (ms: number): string => new Date(ms).toISOString();
       const sessions = opensAtMs.map((ms) => ({ opensAt: iso(ms), closesAt: iso(ms + lengthMs) }));
-      const body = { ...settingsOf(sale, options), copyOf: id, sessions };
+      const body = { ...settingsOf(sale, options), copyOf: id, sessions, keepExclusions: options.keepExclusions };
       return shown(gateway, (await gateway.callOnce('createActivity', { body })).value);
     },
   }),

@@ -75,12 +75,14 @@ export const saleCommands: readonly Command[] = [
         flags: '--end-waitlist',
         about: "first end the sale's waitlist, which a copy with --units-left has to wait for",
       },
+      { flags: '--keep-exclusions', about: 'keep out the buyers who are excluded from the sale' },
     ],
     async run({ gateway, options, args: [id] }) {
       const body = {
         opensAt: options.opens,
         closesAt: options.closes,
         entriesCloseAt: options.entriesClose,
+        keepExclusions: options.keepExclusions,
         waitlistEndsAt: options.waitlistEnds,
       };
       if (options.endWaitlist) await keepsWaitlist(gateway, id, true);

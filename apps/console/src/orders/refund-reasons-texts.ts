@@ -14,6 +14,7 @@ const texts: Record<RefundReasonKey, Pair> & Record<string, Pair> = {
   'payment-declined': ['payment declined', '付款被拒绝'],
   'cancelled-by-buyer': cancelled,
   'cancelled-by-staff': cancelled,
+  'buyer-excluded': ['buyer excluded', '买家已被排除'],
   'cancelled-by-partner': cancelled,
   'out-of-inventory': outOfStock,
   'units-missing': outOfStock,

@@ -284,6 +284,14 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `The invited accounts (${f.count(accounts)}) and invitation codes (${f.count(codes)}) will be removed. Anyone will be able to buy.`,
     `${f.count(accounts)} 个受邀账号和 ${f.count(codes)} 个邀请码将被删除，所有人都可购买。`,
   ],
+  'exclusions-not-copied': ({ count, saleId }, f) => [
+    `Buyers you excluded from sale ${saleId} can take part in this one. Copy its exclusions (${f.count(count)}) on the Entrants tab to keep them out.`,
+    `您在活动 ${saleId} 中排除的买家仍可参与本场活动。如需继续排除，请在“参与者”页复制其 ${f.count(count)} 条排除项。`,
+  ],
+  'exclusions-copy-failed': ({ saleId }) => [
+    `The exclusions of sale ${saleId} couldn’t be copied. Copy them on the Entrants tab before you publish.`,
+    `未能复制活动 ${saleId} 的排除名单。请在发布前到“参与者”页复制。`,
+  ],
   'audience-not-copied': ({ accounts, codes }, f) => [
     `Uploaded accounts (${f.count(accounts)}) and invitation codes (${f.count(codes)}) were not copied. Add them again.`,
     `已上传的 ${f.count(accounts)} 个账号和 ${f.count(codes)} 个邀请码未复制，请重新添加。`,

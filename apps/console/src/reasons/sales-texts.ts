@@ -50,6 +50,10 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
     'Enter a complete account, without wildcards. To cover a whole domain, exclude that domain from the sale.',
     '请输入完整账号，不支持通配符。如需针对整个域名，请在活动中排除该域名。',
   ],
+  'exclusions-copy-too-late': [
+    'Entries for the draw have closed, so exclusions can no longer be copied. Exclude the buyers instead.',
+    '抽签登记已截止，无法再复制排除名单。请直接排除这些买家。',
+  ],
   'exclusion-changed': [
     'This is not possible in the current state of the exclusion. Reload it and try again.',
     '此排除项的当前状态不允许该操作，请刷新后重试。',

@@ -212,7 +212,11 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
   };
   const found = caseOf(order, needsRecipient);
   const isPart = refunded.amount > 0 && !isWhole(order);
-  const why = order.cause === 'one-per-household' ? [t.household] : [];
+  const causes: Partial<Record<string, string[]>> = {
+    'one-per-household': [t.household],
+    'buyer-excluded': [t.excluded],
+  };
+  const why = causes[order.cause ?? ''] ?? [];
   return letter([t[found](facts), ...why, ...(isPart ? [t.part(facts)] : [])], order.recipient?.name ?? null, reader);
 }
 

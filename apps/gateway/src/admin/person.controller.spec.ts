@@ -28,3 +28,19 @@ it('names the other accounts whose emails go to an address', async () => {
   const call = { path: { accountId: 'Ann@shop.example' }, headers: bearer('s', 'support') };
   expect((await callOperation(gateway.app, 'tellPerson', call)).json.accountsAtAddress).toEqual(['customer-7']);
 });
+
+it("tells a merchant only an entrant's language, and never the other accounts at an address", async () => {
+  const timeline = { accountId: 'ann@shop.example', events: [] };
+  const lookUp = async (isFound: boolean) => {
+    client.on('look-up-entrant', () => ({ ok: true, value: { isFound, items: [timeline] } }));
+    const call = {
+      path: { id: 'sale1' },
+      body: { accountId: 'Ann <ann@shop.example>' },
+      headers: bearer('m', 'merchant'),
+    };
+    return (await callOperation(gateway.app, 'lookUpEntrant', call)).json.items;
+  };
+  client.on('get-message-settings', () => ({ ok: true, value: { language: 'zh-CN', timeZone: 'Asia/Shanghai' } }));
+  expect(await lookUp(false)).toEqual([timeline]);
+  expect(await lookUp(true)).toEqual([{ ...timeline, language: 'zh-CN', timeZone: 'Asia/Shanghai' }]);
+});

@@ -35,6 +35,19 @@ export class PersonController {
     });
   }
 
+  /** A merchant must not learn whether someone outside their sale is known here, so only entrants get a language. */
+  @Operation('lookUpEntrant')
+  async lookUpEntrant({ actor, path, body: { accountId } }: Call<'lookUpEntrant'>): Promise<OperationResult> {
+    const otherAccounts = await this.otherAccountsAt(accountId);
+    const found = await this.services.request('look-up-entrant', { actor, saleId: path.id, accountId, otherAccounts });
+    if (!found.ok || !found.value.isFound) return found;
+    const items = found.value.items.map(async (timeline) => {
+      const settings = await this.services.request('get-message-settings', { accountId: timeline.accountId });
+      return { ...timeline, ...(settings.ok && settings.value) };
+    });
+    return accept({ isFound: true, items: await Promise.all(items) });
+  }
+
   @Operation('exportPerson')
   async exportPerson({ actor, path, query: { match } }: Call<'exportPerson'>): Promise<OperationResult> {
     const accountId = path.accountId;

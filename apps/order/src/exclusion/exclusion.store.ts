@@ -7,7 +7,15 @@ import type { Target } from './target.js';
 
 export type ExclusionView = Schema<'Exclusion'>;
 type NewExclusion = Target &
-  Pick<ExclusionView, 'saleId' | 'merchantId' | 'reason' | 'entries' | 'refunds' | 'createdBy'>;
+  Pick<ExclusionView, 'saleId' | 'merchantId' | 'reason' | 'entries' | 'refunds' | 'createdBy'> & {
+    /** Null if it cancels none. */
+    unpaidOrders: number | null;
+    /** The exclusion in an earlier session that it comes with. */
+    leader: ExclusionView | undefined;
+  };
+
+/** Per sale, because every gateway keeps them in memory. */
+export const openMax = { domains: 200, accounts: 20_000 };
 
 interface Filter {
   merchantId: string | null;
@@ -21,10 +29,18 @@ interface Filter {
 const iso = (column: string): string => `to_char(${column} AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`;
 const peopleSql = 'ARRAY(SELECT person FROM excluded_account WHERE exclusion_id = x.exclusion_id ORDER BY person)';
 const isOpenSql = `x.state NOT IN ('rejected', 'undone')`;
+const cancellationSql = `CASE WHEN unpaid_orders IS NOT NULL THEN (
+  SELECT json_build_object('expected', x.unpaid_orders, 'cancelled', count(*) FILTER (WHERE o.paid_at IS NULL),
+    'paidOrderIds', coalesce(array_agg(n.rid ORDER BY n.rid) FILTER (WHERE o.state IN ('PAID', 'FULFILLED')), '{}'))
+  FROM unnest(x.cancelled_rids) AS n (rid),
+    LATERAL (SELECT state, paid_at FROM orders WHERE sale_id = x.sale_id AND rid = n.rid OFFSET 0) AS o) END`;
+const followersSql = (leaderId: string): string =>
+  `FROM exclusion f WHERE f.leader_id = ${leaderId} AND f.state NOT IN ('rejected', 'undone') ORDER BY f.created_at`;
 const viewSql = `SELECT exclusion_id AS id, sale_id AS "saleId", merchant_id AS "merchantId", state, domain, ${peopleSql} AS "accountIds",
     reason, entries, refunds, applied_after_draw OR undone_after_draw AS "afterDraw", created_by AS "createdBy",
     ${iso('created_at')} AS "createdAt", approved_by AS "approvedBy", ${iso('applied_at')} AS "appliedAt", undo_by AS "undoBy",
-    undo_reason AS "undoReason", ${iso('undone_at')} AS "undoneAt"
+    undo_reason AS "undoReason", ${iso('undone_at')} AS "undoneAt", ${cancellationSql} AS cancellation,
+    copied_from AS "copiedFrom", ARRAY(SELECT f.sale_id ${followersSql('x.exclusion_id')}) AS "laterSessions"
   FROM exclusion x`;
 
 /** An exclusion that takes effect changes the latest time, and an undone one lowers the count. */
@@ -53,12 +69,24 @@ export class ExclusionStore {
     )[0];
   }
 
-  /** An exclusion of exactly this target that is pending or in force. */
-  async findOpen(tx: Transaction, saleId: string, { domain, accountIds }: Target): Promise<ExclusionView | undefined> {
+  /** An exclusion of exactly this target that is pending or in force, and does at least as much. */
+  async findOpen(
+    tx: Transaction,
+    saleId: string,
+    { domain, accountIds }: Target,
+    cancelsUnpaid: boolean,
+  ): Promise<ExclusionView | undefined> {
     const sql = `${viewSql} WHERE sale_id = $1 AND ${isOpenSql} AND (domain = $2
       OR exclusion_id IN (SELECT exclusion_id FROM excluded_account WHERE person = ($3::text[])[1]) AND ${peopleSql} = $3)
-      ORDER BY applied_at LIMIT 1`;
-    return (await tx.query<ExclusionView>(sql, [saleId, domain, texts(accountIds)]))[0];
+      AND (unpaid_orders IS NOT NULL OR NOT $4) ORDER BY applied_at LIMIT 1`;
+    return (await tx.query<ExclusionView>(sql, [saleId, domain, texts(accountIds), cancelsUnpaid]))[0];
+  }
+
+  /** The exclusions in later sessions that came with this one, and are pending or in force. */
+  followersOf(id: string): Promise<{ saleId: string; id: string; state: string }[]> {
+    return this.database.query(`SELECT f.sale_id AS "saleId", f.exclusion_id AS id, f.state ${followersSql('$1')}`, [
+      id,
+    ]);
   }
 
   async countOpen(tx: Transaction, saleId: string): Promise<{ domains: number; accounts: number }> {
@@ -84,14 +112,29 @@ export class ExclusionStore {
 
   /** Adds a pending exclusion, and returns its ID. */
   async add(tx: Transaction, exclusion: NewExclusion): Promise<string> {
-    const { saleId, merchantId, domain, accountIds, reason, entries, refunds, createdBy } = exclusion;
+    const { saleId, merchantId, domain, accountIds, reason, entries, refunds, createdBy, unpaidOrders, leader } =
+      exclusion;
     const id = randomUUID();
     await tx.query(
       `WITH added AS (
-         INSERT INTO exclusion (exclusion_id, sale_id, merchant_id, domain, accounts, reason, entries, refunds, created_by)
-         VALUES ($1, $2, $3, $4, cardinality($5::text[]), $6, $7, $8, $9) RETURNING exclusion_id, sale_id)
+         INSERT INTO exclusion (exclusion_id, sale_id, merchant_id, domain, accounts, reason, entries, refunds, created_by,
+           unpaid_orders, copied_from, leader_id)
+         VALUES ($1, $2, $3, $4, cardinality($5::text[]), $6, $7, $8, $9, $10, $11, $12) RETURNING exclusion_id, sale_id)
        INSERT INTO excluded_account (exclusion_id, sale_id, person) SELECT *, unnest($5::text[]) FROM added`,
-      [id, saleId, merchantId, domain, texts(accountIds), reason, entries, refunds, createdBy],
+      [
+        id,
+        saleId,
+        merchantId,
+        domain,
+        texts(accountIds),
+        reason,
+        entries,
+        refunds,
+        createdBy,
+        unpaidOrders,
+        leader?.saleId ?? null,
+        leader?.id ?? null,
+      ],
     );
     return id;
   }

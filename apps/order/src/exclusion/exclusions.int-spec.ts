@@ -74,6 +74,7 @@ describe('an exclusion', () => {
       entries: 3,
       totalEntries: 5,
       orders: 0,
+      unpaidOrders: 0,
       needsApproval: false,
     });
     expect(await exclude(saleId)).toMatchObject({ state: 'active', entries: 3, afterDraw: false });

@@ -3,7 +3,6 @@ import {
   authorOf,
   because,
   isAuthor,
-  isRehearsal,
   may,
   refuse,
   refuseField,
@@ -12,21 +11,16 @@ import {
   type Refusal,
   type Schema,
 } from '@floodgate/contracts';
-import { Database, InfrastructureError, Outbox, RequestClient, type Transaction } from '@floodgate/platform';
+import { Database, InfrastructureError, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
-import { unlessDown } from '../common/unless-down.js';
 import { ExclusionMarks } from '../queue/edits/exclusion-marks.js';
-import { lockQueue, readQueue, type Queue } from '../queue/state/queue-row.js';
-import { QueueSales, type QueueSale } from '../queue/state/queue-sales.js';
 import { readmitEntries } from '../raffle/excluded-entries-sql.js';
-import { lockRaffle, readRaffle, takesNoEntries, type Raffle } from '../raffle/raffle-row.js';
-import { ExclusionStore, type ExclusionView } from './exclusion.store.js';
+import { ExclusionSales, noSuchSale, type ExcludingSale, type Locked } from './exclusion-sales.js';
+import { ExclusionStore, openMax, type ExclusionView } from './exclusion.store.js';
 import { countEntries, countMatches, indexedKeysOf } from './matches-sql.js';
-import { parseTarget } from './target.js';
-
-/** Per sale, because every gateway keeps them in memory. */
-const openMax = { domains: 200, accounts: 20_000 };
+import { parseTarget, type Target } from './target.js';
+import { CancelUnpaidJob } from './unpaid/cancel-unpaid.job.js';
 
 type Change = Schema<'ExclusionDecision'>['change'];
 type Result = Promise<Outcome<ExclusionView>>;
@@ -58,13 +52,12 @@ export interface FollowUp {
   store(tx: Transaction, exclusionId: string): Promise<void>;
 }
 
-/** A sale while nothing can be drawn or allocated in it. */
-interface Locked {
-  tx: Transaction;
-  sale: QueueSale;
-  queue: Queue | null;
-  raffle: Raffle | null;
-  afterDraw: boolean;
+interface Request {
+  target: Target;
+  reason: string;
+  cancelUnpaid: boolean;
+  followUp?: FollowUp | undefined;
+  leader?: ExclusionView;
 }
 
 /** Excludes buyers from one sale. After its draw, both excluding and undoing could pick the winners, so they need a second person. */
@@ -73,9 +66,9 @@ export class Exclusions {
   constructor(
     private readonly database: Database,
     private readonly store: ExclusionStore,
-    private readonly sales: QueueSales,
+    private readonly sales: ExclusionSales,
     private readonly marks: ExclusionMarks,
-    private readonly client: RequestClient,
+    private readonly unpaid: CancelUnpaidJob,
     private readonly acts: AdminActs,
     private readonly outbox: Outbox,
   ) {}
@@ -85,72 +78,46 @@ export class Exclusions {
     saleId: string,
     input: Schema<'ExclusionTarget'>,
   ): Promise<Outcome<Schema<'ExclusionPreview'>>> {
-    const sale = await this.findSale(actor, saleId, 'sell');
+    const sale = await this.sales.find(actor, saleId, 'sell');
     if (!sale) return noSuchSale();
     const target = parseTarget(input);
     if (!target.ok) return target;
     const matches = await countMatches(this.database, saleId, target.value);
-    const afterDraw = isAfterDraw(await readQueue(this.database, saleId), await readRaffle(this.database, saleId));
-    const needsApproval = approvalOf(afterDraw, await this.decidesAlone(actor, sale)) === 'proposed';
-    return accept({ domain: target.value.domain, ...matches, needsApproval });
+    const approval = approvalOf(await this.sales.isAfterDraw(saleId), await this.sales.decidesAlone(actor, sale));
+    return accept({ domain: target.value.domain, ...matches, needsApproval: approval === 'proposed' });
   }
 
-  /** Without a follow-up, repeating a target returns its existing exclusion. */
+  /** Without a follow-up, repeating a target returns its existing exclusion, and reaches any session that was missed. */
   async create(actor: Actor, saleId: string, input: Schema<'ExclusionRequest'>, followUp?: FollowUp): Result {
-    const sale = await this.findSale(actor, saleId, 'sell');
+    const sale = await this.sales.find(actor, saleId, 'sell');
     if (!sale) return noSuchSale();
-    const parsed = parseTarget(input);
-    if (!parsed.ok) return parsed;
-    const target = parsed.value;
-    const entries = await countEntries(this.database, sale, target);
-    const isAlone = await this.decidesAlone(actor, sale);
-    return this.withLocks(sale, async (locked) => {
-      const { tx, afterDraw } = locked;
-      const existing = !followUp && (await this.store.findOpen(tx, saleId, target));
-      if (existing) return accept(existing);
-      const { domains, accounts } = await this.store.countOpen(tx, saleId);
-      if (target.domain ? domains >= openMax.domains : accounts + target.accountIds.length > openMax.accounts)
-        return refuseField(target.domain ? '/domain' : '/accountIds', because('too-many-exclusions', openMax));
-      const approval = approvalOf(afterDraw, isAlone);
-      const id = await this.store.add(tx, {
-        ...target,
-        saleId,
-        merchantId: sale.merchantId,
-        reason: input.reason,
-        entries,
-        refunds: followUp?.refunds ?? 0,
-        createdBy: authorOf(actor),
-      });
-      await followUp?.store(tx, id);
-      if (approval !== 'proposed') await this.store.apply(tx, id, { afterDraw, entries, approvedBy: null });
-      return this.finish(locked, actor, id, 'exclude', approval);
-    });
+    const target = parseTarget(input);
+    if (!target.ok) return target;
+    const sessionIds = input.laterSessions ? await this.sales.laterSessions(actor, saleId) : [];
+    const request = { target: target.value, reason: input.reason, cancelUnpaid: input.cancelUnpaid ?? false };
+    const created = await this.add(actor, sale, { ...request, followUp });
+    if (!created.ok || sessionIds.length === 0) return created;
+    for (const sessionId of sessionIds) {
+      const session = await this.sales.find(actor, sessionId, 'sell');
+      if (session) await this.add(actor, session, { ...request, leader: created.value });
+    }
+    return this.reread(created.value);
   }
 
   async undo(actor: Actor, saleId: string, id: string, reason: string): Result {
-    const sale = await this.findSale(actor, saleId, 'sell');
+    const sale = await this.sales.find(actor, saleId, 'sell');
     if (!sale) return noSuchSale();
-    const isAlone = await this.decidesAlone(actor, sale);
-    return this.withLocks(sale, async (locked) => {
-      const { tx, afterDraw } = locked;
-      const exclusion = await this.store.find(tx, saleId, id);
-      if (exclusion?.state === 'undo-pending' || exclusion?.state === 'undone') return accept(exclusion);
-      if (exclusion?.state !== 'active') return refuseState(exclusion);
-      const approval = approvalOf(afterDraw, isAlone);
-      await this.store.proposeUndo(tx, id, authorOf(actor), reason);
-      if (approval !== 'proposed') await this.store.undo(tx, id, afterDraw);
-      return this.finish(locked, actor, id, 'undo', approval);
-    });
+    return this.endFollowers(actor, await this.undoIn(actor, sale, id, reason), reason);
   }
 
   async approve(actor: Actor, saleId: string, id: string, change: Change): Result {
-    const sale = await this.findSale(actor, saleId, 'sell', 'approve');
+    const sale = await this.sales.find(actor, saleId, 'sell', 'approve');
     if (!sale) return noSuchSale();
-    const isAlone = approvalOf(true, await this.decidesAlone(actor, sale)) === 'alone';
+    const isAlone = approvalOf(true, await this.sales.decidesAlone(actor, sale)) === 'alone';
     if (!isAlone && !may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'change-needs-approver');
     const seen = await this.store.find(this.database, saleId, id);
-    const entries = seen?.state === 'pending' ? await countEntries(this.database, sale, seen) : 0;
-    return this.withLocks(sale, async (locked) => {
+    const entries = seen?.state === 'pending' ? await countEntries(this.database, sale.published, seen) : 0;
+    const approved = await this.sales.withLocks(sale, async (locked): Result => {
       const { tx, afterDraw } = locked;
       const exclusion = await this.store.find(tx, saleId, id);
       if (!exclusion || exclusion.state !== changes[change].awaits) return refuseState(exclusion);
@@ -160,17 +127,94 @@ export class Exclusions {
       else await this.store.apply(tx, id, { afterDraw, entries, approvedBy: actor.accountId });
       return this.finish(locked, actor, id, change, isAlone ? 'alone' : 'approved');
     });
+    return this.cancelUnpaid(approved);
   }
 
   async reject(actor: Actor, saleId: string, id: string, change: Change): Result {
-    const sale = await this.findSale(actor, saleId, 'sell', 'approve');
+    const sale = await this.sales.find(actor, saleId, 'sell', 'approve');
     if (!sale) return noSuchSale();
-    return this.withLocks(sale, async (locked) => {
-      const exclusion = await this.store.find(locked.tx, saleId, id);
+    const rejected = await this.rejectIn(actor, sale, id, change);
+    return rejected.ok && change === 'exclude' ? this.endFollowers(actor, rejected, rejected.value.reason) : rejected;
+  }
+
+  private async add(actor: Actor, sale: ExcludingSale, request: Request): Result {
+    const { target, reason, cancelUnpaid, followUp, leader } = request;
+    const { saleId, merchantId } = sale;
+    const { entries, unpaidOrders } = cancelUnpaid
+      ? await countMatches(this.database, saleId, target)
+      : { entries: await countEntries(this.database, sale.published, target), unpaidOrders: null };
+    const isAlone = await this.sales.decidesAlone(actor, sale);
+    const added = await this.sales.withLocks(sale, async (locked): Result => {
+      const { tx, afterDraw } = locked;
+      const existing = !followUp && (await this.store.findOpen(tx, saleId, target, cancelUnpaid));
+      if (existing) return accept(existing);
+      const { domains, accounts } = await this.store.countOpen(tx, saleId);
+      if (target.domain ? domains >= openMax.domains : accounts + target.accountIds.length > openMax.accounts)
+        return refuseField(target.domain ? '/domain' : '/accountIds', because('too-many-exclusions', openMax));
+      const approval = approvalOf(afterDraw, isAlone);
+      const id = await this.store.add(tx, {
+        ...target,
+        saleId,
+        merchantId,
+        reason,
+        entries,
+        unpaidOrders,
+        leader,
+        refunds: followUp?.refunds ?? 0,
+        createdBy: authorOf(actor),
+      });
+      await followUp?.store(tx, id);
+      if (approval !== 'proposed') await this.store.apply(tx, id, { afterDraw, entries, approvedBy: null });
+      return this.finish(locked, actor, id, 'exclude', approval);
+    });
+    return this.cancelUnpaid(added);
+  }
+
+  private async undoIn(actor: Actor, sale: ExcludingSale, id: string, reason: string): Result {
+    const isAlone = await this.sales.decidesAlone(actor, sale);
+    return this.sales.withLocks(sale, async (locked): Result => {
+      const { tx, afterDraw } = locked;
+      const exclusion = await this.store.find(tx, sale.saleId, id);
+      if (exclusion?.state === 'undo-pending' || exclusion?.state === 'undone') return accept(exclusion);
+      if (exclusion?.state !== 'active') return refuseState(exclusion);
+      const approval = approvalOf(afterDraw, isAlone);
+      await this.store.proposeUndo(tx, id, authorOf(actor), reason);
+      if (approval !== 'proposed') await this.store.undo(tx, id, afterDraw);
+      return this.finish(locked, actor, id, 'undo', approval);
+    });
+  }
+
+  private rejectIn(actor: Actor, sale: ExcludingSale, id: string, change: Change): Result {
+    return this.sales.withLocks(sale, async (locked): Result => {
+      const exclusion = await this.store.find(locked.tx, sale.saleId, id);
       if (exclusion?.state !== changes[change].awaits) return refuseState(exclusion);
       await this.store.reject(locked.tx, id);
       return this.finish(locked, actor, id, change, 'rejected');
     });
+  }
+
+  /** Each later session follows its own approval rule. */
+  private async endFollowers(actor: Actor, leader: Outcome<ExclusionView>, reason: string): Result {
+    if (!leader.ok || !leader.value.laterSessions?.length) return leader;
+    for (const { saleId, id, state } of await this.store.followersOf(leader.value.id)) {
+      const session = await this.sales.find(actor, saleId, 'sell', 'approve');
+      if (!session) continue;
+      await (state === 'pending'
+        ? this.rejectIn(actor, session, id, 'exclude')
+        : this.undoIn(actor, session, id, reason));
+    }
+    return this.reread(leader.value);
+  }
+
+  /** Doesn't wait for the job, so that the buyers can't start a payment once the caller has the response. */
+  private async cancelUnpaid(outcome: Outcome<ExclusionView>): Result {
+    if (!outcome.ok || !outcome.value.cancellation || outcome.value.state !== 'active') return outcome;
+    await this.unpaid.sweep(outcome.value.saleId);
+    return this.reread(outcome.value);
+  }
+
+  private async reread({ saleId, id }: ExclusionView): Result {
+    return accept((await this.store.find(this.database, saleId, id))!);
   }
 
   /** Logs a stored step. If it has changed who is excluded, the entries and the gateways follow. */
@@ -181,11 +225,12 @@ export class Exclusions {
     change: Change,
     step: Exclude<keyof typeof changes.undo, 'awaits'>,
   ): Result {
-    const { saleId } = sale;
+    const { saleId, published } = sale;
     const exclusion = (await this.store.find(tx, saleId, id))!;
-    const { state, domain, accountIds, entries, refunds } = exclusion;
+    const { state, domain, accountIds, entries, refunds, cancellation } = exclusion;
     if (step !== 'proposed' && step !== 'rejected') {
-      if (queue) await this.marks.refresh(tx, sale, indexedKeysOf(sale, exclusion), change === 'undo');
+      if (queue && published)
+        await this.marks.refresh(tx, published, indexedKeysOf(published, exclusion), change === 'undo');
       if (change === 'undo' && raffle && !raffle.isOver) await readmitEntries(tx, saleId);
       await this.outbox.add(tx, 'exclusions.changed', [{ saleId }]);
     }
@@ -195,37 +240,18 @@ export class Exclusions {
       subject: saleId,
       reason: change === 'undo' ? exclusion.undoReason : exclusion.reason,
       // The log can never be erased, so it only counts the accounts.
-      after: { exclusionId: id, state, domain, accounts: accountIds.length, entries, refunds },
+      after: {
+        exclusionId: id,
+        state,
+        domain,
+        accounts: accountIds.length,
+        entries,
+        refunds,
+        ...(cancellation && { unpaidOrders: cancellation.expected }),
+      },
     });
     return accept(exclusion);
   }
-
-  private withLocks(sale: QueueSale, work: (locked: Locked) => Result): Result {
-    return this.database.transaction(async (tx) => {
-      await this.store.lock(tx, sale.saleId);
-      const queue = await lockQueue(tx, sale.saleId);
-      const raffle = await lockRaffle(tx, sale.saleId);
-      return work({ tx, sale, queue, raffle, afterDraw: isAfterDraw(queue, raffle) });
-    });
-  }
-
-  private async findSale(actor: Actor, saleId: string, ...rights: ('sell' | 'approve')[]): Promise<QueueSale | null> {
-    const sale = isRehearsal(saleId) ? null : await this.sales.find(saleId);
-    return sale && rights.some((right) => may(actor, right, sale)) ? sale : null;
-  }
-
-  /** Null while promotion is down. Ask before taking any lock. */
-  private async decidesAlone(actor: Actor, sale: QueueSale): Promise<boolean | null> {
-    if (!may(actor, 'sell', sale)) return false;
-    const response = await unlessDown(this.client.request('check-self-publishing', { actor }));
-    return response?.ok ? response.value : null;
-  }
-}
-
-/** From the moment the list closes, because the ranks can be computed before they are stored. An empty queue has no draw. */
-function isAfterDraw(queue: Queue | null, raffle: Raffle | null): boolean {
-  if (raffle) return takesNoEntries(raffle);
-  return queue !== null && queue.joined > 0 && (queue.phase !== 'joining' || queue.nowMs >= queue.drawAtMs);
 }
 
 function approvalOf(afterDraw: boolean, isAlone: boolean | null): 'free' | 'alone' | 'proposed' {
@@ -233,8 +259,6 @@ function approvalOf(afterDraw: boolean, isAlone: boolean | null): 'free' | 'alon
   if (isAlone === null) throw new InfrastructureError('who needs approval is unknown while promotion is down');
   return isAlone ? 'alone' : 'proposed';
 }
-
-const noSuchSale = (): Refusal => refuse('NOT_FOUND', 'approved-sale-not-found');
 
 const refuseState = (exclusion: ExclusionView | undefined): Refusal =>
   exclusion

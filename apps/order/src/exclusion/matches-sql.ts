@@ -17,15 +17,18 @@ const byKeySql = `SELECT count(*) AS entries FROM (SELECT $1::text AS sale_id, u
   WHERE (SELECT true FROM wish WHERE sale_id = n.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = n.key AND rid IS NULL)
     OR (SELECT rid IS NULL FROM raffle_entry WHERE mailbox = n.key AND sale_id || '' = n.sale_id)`;
 
-const previewSql = `SELECT count(*) FILTER (WHERE ${matchesSql}) AS entries, count(*) AS "totalEntries",
-    (SELECT count(*) FROM orders o, LATERAL ${entrantOfSql('o')} AS e
-     WHERE o.sale_id = $1 AND o.state NOT IN ('CLOSED', 'REFUNDING') AND ${matchesSql}) AS orders
-  FROM ${entriesSql}`;
+export const isUnpaidSql = `o.state IN ('PENDING', 'STUCK')`;
+
+const previewSql = `SELECT * FROM
+  (SELECT count(*) FILTER (WHERE ${matchesSql}) AS entries, count(*) AS "totalEntries" FROM ${entriesSql}) AS waiting,
+  (SELECT count(*) AS orders, count(*) FILTER (WHERE ${isUnpaidSql}) AS "unpaidOrders" FROM orders o, LATERAL ${entrantOfSql('o')} AS e
+   WHERE o.sale_id = $1 AND o.state NOT IN ('CLOSED', 'REFUNDING') AND ${matchesSql}) AS ordered`;
 
 interface Matches {
   entries: number;
   totalEntries: number;
   orders: number;
+  unpaidOrders: number;
 }
 
 /** The target's keys, if the sale's indexes can find their entries. A risk system may exclude accounts many times a minute. */
@@ -38,8 +41,9 @@ export async function countMatches(database: Database, saleId: string, target: T
   return (await database.transaction((tx) => tx.queryLong<Matches>(previewSql, values, scanMs)))[0]!;
 }
 
-/** The target's entries that have no order. */
-export async function countEntries(database: Database, sale: QueueSale, target: Target): Promise<number> {
+/** The target's entries that have no order. @param sale null for a draft */
+export async function countEntries(database: Database, sale: QueueSale | null, target: Target): Promise<number> {
+  if (!sale) return 0;
   const keys = indexedKeysOf(sale, target);
   if (!keys) return (await countMatches(database, sale.saleId, target)).entries;
   return (await database.query<{ entries: number }>(byKeySql, [sale.saleId, texts(keys)]))[0]!.entries;

@@ -55,6 +55,16 @@ it('skips entries at their turn, and an undo readmits those that nobody has pass
   await until('WON', 'OUT', 'WON', 'WON');
 });
 
+it("passes an excluded winner's unit on to the next number", async () => {
+  const raffle = await TestRaffle.open(at, [1]);
+  await raffle.crowd(2);
+  const accounts = await raffle.draw();
+  await raffle.until(async () => expect(await raffle.states(accounts)).toEqual(['WON', 'WAITING']));
+  const request = { accountIds: [accounts[0]!], reason: 'Resells', cancelUnpaid: true };
+  accepted(await at.service.get(Exclusions).create(merchantOf(raffle), raffle.saleId, request));
+  await raffle.until(async () => expect(await raffle.states(accounts)).toEqual(['WON', 'WON']));
+}, 30_000);
+
 it('shows support the exclusion, which an erasure only forgets once it has ended', async () => {
   const raffle = await TestRaffle.open(at, [1]);
   const person = { actor: operator, accountId: 'Ann+1@reseller.example' };

@@ -110,6 +110,7 @@ import { addLongTasks } from './add-long-tasks.migration.js';
 import { listUnemailedWins } from './list-unemailed-wins.migration.js';
 import { serveTheFront } from './serve-the-front.migration.js';
 import { addSellingEnd } from './add-selling-end.migration.js';
+import { extendExclusions } from './extend-exclusions.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -227,4 +228,5 @@ export const migrations: readonly Migration[] = [
   addFirstCome,
   dateGrants,
   addSellingEnd,
+  extendExclusions,
 ];

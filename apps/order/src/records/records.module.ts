@@ -47,6 +47,8 @@ import { SaleTotals } from './result/sale-totals.js';
 import { SessionBuyersController } from './sessions/session-buyers.controller.js';
 import { SessionBuyersStore } from './sessions/session-buyers.store.js';
 import { Standby, standbyUrlToken } from './standby/standby.js';
+import { LookUpEntrantController } from './timeline/look-up-entrant.controller.js';
+import { PersonTimelines } from './timeline/person-timelines.js';
 import { TimelineController } from './timeline/timeline.controller.js';
 import { TimelineStore } from './timeline/timeline.store.js';
 import { ExplainRankController } from './entrants/explain-rank.controller.js';
@@ -68,6 +70,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     ResultController,
     SessionBuyersController,
     TimelineController,
+    LookUpEntrantController,
     ExplainRankController,
   ],
   providers: [
@@ -107,6 +110,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     SessionBuyersStore,
     Standby,
     TimelineStore,
+    PersonTimelines,
     AdminActs,
   ],
 })

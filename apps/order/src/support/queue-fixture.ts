@@ -1,6 +1,7 @@
 import {
   accept,
   placePseudonymsOf,
+  refuse,
   type Block,
   type ItemQuantity,
   type MessageBody,
@@ -41,6 +42,7 @@ export class QueueFixture {
     'read-switches': () => ({ version: 0, values: {} }),
     'list-blocks': ({ after }: RequestOf<'list-blocks'>) => ({ entries: this.blocks.slice(after), more: false }),
     'get-published': () => ({ sale: null }),
+    'get-sale': () => refuse('NOT_FOUND', 'sale-not-found'),
     'get-beacon-chain': () => ({ chain: { hash: 'ab', genesis_time: 0, period: 3 }, isOn: false }),
     'enforce-queue': () => accept({ isDrained: true }),
     'reserve-granted': (request: RequestOf<'reserve-granted'>) => this.reserve(request),

@@ -14,6 +14,8 @@ const activityInputSchema = z.strictObject({
   saleIds: z.array(idSchema).max(sessionsMax).default([]),
   /** The sale from which a draft is made for each of the `sessions`. */
   copyOf: idSchema.optional(),
+  /** Whether those drafts get its exclusions. */
+  keepExclusions: z.boolean().optional(),
   sessions: z
     .array(z.strictObject({ opensAt: z.string(), closesAt: z.string(), collectBy: z.string().optional() }))
     .max(sessionsMax)

@@ -10,9 +10,10 @@ import {
   type RequestOf,
   type Outcome,
 } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { notAMerchant } from '../sale/draft/draft.controller.js';
+import { keepExclusions } from '../sale/draft/kept-exclusions.js';
 import { LostData } from '../sale/draft/lost-data.js';
 import { copiedContent, newDraft } from '../sale/draft/new-draft.js';
 import { invalid } from '../sale/draft/sale-input.js';
@@ -40,6 +41,7 @@ export class ActivityController {
     private readonly activities: ActivityStore,
     private readonly sales: SaleStore,
     private readonly lostData: LostData,
+    private readonly client: RequestClient,
   ) {}
 
   /** Refuses with `FORBIDDEN`, `INVALID_REQUEST` and `errors`, or `IDEMPOTENCY_KEY_REUSED`. Then nothing is stored. */
@@ -48,7 +50,7 @@ export class ActivityController {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const read = readActivity(input);
     if (!read.ok) return read;
-    const { title, saleIds, oneSessionPerBuyer } = read.value;
+    const { title, saleIds, oneSessionPerBuyer, keepExclusions: isWanted } = read.value;
     const copies = await this.copy(read.value, actor);
     if (!copies.ok) return copies;
     const { original, sales } = copies.value;
@@ -64,6 +66,8 @@ export class ActivityController {
     const view = activityView(stored.value.sales, nowMs);
     if (!view.ok) return view;
     const found = original ? [...pictureWarnings(original), ...(await this.lostData.notCopied(original))] : [];
+    const copyIds = stored.value.sales.map(({ id }) => id).filter((id) => !saleIds.includes(id));
+    if (original) found.push(...(await keepExclusions(this.client, { actor, isWanted }, original.id, copyIds)));
     const warnings = found.map((warning) => ({ saleId: original!.id, ...warning }));
     return accept({
       ...view.value,

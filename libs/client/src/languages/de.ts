@@ -169,6 +169,8 @@ export const order = {
   },
   causes: {
     'cancelled-by-staff': 'Der Shop hat diese Bestellung storniert.',
+    'buyer-excluded':
+      'Der Shop hat Ihr Konto von diesem Verkauf ausgeschlossen und diese Bestellung storniert. Falls das ein Irrtum ist, wenden Sie sich bitte an den Shop.',
     'cancelled-by-partner': 'Der Verkäufer hat diese Bestellung storniert.',
     'price-changed': 'Der Preis hat sich geändert, daher wurde nichts bestellt. Ihnen entstehen keine Kosten.',
     'not-collected': 'Diese Bestellung wurde nicht rechtzeitig abgeholt.',

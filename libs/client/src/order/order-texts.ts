@@ -26,6 +26,8 @@ const english: OrderTexts = {
   },
   causes: {
     'cancelled-by-staff': 'The shop cancelled this order.',
+    'buyer-excluded':
+      "The shop excluded your account from this sale and cancelled this order. If that's a mistake, please contact the shop.",
     'cancelled-by-partner': 'The seller cancelled this order.',
     'price-changed': "The price has changed, so nothing was ordered. You won't be charged.",
     'not-collected': "This order wasn't picked up in time.",
@@ -56,6 +58,7 @@ const chinese: OrderTexts = {
   },
   causes: {
     'cancelled-by-staff': '商家已取消该订单。',
+    'buyer-excluded': '商家已将您的账号排除出本场活动，并取消了该订单。如有误，请联系商家。',
     'cancelled-by-partner': '卖家已取消该订单。',
     'price-changed': '价格有变动，未生成订单，不会扣款。',
     'not-collected': '超时未取货，订单已关闭。',

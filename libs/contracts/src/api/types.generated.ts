@@ -985,8 +985,9 @@ export interface Schemas {
         reference?: string | null;
         /** @description The fulfilment status of each item, in the same order as `items`. */
         lines?: Schemas["OrderLine"][];
-        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
+        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
         cause?: string;
+        hold?: Schemas["OrderHold"];
         /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
         declinable?: boolean;
         /** @description Only with an order link, where it replaces `declinable` once the order's codes have been read. */
@@ -1053,11 +1054,18 @@ export interface Schemas {
         /** @description Those of the order's `codes` that belong to this item. */
         codes?: string[];
     };
+    /**
+     * @description Only for staff. Why this paid order shouldn't be shipped or handed over for now. Absent if it isn't on hold.
+     * @enum {string}
+     */
+    OrderHold: "dispute" | "household";
     OrderPage: {
         items: Schemas["Order"][];
         nextCursor: Schemas["NextCursor"];
         /** @description Only in the list of a sale's orders. */
         merchantId?: string;
+        /** @description Only in the list of a sale's orders. The fulfilment service is down, so an order without `hold` may be on hold. */
+        holdsUnknown?: boolean;
     };
     OrderCancelled: {
         id: Schemas["Id"];
@@ -1645,6 +1653,7 @@ export interface Schemas {
          * @enum {string}
          */
         units?: "planned" | "left";
+        keepExclusions?: Schemas["KeepExclusions"];
     };
     /** @description Each given field replaces the old one completely. */
     SalePatch: {
@@ -2014,6 +2023,7 @@ export interface Schemas {
         /** @description The sale that is copied for each of the `sessions`, in any state. */
         copyOf?: Schemas["Id"];
         sessions?: Schemas["SaleCopyRequest"][];
+        keepExclusions?: Schemas["KeepExclusions"];
     };
     Activity: {
         id: Schemas["Id"];
@@ -2228,6 +2238,16 @@ export interface Schemas {
             price: Schemas["Money"];
         }[];
     };
+    EntrantLookUpRequest: {
+        /** @description An email address or account ID. */
+        accountId: Schemas["Account"];
+    };
+    EntrantLookUp: {
+        /** @description Whether the person has an entry or an order in this sale. */
+        isFound: boolean;
+        /** @description One timeline for each of their accounts. If none is found, a single one that only says how the sale went, and whether the account is excluded. */
+        items: Schemas["Story"][];
+    };
     SaleEntrantGroups: {
         saleId: Schemas["Id"];
         entrants: number;
@@ -2257,6 +2277,18 @@ export interface Schemas {
     ExcludedAccounts: Schemas["Account"][];
     /** @description Saved in the audit log. Buyers don't see it. */
     ExclusionReason: string;
+    /** @description Also cancels the buyers' unpaid orders while the exclusion is in force, with the cause `buyer-excluded`. A payment that is already under way may still complete, and that order then stays paid. An order in a shop's own checkout is cancelled once the shop's hold ends. */
+    CancelUnpaid: boolean;
+    /** @description Makes the same exclusion in each of the activity's later sessions that hasn't ended. Each needs approval only if its own draw's list has closed. */
+    LaterSessions: boolean;
+    /** @description Copies the exclusions too, as `copyExclusions` does. If any are left behind, the response has a warning. */
+    KeepExclusions: boolean;
+    ExclusionSource: {
+        fromSaleId: Schemas["Id"];
+    };
+    CopiedExclusions: {
+        copied: number;
+    };
     /** @description Either `domain` or `accountIds`. */
     ExclusionTarget: {
         domain?: Schemas["ExcludedDomain"];
@@ -2267,6 +2299,8 @@ export interface Schemas {
         domain?: Schemas["ExcludedDomain"];
         accountIds?: Schemas["ExcludedAccounts"];
         reason: Schemas["ExclusionReason"];
+        cancelUnpaid?: Schemas["CancelUnpaid"];
+        laterSessions?: Schemas["LaterSessions"];
     };
     ExclusionUndo: {
         reason: Schemas["ExclusionReason"];
@@ -2285,8 +2319,10 @@ export interface Schemas {
         entries: number;
         /** @description All entries that have no order. */
         totalEntries: number;
-        /** @description Matching paid and unpaid orders, which an exclusion leaves alone. */
+        /** @description Matching paid and unpaid orders. */
         orders: number;
+        /** @description Those of them that `cancelUnpaid` would cancel. */
+        unpaidOrders?: number;
         needsApproval: boolean;
     };
     /**
@@ -2307,6 +2343,19 @@ export interface Schemas {
         entries: number;
         /** @description The orders that are refunded along with it. */
         refunds: number;
+        /** @description Null without `cancelUnpaid`. */
+        cancellation?: {
+            /** @description The buyers' unpaid orders when it was requested. */
+            expected: number;
+            /** @description The orders that it has cancelled or is cancelling. */
+            cancelled: number;
+            /** @description The orders whose payment completed before it could be stopped. Refund them to get their units back. */
+            paidOrderIds: string[];
+        } | null;
+        /** @description The sale or earlier session that it came from. */
+        copiedFrom?: string | null;
+        /** @description The sessions in which an exclusion made along with this one is pending or in force. */
+        laterSessions?: string[];
         /** @description Whether it took effect or was undone after the draw. */
         afterDraw: boolean;
         /** @description For an API key, the person who created the key. */
@@ -2789,6 +2838,8 @@ export interface Schemas {
             id: Schemas["Id"];
             /** @enum {string} */
             status: "held" | "released" | "shipped";
+            /** @description Its address was edited while it was on hold, so it may no longer resemble the others. */
+            editedOnHold?: boolean;
         }[];
     };
     HouseholdReviewPage: {
@@ -2811,6 +2862,8 @@ export interface Schemas {
         keepOrderId: Schemas["Id"];
         domain?: Schemas["ExcludedDomain"];
         reason: Schemas["ExclusionReason"];
+        cancelUnpaid?: Schemas["CancelUnpaid"];
+        laterSessions?: Schemas["LaterSessions"];
     };
     HouseholdSettlementPreview: {
         /** @description The number of orders to refund. */
@@ -2830,6 +2883,8 @@ export interface Schemas {
         entries: number;
         /** @description The orders that the excluded buyers keep, paid or not. */
         remainingOrders: number;
+        /** @description Those of them that `cancelUnpaid` would cancel. */
+        unpaidOrders?: number;
         needsApproval: boolean;
     };
     /** @description The complete order, for staff and for storing in your order management system. */
@@ -2848,11 +2903,6 @@ export interface Schemas {
         reservedAt: Schemas["Timestamp"];
         /** @description Null if the order was never paid. */
         paidAt: Schemas["Timestamp"] | null;
-        /**
-         * @description Why this paid order shouldn't be shipped or handed over for now. Absent if it isn't on hold.
-         * @enum {string}
-         */
-        hold?: "dispute" | "household";
         /** @description A full refund is in progress, so the order must not be delivered. The buyer still sees `PAID`. */
         refunding: boolean;
         /** @description The shipping address or contact details. Null if not provided yet, and absent if temporarily unavailable. */
@@ -2920,6 +2970,7 @@ export interface Schemas {
         redeemedAt: Schemas["Timestamp"];
         /** @description In request order. */
         codes: {
+            hold?: Schemas["OrderHold"];
             orderId: Schemas["Id"];
             itemId: Schemas["Id"];
             skuId: Schemas["Sku"];
@@ -2927,6 +2978,7 @@ export interface Schemas {
         }[];
     };
     CodeRedemption: {
+        hold?: Schemas["OrderHold"];
         orderId: Schemas["Id"];
         redeemed: number;
         /** @description Codes of the order that are not redeemed yet. */
@@ -2987,8 +3039,9 @@ export interface Schemas {
         missing?: Schemas["ReservationItemInput"][];
     };
     HandedOver: {
-        /** @description Present if the buyer has an open withdrawal. */
+        /** @description Present if the order was on hold, its hold couldn't be checked, or the buyer has an open withdrawal. */
         warning?: string;
+        hold?: Schemas["OrderHold"];
         orderId: Schemas["Id"];
         state: Schemas["ReservationState"];
         amount: Schemas["Money"];
@@ -3061,6 +3114,7 @@ export interface Schemas {
         code?: string;
         /** @description True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it. */
         withdrawn?: boolean;
+        hold?: Schemas["OrderHold"];
         redeemedAt?: Schemas["Timestamp"];
         orderId: Schemas["Id"];
         itemId: Schemas["Id"];
@@ -5634,6 +5688,17 @@ export interface Operations {
             accountIds: string[];
         };
     };
+    lookUpEntrant: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["EntrantLookUpRequest"];
+        };
+        answer: Schemas["EntrantLookUp"];
+        /** @constant */
+        answerName: "EntrantLookUp";
+    };
     createExclusion: {
         input: {
             path: {
@@ -5655,6 +5720,17 @@ export interface Operations {
         answer: Schemas["ExclusionPreview"];
         /** @constant */
         answerName: "ExclusionPreview";
+    };
+    copyExclusions: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["ExclusionSource"];
+        };
+        answer: Schemas["CopiedExclusions"];
+        /** @constant */
+        answerName: "CopiedExclusions";
     };
     undoExclusion: {
         input: {

@@ -40,6 +40,7 @@ export const withHouseholdHold = <Order extends { lines: OrderLineView[]; hold?:
 export const endCauses = [
   ...releaseReasons,
   'cancelled-by-staff',
+  'buyer-excluded',
   'cancelled-by-partner',
   'not-collected',
   'price-changed',

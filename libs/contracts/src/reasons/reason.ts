@@ -46,6 +46,7 @@ export type CheckName =
   | 'tax'
   | 'codes'
   | 'audience'
+  | 'exclusions'
   | 'inventory'
   | 'broker'
   | 'redis'

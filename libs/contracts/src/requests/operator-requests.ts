@@ -65,6 +65,16 @@ export const operatorRequests = {
   /** What happened to an order, in words. */
   'tell-order': toOrder({ actor, rid }).outcome<View.TimelineView>(),
   /** What happened to a person, in one sale or in the newest orders. */
+  /** `tell-person` for a sale's merchant. `otherAccounts` may be the same person, and are only returned if they took part in the sale. */
+  'look-up-entrant': toOrder({
+    actor,
+    saleId,
+    accountId: accountSchema,
+    otherAccounts: z.array(accountSchema),
+  }).outcome<{
+    isFound: boolean;
+    items: View.TimelineView[];
+  }>(),
   'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable() }).outcome<View.TimelineView>(),
   /** Cancels an unpaid order for its buyer. */
   'cancel-buyers-order': toOrder({

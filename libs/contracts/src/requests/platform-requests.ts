@@ -33,6 +33,10 @@ export const platformRequests = {
   'list-exclusion-rules': toOrder({ known: z.record(saleId, z.string()) }).response<{
     sales: { saleId: string; stamp: string; rules: { domains: string[]; people: string[] } | null }[];
   }>(),
+  /** How many exclusions `copyExclusions` would add to the sale from each of the others. Those with none are left out. */
+  'count-missing-exclusions': toOrder({ saleId, fromSaleIds: z.array(saleId) }).response<{
+    sales: { saleId: string; count: number }[];
+  }>(),
   /** Refusals of a gateway that go into the audit log or may block an account. `reportId` makes a repetition harmless. */
   'report-refusals': toPromotion({
     reportId: idSchema,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { recipientSchema, type Recipient, type RecipientKind } from '../people/recipient.js';
+import type { OrderHold } from '../views/order-views.js';
 import { accountId, rid } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
 
@@ -19,8 +20,15 @@ export const recipientRequests = {
     asked?: RecipientKind;
     /** See `withHouseholdHold`. */
     isHeld?: true;
+    /** It shares a household that nobody has released, even if its goods have left since. */
+    isFlagged?: true;
     /** Set if the recipient came from `add-recipient`. */
     savedThroughLinkAtMs?: number;
+  }>(),
+  /** The order service's `holds` by order, and the orders for `withHouseholdHold`. */
+  'find-holds': toFulfilment({ rids: z.array(rid).max(100) }).response<{
+    holds: Record<string, OrderHold>;
+    inReview: string[];
   }>(),
   /**
    * INVALID_TRANSITION once the order is packed. `isReplaceable`: after the release of the order, a late payment can buy its units again,

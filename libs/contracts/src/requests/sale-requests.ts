@@ -39,6 +39,7 @@ export const saleRequests = {
     /** Absent: it moves with the close. */
     waitlistEndsAt: z.string().optional(),
     units: z.enum(['planned', 'left']).optional(),
+    keepExclusions: z.boolean().optional(),
     key: idempotencyKey,
   }).outcome<CreatedSale>(),
   'update-sale': toPromotion({

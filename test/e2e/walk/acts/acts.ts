@@ -49,7 +49,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   ],
   'walks send it at their end': ['startOrderExport', 'purgeSale'],
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
-  'it only reads': ['previewExclusion', 'queryForPartner', 'loginDeveloper', 'checkPaymentProvider'],
+  'it only reads': ['previewExclusion', 'lookUpEntrant', 'queryForPartner', 'loginDeveloper', 'checkPaymentProvider'],
   'it checks the installation, and belongs to no sale and no order': [
     'probeUpload',
     'startTestPayment',
@@ -71,6 +71,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     'importAudience',
     'addAudienceCodes',
     'removePartner',
+    'copyExclusions',
   ],
   'it decides who may call the API, and moves no unit and no money': [
     'createApiKey',

@@ -43,6 +43,7 @@ export const optInCases = [
   'a restock is allocated after the close',
   'a copy takes over the remaining stock',
   'an excluded entry is skipped',
+  "an excluded winner's unit is passed on",
   'an entry wins after its exclusion is undone',
 ] as const;
 

@@ -1,7 +1,7 @@
-import { same } from '../waiting.js';
+import { awaited, same } from '../waiting.js';
 import { join } from './entry-acts.js';
 import { asAccount, type QueueAct, type QueueScene } from './queue-scene.js';
-import { restockForSkipped } from './staff-acts.js';
+import { admitReturn, restockForSkipped } from './staff-acts.js';
 
 const undoAct: QueueAct = { weight: 4, play: undo, serves: 'an entry wins after its exclusion is undone' };
 
@@ -15,6 +15,32 @@ export const exclusionStory: readonly Omit<QueueAct, 'weight'>[] = [
   { play: restockForSkipped },
   undoAct,
 ];
+
+/** The winner has one unpaid order and no entry, so the exclusion counts as covering one entry, like the others. */
+export async function excludeWinner(scene: QueueScene): Promise<string | null> {
+  const { caller, cast, dice, records, saleId } = scene;
+  const unpaid = records.orders.filter(({ modelled }) => modelled.state === 'unpaid');
+  const order = dice.pick(
+    unpaid.filter(({ id, person }) => {
+      const buyer = records.buyerOf(person)!;
+      const isOnly = unpaid.every((other) => other.id === id || other.person !== person);
+      return isOnly && !buyer.exclusion && !records.hasRank(buyer);
+    }),
+  );
+  if (!order || !admitReturn(scene, order.items)) return null;
+  const buyer = records.buyerOf(order.person)!;
+  const body = { accountIds: [buyer.account], reason: 'Walk', cancelUnpaid: true };
+  const { id } = await caller.must(cast.merchant, 'createExclusion', { at: [saleId], body });
+  await caller.until(async () => {
+    const { cause } = await caller.read(cast.merchant, 'getStaffOrder', { at: [order.id] });
+    awaited(cause === 'buyer-excluded', "an exclusion cancels its buyer's unpaid order", `${buyer.name}: ${cause}`);
+  });
+  buyer.exclusion = { id, isAfterDraw: isAfterDraw(scene) };
+  records.exclusions.push(buyer.exclusion);
+  order.ending = 'order-cancelled';
+  records.model.end(order.modelled);
+  return `the merchant excludes ${buyer.name}, and takes back ${records.describe(order.items)}`;
+}
 
 /** A guest and a buyer both read the public counts. */
 export async function compareExclusions({ caller, records, saleId }: QueueScene): Promise<void> {

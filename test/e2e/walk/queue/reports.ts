@@ -39,7 +39,7 @@ export async function compareOverview({ caller, cast, records, saleId }: QueueSc
   );
 }
 
-/** Support and the buyer both ask what became of the buyer's entry. */
+/** Support, the merchant and the buyer all ask what became of the buyer's entry. */
 export async function compareReason({ caller, cast, records, saleId }: QueueScene, buyer: Buyer): Promise<void> {
   const { entries = [] } = await caller.read(cast.operator, 'tellPerson', { at: [buyer.account], query: { saleId } });
   const reason = entries[0]?.reason;
@@ -49,6 +49,11 @@ export async function compareReason({ caller, cast, records, saleId }: QueueScen
     'support sees the reason of the model',
     `${buyer.name}: ${reason}, not ${expected.join(' or ')}`,
   );
+  const { items } = await caller.must(cast.merchant, 'lookUpEntrant', {
+    at: [saleId],
+    body: { accountId: buyer.account },
+  });
+  same('the merchant sees the same reason', buyer.name, items[0].entries?.[0]?.reason, reason);
   if (!reason) return;
   const { entry } = await caller.read(asAccount(buyer), 'explainPlace', { at: [saleId] });
   same("the buyer's own explanation agrees", buyer.name, entry?.reason, reason);

@@ -3,6 +3,7 @@ import { awaited } from '../waiting.js';
 import { timeOf } from '../world.js';
 import { restockAll } from './demand-acts.js';
 import { change, join } from './entry-acts.js';
+import { excludeWinner } from './exclusion-acts.js';
 import { priceRise, prices } from './queue-records.js';
 import type { QueueAct, QueueFeatures, QueueScene } from './queue-scene.js';
 import { copyRemainder, moveCodesAfterClose } from './remainder-acts.js';
@@ -11,6 +12,7 @@ import { changePrices, orderEndings } from './staff-acts.js';
 type Act = Omit<QueueAct, 'weight'>;
 
 const newcomers: readonly Act[] = [{ play: join }, { play: join }, { play: join }];
+const takeBack: Act = { play: excludeWinner, serves: "an excluded winner's unit is passed on" };
 
 /** The last acts of a walk that opts in, in which people wait for a long time. */
 export function waitlistActsOf({ optsIn, stock }: QueueFeatures): readonly Act[] {
@@ -18,7 +20,7 @@ export function waitlistActsOf({ optsIn, stock }: QueueFeatures): readonly Act[]
   const waiting = [...newcomers, { play: passMinute }, { play: honourRise }];
   // A sale cannot close before its wave is due.
   if (stock !== 'two lanes')
-    return [...waiting, { play: restockAll, serves: 'an entry wins after an honoured price rise' }];
+    return [...waiting, takeBack, { play: restockAll, serves: 'an entry wins after an honoured price rise' }];
   const returns = orderEndings.map(({ play }): Act => ({ play, serves: 'a unit is passed on after the close' }));
   return [
     ...waiting,
@@ -26,6 +28,7 @@ export function waitlistActsOf({ optsIn, stock }: QueueFeatures): readonly Act[]
     ...returns.slice(0, 1),
     { play: copyRemainder },
     { play: change },
+    takeBack,
     ...returns.slice(1),
     { play: restockAll, serves: 'a restock is allocated after the close' },
   ];

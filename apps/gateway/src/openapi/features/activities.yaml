@@ -165,6 +165,7 @@ components:
           $ref: 'common.yaml#/components/schemas/Id'
           description: 'The sale that is copied for each of the `sessions`, in any state.'
         sessions: { type: array, maxItems: 100, items: { $ref: 'sales.yaml#/components/schemas/SaleCopyRequest' } }
+        keepExclusions: { $ref: 'exclusions.yaml#/components/schemas/KeepExclusions' }
       additionalProperties: false
     Activity:
       type: object

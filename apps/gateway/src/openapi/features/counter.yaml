@@ -42,6 +42,7 @@ components:
         withdrawn:
           type: boolean
           description: True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it.
+        hold: { $ref: 'orders.yaml#/components/schemas/OrderHold' }
         redeemedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         orderId: { $ref: 'common.yaml#/components/schemas/Id' }
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }

@@ -51,6 +51,26 @@ paths:
                   accountIds: { type: array, items: { type: string } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
+  /v1/admin/sales/{id}/entrants/look-up:
+    post:
+      operationId: lookUpEntrant
+      summary: Find a person in your sale
+      description: |-
+        Returns what support sees with `tellPerson`, limited to this sale. It covers all spellings of an email address, and the shop
+        logins whose emails go to it. This is a POST to keep the address out of proxy logs. The audit log records each look-up,
+        without the address.
+      x-roles: [merchant]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/EntrantLookUpRequest' } } }
+      responses:
+        '200':
+          description: What happened to the person in this sale.
+          content: { application/json: { schema: { $ref: '#/components/schemas/EntrantLookUp' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
 components:
   parameters:
     GroupedSaleIds:
@@ -68,6 +88,26 @@ components:
       description: The group's `name`.
       schema: { type: string, minLength: 1, maxLength: 253 }
   schemas:
+    EntrantLookUpRequest:
+      type: object
+      required: [accountId]
+      properties:
+        accountId:
+          {
+            $ref: 'common.yaml#/components/schemas/Account',
+            x-pasted: one,
+            description: An email address or account ID.,
+          }
+      additionalProperties: false
+    EntrantLookUp:
+      type: object
+      required: [isFound, items]
+      properties:
+        isFound: { type: boolean, description: Whether the person has an entry or an order in this sale. }
+        items:
+          type: array
+          description: One timeline for each of their accounts. If none is found, a single one that only says how the sale went, and whether the account is excluded.
+          items: { $ref: 'persons.yaml#/components/schemas/Story' }
     SaleEntrantGroups:
       type: object
       required: [saleId, entrants, groups, countedAt, isCounting]

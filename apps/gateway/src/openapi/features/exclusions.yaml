@@ -9,13 +9,15 @@ paths:
       x-forward: { to: order, timeoutSeconds: 30 }
       summary: Exclude accounts or an email domain from a sale
       description: |-
-        Available once the sale is approved. Existing entries keep their ranks but are skipped, and new entries and reservations get
-        `BUYER_BLOCKED` with the reason `buyer-excluded`. Existing orders, logins and other sales are not affected.
+        Existing entries keep their ranks but are skipped, and new entries and reservations get `BUYER_BLOCKED` with the reason
+        `buyer-excluded`. Logins and paid orders are not affected. Neither are unpaid orders and other sales, unless you set
+        `cancelUnpaid` or `laterSessions`. It also works on a draft.
 
         Once the list of a draw has closed, the exclusion stays `pending` until `approveExclusion`, unless the merchant may publish
         without approval. An API key always needs approval then.
 
-        It is safe to retry: the same target returns its existing exclusion. A sale can exclude 200 domains and 20,000 accounts.
+        It is safe to retry: the same target returns its existing exclusion. If that one leaves unpaid orders alone, `cancelUnpaid`
+        creates a second one, which needs its own approval. A sale can exclude 200 domains and 20,000 accounts.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:
@@ -51,6 +53,31 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/ExclusionPreview' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
+  /v1/admin/sales/{id}/exclusions/copy:
+    post:
+      operationId: copyExclusions
+      x-forward: { to: order, timeoutSeconds: 30 }
+      summary: Copy another sale's exclusions
+      description: |-
+        Adds the exclusions that are in force in another of your sales. It leaves out erased accounts, and every domain and account
+        that this sale already has an exclusion for, even an undone one, so it is safe to retry. The copies cancel no orders, and
+        don't follow later changes to their originals.
+
+        Returns 409 once the list of this sale's draw has closed. Use `createExclusion` then, which asks for approval.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/ExclusionSource' } } }
+      responses:
+        '200':
+          description: How many exclusions were added.
+          content: { application/json: { schema: { $ref: '#/components/schemas/CopiedExclusions' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
   /v1/admin/sales/{id}/exclusions/{exclusionId}/undo:
     post:
       operationId: undoExclusion
@@ -58,7 +85,8 @@ paths:
       summary: Undo an exclusion
       description: |-
         Entries compete again at their old ranks, except raffle entries that a higher number has already passed. After the draw, this
-        needs the same approval as excluding. It is safe to retry.
+        needs the same approval as excluding. Cancelled orders stay cancelled. It also undoes the exclusions in its `laterSessions`, and
+        is safe to retry.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:
@@ -101,7 +129,7 @@ paths:
       x-forward: { to: order, timeoutSeconds: 30 }
       summary: Reject or withdraw a pending exclusion, or its undo
       description: |-
-        Rejecting an undo leaves the exclusion `active`.
+        Rejecting an undo leaves the exclusion `active`. Rejecting an exclusion also undoes those in its `laterSessions`.
       x-roles: [approver, merchant]
       x-rights: [manage-sales]
       parameters:
@@ -179,6 +207,26 @@ components:
       description: Account IDs, without wildcards. One that is an email address covers all spellings of its mailbox. Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`.
     ExclusionReason:
       { type: string, minLength: 1, maxLength: 500, description: Saved in the audit log. Buyers don't see it. }
+    CancelUnpaid:
+      type: boolean
+      description: Also cancels the buyers' unpaid orders while the exclusion is in force, with the cause `buyer-excluded`. A payment that is already under way may still complete, and that order then stays paid. An order in a shop's own checkout is cancelled once the shop's hold ends.
+    LaterSessions:
+      type: boolean
+      description: Makes the same exclusion in each of the activity's later sessions that hasn't ended. Each needs approval only if its own draw's list has closed.
+    KeepExclusions:
+      type: boolean
+      description: Copies the exclusions too, as `copyExclusions` does. If any are left behind, the response has a warning.
+    ExclusionSource:
+      type: object
+      required: [fromSaleId]
+      properties:
+        fromSaleId: { $ref: 'common.yaml#/components/schemas/Id' }
+      additionalProperties: false
+    CopiedExclusions:
+      type: object
+      required: [copied]
+      properties:
+        copied: { type: integer }
     ExclusionTarget:
       type: object
       description: Either `domain` or `accountIds`.
@@ -194,6 +242,8 @@ components:
         domain: { $ref: '#/components/schemas/ExcludedDomain' }
         accountIds: { $ref: '#/components/schemas/ExcludedAccounts' }
         reason: { $ref: '#/components/schemas/ExclusionReason' }
+        cancelUnpaid: { $ref: '#/components/schemas/CancelUnpaid' }
+        laterSessions: { $ref: '#/components/schemas/LaterSessions' }
       additionalProperties: false
     ExclusionUndo:
       type: object
@@ -217,7 +267,8 @@ components:
         domain: { type: [string, 'null'], description: In lower-case ASCII. }
         entries: { type: integer, description: Matching queue or raffle entries that have no order. }
         totalEntries: { type: integer, description: All entries that have no order. }
-        orders: { type: integer, description: 'Matching paid and unpaid orders, which an exclusion leaves alone.' }
+        orders: { type: integer, description: Matching paid and unpaid orders. }
+        unpaidOrders: { type: integer, description: Those of them that `cancelUnpaid` would cancel. }
         needsApproval: { type: boolean }
     ExclusionState:
       type: string
@@ -262,6 +313,22 @@ components:
             description: 'The entries that it matched when it took effect or, until then, when it was requested.',
           }
         refunds: { type: integer, description: The orders that are refunded along with it. }
+        cancellation:
+          type: [object, 'null']
+          description: Null without `cancelUnpaid`.
+          required: [expected, cancelled, paidOrderIds]
+          properties:
+            expected: { type: integer, description: The buyers' unpaid orders when it was requested. }
+            cancelled: { type: integer, description: The orders that it has cancelled or is cancelling. }
+            paidOrderIds:
+              type: array
+              items: { type: string }
+              description: The orders whose payment completed before it could be stopped. Refund them to get their units back.
+        copiedFrom: { type: [string, 'null'], description: The sale or earlier session that it came from. }
+        laterSessions:
+          type: array
+          items: { type: string }
+          description: The sessions in which an exclusion made along with this one is pending or in force.
         afterDraw: { type: boolean, description: Whether it took effect or was undone after the draw. }
         createdBy: { type: string, description: 'For an API key, the person who created the key.' }
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }

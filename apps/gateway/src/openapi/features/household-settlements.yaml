@@ -70,6 +70,8 @@ components:
           { $ref: 'common.yaml#/components/schemas/Id', description: 'Any order in the group, even a shipped one.' }
         domain: { $ref: 'exclusions.yaml#/components/schemas/ExcludedDomain' }
         reason: { $ref: 'exclusions.yaml#/components/schemas/ExclusionReason' }
+        cancelUnpaid: { $ref: 'exclusions.yaml#/components/schemas/CancelUnpaid' }
+        laterSessions: { $ref: 'exclusions.yaml#/components/schemas/LaterSessions' }
       additionalProperties: false
     HouseholdSettlementPreview:
       type: object
@@ -88,4 +90,5 @@ components:
           description: The email domain of all the refunded buyers, unless it belongs to a large provider.
         entries: { type: integer, description: The waiting entries that the exclusion covers. }
         remainingOrders: { type: integer, description: 'The orders that the excluded buyers keep, paid or not.' }
+        unpaidOrders: { type: integer, description: Those of them that `cancelUnpaid` would cancel. }
         needsApproval: { type: boolean }

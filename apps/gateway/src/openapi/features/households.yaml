@@ -10,7 +10,7 @@ paths:
       summary: List pending household reviews
       description: |-
         In a sale with `onePerHousehold`, paid orders that share a home or a phone number form a group. Its review is
-        pending while any of them is on hold. Merchants see only their own sales.
+        pending while any of them is on hold, and changing an address doesn't end it. Merchants see only their own sales.
       x-roles: [merchant, operator, support]
       x-rights: [read-orders, ship]
       parameters:
@@ -86,6 +86,9 @@ components:
             properties:
               id: { $ref: 'common.yaml#/components/schemas/Id' }
               status: { type: string, enum: [held, released, shipped] }
+              editedOnHold:
+                type: boolean
+                description: Its address was edited while it was on hold, so it may no longer resemble the others.
     HouseholdReviewPage:
       type: object
       required: [items, nextCursor, total]

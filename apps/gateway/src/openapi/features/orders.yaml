@@ -280,11 +280,12 @@ components:
           type: string
           description: >-
             Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For
-            `cancelled-by-buyer`: `cancelled-by-staff`, `cancelled-by-partner`, `payment-declined` (in a shop's own
+            `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own
             checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`,
             `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`,
             `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new
             values.
+        hold: { $ref: '#/components/schemas/OrderHold' }
         declinable:
           type: boolean
           description: True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back.
@@ -380,6 +381,11 @@ components:
           type: array
           items: { type: string }
           description: "Those of the order's `codes` that belong to this item."
+    OrderHold:
+      type: string
+      enum: [dispute, household]
+      x-open: true
+      description: Only for staff. Why this paid order shouldn't be shipped or handed over for now. Absent if it isn't on hold.
     OrderPage:
       type: object
       required: [items, nextCursor]
@@ -387,6 +393,9 @@ components:
         items: { type: array, items: { $ref: '#/components/schemas/Order' } }
         nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
         merchantId: { type: string, description: Only in the list of a sale's orders. }
+        holdsUnknown:
+          type: boolean
+          description: Only in the list of a sale's orders. The fulfilment service is down, so an order without `hold` may be on hold.
     OrderCancelled:
       type: object
       required: [id, state]

@@ -394,6 +394,7 @@ components:
           type: string
           enum: [planned, left]
           description: Which `getSaleUnits` figure becomes each item's quota, by default `planned`. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
+        keepExclusions: { $ref: 'exclusions.yaml#/components/schemas/KeepExclusions' }
       additionalProperties: false
     SalePatch:
       type: object

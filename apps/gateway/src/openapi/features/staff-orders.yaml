@@ -139,6 +139,8 @@ paths:
 
         Requests without a `reference` cannot be told apart: compare `handedOverAt` in the response. With `missing`, the
         new order keeps the recipient and reference, and the missing units are written off.
+
+        A `hold` doesn't stop a hand-over, so check the order first. The response repeats it.
       x-roles: [merchant]
       x-rights: [hand-over]
       parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
@@ -244,11 +246,6 @@ components:
             paidAt:
               oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
               description: Null if the order was never paid.
-            hold:
-              type: string
-              enum: [dispute, household]
-              x-open: true
-              description: Why this paid order shouldn't be shipped or handed over for now. Absent if it isn't on hold.
             refunding:
               type: boolean
               description: A full refund is in progress, so the order must not be delivered. The buyer still sees `PAID`.
@@ -343,6 +340,7 @@ components:
             type: object
             required: [orderId, itemId, skuId, title]
             properties:
+              hold: { $ref: 'orders.yaml#/components/schemas/OrderHold' }
               orderId: { $ref: 'common.yaml#/components/schemas/Id' }
               itemId: { $ref: 'common.yaml#/components/schemas/Id' }
               skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
@@ -351,6 +349,7 @@ components:
       type: object
       required: [orderId, redeemed, left, redeemedAt]
       properties:
+        hold: { $ref: 'orders.yaml#/components/schemas/OrderHold' }
         orderId: { $ref: 'common.yaml#/components/schemas/Id' }
         redeemed: { type: integer, minimum: 1 }
         left: { type: integer, minimum: 0, description: 'Codes of the order that are not redeemed yet.' }
@@ -436,7 +435,10 @@ components:
       type: object
       required: [orderId, state, amount]
       properties:
-        warning: { type: string, description: 'Present if the buyer has an open withdrawal.' }
+        warning:
+          type: string
+          description: Present if the order was on hold, its hold couldn't be checked, or the buyer has an open withdrawal.
+        hold: { $ref: 'orders.yaml#/components/schemas/OrderHold' }
         orderId: { $ref: 'common.yaml#/components/schemas/Id' }
         state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
         amount: { $ref: 'common.yaml#/components/schemas/Money' }

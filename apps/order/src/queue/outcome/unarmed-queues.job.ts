@@ -1,4 +1,5 @@
-import { Database, deleteRows, Job } from '@floodgate/platform';
+import { serviceActor } from '@floodgate/contracts';
+import { Database, deleteRows, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { QueueSales, servedUntilMs } from '../state/queue-sales.js';
 
@@ -23,6 +24,7 @@ export class UnarmedQueuesJob {
   constructor(
     private readonly database: Database,
     private readonly sales: QueueSales,
+    private readonly client: RequestClient,
   ) {}
 
   @Job({ name: 'unarmed-queues', everyMs: 3_600_000 })
@@ -45,10 +47,16 @@ export class UnarmedQueuesJob {
          AND NOT EXISTS (SELECT FROM sale WHERE sale_id = x.sale_id) AND NOT EXISTS (SELECT FROM queue WHERE sale_id = x.sale_id)`,
       [keptDays],
     );
-    for (const { saleId } of unarmed) {
-      const sale = await this.sales.find(saleId);
-      if (!sale || servedUntilMs(sale) < Date.now())
-        await deleteRows(this.database, 'exclusion', 'sale_id = $1', [saleId], stopping);
-    }
+    for (const { saleId } of unarmed)
+      if (await this.isOver(saleId)) await deleteRows(this.database, 'exclusion', 'sale_id = $1', [saleId], stopping);
+  }
+
+  /** A draft keeps its exclusions until its closing time has passed. */
+  private async isOver(saleId: string): Promise<boolean> {
+    const nowMs = Date.now();
+    const sale = await this.sales.find(saleId);
+    if (sale) return servedUntilMs(sale) < nowMs;
+    const draft = await this.client.request('get-sale', { actor: serviceActor('order'), saleId, nowMs });
+    return !draft.ok || draft.value.state === 'WITHDRAWN' || Date.parse(draft.value.closesAt) < nowMs;
   }
 }

@@ -152,14 +152,14 @@ const queues: Declaration = {
   last_place: { plain: 'sale_id item_id' },
 };
 
-/** An erasure must not lift an exclusion. */
+/** An erasure must not lift an exclusion, but it does keep the account out of later copies. */
 const isStillExcluded = `(EXISTS (SELECT FROM exclusion WHERE exclusion_id = t.exclusion_id AND state NOT IN ('rejected', 'undone'))
   AND NOT EXISTS (SELECT FROM sale WHERE sale_id = t.sale_id AND archived_at IS NOT NULL))`;
 const isForgotten = `${isPerson('t.person')} AND NOT ${isStillExcluded}`;
 
 const exclusions: Declaration = {
   exclusion: {
-    plain: 'sale_id domain state',
+    plain: 'sale_id domain state cancelled_rids copied_from',
     staff: 'merchant_id created_by approved_by undo_by',
     rules: ['reason', 'undo_reason'].map((column) => ({
       rows: `t.${column} IS NOT NULL AND (${mentionsPerson(`t.${column}`)}
@@ -179,6 +179,7 @@ const exclusions: Declaration = {
         because: 'the account is excluded from a sale that is not archived yet',
       },
       { rows: isForgotten, deletes: 'person' },
+      { rows: isPerson('t.person'), set: { is_erased: 'true' } },
     ],
   },
 };

@@ -72,7 +72,8 @@ const sources = {
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", priced_at AS "pricedAt", missing,
         CASE WHEN w.got_returns THEN w.made_at END AS "wishedAt",
       CASE WHEN NOT w.got_returns THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
-      CASE WHEN (SELECT entries_close_at_ms IS NOT NULL FROM sale WHERE sale_id = $1) THEN o.cause END AS "endCause",
+      CASE WHEN (SELECT entries_close_at_ms IS NOT NULL FROM sale WHERE sale_id = $1) OR o.cause = 'buyer-excluded'
+        THEN o.cause END AS "endCause",
       (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL
         AND (e.mailbox IS NULL OR (SELECT terms IS NOT NULL FROM raffle WHERE sale_id = $1))) ->> o.rid AS entrant
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, NOT got_kept_units AND rank IS NULL AS got_returns FROM wish

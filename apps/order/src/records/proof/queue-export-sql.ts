@@ -1,3 +1,5 @@
+import { coveredEntriesSql } from '../../purchase/gate/exclusion-counts-sql.js';
+
 const rounds = '(SELECT *, row_number() OVER (ORDER BY clock)::int AS number FROM queue_round WHERE sale_id = $1) AS r';
 
 /** How many rounds the queue had had at this reading of `queue_clock`, which counts through all sales. */
@@ -9,7 +11,7 @@ const changeSql = (change: 'applied' | 'undone'): string => `CASE WHEN ${change}
   'afterRound', ${roundsUntil(`${change}_clock`)}, 'afterDraw', ${change}_after_draw) END AS ${change}`;
 
 /** Also for sales without a queue. It leaves out domains, accounts and reasons, which could identify people. */
-export const exclusionsSql = `SELECT entries, ${changeSql('applied')}, ${changeSql('undone')}
+export const exclusionsSql = `SELECT ${coveredEntriesSql} AS entries, ${changeSql('applied')}, ${changeSql('undone')}
   FROM exclusion WHERE sale_id = $1 AND applied_at IS NOT NULL ORDER BY applied_clock`;
 
 /** The files from which the verifier replays the queue of the sale `$1`. */

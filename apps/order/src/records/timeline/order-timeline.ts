@@ -85,9 +85,10 @@ export function orderTimeline(
     .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
 }
 
-function why({ reason, paidAt, amount, maxTotal, currency }: OrderRow): string {
+function why({ reason, cause, paidAt, amount, maxTotal, currency }: OrderRow): string {
   if (maxTotal !== null)
     return `it would have cost ${moneyText({ amount, currency })}, but the buyer had accepted ${moneyText({ amount: maxTotal, currency })}`;
+  if (cause === 'buyer-excluded') return 'the merchant has excluded the buyer from the sale';
   // Buyers cannot cancel a paid order, so its money was returned by staff or at the provider.
   return reason === 'cancelled-by-buyer' && paidAt ? 'its money was refunded' : ends[reason ?? 'order-rejected'];
 }

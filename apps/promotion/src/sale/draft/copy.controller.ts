@@ -1,5 +1,5 @@
 import { accept, hasRight, refuseField, type ResponseOf, type RequestOf } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
@@ -8,6 +8,7 @@ import { RemainingStock } from '../selling/remaining-stock.js';
 import { SaleUnits } from '../units/sale-units.js';
 import { notAMerchant } from './draft.controller.js';
 import { notFound } from './edit-sale.js';
+import { keepExclusions } from './kept-exclusions.js';
 import { LostData } from './lost-data.js';
 import { copiedContent, createdView, newDraft } from './new-draft.js';
 
@@ -19,6 +20,7 @@ export class CopyController {
     private readonly lostData: LostData,
     private readonly units: SaleUnits,
     private readonly remainingStock: RemainingStock,
+    private readonly client: RequestClient,
   ) {}
 
   /**
@@ -35,6 +37,7 @@ export class CopyController {
     entriesCloseAt,
     waitlistEndsAt,
     units,
+    keepExclusions: isWanted,
     key,
   }: RequestOf<'copy-sale'>): Promise<ResponseOf<'copy-sale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
@@ -67,6 +70,7 @@ export class CopyController {
       ...(view.warnings ?? []),
       ...(await this.remainingStock.warnings(stored.value.sale, Date.now())),
       ...(await this.lostData.notCopied(original)),
+      ...(await keepExclusions(this.client, { actor, isWanted }, saleId, [view.id])),
     ];
     return accept({ ...view, ...(warnings.length > 0 ? { warnings } : {}) });
   }

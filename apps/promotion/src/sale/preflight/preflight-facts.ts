@@ -3,6 +3,7 @@ import {
   isRaffle,
   type AlertDelivery,
   type BrokerFault,
+  type Cause,
   type RequestOf,
   type ResponseOf,
   type LaneRecord,
@@ -11,6 +12,7 @@ import {
 } from '@floodgate/contracts';
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../audience-members.js';
+import { missingExclusions } from '../draft/kept-exclusions.js';
 import { readDoctorReport, type DoctorReport } from './doctor-report.store.js';
 import type { Sale } from '../sale.js';
 import type { MailFacts } from './mail-rows.js';
@@ -30,6 +32,8 @@ export interface SaleFacts {
   stock: StockCheck | null;
   /** Whether the sale has an audience without members and codes. */
   audienceEmpty: boolean;
+  /** Set if its original or an earlier session excludes buyers who can take part in this sale. */
+  missingExclusions?: Cause | null;
 }
 
 /** The state of the three servers. A field is null if the service or server does not answer. */
@@ -127,11 +131,12 @@ export class PreflightFacts {
       skuIds: sale.items.map((item) => item.skuId),
       ...(sale.items[0] ? { currency: sale.items[0].price.currency } : {}),
     });
-    const [stock, audienceEmpty] = await Promise.all([
+    const [stock, audienceEmpty, missing] = await Promise.all([
       unlessSilent(check),
       sale.audience ? this.members.isEmpty(sale.id) : false,
+      this.missingExclusionsOf(sale),
     ]);
-    return { stock, audienceEmpty };
+    return { stock, audienceEmpty, missingExclusions: missing };
   }
 
   /** Null if the broker does not answer, or was not asked. */
@@ -151,6 +156,14 @@ export class PreflightFacts {
         return errors;
       });
     return this.brokerCheck;
+  }
+
+  private async missingExclusionsOf({ id, copiedFrom, activity }: Sale): Promise<Cause | null> {
+    const earlier = activity ? await this.database.query<{ id: string }>(earlierSessionsSql, [id]) : [];
+    return missingExclusions(this.client, id, [
+      ...earlier.map((session) => session.id),
+      ...(copiedFrom ? [copiedFrom] : []),
+    ]);
   }
 
   private async mailOf(sale: Sale): Promise<MailFacts | null> {
@@ -196,4 +209,6 @@ export class PreflightFacts {
   }
 }
 
+const earlierSessionsSql = `SELECT earlier.id FROM sale JOIN sale earlier USING (activity_id)
+  WHERE sale.id = $1 AND earlier.opens_at < sale.opens_at`;
 const clockSql = 'SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "atMs"';

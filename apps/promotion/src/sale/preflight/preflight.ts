@@ -27,6 +27,7 @@ function rowsOf(some: readonly Check[], sale: Sale, facts: Facts, nowMs: number)
 export function preflight(sale: Sale, facts: Facts, nowMs: number, visitors?: number): PreflightView {
   const rows = [
     ...rowsOf(checks, sale, facts, nowMs),
+    ...(facts.missingExclusions ? [passedRow('exclusions', null, facts.missingExclusions)] : []),
     alertsRow(facts.alerts),
     ...(facts.doctor === undefined ? [] : [doctorRow(facts.doctor)]),
     ...mailRows(sale, facts.mail),
@@ -72,7 +73,8 @@ export function warnings(sale: Sale, ofSale: SaleFacts, nowMs: number): SaleWarn
     .flatMap(({ check, error, warning, isAdvice }) => {
       const cause = error(sale, facts, nowMs) ?? (isAdvice ? null : warning?.(sale, facts, nowMs));
       return cause ? [warningOf(check, cause)] : [];
-    });
+    })
+    .concat(ofSale.missingExclusions ? [warningOf('exclusions', ofSale.missingExclusions)] : []);
 }
 
 /** The failed checks of one step as text for `armError`; null if the sale may be armed. */

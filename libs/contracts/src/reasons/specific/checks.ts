@@ -93,6 +93,15 @@ export const checkReasons = {
     { problem: 'Preflight: quotas: There is nothing to sell: every quota is 0.' },
     ({ problem }) => problem,
   ),
+  'exclusions-not-copied': withParams(
+    { count: 3, saleId: 'Hq3vT8xKpa' },
+    ({ count, saleId }) =>
+      `Buyers who are excluded from sale ${saleId} can take part in this one. Copy its exclusions (${count}) to keep them out.`,
+  ),
+  'exclusions-copy-failed': withParams(
+    { saleId: 'Hq3vT8xKpa' },
+    ({ saleId }) => `The exclusions of sale ${saleId} could not be copied. Copy them before you publish this sale.`,
+  ),
   'audience-not-copied': withParams(
     { accounts: 120, codes: 30 },
     ({ accounts, codes }) =>

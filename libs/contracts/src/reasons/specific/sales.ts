@@ -41,6 +41,8 @@ export const saleReasons = {
   'domain-shared': 'Many unrelated people use this domain. Exclude individual accounts instead.',
   'account-is-pattern':
     'Enter a complete account, without wildcards. To cover a whole domain, exclude that domain from the sale.',
+  'exclusions-copy-too-late':
+    'Entries for the draw have closed, so exclusions can no longer be copied. Exclude the buyers instead.',
   'exclusion-changed': 'This is not possible in the current state of the exclusion. Reload it and try again.',
   'too-many-exclusions': withParams(
     { domains: 200, accounts: 20_000 },

@@ -50,7 +50,7 @@ export class SettleHouseholdController {
     const { refunds, target, sharedDomain } = plan.value;
     const exclusion = await this.exclusions.preview(call.actor, saleId, target);
     if (!exclusion.ok) return exclusion;
-    const { entries, orders, needsApproval } = exclusion.value;
+    const { entries, orders, unpaidOrders, needsApproval } = exclusion.value;
     const goods = refunds.flatMap((order) => order.goods);
     return accept({
       refunds: refunds.length,
@@ -58,6 +58,7 @@ export class SettleHouseholdController {
       sharedDomain,
       entries,
       remainingOrders: Math.max(0, orders - refunds.length),
+      unpaidOrders,
       needsApproval,
     });
   }
@@ -85,7 +86,8 @@ export class SettleHouseholdController {
     const plan = await this.planner.plan(review.value, decision.keepOrderId, decision.domain);
     if (!plan.ok) return plan;
     const rids = plan.value.refunds.map(({ rid }) => rid);
-    const request = { ...plan.value.target, reason: call.body.reason };
+    const { reason, cancelUnpaid, laterSessions } = call.body;
+    const request = { ...plan.value.target, reason, cancelUnpaid, laterSessions };
     try {
       return await this.exclusions.create(call.actor, decision.saleId, request, {
         refunds: rids.length,

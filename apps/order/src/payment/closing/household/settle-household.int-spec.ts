@@ -109,6 +109,7 @@ it('keeps the chosen order, and gives the other units to fans even after the clo
     sharedDomain: domain,
     entries: 1,
     remainingOrders: 1,
+    unpaidOrders: 0,
     needsApproval: true,
   });
   await decide('approve', accepted(await settle({ domain, keepOrderId: ridOf(1) })));
@@ -173,6 +174,11 @@ it('answers a repeated request with the same exclusion, and refuses a rival one'
   review.orders.length = 1;
   expect(accepted(await settle())).toMatchObject({ id: accepted(first).id, state: 'active' });
   expect(await exclusions()).toHaveLength(1);
+});
+
+it('can cancel unpaid orders too', async () => {
+  await soldOut();
+  expect(accepted(await settle({ cancelUnpaid: true })).cancellation).toMatchObject({ expected: 0 });
 });
 
 it('hides a settlement from other merchants', async () => {
