@@ -183,6 +183,7 @@ CREATE TABLE recipient (
   household_group text COLLATE "C",
   household_flagged boolean NOT NULL DEFAULT false,
   link_saved_at timestamptz,
+  edited_on_hold boolean NOT NULL DEFAULT false,
   PRIMARY KEY (rid)
 );
 CREATE INDEX recipient_by_group ON recipient (household_group) WHERE household_group IS NOT NULL;

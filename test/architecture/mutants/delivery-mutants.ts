@@ -38,6 +38,14 @@ export const deliveryMutants: readonly Mutant[] = [
     test: { path: 'test/stored-data/fulfilment/households.int-spec.ts', name: 'remembers an address' },
   },
   {
+    name: 'flat-number-ends-review',
+    guard: 'editing an address never releases a held order',
+    file: 'apps/fulfilment/src/recipient/recipient.store.ts',
+    find: 'coalesce(r.household_hashes, r.household_cleared)',
+    replace: 'r.household_cleared',
+    test: { path: 'test/stored-data/fulfilment/households.int-spec.ts', name: 'add flat numbers' },
+  },
+  {
     name: 'household-not-rechecked',
     guard: 'a changed address is compared again',
     file: 'apps/fulfilment/src/recipient/recipient.store.ts',

@@ -138,11 +138,45 @@ it.each([false, true])('follows address changes (taxed by country: %s)', async (
     expect(await fulfilment.get(RecipientStore).kindRequestedBy(shop.saleId)).toBe('address'),
   );
   expect(await shop.ship(second)).toMatchObject({ result: 'refused', reason: 'parcel-has-no-address' });
-  for (const number of [1, 2, 1]) {
+  for (const number of [2, 1]) {
     accepted(await address(second, home(number), isTaxed));
     expect(await held(first, second)).toEqual([number === 1, number === 1]);
   }
-  expect(await changes(first)).toHaveLength(3);
+  expect(await changes(first)).toHaveLength(1);
+});
+
+it('keeps orders on hold when their buyers add flat numbers, until staff release them', async () => {
+  const shop = await newShop();
+  const rids = [await shop.buy(home(1)), await shop.buy(home(1)), await shop.buy(home(1))];
+  const seen = (await shop.reviews()).items[0]!;
+  // This is how 1.3 stores an order that was held from the start.
+  await database.query(`UPDATE recipient SET household_cleared = '{}' WHERE rid = $1`, [rids[2]]);
+  for (const flat of [1, 2])
+    accepted(await address(rids[flat]!, home(1, { lines: ['Musterstraße 1', `Wohnung ${flat}`] })));
+  expect(await held(...rids)).toEqual([true, true, true]);
+  expect(await shop.release(seen)).toMatchObject({ reason: 'review-changed' });
+  const review = (await shop.reviews()).items[0]!;
+  expect(review.orders.map(({ editedOnHold }) => editedOnHold)).toEqual([false, true, true]);
+  accepted(await shop.release(review));
+  expect(await held(...rids)).toEqual([false, false, false]);
+});
+
+it('tells a till about the hold, also when it retries the hand-over', async () => {
+  const shop = await newShop();
+  const [rid, other, fan] = [await shop.buy(home(1)), await shop.buy(home(1)), await shop.buy(home(2))];
+  expect(await client().request('find-holds', { rids: [rid, other, fan] })).toEqual({
+    holds: {},
+    inReview: [rid, other],
+  });
+  const handOver = async (id: string) =>
+    accepted(
+      await client().request('handOverOrder', callOf({ actor: shop.actor, path: { id }, body: { reference: 'till' } })),
+    );
+  const first = await handOver(rid);
+  expect(first).toMatchObject({ hold: 'household', warning: 'This order is on hold (household).' });
+  await eventually(async () => expect(await shop.list({ hold: 'household' })).toEqual([other]));
+  expect(await handOver(rid)).toEqual(first);
+  expect(await handOver(fan)).not.toHaveProperty('warning');
 });
 
 it('remembers an address to which a warehouse may have shipped', async () => {

@@ -1,6 +1,7 @@
 import { accept, refuse, saleOfReservation, type Refusal, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Batcher, Database, Outbox, RequestClient, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { findHolds } from '../common/find-holds.js';
 import { Households } from './household/households.js';
 import { RecipientStore, type IfGiven, type LockedOrder } from './recipient.store.js';
 
@@ -34,9 +35,16 @@ export class RecipientController {
       recipient: known?.recipient ?? null,
       isPacked,
       ...(known?.isHeld && { isHeld: true }),
+      ...(known?.isFlagged && { isFlagged: true }),
       ...(known?.linkSavedAt && { savedThroughLinkAtMs: known.linkSavedAt.getTime() }),
       ...(requested !== null && { asked: requested }),
     };
+  }
+
+  @Answers('find-holds')
+  async holds({ rids }: RequestOf<'find-holds'>): Promise<ResponseOf<'find-holds'>> {
+    const [holds, recipients] = await Promise.all([findHolds(this.client, { rids }), this.recipients.withHolds(rids)]);
+    return { holds: Object.fromEntries(holds), inReview: rids.filter((rid) => recipients.get(rid)?.isHeld) };
   }
 
   @Answers('set-recipient')

@@ -25,6 +25,8 @@ export interface NewRecipient {
 export interface StoredRecipient {
   recipient: Recipient;
   isHeld: boolean;
+  /** Unlike the hold, this outlasts a shipment or hand-over. */
+  isFlagged: boolean;
   linkSavedAt: Date | null;
 }
 
@@ -56,16 +58,16 @@ export class RecipientStore {
 
   /** The same, with household holds. One statement reads both, so an address never appears with the verdict on another. */
   async withHolds(rids: readonly string[]): Promise<Map<string, StoredRecipient>> {
-    const rows = await this.database.query<SealedRow & { isHeld: boolean; linkSavedAt: Date | null }>({
+    const rows = await this.database.query<SealedRow & Omit<StoredRecipient, 'recipient'>>({
       name: 'recipient-read',
-      text: `SELECT ${sealedColumns}, ${isHeldSql} AS "isHeld", link_saved_at AS "linkSavedAt"
+      text: `SELECT ${sealedColumns}, ${isHeldSql} AS "isHeld", household_flagged AS "isFlagged", link_saved_at AS "linkSavedAt"
         FROM recipient r WHERE rid = ANY ($1::text[]) AND sealed IS NOT NULL`,
       values: [texts(rids)],
     });
     return new Map(
-      rows.map(({ rid, isHeld, linkSavedAt, ...sealed }) => [
+      rows.map(({ rid, isHeld, isFlagged, linkSavedAt, ...sealed }) => [
         rid,
-        { recipient: this.cipher.open(rid, sealed), isHeld, linkSavedAt },
+        { recipient: this.cipher.open(rid, sealed), isHeld, isFlagged, linkSavedAt },
       ]),
     );
   }
@@ -95,7 +97,11 @@ export class RecipientStore {
     );
   }
 
-  /** Stores recipients. Of several for one order, the last counts. @returns the orders that took theirs; released orders take none */
+  /**
+   * Stores recipients. Of several for one order, the last counts. It saves the old household hashes itself, because 1.3 doesn't for a
+   * held order.
+   * @returns the orders that took theirs; released orders take none
+   */
   async put(tx: Transaction, all: readonly NewRecipient[], ifGiven: IfGiven = 'replace'): Promise<Set<string>> {
     const last = [...new Map(all.map((one) => [one.rid, one])).values()];
     const rows = last.map((one) => ({ ...one, ...this.cipher.seal(one.rid, one.recipient) }));
@@ -108,7 +114,8 @@ export class RecipientStore {
           AS n (rid, key_id, sealed, hashes, is_replaceable, link_saved_at)
         ORDER BY rid
         ON CONFLICT (rid) DO UPDATE SET key_id = excluded.key_id, sealed = excluded.sealed, hashes = excluded.hashes,
-          is_replaceable = excluded.is_replaceable, link_saved_at = excluded.link_saved_at, household_hashes = NULL
+          is_replaceable = excluded.is_replaceable, link_saved_at = excluded.link_saved_at, household_hashes = NULL,
+          household_cleared = coalesce(r.household_hashes, r.household_cleared), edited_on_hold = r.edited_on_hold OR r.household_flagged
         WHERE r.released_at IS NULL AND ($6::text = 'replace' OR r.sealed IS NULL) RETURNING rid`,
       values: [
         ...columns.map((name) => rows.map((row) => row[name])),

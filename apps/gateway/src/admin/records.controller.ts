@@ -37,8 +37,20 @@ export class RecordsController {
   }
 
   @Operation('listSaleOrders')
-  listSaleOrders({ actor, path, query }: Call<'listSaleOrders'>): Promise<OperationResult> {
-    return this.services.request('list-sale-orders', { actor, saleId: path.id, ...query, ...pageQuery(query) });
+  async listSaleOrders({ actor, path, query }: Call<'listSaleOrders'>): Promise<OperationResult> {
+    const request = { actor, saleId: path.id, ...query, ...pageQuery(query) };
+    const page = await this.services.request('list-sale-orders', request);
+    if (!page.ok) return page;
+    const rids = page.value.items.filter(({ state }) => state === 'PAID' || state === 'FULFILLED').map(({ id }) => id);
+    if (rids.length === 0) return page;
+    // Tills find the order to hand over in this list.
+    const found = await this.services.request('find-holds', { rids });
+    if (isRefusal(found)) return accept({ ...page.value, holdsUnknown: true });
+    const items = page.value.items.map((order) => {
+      const facts = { lines: order.lines ?? [], hold: found.holds[order.id] };
+      return { ...order, hold: withHouseholdHold(facts, found.inReview.includes(order.id)).hold };
+    });
+    return accept({ ...page.value, items });
   }
 
   @Operation('getSaleReport')

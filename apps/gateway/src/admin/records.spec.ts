@@ -243,4 +243,35 @@ describe('a staff operation on records', () => {
     expect(json.recipient).toEqual(isShown ? recipient : undefined);
     expect(json.hold).toBe('household');
   });
+
+  it("listSaleOrders shows holds, or says that it doesn't know them", async () => {
+    const lines = [{ itemId: 'x-1', kind: 'goods', ordered: 1, out: 0, dropped: 0, owed: 1 }];
+    const { id, reservationId, saleId, items, amount, reason, payBy, createdAt, updatedAt } = order;
+    const paid = {
+      id,
+      reservationId,
+      saleId,
+      items,
+      amount,
+      reason,
+      payBy,
+      createdAt,
+      updatedAt,
+      state: 'PAID',
+      lines,
+    };
+    client.on('list-sale-orders', () => ({ ok: true, value: { items: [paid], nextCursor: null } }) as never);
+    const list = async () =>
+      (
+        await callOperation(gateway().app, 'listSaleOrders', {
+          path: { id: saleId },
+          headers: bearer('me', 'merchant'),
+        })
+      ).json;
+    expect(await list()).toMatchObject({ holdsUnknown: true });
+    client.on('find-holds', () => ({ holds: {}, inReview: [id] }));
+    expect(await list()).toEqual({ items: [{ ...paid, hold: 'household' }], nextCursor: null });
+    client.on('find-holds', () => ({ holds: { [id]: 'dispute' as const }, inReview: [id] }));
+    expect((await list()).items).toMatchObject([{ hold: 'dispute' }]);
+  });
 });

@@ -5,7 +5,10 @@ export interface Member {
   getsGoods: boolean;
   /** The hashes of its home and phone numbers, and those in `cleared`. */
   hashes: string[];
-  /** The hashes with which it was ever free to ship. They outlast an address change, because a warehouse may have used them. */
+  /**
+   * Every hash that it has had since its payment. They outlast an address change, because a warehouse may have shipped to the old
+   * address, and because a buyer could otherwise end a review by adding a flat number.
+   */
   cleared: string[];
   /** The hashes that a person has allowed it to share. */
   released: string[];
@@ -47,6 +50,6 @@ export function regroup(members: readonly Member[]): Member[] {
     const shared = member.getsGoods ? member.hashes.filter((hash) => owners.get(hash)!.length > 1) : [];
     const isFlagged = shared.some((hash) => !member.released.includes(hash));
     const groupId = shared.length > 0 ? groupIds.get(member)! : null;
-    return { ...member, groupId, isFlagged, cleared: isFlagged ? member.cleared : member.hashes };
+    return { ...member, groupId, isFlagged, cleared: member.hashes };
   });
 }

@@ -39,7 +39,8 @@ export class ReviewStore {
       `SELECT r.household_group AS id, o.sale_id AS "saleId",
          to_hex(hashtextextended(string_agg(rid || r.household_hashes::text, '' ORDER BY rid), 0)) AS version,
          jsonb_agg(jsonb_build_object('id', rid, 'status',
-           CASE WHEN ${hasLeftSql} THEN 'shipped' WHEN r.household_flagged THEN 'held' ELSE 'released' END)
+           CASE WHEN ${hasLeftSql} THEN 'shipped' WHEN r.household_flagged THEN 'held' ELSE 'released' END,
+           'editedOnHold', r.edited_on_hold)
            ORDER BY o.paid_at, rid) AS orders
        FROM ${membersSql} AND r.household_group = ANY ($2::text[]) GROUP BY 1, 2 ORDER BY 1`,
       [merchantId, texts(ids)],

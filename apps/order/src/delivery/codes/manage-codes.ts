@@ -13,6 +13,7 @@ import { Answers, Database, isoTime, type Transaction } from '@floodgate/platfor
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { orRefusal, Refused } from '../../common/refused.js';
+import { holdFieldsOf } from '../../payment/money-records/held-orders.js';
 import { CodeOwnerStore } from '../../purchase/codes/code-owner.store.js';
 import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
@@ -69,6 +70,7 @@ export class ManageCodes {
         redeemed: found.picked.length,
         left,
         redeemedAt: isoTime(sale.readAtMs),
+        ...(await holdFieldsOf(tx, [rid]))(rid),
       });
     });
   }

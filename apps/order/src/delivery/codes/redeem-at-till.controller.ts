@@ -11,6 +11,7 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { holdFieldsOf } from '../../payment/money-records/held-orders.js';
 import { CodeOwnerStore } from '../../purchase/codes/code-owner.store.js';
 import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
@@ -78,6 +79,7 @@ export class RedeemAtTillController {
         skuId,
         title,
         ...(similar && { code: similar.code }),
+        ...(await holdFieldsOf(tx, [rid]))(rid),
       };
       if (code.state === 'REDEEMED') {
         const redeemedAt = (await this.owners.redeemedAt(tx, code.codeId))?.toISOString();
@@ -123,11 +125,15 @@ export class RedeemAtTillController {
     const orders = picked.map(({ order }) => order);
     const offers = await readOffers(tx, orders);
     const sale = await this.sales.read(tx, orders[0]!.saleId);
+    const holdOf = await holdFieldsOf(
+      tx,
+      orders.map(({ rid }) => rid),
+    );
     return {
       redeemedAt: isoTime(sale!.readAtMs),
       codes: picked.map(({ order, code: { itemId } }) => {
         const { skuId, title } = itemOf(offers.get(order.rid)!, itemId);
-        return { orderId: order.rid, itemId, skuId, title };
+        return { orderId: order.rid, itemId, skuId, title, ...holdOf(order.rid) };
       }),
     };
   }

@@ -69,6 +69,22 @@ describe('a till that has only codes', () => {
     });
   });
 
+  it('learns that the order of a code is on hold', async () => {
+    const sale = await vouchers.sale(['held-1']);
+    const order = await vouchers.paid(sale);
+    await vouchers.fulfilled(order);
+    await vouchers.at.database.query(
+      `WITH paid AS (INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays)
+         SELECT $2, $1, $2, 'stripe', 250, 'GBP', 'CAPTURED', true WHERE NOT EXISTS (SELECT FROM payment WHERE rid = $2 AND pays)
+         RETURNING payment_id)
+       INSERT INTO dispute SELECT payment_id, 'open', now()
+       FROM (TABLE paid UNION SELECT payment_id FROM payment WHERE rid = $2 AND pays) AS paying`,
+      [sale.saleId, order.rid],
+    );
+    expect(await lookUp(sale, 'held-1')).toMatchObject({ value: { state: 'valid', hold: 'dispute' } });
+    expect(await redeem(sale, ['held-1'])).toMatchObject({ value: { codes: [{ hold: 'dispute' }] } });
+  });
+
   it('finds a code in small letters and without dashes, if it asks for that and only one code matches', async () => {
     const codes = ['SPA-7Q2K-9', 'TWIN-12', 'TWIN1-2'];
     const sale = await vouchers.sale(codes);

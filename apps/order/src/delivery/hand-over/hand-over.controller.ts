@@ -7,11 +7,13 @@ import {
   type ResponseOf,
   type RequestOf,
   type Refusal,
+  type View,
 } from '@floodgate/contracts';
 import type { ProviderPayment } from '@floodgate/payment-providers';
-import { Answers, Database, type Transaction } from '@floodgate/platform';
+import { Answers, Database, RequestClient, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { orRefusal, Refused } from '../../common/refused.js';
+import { unlessDown } from '../../common/unless-down.js';
 import { ShopMoney } from '../../payment/outside/shop-money.js';
 import { outsideName } from '../../payment/provider/outside-provider.js';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
@@ -21,9 +23,11 @@ import { isLive } from '../../purchase/order/order-lines.js';
 import { readOrderLinesOf } from '../../purchase/order/order-lines.store.js';
 import { noSuchOrder, type OrderRow } from '../../purchase/order/order-row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
+import { readCopiedSale } from '../../queue/state/queue-sales.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 
 type HandOverRequest = RequestOf<'handOverOrder'>['body'];
+type Hold = View.OrderHold | 'unknown' | null;
 
 /** Staff hand goods over. If the buyer pays at that moment, this also records the payment. */
 @Controller()
@@ -34,6 +38,7 @@ export class HandOverController {
     private readonly handOver: HandOverOrder,
     private readonly money: ShopMoney,
     private readonly webhooks: PaymentWebhookHandler,
+    private readonly client: RequestClient,
   ) {}
 
   /**
@@ -49,6 +54,7 @@ export class HandOverController {
     const begun = await orRefusal(() => this.staffOrders.inTurn(rid, (tx) => this.begin(tx, actor, rid, request)));
     if ('ok' in begun) return begun;
     if (begun.payment) await this.webhooks.handleResponse(outsideName, begun.payment);
+    const household = await this.householdHoldOf(begun.order);
     return this.database.transaction(async (tx) => {
       const found = await this.find(tx, actor, begun.order.rid);
       if ('ok' in found) return found;
@@ -62,8 +68,7 @@ export class HandOverController {
       const hasWithdrawn = openOf(order, (await readOrderLinesOf(tx, order)).declared).length > 0;
       const [held] = await readHeldOrders(tx, { rids: [order.rid] });
       const more = {
-        ...(held && { warning: `This order is on hold (${held.hold}).` }),
-        ...(hasWithdrawn ? { warning: 'The buyer has withdrawn from this purchase, and waits for a refund.' } : {}),
+        ...warningOf(held?.hold ?? (typeof at === 'string' ? household : null), hasWithdrawn),
         ...(order.rid === rid ? {} : { replaces: rid }),
         ...(typeof at === 'string' ? { handedOverAt: at } : {}),
       };
@@ -111,11 +116,29 @@ export class HandOverController {
     return { order: whole, payment: recorded.payment };
   }
 
+  /** Goods have left by now, and a retry must say the same, so this also counts an order that was on hold until then. */
+  private async householdHoldOf({ saleId, rid }: OrderRow): Promise<Hold> {
+    if (!(await readCopiedSale(this.database, saleId))?.onePerHousehold) return null;
+    const known = await unlessDown(this.client.request('get-recipient', { rid }, { timeoutMs: 1_000 }));
+    if (!known) return 'unknown';
+    return known.isHeld || known.isFlagged ? 'household' : null;
+  }
+
   private async find(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
     const found = await this.staffOrders.lock(tx, actor, rid);
     if ('ok' in found || found.sale.merchantId === merchantOf(actor)) return found;
     return noSuchOrder();
   }
+}
+
+function warningOf(hold: Hold, hasWithdrawn: boolean): { hold?: View.OrderHold; warning?: string } {
+  const isHeld = hold !== null && hold !== 'unknown';
+  const sentences = [
+    isHeld && `This order is on hold (${hold}).`,
+    hold === 'unknown' && 'Whether this order awaits a household review could not be checked.',
+    hasWithdrawn && 'The buyer has withdrawn from this purchase, and waits for a refund.',
+  ].filter(Boolean);
+  return { ...(isHeld && { hold }), ...(sentences.length > 0 && { warning: sentences.join(' ') }) };
 }
 
 const isRefunded = (order: OrderRow): boolean => order.paidAt !== null && !isLive(order);

@@ -25,3 +25,12 @@ export const readHeldOrders = (
         AND ($1::text IS NULL OR s.merchant_id = $1) AND ($2::text[] IS NULL OR p.rid = ANY ($2))`,
     values: [merchantId ?? null, rids ? texts(rids) : null],
   });
+
+/** The field `hold` of each of these orders, to spread into a response. */
+export async function holdFieldsOf(
+  from: Database | Transaction,
+  rids: string[],
+): Promise<(rid: string) => Partial<Pick<HeldOrder, 'hold'>>> {
+  const holds = new Map((await readHeldOrders(from, { rids })).map(({ rid, hold }) => [rid, { hold }]));
+  return (rid) => holds.get(rid) ?? {};
+}
