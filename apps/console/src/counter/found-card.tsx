@@ -69,6 +69,7 @@ function VoucherCard({ found: { code, voucher }, isDone, isUnsure, isBusy, onUse
   const t = useCounterTexts();
   const language = useLanguage();
   const { redeemedAt, title, orderId } = voucher;
+  const holds = useHoldTexts();
   const state = voucher.withdrawn ? 'withdrawn' : voucher.state;
   const headlines = {
     done: { tone: 'done', title: t.redeemed, text: t.redeemedHint },
@@ -88,6 +89,7 @@ function VoucherCard({ found: { code, voucher }, isDone, isUnsure, isBusy, onUse
         {title}
       </p>
       <code>{code}</code>
+      {voucher.hold && <p class="notice warn">{holds[voucher.hold].warning}</p>}
       {(isUnsure || (state === 'valid' && !isDone)) && (
         <button class="primary use" aria-busy={isBusy} onClick={onUse}>
           {isUnsure ? t.again : t.redeem}

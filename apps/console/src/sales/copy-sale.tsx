@@ -11,6 +11,7 @@ import { useFreshQuery, type QueryResult } from '../parts/use-query.js';
 import { useConsequenceTexts } from './consequences/consequences-texts.js';
 import { Counting } from './consequences/counting.js';
 import { totalOf } from './consequences/units-left.js';
+import { useKeptExclusions } from './entrants/exclusion-choices.js';
 import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
 import { Times } from './terms/sale-fields.js';
@@ -51,6 +52,7 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
     paymentHours: paymentHoursOf(sale),
   });
   const [endsWaitlist, setEndsWaitlist] = useState(false);
+  const exclusions = useKeptExclusions(sale.id);
   const [wasTried, setTried] = useState(false);
   const errors = formErrors(times, Date.now());
   const copy = async (): Promise<void> => {
@@ -60,7 +62,9 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
     const body = { opensAt, closesAt, units: isPurged ? 'planned' : choice, ...(entriesCloseAt && { entriesCloseAt }) };
     if (endsWaitlist && sale.waitlistUntil && !(await run('closeSale', { path: { id: sale.id } })).ok) return;
     setEndsWaitlist(false);
-    const response = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
+    const response = keepWarnings(
+      await run('copySale', { path: { id: sale.id }, body: { ...body, ...exclusions.fields } }),
+    );
     if (!response.ok) return;
     onClose();
     say(t.copied);
@@ -89,6 +93,7 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
           </label>
         </>
       )}
+      {exclusions.boxes}
       <Submit action={t.copy} onClick={copy} isBusy={isBusy} error={error} />
     </Dialog>
   );

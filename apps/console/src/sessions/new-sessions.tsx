@@ -8,6 +8,7 @@ import { Input, Select } from '../parts/field.js';
 import { keysOf } from '../parts/keys-of.js';
 import { say } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
+import { useKeptExclusions } from '../sales/entrants/exclusion-choices.js';
 import { copiesMax, joins, membersOf, openingErrors, openingsOf, type Rhythm } from './series.js';
 import { useSessionTexts } from './sessions-texts.js';
 
@@ -23,13 +24,14 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
   const [openings, setOpenings] = useState(() => openingsOf(sale, rhythm, Math.min(2, copiesMax(sale)), Date.now()));
   const [title, setTitle] = useState(sale.title);
   const [isOneEach, setOneEach] = useState(false);
+  const exclusions = useKeptExclusions(sale.id);
   const [wasTried, setTried] = useState(false);
   const errors = openingErrors(sale, openings, isOneEach, Date.now());
   const create = async (): Promise<void> => {
     setTried(true);
     if (title.trim() === '' || errors.some(Boolean)) return;
     const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, ...membersOf(sale, openings) };
-    const response = await run('createActivity', { body });
+    const response = await run('createActivity', { body: { ...body, ...exclusions.fields } });
     if (!response.ok) return;
     onClose();
     say(t.created(response.value.sessions.length));
@@ -76,6 +78,7 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
         />
       ))}
       <OneEach sale={sale} isOn={isOneEach} onChange={setOneEach} />
+      {exclusions.boxes}
     </DialogForm>
   );
 }

@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import { exactAccount } from '@floodgate/contracts/tables';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type AreaPlace } from '../frame/place.js';
 import { OrderMails, SaleMails } from '../mails/mail-list.js';
@@ -27,7 +27,6 @@ type PersonEvents = Schemas['Story'];
 /** A buyer's entries and orders, newest first, each with what can be done and what to answer. */
 export function PersonTimeline({ person, place }: { person: Person; place: AreaPlace }): JSX.Element {
   const t = useSupportTexts();
-  const pageLanguage = useLanguage();
   const { accountId } = person;
   const saleId = place.query['saleId'] || undefined;
   const {
@@ -35,13 +34,9 @@ export function PersonTimeline({ person, place }: { person: Person; place: AreaP
     error,
     reload,
   } = useQuery('tellPerson', { path: { accountId: exactAccount(accountId) }, query: { saleId } });
-  const orderIds = [...new Set((timeline?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
   const entries = timeline?.entries ?? [];
   const accountIds = entries.length > 0 ? [...new Set(entries.map((entry) => entry.accountId))] : [accountId];
-  const isUnknown = orderIds.length + entries.length === 0;
-  // The shortcut copies the first reply on the page.
-  const firstWithReply = entries.find(({ orderId }) => orderId === null);
-  const reader: Reader = { language: timeline?.language ?? pageLanguage, timeZone: timeline?.timeZone };
+  const isUnknown = orderIdsOf(timeline?.events ?? []).length + entries.length === 0;
   return (
     <article class="person">
       <div class="head">
@@ -49,33 +44,67 @@ export function PersonTimeline({ person, place }: { person: Person; place: AreaP
         {person.name && <small>{accountId}</small>}
       </div>
       <ErrorMessage error={error} onRetry={reload} />
-      {timeline?.otherAccounts && (
-        <p class="other-accounts">
-          {t.otherAccounts} <b>{timeline.otherAccounts.join(', ')}</b>
-        </p>
+      {timeline && (
+        <PersonCases timeline={timeline}>
+          {timeline.unpaidReservations?.map(
+            (counts) =>
+              counts.abandoned > 0 && <UnpaidCard key={counts.saleId} accountId={accountId} counts={counts} />,
+          )}
+        </PersonCases>
       )}
-      {timeline?.unpaidReservations?.map(
-        (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} accountId={accountId} counts={counts} />,
-      )}
-      {entries.map((entry) => (
-        <EntryCard key={entry.saleId} entry={entry} reader={reader} hasKey={entry === firstWithReply} />
-      ))}
-      {orderIds.map((id, at) => (
-        <OrderCard key={id} id={id} reader={reader} isFirst={at === 0} hasKey={at === 0 && !firstWithReply} />
-      ))}
       {timeline && isUnknown && !saleId && (
         <p>
           {person.name ?? accountId} {t.noOrders}
         </p>
       )}
       {timeline && accountIds.map((id) => <SaleMails key={id} accountId={id} showsEmpty={entries.length > 0} />)}
-      {timeline && <SaleChoice place={place} timeline={timeline} reader={reader} isNeeded={isUnknown} />}
+      {timeline && <SaleChoice place={place} timeline={timeline} isNeeded={isUnknown} />}
       {timeline && (
         <div>
           <EndLogins accountId={accountId} />
         </div>
       )}
     </article>
+  );
+}
+
+const orderIdsOf = (events: PersonEvents['events']): string[] => [
+  ...new Set(events.flatMap(({ orderId }) => orderId ?? [])),
+];
+
+function useReader({ language, timeZone }: PersonEvents): Reader {
+  const pageLanguage = useLanguage();
+  return { language: language ?? pageLanguage, timeZone };
+}
+
+/** Each of a person's entries and orders with its suggested reply, for support and for merchants. The children come first. */
+export function PersonCases({
+  timeline,
+  children,
+}: {
+  timeline: PersonEvents;
+  children?: ComponentChildren;
+}): JSX.Element {
+  const t = useSupportTexts();
+  const reader = useReader(timeline);
+  const { entries = [], otherAccounts } = timeline;
+  // The shortcut copies the first reply on the page.
+  const firstWithReply = entries.find(({ orderId }) => orderId === null);
+  return (
+    <>
+      {otherAccounts && (
+        <p class="other-accounts">
+          {t.otherAccounts} <b>{otherAccounts.join(', ')}</b>
+        </p>
+      )}
+      {children}
+      {entries.map((entry) => (
+        <EntryCard key={entry.saleId} entry={entry} reader={reader} hasKey={entry === firstWithReply} />
+      ))}
+      {orderIdsOf(timeline.events).map((id, at) => (
+        <OrderCard key={id} id={id} reader={reader} isFirst={at === 0} hasKey={at === 0 && !firstWithReply} />
+      ))}
+    </>
   );
 }
 
@@ -151,53 +180,58 @@ function useNeedsRecipient(order: Order | null): boolean {
   return (value?.items.length ?? 0) > 0;
 }
 
-/** For somebody without an entry or an order: the place in its line, how far the line came, and when the items were sold out. */
 function SaleChoice({
   place,
   timeline,
-  reader,
   isNeeded,
 }: {
   place: AreaPlace;
   timeline: PersonEvents;
-  reader: Reader;
   isNeeded: boolean;
 }): JSX.Element {
   const t = useSupportTexts();
   const { value: sales } = useQuery('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
-  const entries = timeline.events.filter(
-    ({ orderId, about, raffleEntry, lastPlace, isExcluded }) =>
-      orderId === null && (about ?? raffleEntry ?? lastPlace ?? isExcluded),
-  );
   const title = sales?.items.find(({ id }) => id === saleId)?.title ?? saleId;
   const titles = (sales?.items ?? []).map((sale) => [sale.id, sale.title] as const);
   const choose = (id: string): void => place.go([timeline.accountId], { saleId: id });
   return (
     <section class={`card case ${isNeeded ? 'needed' : ''}`}>
       <Select label={t.whichSale} options={[['', t.chooseSale], ...titles]} value={saleId} onChoose={choose} />
-      {saleId && !timeline.entries && entries.length > 0 && (
-        <div class="told">
-          <ul>
-            {entries.map(({ at, about, raffleEntry, lastPlace, isExcluded }, index) => (
-              <li key={index}>
-                {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
-                {isExcluded && t.excluded}
-                {raffleEntry && t.entered(raffleEntry)}
-                {lastPlace && t.lastPlace(lastPlace.title, lastPlace.rank ?? lastPlace.number)}
-              </li>
-            ))}
-          </ul>
-          {timeline.events.every(({ orderId }) => orderId === null) && (
-            <AnswerBox
-              write={(language) => answerWithoutOrder(timeline.events, title, { ...reader, language })}
-              reader={reader}
-              hasKey
-            />
-          )}
-        </div>
-      )}
+      {saleId && !timeline.entries && <SaleFacts timeline={timeline} title={title} />}
     </section>
+  );
+}
+
+/** For somebody without an entry: the place in the sale's line, how far the line came, and when the items were sold out. */
+export function SaleFacts({ timeline, title }: { timeline: PersonEvents; title: string }): JSX.Element | null {
+  const t = useSupportTexts();
+  const reader = useReader(timeline);
+  const facts = timeline.events.filter(
+    ({ orderId, about, raffleEntry, lastPlace, isExcluded }) =>
+      orderId === null && (about ?? raffleEntry ?? lastPlace ?? isExcluded),
+  );
+  if (facts.length === 0) return null;
+  return (
+    <div class="told">
+      <ul>
+        {facts.map(({ at, about, raffleEntry, lastPlace, isExcluded }, index) => (
+          <li key={index}>
+            {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
+            {isExcluded && t.excluded}
+            {raffleEntry && t.entered(raffleEntry)}
+            {lastPlace && t.lastPlace(lastPlace.title, lastPlace.rank ?? lastPlace.number)}
+          </li>
+        ))}
+      </ul>
+      {timeline.events.every(({ orderId }) => orderId === null) && (
+        <AnswerBox
+          write={(language) => answerWithoutOrder(timeline.events, title, { ...reader, language })}
+          reader={reader}
+          hasKey
+        />
+      )}
+    </div>
   );
 }
 

@@ -77,7 +77,7 @@ export const scenes: Scenes = {
       await copy();
       await page.locator('[name=opensAt]').fill('2041-03-03T10:00');
       const [request] = await Promise.all([page.waitForRequest('**/copy'), page.locator('dialog .primary').click()]);
-      expect(request.postDataJSON()).toMatchObject({ units: 'left' });
+      expect(request.postDataJSON()).toMatchObject({ units: 'left', keepExclusions: true });
       await page.locator('dialog').waitFor({ state: 'detached' });
       await copy();
     },

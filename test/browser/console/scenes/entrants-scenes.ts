@@ -1,3 +1,4 @@
+import type { Schemas } from '@floodgate/client';
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { inMinutes, refused, type Scene, type Scenes } from '../scene.js';
@@ -27,12 +28,24 @@ const exclusion = {
 };
 const sale = { id: 'autumn', merchantId: 'ann', title: 'Trail Runner', state: 'OPEN', opensAt: inMinutes(-20) };
 const pageOf = (...items: object[]): object => ({ items, nextCursor: null });
+const entry = {
+  saleId: 'autumn',
+  saleTitle: sale.title,
+  kind: 'queue',
+  accountId: 'cleo@fans.example',
+  items: [{ itemId: 'autumn-1', title: 'Trail Runner, 42', quantity: 1, soldOut: true }],
+  rank: 14,
+  reason: 'sold-out',
+  isWaiting: true,
+  orderId: null,
+};
+const story = { accountId: entry.accountId, events: [], entries: [entry] };
 let sent: unknown;
 
 /** The Entrants tab, with an exclusion that follows the requests. */
 function salePage(
   role: string,
-  first?: { state: string; refunds?: number },
+  first?: { state: string } & Partial<Omit<Schemas['Exclusion'], 'state'>>,
   answers: Scene['answers'] = {},
 ): Omit<Scene, 'shows'> {
   let current = first && { ...exclusion, ...first };
@@ -53,7 +66,14 @@ function salePage(
           ? pageOf(current)
           : pageOf(),
       [`GET ${path}/entrant-group`]: { accountIds },
-      [`POST ${path}/exclusions/preview`]: { domain, entries: 273, totalEntries: 550, orders: 27, needsApproval: true },
+      [`POST ${path}/exclusions/preview`]: {
+        domain,
+        entries: 273,
+        totalEntries: 550,
+        orders: 27,
+        unpaidOrders: 20,
+        needsApproval: true,
+      },
       [`POST ${path}/exclusions`]: becomes('pending'),
       [`POST ${path}/exclusions/x/approve`]: becomes('active'),
       [`POST ${path}/exclusions/x/undo`]: becomes('undo-pending'),
@@ -97,9 +117,59 @@ export const scenes: Scenes = {
       await page.locator('.by-network button').click();
       await page.locator('dialog textarea:valid').waitFor();
       await page.locator('dialog [type=submit]').click();
-      await send(page, { accountIds, reason: 'Reseller' });
+      await send(page, { accountIds, reason: 'Reseller', cancelUnpaid: true });
     },
     shows: '.exclusion-pending:not(:has(.primary))',
+  },
+  'later-sessions': {
+    ...salePage('merchant', undefined, {
+      ...ofSale({ ...sale, activityId: 'tour' }),
+      'GET /v1/admin/activities/tour': { id: 'tour', title: 'Tour', merchantId: 'ann', sessions: [] },
+    }),
+    act: async (page) => {
+      await page.locator('.by-domain button').first().click();
+      await page.locator('dialog [name=cancelUnpaid]').uncheck();
+      await page.locator('dialog .notice >> text=27').waitFor();
+      await send(page, { domain, reason: 'Reseller', cancelUnpaid: false, laterSessions: true });
+    },
+    shows: '.exclusion-pending',
+  },
+  'paid-meanwhile': {
+    ...salePage('merchant', {
+      state: 'active',
+      cancellation: { expected: 20, cancelled: 19, paidOrderIds: ['autumn.Zq81mKd02LbxT5wYv7cRuA'] },
+      laterSessions: ['winter'],
+    }),
+    shows: '.exclusion-active:has-text("19") .notice a',
+  },
+  draft: {
+    ...salePage(
+      'merchant',
+      { state: 'active', copiedFrom: 'summer', entries: 0 },
+      {
+        ...ofSale({ ...sale, state: 'DRAFT', opensAt: inMinutes(600) }),
+        'GET /v1/admin/sales': pageOf(...['autumn', 'spring'].map((id) => ({ ...sale, id, state: 'DRAFT' }))),
+        [`POST ${path}/exclusions/copy`]: ({ body }) => ((sent = body), { copied: 1 }),
+      },
+    ),
+    act: async (page) => {
+      await page.locator('.copy-exclusions').click();
+      await send(page, { fromSaleId: 'spring' });
+    },
+    shows: '.exclusion-active a[href*=summer]',
+  },
+  'look-up': {
+    ...salePage('merchant', undefined, {
+      [`POST ${path}/entrants/look-up`]: ({ body }) => ((sent = body), { isFound: true, items: [story] }),
+    }),
+    act: async (page) => {
+      await page.locator('[name=accountId]').fill(story.accountId);
+      await page.keyboard.press('Enter');
+      await page.locator('.entrant').waitFor();
+      expect(sent).toEqual({ accountId: story.accountId });
+      expect(page.url()).not.toContain('cleo');
+    },
+    shows: '.entrant .letter >> text=14',
   },
   'large-provider': {
     ...salePage('merchant', undefined, {
@@ -116,12 +186,17 @@ export const scenes: Scenes = {
     expectedErrors: /400/,
   },
   approval: {
-    ...salePage('approver', { state: 'pending', refunds: 26 }),
+    ...salePage('approver', {
+      state: 'pending',
+      refunds: 26,
+      cancellation: { expected: 20, cancelled: 0, paidOrderIds: [] },
+    }),
     at: '#/sales/autumn',
     act: async (page) => {
       await page.locator('.sale-step:has(q) a').click();
       await page.locator('.exclusion-pending .primary').click();
       await page.locator('dialog .notice >> text=26').waitFor();
+      await page.locator('dialog .notice >> text=20').waitFor();
       await send(page, { change: 'exclude' });
     },
     shows: '.exclusion-active:not(:has(button))',

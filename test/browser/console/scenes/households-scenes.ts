@@ -11,7 +11,7 @@ const review: Schemas['HouseholdReview'] = {
   id: first,
   saleId: 'S1',
   version: 'v1',
-  orders: orders.map(({ id }) => ({ id, status: 'held' })),
+  orders: orders.map(({ id }) => ({ id, status: 'held', editedOnHold: id === second })),
 };
 const preview: Schemas['HouseholdSettlementPreview'] = {
   refunds: 2,
@@ -34,6 +34,7 @@ const merchant = (previewed: GivenResponse = withDomain) => ({
   at: `#/orders/reviews/${first}`,
   answers: {
     'GET /v1/admin/sales': sales,
+    'GET /v1/admin/sales/S1': { id: 'S1' },
     'GET /v1/admin/orders': pageOf(orders),
     [`GET /v1/admin/orders/${second}`]: orders[1]!,
     'GET /v1/admin/household-reviews': { items: [review], nextCursor: null, total: 1 },
@@ -86,7 +87,13 @@ export const scenes: Scenes = {
     ...merchant(),
     async act(page) {
       await fillDialog(page);
-      expect(await submit(page, 'settle')).toEqual({ version: 'v1', keepOrderId: second, domain, reason: 'Reseller' });
+      expect(await submit(page, 'settle')).toEqual({
+        version: 'v1',
+        keepOrderId: second,
+        domain,
+        reason: 'Reseller',
+        cancelUnpaid: true,
+      });
     },
     shows: '.household:not(:has(.is-loading))',
   },

@@ -120,11 +120,14 @@ function useColumns(review: Review | null): Column<Order>[] {
     },
     {
       title: t.address,
-      show: ({ recipient }) =>
+      show: ({ id, recipient }) =>
         recipient && (
           <span dir="auto">
             {addressLines(recipient, language).join(', ')}
             <small>{recipient.phone}</small>
+            {review?.orders.some((order) => order.id === id && order.editedOnHold) && (
+              <span class="chip warn">{t.editedOnHold}</span>
+            )}
           </span>
         ),
     },

@@ -14,6 +14,7 @@ export const useHouseholdTexts = textsOf({
     hint: 'They share an address or phone number, or did before an address was changed. Flatmates, dormitories and parcel lockers can look like this too.',
     buyer: 'Buyer',
     address: 'Address',
+    editedOnHold: 'Edited while on hold',
     statuses: { held: 'On hold', released: 'Cleared to ship', shipped: 'Shipped' },
     release: 'These are different people',
     releaseTitle: (orders: number) => `Release ${counted(orders, 'order')} for shipping?`,
@@ -29,8 +30,7 @@ export const useHouseholdTexts = textsOf({
     refunds: (orders: number) => `${counted(orders, 'order')} will be refunded in full.`,
     explained: 'The buyers are excluded from this sale and told why they were refunded.',
     entries: (entries: number) => `${counted(entries, 'waiting entry', 'waiting entries')} will be skipped.`,
-    remaining: (orders: number) =>
-      `Excluded buyers keep ${counted(orders, 'order')} in total, including any unpaid ones.`,
+    remaining: (orders: number) => `Excluded buyers keep ${counted(orders, 'order')} in total.`,
     wanted: (wanted: number, units: number, until: string) =>
       `Other buyers are waiting for ${wanted} of the ${counted(units, 'freed unit')}. This sale can resell units until ${until}.`,
     tooLate:
@@ -56,6 +56,7 @@ export const useHouseholdTexts = textsOf({
     hint: '这些订单的地址或电话相同，或在修改地址前相同。合租、宿舍和快递柜也可能出现这种情况。',
     buyer: '买家',
     address: '地址',
+    editedOnHold: '暂停发货期间修改过',
     statuses: { held: '暂停发货', released: '已放行', shipped: '已发货' },
     release: '他们是不同的人',
     releaseTitle: (orders) => `放行 ${orders} 个订单？`,
@@ -71,7 +72,7 @@ export const useHouseholdTexts = textsOf({
     refunds: (orders) => `将为 ${orders} 个订单全额退款。`,
     explained: '这些买家将无法再参加本活动，并会收到退款说明。',
     entries: (entries) => `将跳过 ${entries} 个等待中的报名。`,
-    remaining: (orders) => `被排除的买家仍保留 ${orders} 个订单（含未付款订单）。`,
+    remaining: (orders) => `被排除的买家仍保留 ${orders} 个订单。`,
     wanted: (wanted, units, until) =>
       `释放的 ${units} 件商品中，${wanted} 件有其他买家在等待。${until} 前可在本活动中再次售出。`,
     tooLate: '本活动及候补均已结束，释放的商品不会分配给候补买家。您可以在新活动中出售。',

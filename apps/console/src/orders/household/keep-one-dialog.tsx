@@ -11,6 +11,7 @@ import { say } from '../../parts/toast.js';
 import { useFreshQuery } from '../../parts/use-query.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { Counting } from '../../sales/consequences/counting.js';
+import { useReach } from '../../sales/entrants/exclusion-choices.js';
 import type { Order } from '../order.js';
 import { useHouseholdTexts } from './household-texts.js';
 
@@ -35,9 +36,10 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
   const domain = scope === 'domain' && shared ? shared : undefined;
   const byDomain = useFreshQuery('previewHouseholdSettlement', !!domain && { path, query: { keepOrderId, domain } });
   const { value: preview, ...query } = domain ? byDomain : byAccounts;
+  const reach = useReach(review.saleId, preview?.unpaidOrders);
   const settle = async (form: Entered): Promise<void> => {
     if (isBusy || !preview) return;
-    const body = { version: review.version, keepOrderId, domain, reason: form.text('reason') };
+    const body = { version: review.version, keepOrderId, domain, reason: form.text('reason'), ...reach.fields };
     const response = await run('settleHouseholdReview', { path, body });
     if (!response.ok) return;
     say(response.value.state === 'pending' ? t.proposed : t.settled);
@@ -71,8 +73,9 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
             ))}
           </fieldset>
         )}
+        {reach.boxes}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={200} />
-        {preview ? <Consequences {...preview} /> : <Counting {...query} />}
+        {preview ? <Consequences {...preview} {...reach.fields} /> : <Counting {...query} />}
         {preview && (
           <Submit
             action={preview.needsApproval ? t.propose : t.refund(preview.refunds)}
@@ -87,8 +90,9 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
   );
 }
 
-function Consequences(preview: Schemas['HouseholdSettlementPreview']): JSX.Element {
-  const { refunds, entries, remainingOrders, units, unitsWanted, reallocatesUntil, needsApproval } = preview;
+function Consequences(preview: Schemas['HouseholdSettlementPreview'] & { cancelUnpaid: boolean }): JSX.Element {
+  const { refunds, entries, unpaidOrders = 0, units, unitsWanted, reallocatesUntil, needsApproval } = preview;
+  const remainingOrders = preview.remainingOrders - (preview.cancelUnpaid ? unpaidOrders : 0);
   const t = useHouseholdTexts();
   const language = useLanguage();
   return (

@@ -16,6 +16,7 @@ import { rowList } from '../../spreadsheet/columns/question.js';
 import { typedAccounts } from '../../spreadsheet/lists/accounts.js';
 import { Choice } from '../terms/choice.js';
 import { useEntrantsTexts } from './entrants-texts.js';
+import { useReach } from './exclusion-choices.js';
 
 /** These requests read all of a sale's entries. */
 const patiently = { timeoutMs: 40_000 };
@@ -113,6 +114,7 @@ function Preview({ saleId, target, examples, onBack, onClose }: PreviewProps): J
   const read = (): Promise<Result<Schemas['ExclusionPreview']>> =>
     call('previewExclusion', { path, body: target }, patiently);
   const preview = useLoaded(JSON.stringify([saleId, target]), read);
+  const reach = useReach(saleId, preview.value?.unpaidOrders);
   if (!preview.value || preview.isLoading || preview.error)
     return (
       <div class="dialog-form">
@@ -122,9 +124,10 @@ function Preview({ saleId, target, examples, onBack, onClose }: PreviewProps): J
         </div>
       </div>
     );
-  const { entries, totalEntries, orders, needsApproval } = preview.value;
+  const { entries, totalEntries, orders, unpaidOrders = 0, needsApproval } = preview.value;
+  const kept = orders - (reach.fields.cancelUnpaid ? unpaidOrders : 0);
   const exclude = async (): Promise<void> => {
-    const created = await run('createExclusion', { path, body: { ...target, reason } });
+    const created = await run('createExclusion', { path, body: { ...target, reason, ...reach.fields } });
     if (!created.ok) return;
     say(t.states[created.value.state]);
     onClose();
@@ -139,7 +142,8 @@ function Preview({ saleId, target, examples, onBack, onClose }: PreviewProps): J
           {t.examples} {examples.join(', ')}
         </p>
       )}
-      {orders > 0 && <p class="notice warn">{t.keepsOrders(orders)}</p>}
+      {reach.boxes}
+      {kept > 0 && <p class="notice warn">{t.keepsOrders(kept)}</p>}
       <p>
         {needsApproval && t.needsApproval} {t.afterDraw}
       </p>

@@ -1,8 +1,9 @@
-import type { Schemas } from '@floodgate/client';
+import { orderNumber, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may, mayApproveExclusion } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
+import { addressOf } from '../../frame/place.js';
 import { Confirm } from '../../parts/confirm.js';
 import { Time } from '../../parts/values.js';
 import { useEntrantsTexts } from './entrants-texts.js';
@@ -12,13 +13,14 @@ import { ReasonField } from './exclude-dialog.js';
 export function ExclusionRow({ exclusion, me }: { exclusion: Schemas['Exclusion']; me: Me }): JSX.Element {
   const t = useEntrantsTexts();
   const [reason, setReason] = useState('');
-  const { state, domain, accountIds, entries, refunds } = exclusion;
+  const { state, domain, accountIds, entries, refunds, cancellation } = exclusion;
   const path = { id: exclusion.saleId, exclusionId: exclusion.id };
   const name = domain ?? t.accounts(accountIds.length);
   const change = state === 'pending' ? 'exclude' : state === 'undo-pending' ? 'undo' : null;
   const undoEffect = (
     <p>
-      {t.undoEffect} {refunds > 0 && t.refundsStay}
+      {t.undoEffect} {refunds > 0 && t.refundsStay} {cancellation && t.cancellationsStay}{' '}
+      {Boolean(exclusion.laterSessions?.length) && t.undoReaches}
     </p>
   );
   return (
@@ -27,6 +29,7 @@ export function ExclusionRow({ exclusion, me }: { exclusion: Schemas['Exclusion'
         <h3>{name}</h3>
         <span class={`chip ${change ? 'warn' : ''}`}>{t.states[state]}</span>
         <p>{t.extent(entries, refunds)}</p>
+        <Reach {...exclusion} />
         <Reasons {...exclusion} />
         {accountIds.length > 0 && may(me, 'undoExclusion', exclusion) && (
           <details>
@@ -46,6 +49,7 @@ export function ExclusionRow({ exclusion, me }: { exclusion: Schemas['Exclusion'
           >
             {change === 'undo' ? undoEffect : <p>{t.skips(entries)}</p>}
             {change === 'exclude' && refunds > 0 && <p class="notice warn">{t.alsoRefunds(refunds)}</p>}
+            {change === 'exclude' && cancellation && <p class="notice warn">{t.alsoCancels(cancellation.expected)}</p>}
             <p>{t.afterDraw}</p>
           </Confirm>
         )}
@@ -71,6 +75,29 @@ export function ExclusionRow({ exclusion, me }: { exclusion: Schemas['Exclusion'
         )}
       </div>
     </li>
+  );
+}
+
+/** What an exclusion has done beyond this sale's entries, and where it came from. */
+function Reach({ state, cancellation, copiedFrom, laterSessions = [] }: Schemas['Exclusion']): JSX.Element {
+  const t = useEntrantsTexts();
+  const isApplied = state !== 'pending' && state !== 'rejected';
+  return (
+    <>
+      {cancellation && state === 'pending' && <p>{t.alsoCancels(cancellation.expected)}</p>}
+      {cancellation && isApplied && <p>{t.cancelled(cancellation.cancelled)}</p>}
+      {cancellation?.paidOrderIds.map((id) => (
+        <p key={id} class="notice warn">
+          <a href={addressOf('orders', [id])}>{t.paidMeanwhile(orderNumber(id))}</a>
+        </p>
+      ))}
+      {laterSessions.length > 0 && <p>{t.reaches(laterSessions.length)}</p>}
+      {copiedFrom && (
+        <p>
+          <a href={addressOf('sales', [copiedFrom, 'entrants'])}>{t.carriedOver}</a>
+        </p>
+      )}
+    </>
   );
 }
 

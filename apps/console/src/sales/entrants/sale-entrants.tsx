@@ -7,6 +7,8 @@ import { ErrorMessage } from '../../parts/error-message.js';
 import { More } from '../../parts/more.js';
 import { usePages, useQuery, useReloadWhile, type Pages } from '../../parts/use-query.js';
 import { timeText, useLanguage } from '../../parts/values.js';
+import { isPublished } from '../workspace/sale-props.js';
+import { CopyExclusionsDialog } from './copy-exclusions.js';
 import './entrants.css';
 import { useEntrantsTexts } from './entrants-texts.js';
 import { ExcludeDialog } from './exclude-dialog.js';
@@ -15,14 +17,14 @@ import { useGroupTexts } from './group-texts.js';
 
 type Group = Schemas['EntrantGroup'];
 
-/** An approved sale's unusual groups of entrants, and whom its merchant has excluded. */
+/** A sale's unusual groups of entrants, and whom its merchant has excluded. */
 export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element {
   const t = useEntrantsTexts();
   const { share } = useGroupTexts();
   const language = useLanguage();
   const [dialog, setDialog] = useState<{ group?: Group } | null>(null);
   const saleId = sale.id;
-  const hasEntrants = !sale.firstCome && may(me, 'listEntrantGroups', sale);
+  const hasEntrants = isPublished(sale) && !sale.firstCome && may(me, 'listEntrantGroups', sale);
   const counts = useQuery('listEntrantGroups', hasEntrants && { query: { saleIds: [saleId] } }, {
     everyMs: 60_000,
   });
@@ -69,13 +71,25 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
         </details>
       )}
       <Exclusions pages={decided} me={me} />
-      {mayExclude && (
-        <button class="exclude" onClick={() => setDialog({})}>
-          {t.excludeBuyers}
-        </button>
-      )}
+      {mayExclude && <Actions saleId={saleId} onExclude={() => setDialog({})} />}
       {dialog && <ExcludeDialog saleId={saleId} {...dialog} onClose={() => setDialog(null)} />}
     </section>
+  );
+}
+
+function Actions({ saleId, onExclude }: { saleId: string; onExclude: () => void }): JSX.Element {
+  const t = useEntrantsTexts();
+  const [isCopying, setCopying] = useState(false);
+  return (
+    <div class="row">
+      <button class="exclude" onClick={onExclude}>
+        {t.excludeBuyers}
+      </button>
+      <button class="copy-exclusions" onClick={() => setCopying(true)}>
+        {t.copy.title}
+      </button>
+      {isCopying && <CopyExclusionsDialog saleId={saleId} onClose={() => setCopying(false)} />}
+    </div>
   );
 }
 

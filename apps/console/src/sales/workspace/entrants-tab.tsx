@@ -5,6 +5,7 @@ import { useOverviewTexts } from '../../overview/overview-texts.js';
 import { hasEnded } from '../../overview/use-overview.js';
 import { Facts } from '../../parts/facts.js';
 import { CrowdEstimate } from '../crowd-estimate.js';
+import { FindEntrant } from '../entrants/find-entrant.js';
 import { SaleEntrants } from '../entrants/sale-entrants.js';
 import { SaleRaffle, useSaleRaffle } from '../raffle/sale-raffle.js';
 import { SaleReminders } from '../sale-reminders.js';
@@ -21,7 +22,8 @@ export function EntrantsTab(props: SaleProps): JSX.Element {
     <div class="stack">
       {!hasRecords && <p class="notice">{sale.purgedAt ? t.entrantsPurged : t.noEntrantsYet}</p>}
       <Counts {...props} />
-      {hasRecords && <SaleEntrants sale={sale} me={me} />}
+      {hasRecords && may(me, 'lookUpEntrant', sale) && <FindEntrant key={sale.id} sale={sale} />}
+      {!sale.purgedAt && <SaleEntrants sale={sale} me={me} />}
       {isRaffle(sale) && <SaleRaffle sale={sale} me={me} query={raffle} />}
       {isPublished(sale) && may(me, 'getSaleReminders', sale) && (
         <SaleReminders saleId={sale.id} isUpcoming={isBeforeOpening(sale)} />
