@@ -116,9 +116,14 @@ export const rows: Record<SaleOperation, Row> = {
   restockSale: row('merchant', 200, ({ spareId }) => ({ body: { items: [{ itemId: spareId, quantity: 1 }], reason } })),
   repriceWaitlist: row('merchant', 200),
   updateSale: row('merchant', 200, () => ({ body: { waitlistEndsAt: inHours(5) } })),
-  copySale: row('merchant', 201, () => ({ body: { opensAt: inHours(1), closesAt: inHours(2), units: 'left' } }), {
-    warnings: [{ reason: 'original-still-sells' }],
-  }),
+  copySale: row(
+    'merchant',
+    201,
+    () => ({ body: { opensAt: inHours(1), closesAt: inHours(2), units: 'left', keepExclusions: true } }),
+    {
+      warnings: [{ reason: 'original-still-sells' }],
+    },
+  ),
   previewExclusion: row('merchant', 200, sending({ domain: 'reseller.example' })),
   createExclusion: row('merchant', 200, sending({ domain: 'reseller.example', reason, cancelUnpaid: true })),
   copyExclusions: row('merchant', 200, ({ draft }) => ({ body: { fromSaleId: draft.saleId } }), { copied: 0 }),
