@@ -53,7 +53,9 @@ const ofShoes = (sale: object, answers: Scene['answers'] = {}): Omit<Scene, 'sho
   at: '#/sales/autumn',
   answers: {
     ...ofSale({ state: 'OPEN', opensAt: inMinutes(-20), items, ...sale }),
-    [`GET ${path}/units`]: { items: items.map(({ id }, at) => ({ itemId: id, left: waiting[at] ? 0 : 14 })) },
+    [`GET ${path}/units`]: {
+      items: items.map(({ id }, at) => ({ itemId: id, sold: 0, held: 0, left: waiting[at] ? 0 : 14 })),
+    },
     [`GET ${path}/demand`]: demand,
     [`GET ${path}/overview`]: overviewOf('needs-stock', sizes),
     ...answers,

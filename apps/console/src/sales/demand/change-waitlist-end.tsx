@@ -11,7 +11,8 @@ export function ChangeWaitlistEnd({ sale }: { sale: Schemas['Sale'] }): JSX.Elem
   const t = useDemandTexts();
   const [typed, setTyped] = useState<string | null>(null);
   const current = sale.waitlistEndsAt ?? sale.waitlistUntil;
-  const value = typed ?? (current ? localTime(current) : '');
+  // The field rejects a time with seconds.
+  const value = typed ?? (current ? localTime(current).slice(0, 16) : '');
   return (
     <Confirm
       title={t.changeEndTitle}
