@@ -860,6 +860,15 @@ CREATE TABLE payment_pause (
 );
 CREATE UNIQUE INDEX payment_pause_open ON payment_pause ((true)) WHERE ended_at IS NULL;
 
+-- Wins whose buyer hasn't been reminded of the deadline yet.
+CREATE TABLE payment_reminder (
+  sale_id text COLLATE "C" NOT NULL,
+  rid text COLLATE "C" NOT NULL,
+  check_at timestamptz NOT NULL,
+  PRIMARY KEY (sale_id, rid)
+);
+CREATE INDEX payment_reminder_due ON payment_reminder (check_at);
+
 -- The running instances, which share the providers' rate limits.
 CREATE UNLOGGED TABLE provider_caller (
   instance_id text NOT NULL,
@@ -1490,6 +1499,7 @@ CREATE TABLE unemailed_win (
   rid text COLLATE "C" NOT NULL,
   PRIMARY KEY (sale_id, rid)
 );
+CREATE TRIGGER win_gets_reminder AFTER INSERT ON unemailed_win REFERENCING NEW TABLE AS won FOR EACH STATEMENT EXECUTE FUNCTION list_payment_reminders();
 
 -- A buyer's latest order from the queue, until they have seen it.
 CREATE TABLE unseen_order (

@@ -1561,7 +1561,7 @@ export interface components {
         RunningWaitlistUntil: string;
         /** @description Holds paid orders for review if they share a home or a phone number. Requires goods that are paid online, and `recipient` set to `address`. Absent if off. */
         OnePerHousehold: boolean;
-        /** @description How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. */
+        /** @description How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. Once the sale is armed, you can change it for future wins, but not add or remove it. */
         WinnersWindowSeconds: number;
         /** @description Absent or null means no limit. Held and paid units count. */
         Limits: {
@@ -2613,8 +2613,8 @@ export interface components {
         WebhookInput: {
             /** @description An HTTPS URL without a user name. */
             url: string;
-            /** @description The event types to send. Null sends all except `order.won`, `order.ended-unpaid` and `entry.…`, which you must list explicitly. */
-            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.selling-ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
+            /** @description The event types to send. Null sends all except those of the `wins` and `losses` feeds, which you must list explicitly. */
+            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.selling-ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.payment-due" | "order.extended" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
         };
         Webhook: {
             merchantId: string;
@@ -3059,6 +3059,12 @@ export interface components {
             /** @description How long the payment may take, 300 by default. Send 0 to verify the order without holding it, for example to fill a basket. */
             holdSeconds?: number;
         };
+        OrderExtension: {
+            /** @description The new deadline. */
+            payBy: components["schemas"]["TimestampInput"];
+            /** @description For the audit log. The buyer doesn't see it. */
+            reason?: string;
+        };
         MoneyReport: {
             /**
              * @description `captured`: the buyer has paid. `refunded`: the shop has returned the money.
@@ -3205,7 +3211,7 @@ export interface components {
          * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
          * @enum {string}
          */
-        MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "queue-won" | "queue-price-changed" | "queue-waitlisted" | "queue-ended" | "queue-cancelled" | "raffle-entered" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "address-saved" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+        MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "queue-won" | "queue-price-changed" | "queue-waitlisted" | "queue-ended" | "queue-cancelled" | "raffle-entered" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "payment-due" | "extended" | "paid" | "address-missing" | "address-saved" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
         /** @description `en`, `zh-CN`, or a translation such as `de`. Defaults to the platform's `BUYER_LANGUAGE`. */
         MailLanguage: string;
         /**
@@ -3476,12 +3482,24 @@ export interface components {
             undeclared: number;
             /** @description Waiting entries that have yet to accept a higher price. */
             askedToAccept: number;
+            lapsingWins?: components["schemas"]["LapsingWins"];
             /** @description Only in a first-come sale. The requests to reserve at all gateways, which report them every 5 seconds. */
             attempts?: number;
             /** @description Only in a first-come sale with no units left. The time from the opening until its last item sold out, as in the result. */
             soldOutAfterMs?: number;
             total: components["schemas"]["OverviewFigures"];
             items: components["schemas"]["OverviewItem"][];
+        };
+        /** @description Present while most wins expire unpaid and other entries are waiting for the units. Only in raffles and sales with `winnersWindowSeconds`. */
+        LapsingWins: {
+            /** @description Winners' orders that expired unpaid. */
+            expired: number;
+            /** @description Winners' orders that were paid. */
+            paid: number;
+            /** @description How long new winners have to pay. */
+            windowSeconds: number;
+            /** @description A `winnersWindowSeconds` that leaves enough rounds to reach buyers who pay. Absent in a raffle, whose window can't be shortened. */
+            suggestedWindowSeconds?: number;
         };
         /**
          * @description What the sale is doing, or what its queue is waiting for. Expect new values. `serving`: entries are getting orders. `selling`:

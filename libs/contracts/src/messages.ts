@@ -274,6 +274,10 @@ export const messages = {
   }),
   /** order: orders were created and wait for payment. */
   'order.created': orderEvents,
+  /** order: these winners' long payment windows are nearly over. Each order is named once. */
+  'order.payment-due': orderEvents,
+  /** order: staff have given an unpaid order a later deadline. Its version stays the same. */
+  'order.extended': orderEvents,
   /** order: paid; the point of no return. */
   'order.paid': orderEvents,
   /** order: the goods were handed over. */

@@ -55,6 +55,7 @@ export const queues = {
   'fulfilment.note-draw': { binds: ['raffle.drawn'], prefetch: 1, attempts: 20 },
   'fulfilment.note-selling-end': { binds: ['sale.selling-ended'], prefetch: 8, attempts: 20 },
   'fulfilment.note-wins': { binds: ['order.created', 'order.closed'], prefetch: 50, attempts: 20 },
+  'fulfilment.note-deadlines': { binds: ['order.payment-due', 'order.extended'], prefetch: 50, attempts: 20 },
   'fulfilment.note-losses': {
     binds: ['queue.waitlisted', 'queue.lost', 'raffle.results', 'sale.purged'],
     prefetch: 1,
@@ -68,6 +69,7 @@ export const queues = {
   'notification.notify-waitlist': { binds: ['queue.waitlisted'], prefetch: 1, attempts: 20 },
   'notification.confirm-entries': { binds: ['raffle.entered'], prefetch: 8, attempts: 20 },
   'notification.tell-entrants': { binds: ['raffle.results'], prefetch: 1, attempts: 20 },
+  'notification.tell-deadline': { binds: ['order.payment-due', 'order.extended'], prefetch: 50, attempts: 10 },
   'notification.tell-buyer': {
     binds: [
       'order.created',

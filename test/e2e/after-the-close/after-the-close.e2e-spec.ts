@@ -47,4 +47,27 @@ describe('promise: a sale is not over until its waitlist is', () => {
       expect([canSell, state]).toEqual(ends ? [false, 'ENDED'] : [true, 'WAITING']);
     });
   });
+
+  it("the merchant can shorten future winners' time to pay, and give a current winner more", async () => {
+    const { saleId, cast } = scenes.get('shared')!;
+    const at = [saleId];
+    const order = { at: [(await caller.read(cast.winner, 'getQueueEntry', { at })).reservationId] };
+    const deadline = async (): Promise<string> => (await caller.read(cast.winner, 'getReservation', order)).payBy;
+    const promised = await deadline();
+
+    const { proposal } = await caller.must(cast.merchant, 'updateSale', { at, body: { winnersWindowSeconds: 3_600 } });
+    const { items } = await caller.read(cast.approver, 'listAdminSales', { query: { proposal: 'waiting' } });
+    expect(items).toContainEqual(expect.objectContaining({ id: saleId }));
+    await caller.must(cast.approver, 'approveProposal', { at, body: { proposedAt: proposal.proposedAt } });
+    await eventually(async () => {
+      const { changes } = await caller.read(cast.waiting, 'getQueueEntry', { at });
+      expect(changes).toContainEqual({ kind: 'payment-window', seconds: 3_600 });
+      expect(await caller.read(cast.waiting, 'getSale', { at })).toMatchObject({ winnersWindowSeconds: 3_600 });
+    });
+    expect(Date.parse(await deadline())).toBeGreaterThanOrEqual(Date.parse(promised));
+
+    const payBy = timeOf(Date.now() + 2 * hourMs);
+    await caller.must(cast.merchant, 'extendOrder', { ...order, body: { payBy } });
+    expect(Date.parse(await deadline())).toBeGreaterThanOrEqual(Date.parse(payBy));
+  });
 });

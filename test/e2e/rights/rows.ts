@@ -86,6 +86,7 @@ const written: Record<string, Row> = {
   listCodeShortages: { aim: ({ sale }) => ({ query: { saleId: sale.id } }) },
   getActivity: activity(),
   getSaleReport: sale(),
+  listLapsingWins: { aim: () => ({}), strangers: 200, success: '"items"' },
   getSaleOverview: sale(),
   getSaleResult: sale(),
   listSaleTotals: { aim: ({ sale }) => ({ query: { saleIds: sale.id } }), strangers: 200, success: '"sold"' },
@@ -182,6 +183,7 @@ const written: Record<string, Row> = {
   handOverOrder: paid(() => ({})),
   refundOrder: paid(() => ({ reason, amount: { amount: 1, currency: 'GBP' } })),
   startShopCheckout: on(({ orders }) => orders.toPay)(({ buyer }) => ({ accountId: buyer.accountId })),
+  extendOrder: on(({ orders }) => orders.toPay)(() => ({ payBy: new Date(Date.now() + 2 * 86_400_000).toISOString() })),
   reportMoney: on(({ orders }) => orders.toPay)(({ name }) => ({
     state: 'captured',
     reference: name,

@@ -164,6 +164,13 @@ export const orderCases = (
     await ended(0, `sale verify ${records}`, { apart: true }); // Only the built command has the verifier.
     await eventually(() => ended(0, 'payments reconcile'), patiently);
   },
+  'orders extend': async () => {
+    const { api, ended } = stage();
+    const { id } = await ordered(api);
+    const payBy = new Date(Date.now() + 86_400_000).toISOString();
+    const { out } = await ended(0, `orders extend ${id} ${payBy} --reason payday --yes`);
+    expect(out).toBe(`${id} can be paid until ${payBy}\n`);
+  },
   'orders cancel': async () => {
     const { api, ended } = stage();
     const { buyer, id } = await ordered(api);

@@ -56,7 +56,7 @@ const features: Readonly<Record<string, RegExp>> = {
   'Block list and personal data': /^\/v1\/admin\/(block-list|persons)/,
   'Emails to buyers': /^\/v1\/admin\/(mail-preview|test-mails|.*\/mails)/,
   'Audits and reports':
-    /^\/v1\/admin\/(audit-log|settlements|sale-totals|sales\/.*\/(audit|reconciliation|export|purge|report|result))/,
+    /^\/v1\/admin\/(audit-log|settlements|sale-totals|lapsing-wins|sales\/.*\/(audit|reconciliation|export|purge|report|result))/,
   'RabbitMQ queues and dead letters': /^\/v1\/admin\/(queues|dead-letter|sagas)/,
   'Installation checks': /^\/v1\/(admin\/(doctor|health)|probes)/,
   'Settings and health': /^\/v1\/admin\/(switches|channels|payment-providers)|^\/(livez|readyz)/,

@@ -92,6 +92,7 @@ order:
   stripe_session: The Stripe Checkout Session of each payment.
   support_day: How many orders each support agent has changed in a day, for the daily limit.
   test_payment: Payments made by `floodgate doctor pay`, which have no order.
+  payment_reminder: Wins whose buyer hasn't been reminded of the deadline yet.
   unemailed_win: Orders whose winner hasn't been emailed yet, so an email outage stops their clock.
   unseen_order: A buyer's latest order from the queue, until they have seen it.
   warehouse_block: Requests to an external warehouse for blocks of units, and its responses.

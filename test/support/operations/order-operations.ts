@@ -34,6 +34,21 @@ export const orderOperations: Record<string, AdminOperation> = {
     },
     entry: { action: 'start-checkout', before: { payBy: expect.any(String) }, after: { payBy: expect.any(String) } },
   },
+  extendOrder: {
+    role: 'merchant',
+    act: async ({ api }) => {
+      const { id } = await ordered(api);
+      const body = { payBy: new Date(Date.now() + 86_400_000).toISOString(), reason: 'payday is tomorrow' };
+      expectStatus(200, await api.admin('merchant', 'POST', `/orders/${id}/extend`, body));
+      return id;
+    },
+    entry: {
+      action: 'extend-order',
+      reason: 'payday is tomorrow',
+      before: { payBy: expect.any(String) },
+      after: { payBy: expect.any(String) },
+    },
+  },
   reportMoney: {
     role: 'merchant',
     act: async ({ api }) => {

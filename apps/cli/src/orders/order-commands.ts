@@ -108,6 +108,19 @@ export const orderCommands: readonly Command[] = [
       return { value: cancelled, lines: [`${cancelled.id} is cancelled`] };
     },
   }),
+  command({
+    name: 'orders extend',
+    about: 'give an unpaid order a later deadline, and email it to the buyer',
+    operation: 'extendOrder',
+    parameters: [idOrNumber, { name: 'pay-by', about: 'the new deadline, such as 2027-03-02T18:00:00+01:00' }],
+    options: [auditReason],
+    confirm: ([id, payBy]) => `Hold order ${id} until ${payBy}? A deadline can't be shortened again.`,
+    async run({ gateway, args: [text, payBy], options: { reason } }) {
+      const id = await idOf(gateway, text);
+      const order = await gateway.call('extendOrder', { path: { id }, body: { payBy, reason } });
+      return { value: order, lines: [`${order.id} can be paid until ${order.payBy}`] };
+    },
+  }),
   ...buyerWithdrawalCommands,
   ...reviewCommands,
 ];

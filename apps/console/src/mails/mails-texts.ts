@@ -7,6 +7,8 @@ type Names = readonly [english: string, chinese: string];
 const kinds = {
   paid: ['Order confirmation', '订单确认'],
   created: ['Order reserved', '订单已保留'],
+  'payment-due': ['Payment reminder', '付款提醒'],
+  extended: ['Deadline extended', '付款时间已延长'],
   'to-collect': ['Pickup code', '取货码'],
   'address-missing': ['Address needed', '请填写地址'],
   'address-saved': ['Address saved through a link', '已通过链接保存地址'],

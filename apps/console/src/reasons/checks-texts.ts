@@ -118,6 +118,11 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
       named(items),
     ),
 
+  'decline-ends-win': [
+    'One declined card would cancel a winner’s order, however much time is left. Let buyers try again after a declined payment.',
+    '只要付款被拒一次，即使时间充裕，订单也会被取消。建议允许买家在付款被拒后重试。',
+  ],
+
   // Limits, audience and codes.
   'no-purchase-limit': [
     'There is no purchase limit, so one buyer could buy everything.',

@@ -15,6 +15,22 @@ export const orderTexts: ReasonTable<typeof orderReasons> = {
   'order-not-paid': ['This order hasn’t been paid.', '此订单未付款。'],
   'order-refunding': refunding,
   'order-not-cancellable': ['This order can no longer be cancelled.', '此订单已无法取消。'],
+  'deadline-not-later': ({ payBy }, f) => [
+    `This order is already held until ${f.time(payBy)}. Choose a later time.`,
+    `此订单已保留至 ${f.time(payBy)}，请选择更晚的时间。`,
+  ],
+  'extension-too-long': ({ latest }, f) => [
+    `An order can be held for up to seven days. Choose ${f.time(latest)} or earlier.`,
+    `订单最多保留七天，请选择不晚于 ${f.time(latest)} 的时间。`,
+  ],
+  'extension-past-waitlist': ({ latest }, f) => [
+    `The deadline can’t be after ${f.time(latest)}, when the waitlist ends.`,
+    `付款时间不能晚于候补结束时间 ${f.time(latest)}。`,
+  ],
+  'extension-past-session': ({ latest }, f) => [
+    `The deadline can’t be after ${f.time(latest)}, because the next session waits for unpaid orders.`,
+    `下一场需等待未付款订单结束，付款时间不能晚于 ${f.time(latest)}。`,
+  ],
   'payment-being-confirmed': ['The payment is being confirmed. Try again in a moment.', '正在确认付款，请稍后重试。'],
   'order-sale-withdrawn': ['This order belongs to a cancelled sale.', '此订单所属活动已取消。'],
   'review-changed': [

@@ -95,6 +95,10 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
 
   // Times.
   'window-passed': ['The closing time has passed. Choose new dates.', '结束时间已过，请重新设置时间。'],
+  'winners-window-fixed': [
+    'You can change the time to pay after queuing, but no longer add or remove it.',
+    '排队买家付款时限仍可修改，但不能再添加或取消。',
+  ],
   'opening-too-soon': ({ earliest }, f) => [
     `The earliest start time is ${f.time(earliest)}.`,
     `活动最早可于 ${f.time(earliest)} 开始。`,

@@ -73,6 +73,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'remove-webhook': ['Removed a webhook', '删除 Webhook'],
   'reopen-refund': ['Reopened a refund', '重新发起退款'],
   'replay-dead-letter': ['Replayed a failed message', '重放失败消息'],
+  'extend-order': ['Extended an order’s deadline', '延长订单付款时间'],
   'start-checkout': ['Started a checkout', '发起结账'],
   'report-payment': ['Reported a payment', '上报付款'],
   'report-refund': ['Reported a refund', '上报退款'],

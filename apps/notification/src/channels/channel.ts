@@ -8,13 +8,14 @@ export interface BuyerMessage {
   rid: string;
   /**
    * A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the
-   * refund's id. A corrected tracking number is told, too.
+   * refund's id. A corrected tracking number is told, too, and so is each extension.
    */
   kind:
     | MailKind
     | SaleUpdate['kind']
     | RaffleMailKind
     | 'address-saved'
+    | `extended ${number}`
     | `part-refunded ${string}`
     | `shipped ${string}`
     | `buyer-withdrew ${number}`;

@@ -10,6 +10,8 @@ export const erasedKind = 'erased';
 
 /** The event behind an email that tells a winner her deadline. It is kept until the email has been sent. */
 export interface Win {
+  /** Absent in the email about the win itself. */
+  kind?: 'payment-due' | 'extended';
   saleId: string;
   order: OrderUpdate;
 }
@@ -194,7 +196,7 @@ const ordersQueueUpSql = `
 SELECT WHERE (SELECT claimed_until ${dueMessagesSql('transactional')} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
 
 const oldestWaitingWinSql = `
-SELECT rid, problem IS NOT NULL AS "hasFailed" FROM buyer_message WHERE state = 'pending' AND win IS NOT NULL
+SELECT rid, problem IS NOT NULL AS "hasFailed" FROM buyer_message WHERE state = 'pending' AND win IS NOT NULL AND kind = 'created'
   AND (problem IS NULL OR problem IN ('outage', 'error') OR (problem = 'rejected' AND $1))
 ORDER BY created_at LIMIT 1`;
 

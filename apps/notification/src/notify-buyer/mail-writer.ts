@@ -53,7 +53,8 @@ export class MailWriter implements OnModuleInit {
   }
 }
 
-function storedKind(kind: MailKind, { part, parcel }: OrderUpdate): BuyerUpdate['kind'] {
+function storedKind(kind: MailKind, { part, parcel, payByMs }: OrderUpdate): BuyerUpdate['kind'] {
+  if (kind === 'extended') return `extended ${payByMs!}`;
   if (part) return `part-refunded ${part.id}`;
   return kind === 'shipped' && parcel?.trackingNumber ? `shipped ${parcel.trackingNumber}` : kind;
 }

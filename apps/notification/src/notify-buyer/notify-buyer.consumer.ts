@@ -2,8 +2,8 @@ import { isErasedAccount, isRehearsal } from '@floodgate/contracts';
 import { Broker, Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
-import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
-import { kinds } from '../templates/mail-texts.js';
+import { BuyerMessageStore, type Win } from '../delivery/buyer-message.store.js';
+import { kinds, type OrderDelivery } from '../templates/mail-texts.js';
 import { MailWriter, type OrderChange } from './mail-writer.js';
 import { EmailHeartbeatJob } from './email-heartbeat.job.js';
 import { EventIntake } from './event-intake.js';
@@ -32,7 +32,13 @@ export class NotifyBuyerConsumer {
     await this.intake.watch(() => this.notifyAll(all), winRetryDelaysMs);
   }
 
-  private async notifyAll(all: DeliveryOf<'notification.tell-buyer'>[]): Promise<void> {
+  /** These have their own RabbitMQ queue, because 1.3 consumers of the other one would reject them. */
+  @Consume('notification.tell-deadline', { batch: { sizeMax: 50, waitMs: 500 } })
+  notifyOfDeadlines(all: DeliveryOf<'notification.tell-deadline'>[]): Promise<void> {
+    return this.notifyAll(all);
+  }
+
+  private async notifyAll(all: OrderDelivery[]): Promise<void> {
     // The buyers of a rehearsal are virtual, so they get no messages.
     const changes = all
       .filter(({ body }) => !isRehearsal(body.saleId))
@@ -62,19 +68,23 @@ export class NotifyBuyerConsumer {
     const freeWins = new Set(
       changes.flatMap(({ kind, order }) => (kind === 'created' && order.amount === 0 ? order.rid : [])),
     );
+    const deadlines = new Map(update.map((one, at) => [one, deadlineNewsOf(changes[at]!)]));
     await this.messages.keep(
       unknown.map(({ update: one, isOld }) => ({
         ...one,
         fate:
           isOld && one.kind !== 'paid' && !(one.kind === 'created' && freeWins.has(one.rid)) ? 'superseded' : 'pending',
-        win: one.kind === 'created' ? wins.get(one.rid) : undefined,
+        win: one.kind === 'created' ? wins.get(one.rid) : deadlines.get(one),
       })),
     );
   }
 }
 
-const changesOf = ({ name, body }: DeliveryOf<'notification.tell-buyer'>): OrderChange[] =>
+const changesOf = ({ name, body }: OrderDelivery): OrderChange[] =>
   body.orders.map((order) => ({ kind: kinds[name], saleId: body.saleId, order }));
 
 const isWinToPay = ({ kind, order }: OrderChange): boolean =>
   kind === 'created' && Boolean(order.won || order.fromQueue) && order.amount > 0 && order.payByMs !== null;
+
+const deadlineNewsOf = ({ kind, saleId, order }: OrderChange): Win | undefined =>
+  kind === 'payment-due' || kind === 'extended' ? { kind, saleId, order } : undefined;

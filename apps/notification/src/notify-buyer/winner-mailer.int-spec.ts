@@ -1,4 +1,4 @@
-import { Database, InfrastructureError, Jobs, RequestError } from '@floodgate/platform';
+import { Database, InfrastructureError, Jobs, RequestError, type DeliveryOf } from '@floodgate/platform';
 import { eventually, gate, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Module } from '@nestjs/common';
@@ -9,10 +9,12 @@ import { OutageStore } from '../channels/smtp/outage.store.js';
 import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { OfferClient } from '../sale/offer.client.js';
 import { SaleStore } from '../sale/sale.store.js';
+import { MailHistoryStore } from '../staff-mails/mail-history.store.js';
 import { FakeOrders } from '../support/fake-orders.js';
 import { KeptChannel } from '../support/kept-channel.js';
 import { DeliverJob } from './deliver.job.js';
 import { EmailHeartbeatJob } from './email-heartbeat.job.js';
+import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
 
 @Module({ controllers: [FakeOrders] })
 class WithOrders {}
@@ -185,4 +187,59 @@ it("doesn't ask for payment by a past time if the order was settled meanwhile", 
   await win(null);
   await deliver();
   expect([channel.delivered, await stored()]).toEqual([[], [{ state: 'superseded', win: null }]]);
+});
+
+describe('news about the deadline', () => {
+  const payByMs = Date.UTC(2099, 0, 5, 17, 45);
+  const dayMs = 86_400_000;
+
+  /** A winner who has got her first email. */
+  async function emailedWin(): Promise<string> {
+    const rid = await win(payByMs);
+    await deliver();
+    channel.delivered.length = 0;
+    return rid;
+  }
+
+  async function announce(name: 'order.payment-due' | 'order.extended', rid: string, atMs = payByMs): Promise<void> {
+    service.get(FakeOrders).payByMs = atMs;
+    const order = { rid, accountId: 'ada', version: 1, number: 1, amount: 199, currency: 'GBP', reason: null };
+    const items = [{ itemId: 'Sale000001-1', quantity: 1 }];
+    const orders = [{ ...order, items, state: 'ORDERED', fromQueue: true, updatedAtMs: 0, payByMs: atMs }];
+    const delivery = { name, body: { saleId: 'Sale000001', orders } };
+    await service.get(NotifyBuyerConsumer).notifyOfDeadlines([delivery as DeliveryOf<'notification.tell-deadline'>]);
+  }
+
+  it('reminds once, with the deadline that applies when the email leaves', async () => {
+    const rid = await emailedWin();
+    await announce('order.payment-due', rid);
+    service.get(FakeOrders).payByMs = payByMs + 3_600_000;
+    expect(await deliver('outage')).toEqual({ flow: 'clear', done: [] });
+    await deliver();
+    await announce('order.payment-due', rid);
+    await deliver();
+    const subject = expect.stringMatching(/^Your order expires soon! Pay by 5 Jan, 18:45/);
+    expect(channel.delivered).toMatchObject([{ kind: 'payment-due', letter: { subject, orderToPay: rid } }]);
+  });
+
+  it.each(['order.payment-due', 'order.extended'] as const)('drops %s once the order is settled', async (name) => {
+    await announce(name, await emailedWin());
+    service.get(FakeOrders).payByMs = null;
+    await deliver();
+    expect(channel.delivered).toEqual([]);
+  });
+
+  it('tells each extension, after which only the newest deadline can be sent again', async () => {
+    const rid = await emailedWin();
+    for (const days of [1, 1, 2]) {
+      await announce('order.extended', rid, payByMs + days * dayMs);
+      await deliver();
+    }
+    expect(channel.delivered.map(({ letter }) => letter!.subject)).toEqual([
+      expect.stringMatching(/^You have more time! Pay by 6 Jan/),
+      expect.stringMatching(/^You have more time! Pay by 7 Jan/),
+    ]);
+    const history = await service.get(MailHistoryStore).ofOrders([rid]);
+    expect(history.map(({ obstacle }) => obstacle)).toEqual(['outdated', 'outdated', null]);
+  });
 });

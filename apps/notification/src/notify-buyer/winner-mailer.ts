@@ -10,7 +10,7 @@ import { MailWriter } from './mail-writer.js';
 const freshMs = 3_000;
 const recipientProblems: readonly MailProblem[] = ['recipient-refused', 'no-address', 'mailbox-unavailable'];
 
-/** Sends a winner's email with the deadline that applies when it leaves. */
+/** Sends a win, a reminder or an extension with the deadline that applies when it leaves. */
 @Injectable()
 export class WinnerMailer {
   constructor(
@@ -27,13 +27,14 @@ export class WinnerMailer {
     } catch (error) {
       // A service that restarts is back within seconds, and the unit is held until its winner has been told.
       if (!(error instanceof DeliveryError)) throw new DeliveryError('error', errorText(error), { isTemporary: true });
-      if (recipientProblems.includes(error.problem)) this.heartbeat.noteDone(message.rid);
+      if (!win.kind && recipientProblems.includes(error.problem)) this.heartbeat.noteDone(message.rid);
       throw error;
     }
   }
 
   private async attempt(message: BuyerMessage, win: Win, until: AbortSignal): Promise<'sent' | 'skipped'> {
-    const payByMs = await this.deadlineOf(win);
+    // A reminder or an extension can wait for the order service, because it must never follow a payment or a cancellation.
+    const payByMs = await (win.kind ? this.currentDeadline(message.rid) : this.deadlineOf(win));
     if (payByMs === null) {
       await this.messages.noteSuperseded(message);
       return 'skipped';
@@ -43,7 +44,7 @@ export class WinnerMailer {
         ? message
         : await this.rewrite(message, { ...win, order: { ...win.order, payByMs } });
     await this.channel.deliver(current, until);
-    this.heartbeat.noteDone(message.rid);
+    if (!win.kind) this.heartbeat.noteDone(message.rid);
     return 'sent';
   }
 
@@ -53,16 +54,21 @@ export class WinnerMailer {
     // A deadline never moves earlier, so one that is still ahead is safe to state.
     const known = payByMs !== null && payByMs > Date.now() ? payByMs : null;
     try {
-      return (await this.client.request('get-deadline', { rid }, { isBundled: true })).payByMs ?? known;
+      return (await this.currentDeadline(rid)) ?? known;
     } catch (error) {
       if (!(error instanceof RequestError) || known === null) throw error;
       return known;
     }
   }
 
+  private async currentDeadline(rid: string): Promise<number | null> {
+    return (await this.client.request('get-deadline', { rid }, { isBundled: true })).payByMs;
+  }
+
   private async rewrite(message: BuyerMessage, win: Win): Promise<BuyerMessage> {
-    const [update] = await this.writer.write([{ kind: 'created', ...win }], { isPersonal: true });
-    await this.messages.rewrite(update!, win);
-    return { ...message, ...update, mail: message.mail };
+    const [update] = await this.writer.write([{ ...win, kind: win.kind ?? 'created' }], { isPersonal: true });
+    const rewritten = { ...message, ...update, kind: message.kind, mail: message.mail };
+    await this.messages.rewrite(rewritten, win);
+    return rewritten;
   }
 }

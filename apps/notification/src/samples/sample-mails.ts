@@ -147,6 +147,8 @@ export const sampleMails = {
   'raffle-cancelled': toEntrant('raffle-cancelled'),
   created: aboutOrder('created', ({ unpaid }) => unpaid),
   'to-collect': aboutOrder('created', atPickup, { isPickup: true }),
+  'payment-due': aboutOrder('payment-due', ({ unpaid }) => ({ ...unpaid, fromQueue: true })),
+  extended: aboutOrder('extended', ({ unpaid }) => ({ ...unpaid, payByMs: unpaid.payByMs! + 24 * hourMs })),
   paid: aboutOrder('paid', ({ paid }) => paid),
   'address-missing': aboutOrder('address-missing', ({ paid }) => paid),
   'address-saved': savedAddress,

@@ -76,10 +76,15 @@ const msOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000)::bi
 const hasOther = (condition: string): string =>
   `EXISTS (SELECT FROM buyer_message AS other WHERE other.rid = mail.rid AND ${condition})`;
 
+/** An extension changes the deadline, but not the order's version. */
+const isNewerSql = `(other.version > mail.version
+  OR other.version = mail.version AND starts_with(other.kind, 'extended ') AND other.created_at > mail.created_at)`;
+
 const obstacleSql = `CASE
   WHEN state = 'pending' THEN 'waiting'
   WHEN coalesce(letter, 'null') = 'null' THEN 'no-text'
-  WHEN kind IN ('created', 'address-missing') AND ${hasOther('other.version > mail.version')} THEN 'outdated'
+  WHEN split_part(kind, ' ', 1) IN ('created', 'payment-due', 'extended', 'address-missing')
+    AND ${hasOther(isNewerSql)} THEN 'outdated'
   WHEN resends >= ${resendsMax} THEN 'too-often' END`;
 
 const historySql = `

@@ -19,6 +19,16 @@ export const chinese: MailTexts = {
             ? []
             : [`订单已为您保留，请在 ${payBy} 前支付 ${amount}，逾期将自动取消。`],
     }),
+    'payment-due': ({ amount, payBy, isPickup }) => ({
+      heading: '订单即将超时',
+      sentences: isPickup
+        ? ['您的订单尚未取货。']
+        : [`订单仍为您保留，请在 ${payBy} 前支付 ${amount}，逾期将自动取消。`],
+    }),
+    extended: ({ amount, payBy }) => ({
+      heading: '付款时间已延长',
+      sentences: [`已为您延长付款时间，请在 ${payBy} 前支付 ${amount}，逾期将自动取消。`],
+    }),
     paid: ({ amount, isFree }) => ({
       sentences: [isFree ? '无需付款。' : `感谢您的购买！我们已收到您支付的 ${amount}。`],
     }),

@@ -19,6 +19,16 @@ export const english: MailTexts = {
             ? []
             : [`Your order is reserved. Pay ${amount} by ${payBy} to keep it.`],
     }),
+    'payment-due': ({ amount, payBy, isPickup }) => ({
+      heading: 'Your order expires soon',
+      sentences: isPickup
+        ? ['You haven’t picked up your order yet.']
+        : [`Your order is still reserved. Pay ${amount} by ${payBy}, or it will be cancelled.`],
+    }),
+    extended: ({ amount, payBy }) => ({
+      heading: 'You have more time',
+      sentences: [`We’ve extended your deadline. Pay ${amount} by ${payBy} to keep your order.`],
+    }),
     paid: ({ amount, isFree }) => ({
       sentences: [
         isFree ? 'No payment is needed.' : `Thank you for your order! We’ve received your payment of ${amount}.`,

@@ -1,7 +1,7 @@
 import { chargeRows, moneyTexts, paymentRows, type Billed } from '@floodgate/client';
 import { chargeFields, moneyView, totalOfCharges, type ItemQuantity, type Money } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { MailKind, MailTexts, OrderUpdate } from './mail-texts.js';
+import { statesDeadline, type MailKind, type MailTexts, type OrderUpdate } from './mail-texts.js';
 import { moneyFor, oneLine, percentFor } from './mail-formats.js';
 import { finalRefundOf } from './order-facts.js';
 import { taxDetails } from './tax-details.js';
@@ -33,7 +33,15 @@ interface BilledUpdate {
 }
 
 /** The other mails name items without prices, so that buyers do not take them for a new bill. */
-const withMoney: readonly MailKind[] = ['created', 'paid', 'fulfilled', 'part-refunded', 'closed'];
+const withMoney: readonly MailKind[] = [
+  'created',
+  'payment-due',
+  'extended',
+  'paid',
+  'fulfilled',
+  'part-refunded',
+  'closed',
+];
 const aboutParcel: readonly MailKind[] = ['address-missing', 'shipped', 'delivered'];
 
 /** The units that a mail is about: those that a refund names, those in the parcel, or else the whole order. */
@@ -69,7 +77,7 @@ export function billOf(update: BilledUpdate, texts: MailTexts, language: string)
   const percent = (rate: number): string => percentFor(rate, language);
   // The tax figures count a chargeback as refunded.
   const tax = taxDetails(kind, order.chargedBack ? [] : (order.tax ?? []), language, { money, percent });
-  const hasUnstatedTax = kind === 'created' && items.some(({ taxRate }) => taxRate);
+  const hasUnstatedTax = statesDeadline(kind) && items.some(({ taxRate }) => taxRate);
   const sums = { texts: texts.bill, language, money };
   return {
     title: order.part ? texts.bill.refund : texts.bill.ordered,

@@ -250,7 +250,11 @@ Sale: Autumn`);
   });
 
   it('has a deadline in its subject only while the buyer has to act', () => {
-    expect(kinds.filter((kind) => mail(kind).subject.includes('10:32'))).toEqual(['created']);
+    expect(kinds.filter((kind) => mail(kind).subject.includes('10:32'))).toEqual([
+      'created',
+      'payment-due',
+      'extended',
+    ]);
     expect(mail('created', { changes: { amount: 0 } }).subject).not.toContain('10:32');
     expect(mail('created', { of: { ...sale(), isPickup: true }, timeZone: 'Europe/Berlin' }).subject).toBe(
       'You got it! Pick up by 27 Nov, 11:32 CET – 3 × Teapot',

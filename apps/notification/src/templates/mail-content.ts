@@ -5,7 +5,14 @@ import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import type { MailKind, MailTexts, OrderUpdate, SaleUpdate, Wording } from './mail-texts.js';
+import {
+  statesDeadline,
+  type MailKind,
+  type MailTexts,
+  type OrderUpdate,
+  type SaleUpdate,
+  type Wording,
+} from './mail-texts.js';
 import { billOf, describeUnits, itemsOf, type Bill } from './mail-bill.js';
 import { dayFor, moneyFor, oneLine, shortTimeFor, timeFor } from './mail-formats.js';
 import { factsOf, finalRefundOf } from './order-facts.js';
@@ -83,8 +90,10 @@ export function mailOf(
   const isConfirmation = kind === 'paid' || (kind === 'created' && isToCollect);
   const terms = isConfirmation && (sale?.offer?.terms ?? order.terms);
   const orderedAtMs = isConfirmation && sale?.offer?.createdAtMs;
-  const deadline = kind === 'created' ? deadlineOf(order, isToCollect, reader) : null;
-  const isWin = kind === 'created' && (order.won || order.fromQueue);
+  const deadline = statesDeadline(kind)
+    ? deadlineOf(kind === 'created' ? null : heading, order, isToCollect, reader)
+    : null;
+  const isWin = statesDeadline(kind) && (order.won || order.fromQueue);
   const button = buttonOf(kind, order, isToCollect);
   const lead = deadline === null ? `${heading}:` : `${deadline} –`;
   return {
@@ -116,16 +125,21 @@ export function withCheckout(content: MailContent, checkoutUrl: string | null, l
   return { ...content, sentences, button: { label: buttons.pay, link }, linkedOrder: undefined };
 }
 
-/** The outcome and deadline of a new order, if the buyer has to act. They lead the subject because phones cut off its end. */
-function deadlineOf({ won, amount, payByMs }: OrderUpdate, isToCollect: boolean, reader: Reader): string | null {
+/** The news, by default the win, and the deadline, if the buyer has to act. They lead the subject because phones cut off its end. */
+function deadlineOf(
+  news: string | null,
+  { won, amount, payByMs }: OrderUpdate,
+  isToCollect: boolean,
+  reader: Reader,
+): string | null {
   if (payByMs === null || (amount === 0 && !isToCollect)) return null;
-  const outcome = (won ? raffleTexts : queueTexts)(reader.language).won;
+  const outcome = news ?? (won ? raffleTexts : queueTexts)(reader.language).won;
   return mailTexts(reader.language).deadlines[isToCollect ? 'collect' : 'pay'](outcome, shortTimeFor(payByMs, reader));
 }
 
 /** Only the storefront gets a winner's token. A shop's own page wouldn't remove it from the URL, where its analytics would record it. */
 const hasOrderLink = (kind: MailKind, { rid, won, fromQueue }: OrderUpdate, page: string | null): boolean =>
-  kind === 'created' && Boolean(won || fromQueue) && page !== null && page.endsWith(`/#/orders?id=${rid}`);
+  statesDeadline(kind) && Boolean(won || fromQueue) && page !== null && page.endsWith(`/#/orders?id=${rid}`);
 
 type Detail = MailContent['details'][number];
 
@@ -163,7 +177,7 @@ export function orderDetails(
 
 function buttonOf(kind: MailKind, order: OrderUpdate, isToCollect: boolean): keyof MailTexts['buttons'] {
   if (kind === 'address-missing') return 'address';
-  if (kind === 'created' && order.amount > 0 && !isToCollect) return 'pay';
+  if (statesDeadline(kind) && order.amount > 0 && !isToCollect) return 'pay';
   return kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
 }
 
@@ -216,6 +230,7 @@ function wordsOf(
   const chargedBack = order.chargedBack ? [texts.chargedBack(money(order.chargedBack))] : [];
   const all = kind === 'closed' ? [...described, ...chargedBack, ...sentences] : [...sentences, ...described];
   const isToCollect = status === 'to-collect';
+  if (kind === 'payment-due' || kind === 'extended') return { heading, sentences: all, isToCollect, isRefunded };
   if (order.fromQueue) {
     const { won, checkOutBy } = queueTexts(reader.language);
     const isToPay = taken > 0 && !isToCollect && payBy !== null;

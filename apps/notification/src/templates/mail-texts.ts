@@ -1,9 +1,13 @@
 import type { ItemQuantity, OrderEvent } from '@floodgate/contracts';
 import type { DeliveryOf } from '@floodgate/platform';
 
+export type OrderDelivery = DeliveryOf<'notification.tell-buyer'> | DeliveryOf<'notification.tell-deadline'>;
+
 /** The kind of mail for each event of an order. */
 export const kinds = {
   'order.created': 'created',
+  'order.payment-due': 'payment-due',
+  'order.extended': 'extended',
   'order.paid': 'paid',
   'order.fulfilled': 'fulfilled',
   'order.replaced': 'replaced',
@@ -14,9 +18,13 @@ export const kinds = {
   'order.address-requested': 'address-missing',
   'order.shipped': 'shipped',
   'order.delivered': 'delivered',
-} as const satisfies Record<DeliveryOf<'notification.tell-buyer'>['name'], string>;
+} as const satisfies Record<OrderDelivery['name'], string>;
 
 export type MailKind = (typeof kinds)[keyof typeof kinds];
+
+/** The emails that state an unpaid order's deadline. */
+export const statesDeadline = (kind: string): kind is 'created' | 'payment-due' | 'extended' =>
+  kind === 'created' || kind === 'payment-due' || kind === 'extended';
 
 export type OrderUpdate = OrderEvent & {
   replacedBy?: string;

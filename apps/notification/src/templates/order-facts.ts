@@ -15,6 +15,8 @@ export function factsOf(kind: MailKind, order: OrderUpdate, sale: SaleFacts | un
   };
   switch (kind) {
     case 'created':
+    case 'payment-due':
+    case 'extended':
       return { ...paid, ...delivery, state: 'ORDERED' };
     case 'paid':
       // An order that costs money is paid at the counter, where the buyer collects it.

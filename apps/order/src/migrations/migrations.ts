@@ -19,6 +19,7 @@ import { addPaymentPauses } from './add-payment-pauses.migration.js';
 import { addRefundedUnits } from './add-refunded-units.migration.js';
 import { addSaleEdits } from './add-sale-edits.migration.js';
 import { addSaleResults } from './add-sale-results.migration.js';
+import { addPaymentReminders } from './add-payment-reminders.migration.js';
 import { addWinnersWindow } from './add-winners-window.migration.js';
 import { addWishPlaces } from './add-wish-places.migration.js';
 import { addWishSequence } from './add-wish-sequence.migration.js';
@@ -228,5 +229,6 @@ export const migrations: readonly Migration[] = [
   addFirstCome,
   dateGrants,
   addSellingEnd,
+  addPaymentReminders,
   extendExclusions,
 ];

@@ -8,6 +8,7 @@ import { OrderCountryController } from './country/order-country.controller.js';
 import { DeadlineController } from './deadline/deadline.controller.js';
 import { Deadlines } from './deadline/deadlines.js';
 import { OutageStore } from './deadline/outage.store.js';
+import { RemindWinnersJob } from './deadline/remind-winners.job.js';
 import { DropUnits } from './ending/drop-units.js';
 import { OrderEnding } from './ending/order-ending.js';
 import { RefundStock } from './ending/refund-stock.js';
@@ -20,6 +21,7 @@ import { PurchaseService } from './place-order/purchase.service.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseLocks } from './place-order/purchase-locks.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
+import { ExtendOrderController } from './staff/extend-order.controller.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
 import { AccountUsageStore } from './steps/account-usage.store.js';
@@ -69,6 +71,7 @@ const exported = [
     OrderCountryController,
     UnpaidController,
     DeadlineController,
+    ExtendOrderController,
     DeclareBuyerWithdrawalController,
     AnswerBuyerWithdrawalController,
   ],
@@ -84,6 +87,7 @@ const exported = [
     CreateOrder,
     HoldStock,
     RefundStock,
+    RemindWinnersJob,
     AdminActs,
   ],
   exports: exported,

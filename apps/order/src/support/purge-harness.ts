@@ -63,6 +63,7 @@ const moreRows = [
   `INSERT INTO order_country (sale_id, rid, country) SELECT sale_id, rid, 'AT' FROM orders WHERE sale_id = $1`,
   `INSERT INTO unseen_order (sale_id, pseudonym, rid) VALUES ($1, '${pseudonym}', $1 || '.unseen')`,
   `INSERT INTO unemailed_win (sale_id, rid) VALUES ($1, $1 || '.unemailed')`,
+  `INSERT INTO payment_reminder (sale_id, rid, check_at) VALUES ($1, $1 || '.unreminded', 'infinity')`,
   `INSERT INTO forgiven_order (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'CLOSED'`,
   `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)
      SELECT sale_id, rid, 1, $1 || '-1', 1, 'dropped', 'missing' FROM orders WHERE sale_id = $1 AND state = 'CLOSED'

@@ -31,6 +31,7 @@ export class SaleUpdates {
         opensAtMs: after.opensAtMs,
         closesAtMs: after.closesAtMs,
         paymentWindowMs: after.paymentWindowSeconds * 1_000,
+        ...(after.winnersWindowSeconds && { winnersWindowSeconds: after.winnersWindowSeconds }),
         ...(after.collectByMs === null ? {} : { collectByMs: after.collectByMs }),
         ...(isRaffle(after) ? { entriesCloseAtMs: after.entriesCloseAtMs! } : {}),
         waitlistEndsAtMs: after.waitlistEndsAtMs ?? null,

@@ -118,7 +118,8 @@ export class SaleStore {
     if (state) query.andWhere(`${stateAtSql} = :state`, { state, now: new Date(nowMs) });
     if (opensFrom) query.andWhere({ opensAtMs: MoreThanOrEqual(Date.parse(opensFrom)) });
     if (opensUntil) query.andWhere({ opensAtMs: LessThan(Date.parse(opensUntil)) });
-    if (proposal) query.andWhere(`proposal IS NOT NULL AND ${isRunningSql}`, { now: new Date(nowMs) });
+    if (proposal)
+      query.andWhere(`proposal IS NOT NULL AND (${isRunningSql} OR ${mayHaveWaitlistSql})`, { now: new Date(nowMs) });
     if (brief) {
       const columns = this.rows.metadata.columns.filter((one) => one.isSelect && one.propertyName !== 'items');
       query.select([...columns.map((one) => `sale.${one.propertyName}`), 'sale.quotas']);

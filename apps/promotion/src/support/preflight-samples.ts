@@ -33,6 +33,7 @@ export const errors: Record<string, SampleError[]> = {
     { facts: (sale) => ({ stock: { ...stock(sale), amounts: [] } }) },
   ],
   'payment-providers': [],
+  'declined-payments': [],
   limits: [
     { facts: (sale) => ({ stock: { ...stock(sale), copy: { ...stock(sale).copy!, perAccount: 9 } } }) },
     { sale: { limits: { perAccount: 2, unpaidReservations: 3 } } },

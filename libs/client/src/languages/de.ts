@@ -941,6 +941,16 @@ export const mails = {
             ? []
             : [`Bitte bezahlen Sie ${amount} bis ${payBy}. So lange bleibt Ihre Bestellung reserviert.`],
     }),
+    'payment-due': ({ amount, payBy, isPickup }: Charge & { payBy: string | null; isPickup: boolean }) => ({
+      heading: 'Ihre Reservierung läuft bald ab',
+      sentences: isPickup
+        ? ['Sie haben Ihre Bestellung noch nicht abgeholt.']
+        : [`Ihre Bestellung ist noch reserviert. Bitte bezahlen Sie ${amount} bis ${payBy}, sonst wird sie storniert.`],
+    }),
+    extended: ({ amount, payBy }: Charge & { payBy: string | null }) => ({
+      heading: 'Sie haben mehr Zeit',
+      sentences: [`Wir haben Ihre Zahlungsfrist verlängert. Bitte bezahlen Sie ${amount} bis ${payBy}.`],
+    }),
     paid: ({ amount, isFree }: Charge) => ({
       sentences: [isFree ? nothingToPay : `Wir haben Ihre Zahlung über ${amount} erhalten.`],
     }),

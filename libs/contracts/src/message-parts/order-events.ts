@@ -59,11 +59,11 @@ export const orderEventSchema = z.object({
   cause: z.string().optional(),
   /** In `order.closed`: the order that has the rest of this one, because units were missing at its pickup. */
   replacedBy: idSchema.optional(),
-  /** In `order.created`: its buyer has won it in a raffle. */
+  /** In `order.created` and the events about its deadline: its buyer has won it in a raffle. */
   won: z.boolean().optional(),
   /** With `won`: other entries wait for the item, and the raffle still runs at `payByMs`. */
   passesOn: z.boolean().optional(),
-  /** In the first event of an order: the queue placed it for an entry, so its buyer may not be watching. */
+  /** In an order's first event and those about its deadline: the queue placed it for an entry, so its buyer may not be watching. */
   fromQueue: z.boolean().optional(),
   /** With `fromQueue`: the requested items that were sold out. */
   soldOut: items.optional(),

@@ -40,6 +40,7 @@ export type CheckName =
   | 'prices'
   | 'payments'
   | 'payment-providers'
+  | 'declined-payments'
   | 'limits'
   | 'features'
   | 'address'

@@ -23,6 +23,8 @@ const rights = {
   operate: { operator: 'all' },
   /** Read events, and manage webhooks, partners and keys. */
   connect: { merchant: 'own', operator: 'all' },
+  /** Keep units from other buyers for longer. */
+  'extend-orders': { merchant: 'own', operator: 'all' },
   /** Refund and cancel without the daily limit of the support. */
   'refund-freely': { merchant: 'own', operator: 'all' },
 } as const satisfies Record<string, Record<string, Scope>>;

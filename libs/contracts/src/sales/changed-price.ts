@@ -13,6 +13,7 @@ export type ChangedPrice = z.infer<typeof changedPriceSchema>;
 /** What may change after the approval, besides the times. `prices`: those that have changed since the arming was requested. */
 export const changedTerms = {
   paymentWindowMs: z.int().min(0).optional(),
+  winnersWindowSeconds: z.int().min(1).optional(),
   recipient: z.enum(recipientKinds).optional(),
   prices: z.array(changedPriceSchema).optional(),
 };

@@ -103,7 +103,14 @@ export const overviewTexts: OverviewTexts = {
 export function overviewSentence(overview: SaleOverview): string {
   if (!(overview.status in overviewTexts)) return overview.status;
   const status = overviewTexts[overview.status](overview, (iso) => iso).join('. ');
-  return status.trim() + rushText(overview);
+  return status.trim() + rushText(overview) + lapseText(overview);
+}
+
+function lapseText({ lapsingWins }: SaleOverview): string {
+  if (!lapsingWins) return '';
+  const { expired, paid, suggestedWindowSeconds: seconds } = lapsingWins;
+  const advice = seconds ? ` Set winnersWindowSeconds to ${seconds} to reach more of the waitlist in time.` : '';
+  return ` ${n(expired)} of ${n(expired + paid)} wins expired unpaid.${advice}`;
 }
 
 /** A first-come sale has attempts instead of entrants. */

@@ -52,7 +52,7 @@ export const saleTerms = {
   /** The longer payment window of buyers who waited in the queue. In a raffle everyone waits, so `paymentWindowSeconds` is enough. */
   winnersWindowSeconds: saleTerm(
     kind.optionalWindowSeconds,
-    beforeArming,
+    whileSelling(consented),
     { ...rehearsedAs(undefined), raffles: { only: undefined } },
     'list',
   ),

@@ -25,7 +25,7 @@ export const eventTypes = [
 
 /** Shops get these only on request, because released consumers assume that every order in the main feed was paid. */
 export const optInEventTypes = {
-  wins: ['order.won', 'order.ended-unpaid'],
+  wins: ['order.won', 'order.payment-due', 'order.extended', 'order.ended-unpaid'],
   losses: ['entry.waitlisted', 'entry.lost'],
 } as const;
 export type OptInFeed = keyof typeof optInEventTypes;

@@ -64,6 +64,26 @@ export const buyerActs = [
     isAlone: true,
   }),
   act({
+    does: 'the merchant gives % more time',
+    weight: 2,
+    sends: ['extendOrder'],
+    on: (world) => payable(world).filter(({ session }) => !session.isWithdrawn),
+    async play({ caller, cast }, order) {
+      const at = [order.id];
+      const deadline = async (): Promise<number> =>
+        Date.parse((await caller.read(asBuyer(order.buyer), 'getReservation', { at })).payBy);
+      const extendTo = (ms: number) =>
+        caller.send(cast.merchant, 'extendOrder', { at, body: { payBy: new Date(ms).toISOString() } });
+      const beforeMs = await deadline();
+      demand(!(await extendTo(beforeMs - 60_000)).isAccepted, 'a deadline never shrinks', order.name);
+      const extended = await extendTo(beforeMs + 600_000);
+      const promisedMs = beforeMs + (extended.isAccepted ? 600_000 : 0);
+      demand((await deadline()) >= promisedMs, 'the buyer sees the new deadline', order.name);
+      return outcomeOf(extended);
+    },
+    isAlone: true,
+  }),
+  act({
     does: 'the bank declines the payment of %',
     weight: 3,
     sends: ['startPayment', 'usePaymentPage'],

@@ -25,6 +25,8 @@ export const standardLabels: Record<Exclude<EventType, OptInEventType>, string> 
 
 export const optInLabels: Record<OptInEventType, string> = {
   'order.won': 'Buyer won',
+  'order.payment-due': 'Winner’s deadline is near',
+  'order.extended': 'Deadline extended',
   'order.ended-unpaid': 'Order ended unpaid',
   'entry.waitlisted': 'Buyer waitlisted',
   'entry.lost': 'Buyer didn’t win',
@@ -116,6 +118,8 @@ export const useWebhookTexts = textsOf({
       'item.sold-out': '商品已售罄',
       'item.back': '商品恢复有货',
       'order.won': '买家已抢到或中签',
+      'order.payment-due': '付款即将超时',
+      'order.extended': '付款时间已延长',
       'order.ended-unpaid': '订单未付款已关闭',
       'entry.waitlisted': '买家进入候补',
       'entry.lost': '买家未抢到或未中签',

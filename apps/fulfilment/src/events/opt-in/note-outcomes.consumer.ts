@@ -24,6 +24,15 @@ export class NoteOutcomesConsumer {
     }
   }
 
+  /** These share the feed of wins, but not its RabbitMQ queue, whose 1.3 consumers would reject them. */
+  @Consume('fulfilment.note-deadlines', { batch: { sizeMax: 50, waitMs: 250 } })
+  async noteDeadlines(messages: DeliveryOf<'fulfilment.note-deadlines'>[]): Promise<void> {
+    for (const [saleId, ofSale] of Map.groupBy(messages, ({ body }) => body.saleId)) {
+      const events = ofSale.flatMap(({ name, body }) => orderEvents(name, body.orders));
+      await this.append(saleId, 'wins', events);
+    }
+  }
+
   @Consume('fulfilment.note-losses')
   async noteLosses(messages: DeliveryOf<'fulfilment.note-losses'>[]): Promise<void> {
     for (const message of messages) {

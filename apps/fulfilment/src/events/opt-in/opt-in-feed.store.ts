@@ -13,7 +13,7 @@ const purgedAtOnce = 5_000;
 export class OptInFeedStore {
   constructor(private readonly database: Database) {}
 
-  /** Numbers the events that the feed doesn't have yet, and makes them due for its webhooks. */
+  /** Numbers the events that the feed doesn't have yet, and makes them due for its webhooks. Only an extension can happen again. */
   async append(merchantId: string, feed: OptInFeed, events: readonly NewEvent[]): Promise<void> {
     await this.database.query(
       `INSERT INTO merchant (merchant_id) SELECT $1::text WHERE NOT EXISTS (SELECT FROM merchant WHERE merchant_id = $1)
@@ -26,7 +26,7 @@ export class OptInFeedStore {
         `WITH fresh AS (
            SELECT type, subject, account_id, row_number() OVER (ORDER BY min(place)) AS place
            FROM unnest($2::text[], $3::text[], $4::text[]) WITH ORDINALITY AS n (type, subject, account_id, place)
-           WHERE NOT EXISTS (SELECT FROM opt_in_event e
+           WHERE type = 'order.extended' OR NOT EXISTS (SELECT FROM opt_in_event e
              WHERE e.subject = n.subject AND e.account_id = n.account_id AND e.type = n.type OFFSET 0)
            GROUP BY type, subject, account_id
          ), numbered AS (

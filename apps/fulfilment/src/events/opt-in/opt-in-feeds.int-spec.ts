@@ -94,6 +94,17 @@ describe('the feeds', () => {
     ]);
   });
 
+  it("report a winner's reminder once, and every extension", async () => {
+    const wins = await follow('wins');
+    for (const name of ['order.extended', 'order.payment-due', 'order.payment-due', 'order.extended'])
+      await at
+        .get(NoteOutcomesConsumer)
+        .noteDeadlines([{ name, body: unpaid(ridOf('Later')) } as DeliveryOf<'fulfilment.note-deadlines'>]);
+    expect(await wins()).toMatchObject(
+      ['order.extended', 'order.payment-due', 'order.extended'].map((type) => ({ type, data: { id: ridOf('Later') } })),
+    );
+  });
+
   it('report the waitlist and the final loss once, in queues and raffles', async () => {
     const losses = await follow('losses');
     await noteEntries('queue.waitlisted', { saleId: 'Queue', accountIds: ['42'] });

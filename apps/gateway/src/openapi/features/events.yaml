@@ -38,7 +38,7 @@ components:
       name: feed
       in: query
       description: >-
-        The feed that `after` refers to, by default `main`. `wins` has `order.won` and `order.ended-unpaid`. `losses` has `entry.waitlisted` and `entry.lost`.
+        The feed that `after` refers to, by default `main`. `wins` has `order.won`, `order.payment-due`, `order.extended` and `order.ended-unpaid`. `losses` has `entry.waitlisted` and `entry.lost`.
       schema: { type: string, enum: [main, wins, losses] }
 
   schemas:

@@ -137,6 +137,8 @@ components:
         - raffle-cancelled
         - created
         - to-collect
+        - payment-due
+        - extended
         - paid
         - address-missing
         - address-saved

@@ -20,6 +20,33 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/SaleOverview' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
+  /v1/admin/lapsing-wins:
+    get:
+      operationId: listLapsingWins
+      x-forward: { to: order, timeoutSeconds: 10 }
+      summary: Find your sales in which most wins expire unpaid
+      description: Checks your 20 latest sales that can still sell and have expired orders. Each item has the `lapsingWins` of that sale's overview.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      responses:
+        '200':
+          description: The sales, latest opening first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      required: [saleId, title, lapsingWins]
+                      properties:
+                        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+                        title: { type: string }
+                        lapsingWins: { $ref: '#/components/schemas/LapsingWins' }
+
   /v1/admin/sales/{id}/result:
     get:
       operationId: getSaleResult
@@ -76,6 +103,7 @@ components:
           type: integer
           description: Buyers who joined with an entry token and have not said what they want. They don't count as entries.
         askedToAccept: { type: integer, description: Waiting entries that have yet to accept a higher price. }
+        lapsingWins: { $ref: '#/components/schemas/LapsingWins' }
         attempts:
           type: integer
           description: Only in a first-come sale. The requests to reserve at all gateways, which report them every 5 seconds.
@@ -84,6 +112,17 @@ components:
           description: Only in a first-come sale with no units left. The time from the opening until its last item sold out, as in the result.
         total: { $ref: '#/components/schemas/OverviewFigures' }
         items: { type: array, items: { $ref: '#/components/schemas/OverviewItem' } }
+    LapsingWins:
+      type: object
+      description: Present while most wins expire unpaid and other entries are waiting for the units. Only in raffles and sales with `winnersWindowSeconds`.
+      required: [expired, paid, windowSeconds]
+      properties:
+        expired: { type: integer, description: Winners' orders that expired unpaid. }
+        paid: { type: integer, description: Winners' orders that were paid. }
+        windowSeconds: { type: integer, description: How long new winners have to pay. }
+        suggestedWindowSeconds:
+          type: integer
+          description: A `winnersWindowSeconds` that leaves enough rounds to reach buyers who pay. Absent in a raffle, whose window can't be shortened.
     OverviewStatus:
       type: string
       description: |-

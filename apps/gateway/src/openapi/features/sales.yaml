@@ -275,7 +275,7 @@ components:
       minimum: 1
       maximum: 86400
       description: |
-        How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it.
+        How long a buyer has to pay if they joined the queue before the opening, or waited in it for at least a minute. Each person gets it once per sale, and other orders get `paymentWindowSeconds`. With this term, returned units still go to the waitlist for up to three days after the sale closes. Raffles can't have it. Once the sale is armed, you can change it for future wins, but not add or remove it.
     Limits:
       type: object
       properties:

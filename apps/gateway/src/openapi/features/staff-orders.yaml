@@ -81,6 +81,31 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
 
+  /v1/admin/orders/{id}/extend:
+    post:
+      operationId: extendOrder
+      x-forward: { to: order }
+      summary: Give an unpaid order more time
+      description: |-
+        Moves the order's `payBy` to a later time, at most seven days after the order was placed. The buyer is emailed the
+        new deadline, and the `wins` feed gets `order.extended`. Sending the current deadline changes nothing, so it is safe to retry.
+
+        Returns 409 `INVALID_TRANSITION` if the order is paid, has ended, is past its deadline or is paid at pickup. It also
+        does if `payBy` is earlier than the current deadline or later than `params.latest`. A deadline can't pass the sale's
+        `waitlistEndsAt`, or its closing time in an activity with `oneSessionPerBuyer`.
+      x-roles: [merchant, operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/OrderExtension' } } }
+      responses:
+        '200':
+          description: The order, with its new deadline.
+          content: { application/json: { schema: { $ref: 'orders.yaml#/components/schemas/Order' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
   /v1/admin/orders/{id}/money:
     post:
       operationId: reportMoney
@@ -460,6 +485,14 @@ components:
           minimum: 0
           maximum: 900
           description: How long the payment may take, 300 by default. Send 0 to verify the order without holding it, for example to fill a basket.
+      additionalProperties: false
+    OrderExtension:
+      type: object
+      required: [payBy]
+      properties:
+        payBy: { $ref: 'common.yaml#/components/schemas/TimestampInput', description: The new deadline. }
+        reason:
+          { type: string, minLength: 1, maxLength: 500, description: For the audit log. The buyer doesn't see it. }
       additionalProperties: false
     MoneyReport:
       type: object

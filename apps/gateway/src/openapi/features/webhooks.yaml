@@ -140,7 +140,7 @@ components:
           type: [array, 'null']
           minItems: 1
           uniqueItems: true
-          description: The event types to send. Null sends all except `order.won`, `order.ended-unpaid` and `entry.…`, which you must list explicitly.
+          description: The event types to send. Null sends all except those of the `wins` and `losses` feeds, which you must list explicitly.
           items:
             type: string
             enum:
@@ -162,6 +162,8 @@ components:
               - item.sold-out
               - item.back
               - order.won
+              - order.payment-due
+              - order.extended
               - order.ended-unpaid
               - entry.waitlisted
               - entry.lost

@@ -22,6 +22,8 @@ const rowsOf: Partial<Record<string, string>> = {
   'book-take-back': 'takeBacks',
   'sync-stock': 'rows',
   'order.created': 'orders',
+  'order.payment-due': 'orders',
+  'order.extended': 'orders',
   'order.paid': 'orders',
   'order.fulfilled': 'orders',
   'order.replaced': 'orders',

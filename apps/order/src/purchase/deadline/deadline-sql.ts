@@ -83,3 +83,15 @@ WITH hold AS (
 UPDATE orders o SET pay_by = hold.pay_by, checkout_time = ${checkoutTimeSql} + (hold.pay_by - o.pay_by),
   checkout_until = greatest(o.checkout_until, hold.until)
 FROM hold WHERE o.sale_id = hold.sale_id AND o.rid = hold.rid RETURNING o.pay_by AS "payBy"`;
+
+/**
+ * Moves a locked order's deadline to $3, unless it has passed. The cap on waits moves along. A payment page follows its order's deadline
+ * once `clock_stops` is set. A reminder that is still owed waits for at least half of the new time, so it never follows the news at once.
+ */
+export const extendSql = `
+WITH extended AS (
+  UPDATE orders o SET pay_by = $3, first_pay_by = o.first_pay_by + ($3 - o.pay_by), clock_stops = ${stopsSql}
+  WHERE o.sale_id = $1 AND o.rid = $2 AND o.pay_by > clock_ms() RETURNING 1
+), postponed AS (
+  UPDATE payment_reminder SET check_at = clock_ms() + ($3 - clock_ms()) / 2 WHERE sale_id = $1 AND rid = $2 AND EXISTS (TABLE extended)
+) SELECT FROM extended`;

@@ -2,7 +2,7 @@ import { heartbeatEveryMs, saleOfReservation } from '@floodgate/contracts';
 import { createLogger, Database, gaugeFrom, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { OrderRow } from '../order/order-row.js';
-import { checkoutSql, creditAllSql, creditBatchMax, creditSomeSql, waitSql } from './deadline-sql.js';
+import { checkoutSql, creditAllSql, creditBatchMax, creditSomeSql, extendSql, waitSql } from './deadline-sql.js';
 import { outageMinMs, OutageStore, type Outage } from './outage.store.js';
 import { removeUnemailedWins } from './unemailed-wins.js';
 
@@ -75,6 +75,11 @@ export class Deadlines {
       values: [saleId, rid, seconds],
     });
     return held?.payBy ?? null;
+  }
+
+  /** Gives a locked, unpaid order the later deadline that staff chose. Returns false if its current one has passed. */
+  async extend(tx: Transaction, { saleId, rid }: OrderRow, payBy: Date): Promise<boolean> {
+    return (await tx.query(extendSql, [saleId, rid, payBy])).length > 0;
   }
 
   /** The payment window of the next order to expire, or null if none expires within a minute. */

@@ -1,6 +1,7 @@
 import {
   chargesOf,
   holderOf,
+  isRaffle,
   type Allotment,
   type ItemQuantity,
   type MessageBody,
@@ -13,6 +14,7 @@ import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
+import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { readPayingPayments } from '../money/paying-payment.js';
 import { taxOfOrders } from '../money/order-tax.js';
 import type { PaymentMoney } from '../money/payment-money.js';
@@ -153,6 +155,15 @@ export class OrderAnnouncer {
       ...money.get(order.rid),
     }));
     await this.outbox.add(tx, 'order.paid', bodies, { canWait: arePaidInRush(orders) });
+  }
+
+  /** Sends order.payment-due. All orders belong to this sale. */
+  async paymentDue(tx: Transaction, sale: SaleCopy, orders: readonly OrderRow[]): Promise<void> {
+    await this.outbox.add(tx, 'order.payment-due', deadlineBodies(sale, orders));
+  }
+
+  async extended(tx: Transaction, sale: SaleCopy, order: OrderRow): Promise<void> {
+    await this.outbox.add(tx, 'order.extended', deadlineBodies(sale, [order]));
   }
 
   /** Sends order.changed. Ignores orders that were never paid. */
@@ -306,6 +317,13 @@ const bodiesOfSale = (
   orders: readonly OrderRow[],
   eventOf: (order: OrderRow) => OrderEvent = orderEvent,
 ) => chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => eventOf(order)) }));
+
+/** They say which orders were won, because only a winner's email may carry a link that needs no login. */
+const deadlineBodies = (sale: SaleCopy, orders: readonly OrderRow[]) =>
+  bodiesOfSale(sale.saleId, orders, (order) => ({
+    ...orderEvent(order),
+    ...(isRaffle(sale) ? { won: true } : order.offeredAt !== null && { fromQueue: true }),
+  }));
 
 /** What Redis has to store for this order. */
 export function syncRow(order: CountedOrder): SyncRow {

@@ -101,8 +101,11 @@ describe("the winners' window", () => {
     expect((await at.orders.find(await ridOf(saleId, 'ann')))!.payBy).toEqual(new Date(collectByMs));
   });
 
-  it('applies to a sale that the previous release copied without it', async () => {
-    const saleId = await at.sale();
+  it.each([
+    ['copied without it', undefined],
+    ['left with its old value after a change', 86_400],
+  ])('applies to a sale that the previous release %s', async (_, seconds) => {
+    const saleId = await saleWith({ winnersWindowSeconds: seconds });
     await waitFor(61, saleId, 'ann');
     queues.answers['get-published'] = () => ({ sale: { winnersWindowSeconds } });
     await at.get(QueueJob).run(neverStopping);

@@ -93,20 +93,16 @@ export class QueueSales {
   }
 
   /** Adds the terms that an earlier release dropped when it copied or changed the sale. Returns false if promotion is down. */
-  async completeCopy({ saleId, winnersWindowSeconds, waitlistEndsAtMs }: SaleCopy): Promise<boolean> {
+  async completeCopy({ saleId, version, winnersWindowSeconds, waitlistEndsAtMs }: SaleCopy): Promise<boolean> {
     const response = await unlessDown(this.client.request('get-published', { saleId }, { timeoutMs: 1_000 }));
     const published = response?.sale;
-    if (winnersWindowSeconds === null && published?.winnersWindowSeconds)
-      await this.database.query('UPDATE sale SET winners_window_seconds = $2 WHERE sale_id = $1', [
-        saleId,
-        published.winnersWindowSeconds,
-      ]);
-    if (published?.waitlistEndsAtMs && published.waitlistEndsAtMs !== waitlistEndsAtMs)
-      await this.database.query('UPDATE sale SET waitlist_ends_at_ms = $2 WHERE sale_id = $1 AND version <= $3', [
-        saleId,
-        published.waitlistEndsAtMs,
-        published.version,
-      ]);
+    const seconds = published?.winnersWindowSeconds ?? winnersWindowSeconds;
+    const endsAtMs = published?.waitlistEndsAtMs ?? waitlistEndsAtMs;
+    if (seconds !== winnersWindowSeconds || endsAtMs !== waitlistEndsAtMs)
+      await this.database.query(
+        'UPDATE sale SET winners_window_seconds = $2, waitlist_ends_at_ms = $3 WHERE sale_id = $1 AND version = $4',
+        [saleId, seconds, endsAtMs, version],
+      );
     return Boolean(response);
   }
 

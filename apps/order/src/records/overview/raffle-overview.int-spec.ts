@@ -1,6 +1,8 @@
 import type { SaleOverview } from '@floodgate/contracts';
-import { callOf, eventually } from '@floodgate/platform/testing';
-import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { callOf, eventually, neverStopping } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { RemindWinnersJob } from '../../purchase/deadline/remind-winners.job.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order-harness.js';
 import { operator, startWithRaffles, TestRaffle } from '../../support/raffle-harness.js';
@@ -30,4 +32,22 @@ it('the overview follows a raffle from its entries to its end', async () => {
   );
   await raffle.change({ state: 'ENDED' });
   expect(await overviewOf(raffle)).toMatchObject({ status: 'ended', total });
+});
+
+it("a raffle's winners are reminded, and its overview says if most of them don't pay, but suggests no shorter window", async () => {
+  const raffle = await TestRaffle.open(at, [3]);
+  await raffle.crowd(9);
+  const drawn = await raffle.draw();
+  const announce = jest.spyOn(at.service.get(OrderAnnouncer), 'paymentDue');
+  await at.database.query(
+    `WITH aged AS (UPDATE orders SET created_at = now() - interval '9 minutes', pay_by = now() + interval '1 minute' WHERE sale_id = $1)
+     UPDATE payment_reminder SET check_at = now() WHERE sale_id = $1`,
+    [raffle.saleId],
+  );
+  await at.service.get(RemindWinnersJob).run(neverStopping);
+  expect(announce.mock.calls.flatMap((call) => call[2])).toHaveLength(3);
+  for (const winner of drawn.slice(0, 3)) await raffle.expire(winner);
+  await eventually(async () =>
+    expect((await overviewOf(raffle)).lapsingWins).toEqual({ expired: 3, paid: 0, windowSeconds: expect.any(Number) }),
+  );
 });

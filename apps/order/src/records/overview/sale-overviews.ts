@@ -10,6 +10,7 @@ import { areCallsOpen, noCalls } from '../../queue/token-clients/calls.js';
 import { readRaffle, takesNoEntries } from '../../raffle/raffle-row.js';
 import { ReportStore } from '../report/report.store.js';
 import { AttemptTallyStore } from '../report/attempt-tally.store.js';
+import { readLapsingWins } from './lapsing-wins.js';
 import { askedToAcceptSql, Prospects, wantedUnits } from './prospects.js';
 import { readFigures, type Figures } from './read-figures.js';
 import { statusOf, type StatusFacts } from './sale-status.js';
@@ -34,6 +35,20 @@ export class SaleOverviews {
     await this.gate.refreshSwitches();
     const overview = await this.database.transaction((tx) => this.read(tx, sale), { isolation: 'repeatable read' });
     return isFirstCome(sale) ? { ...overview, ...(await this.rushOf(sale, overview)) } : overview;
+  }
+
+  /** A merchant's latest sales whose overview may have `lapsingWins`. */
+  async withExpiredWins(merchantId: string): Promise<string[]> {
+    const rows = await this.database.query<{ saleId: string }>(
+      `SELECT sale_id AS "saleId" FROM sale s
+       WHERE merchant_id = $1 AND archived_at IS NULL AND ended_at_ms IS NULL
+         AND (winners_window_seconds IS NOT NULL OR entries_close_at_ms IS NOT NULL AND NOT stock_freed)
+         AND NOT EXISTS (SELECT FROM queue WHERE sale_id = s.sale_id AND closed_at IS NOT NULL)
+         AND EXISTS (SELECT FROM orders WHERE sale_id = s.sale_id AND state = 'CLOSED' AND paid_at IS NULL OFFSET 0)
+       ORDER BY opens_at_ms DESC LIMIT 20`,
+      [merchantId],
+    );
+    return rows.map(({ saleId }) => saleId);
   }
 
   /** What a first-come sale shows instead of entrants. The time reads the whole ledger, so it waits until nothing is left. */
@@ -63,6 +78,8 @@ export class SaleOverviews {
     const progress = await (isRaffled ? this.ofRaffle(tx, sale, figures) : this.ofQueue(tx, sale, figures));
     const status = statusOf({ ...figures, ...progress, inWaves, isRaffle: isRaffled });
     const { undeclared, askedToAccept, waitlistUntil } = progress;
+    const isSelling = progress.period === 'open' || progress.period === 'waitlist';
+    const lapsingWins = isSelling && (await readLapsingWins(tx, sale, figures));
     return {
       saleId,
       status,
@@ -71,6 +88,7 @@ export class SaleOverviews {
       ...(waitlistUntil && status !== 'ended' && { waitlistUntil }),
       undeclared,
       askedToAccept,
+      ...(lapsingWins && { lapsingWins }),
       ...figures,
     };
   }

@@ -89,6 +89,7 @@ const purchases: Declaration = {
     ],
   },
   unemailed_win: { plain: 'sale_id rid' },
+  payment_reminder: { plain: 'sale_id rid' },
   forgiven_order: { plain: 'sale_id rid' },
   buyer_withdrawal: {
     plain: 'sale_id rid items refunded_items refund_ids',

@@ -99,6 +99,7 @@ const afterOrders: readonly string[] = [
     'account_usage',
     'unseen_order',
     'unemailed_win',
+    'payment_reminder',
     'forgiven_order',
     'order_country',
     'move',

@@ -29,7 +29,7 @@ import { productLimitsSql } from './product-limits-sql.js';
 import { honouredVersions, withVersion, type SaleVersion } from './sale-versions.js';
 
 /**
- * The order service's copy of a sale. Only `version`, `state`, the times, the payment window, `armed`, `hasQueue`, `stockFreed` and
+ * The order service's copy of a sale. Only `version`, `state`, the times, the payment windows, `armed`, `hasQueue`, `stockFreed` and
  * `termsHistory` change.
  */
 export interface SaleCopy extends ChargeTerms {
@@ -120,6 +120,11 @@ export class SaleStore {
     return sale && (!actor || maySeeSale(actor, sale)) ? sale : null;
   }
 
+  /** Whether the sale is a session of an activity that allows each buyer only one. The next session then waits for its orders. */
+  async isExclusiveSession(tx: Transaction, saleId: string): Promise<boolean> {
+    return (await tx.query('SELECT FROM sale WHERE sale_id = $1 AND one_session_per_buyer', [saleId])).length > 0;
+  }
+
   /**
    * Copies a sale with its items, lanes and empty counters. Returns false, and writes nothing, if the copy exists or was
    * purged.
@@ -198,7 +203,7 @@ export class SaleStore {
          collect_by_ms = coalesce($9::bigint, collect_by_ms), entries_close_at_ms = coalesce($10::bigint, entries_close_at_ms),
          waitlist_ends_at_ms = CASE WHEN $12 THEN $13::bigint ELSE waitlist_ends_at_ms END,
          selling_ended_at_ms = CASE WHEN $4 OR coalesce($6::bigint, 0) <= greatest(closes_at_ms, selling_ended_at_ms) THEN selling_ended_at_ms END,
-         edits = coalesce($11::jsonb, edits)
+         edits = coalesce($11::jsonb, edits), winners_window_seconds = coalesce($14::int, winners_window_seconds)
        WHERE sale_id = $1 AND version < $2 RETURNING sale_id`,
       [
         ...[saleId, version, state, state === 'ENDED' || state === 'WITHDRAWN', opensAtMs ?? null, closesAtMs ?? null],
@@ -207,6 +212,7 @@ export class SaleStore {
         change.edits ? JSON.stringify(change.edits) : null,
         change.waitlistEndsAtMs !== undefined,
         change.waitlistEndsAtMs ?? null,
+        change.winnersWindowSeconds ?? null,
       ],
     );
     return rows.length > 0 ? 'applied' : 'outdated';

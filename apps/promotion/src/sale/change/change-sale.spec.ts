@@ -13,7 +13,7 @@ import { editSale } from '../draft/edit-sale.js';
 import type { FieldChange, Sale } from '../sale.js';
 import { draftSale } from '../../support/sale-samples.js';
 import { saleView } from '../sale-view.js';
-import { approveProposal, leadTimeMs } from './change-sale.js';
+import { approveProposal, changeRules, leadTimeMs } from './change-sale.js';
 import { nameOf } from './proposal-view.js';
 
 type Field = FieldChange['field'];
@@ -78,6 +78,7 @@ describe('a change of a sale', () => {
     if (field === 'entriesCloseAtMs')
       Object.assign(sale, { mode: 'lottery', entriesCloseAtMs: opensAtMs + 9 * minuteMs });
     if (field === 'onePerHousehold') sale.recipient = 'address';
+    if (field === 'winnersWindowSeconds') sale.winnersWindowSeconds = 43_200;
     const outcome = editSale(sale, patchOf(field), merchant, nowMs);
     if (effect === 'refused') {
       expect(outcome.ok).toBe(false);
@@ -125,6 +126,17 @@ describe('a change of a sale', () => {
     expect(reasonOf(windowMs, {}, nowMs + windowMs)).toBe('waitlist-end-passed');
     for (const over of [{ sellingEndedAtMs: nowMs }, { state: 'ENDED' }, { winnersWindowSeconds: undefined }] as const)
       expect(reasonOf(longestMs, over)).toBe('state-forbids-edit');
+  });
+
+  it("can add or remove the winners' window only until the sale is armed", () => {
+    const refusal = { code: 'INVALID_TRANSITION', reason: 'winners-window-fixed' };
+    expect(change('APPROVED', { winnersWindowSeconds: 3_600 })).toMatchObject({ ok: true });
+    expect(change('ARMED', { winnersWindowSeconds: 3_600 })).toMatchObject(refusal);
+    const { sale, nowMs } = saleIn('OPEN');
+    const withWindow = { ...sale, winnersWindowSeconds: 43_200 };
+    expect(editSale(withWindow, { winnersWindowSeconds: null }, merchant, nowMs)).toMatchObject(refusal);
+    expect(changeRules(sale, nowMs).refused).toContain('winnersWindowSeconds');
+    expect(changeRules(withWindow, nowMs).consent).toContain('winnersWindowSeconds');
   });
 
   it('changes nothing if the sale is sent back as it is', () => {

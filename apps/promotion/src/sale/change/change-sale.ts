@@ -120,9 +120,16 @@ function validate(sale: Sale, changes: readonly FieldChange[], nowMs: number): R
         isQuota: refused.field === 'items.quota',
       })
     : (timeError(sale, wanted, nowMs) ??
+      winnersWindowError(sale, wanted, nowMs) ??
       worseForEntrants(sale, wanted, nowMs) ??
       regroupingError(sale.items, wanted.items ?? sale.items));
   return cause === null ? null : refuse('INVALID_TRANSITION', cause, { state });
+}
+
+/** Having a winners' window also makes the waitlist outlast the sale, which is settled once the sale is armed. */
+function winnersWindowError(sale: Sale, wanted: Partial<Sale>, nowMs: number): Cause | null {
+  const isToggled = !{ ...sale, ...wanted }.winnersWindowSeconds !== !sale.winnersWindowSeconds;
+  return isToggled && ruledAs(sale, nowMs) !== 'APPROVED' ? 'winners-window-fixed' : null;
 }
 
 function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChange, nowMs: number): Effect {
@@ -145,7 +152,9 @@ export function changeRules(sale: Sale, nowMs: number, actor?: CheckedActor): Vi
     const effect = allTerms[field].change[state];
     if (effect === 'draft') return effect;
     const isTooLate = field === 'opensAtMs' && nowMs > sale.opensAtMs - leadTimeMs.opening;
-    return isTooLate || (field === 'audience' && !sale.audience) ? 'refused' : effect;
+    const isMissing =
+      field === 'audience' || (field === 'winnersWindowSeconds' && state !== 'APPROVED') ? !sale[field] : false;
+    return isTooLate || isMissing ? 'refused' : effect;
   };
   const having = (effect: Effect): string[] =>
     namesOf(allTerms)

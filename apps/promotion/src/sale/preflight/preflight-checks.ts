@@ -12,6 +12,7 @@ import {
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts, ServerFacts } from './preflight-facts.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
+import { declineWarning } from './decline-check.js';
 import { addressNote, addressWarning, taxNote, taxWarning } from './delivery-checks.js';
 import { enforcedLimits, limitError, limitWarning } from './limit-check.js';
 import { named } from './item-names.js';
@@ -95,6 +96,14 @@ export const checks: readonly Check[] = [
     error: () => null,
     fine: (sale, { stock }) => providerResults(sale, stock),
     warning: (sale, { stock }) => uncheckedProviders(sale, stock),
+  },
+  {
+    check: 'declined-payments',
+    when: 'before',
+    error: () => null,
+    fine: () => "A declined card doesn't cut a long payment window short.",
+    warning: declineWarning,
+    isAdvice: true,
   },
   {
     check: 'limits',

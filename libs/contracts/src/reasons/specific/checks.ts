@@ -86,6 +86,8 @@ export const checkReasons = {
     { reminders: { room: 500, needed: 800 }, results: { room: 500, needed: 900 } },
     mailRoomText,
   ),
+  'decline-ends-win':
+    "One declined card cancels a winner's order, however much time is left to pay. Set `afterDecline` to `retry` to let winners try again.",
   'no-purchase-limit': 'Neither the sale nor any item has a limit, so one buyer can buy all units.',
   'check-unanswered': withParams({ service: 'order' }, ({ service }) => `The ${service} service is not responding.`),
   'server-not-ready': withParams({ problem: 'Redis: it is still loading its data.' }, ({ problem }) => problem),

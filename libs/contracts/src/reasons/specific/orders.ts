@@ -65,6 +65,23 @@ export const orderReasons = {
     ({ number }) => `Withdrawal ${number} was marked as answered. Refund its items instead.`,
   ),
   'order-not-cancellable': 'This order can no longer be cancelled.',
+  'deadline-not-later': withParams(
+    { payBy: sampleTime },
+    ({ payBy }) => `This order is already held until ${payBy}, and a deadline can't be brought forward.`,
+  ),
+  'extension-too-long': withParams(
+    { latest: sampleTime },
+    ({ latest }) => `An order can be held for at most seven days, which for this one is until ${latest}.`,
+  ),
+  'extension-past-waitlist': withParams(
+    { latest: sampleTime },
+    ({ latest }) => `The deadline can't be after ${latest}, when the sale's waitlist ends.`,
+  ),
+  'extension-past-session': withParams(
+    { latest: sampleTime },
+    ({ latest }) =>
+      `The deadline can't be after ${latest}, because the next session waits for this one's unpaid orders.`,
+  ),
   'payment-being-confirmed': "This order's payment is being confirmed.",
   'item-not-in-order': withParams({ itemId: sampleId }, ({ itemId }) => [
     'is not in this order',

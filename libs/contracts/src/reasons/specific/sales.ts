@@ -98,6 +98,8 @@ export const saleReasons = {
     ({ field, state, isArming, isQuota }) =>
       `${field} can no longer be changed: the sale is ${state}${isArming ? ' and is being armed' : ''}.${isQuota ? ' Use a stock change instead: merchants can add units, and operators can also remove them.' : ''}`,
   ),
+  'winners-window-fixed':
+    '`winnersWindowSeconds` can be changed, but no longer added or removed, because it also decides how long the waitlist runs.',
   'opening-too-soon': withParams(
     { earliest: sampleTime },
     ({ earliest }) => `The sale cannot open before ${earliest}.`,
