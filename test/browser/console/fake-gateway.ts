@@ -55,6 +55,7 @@ export function fakeGateway({
     'GET /v1/admin/household-reviews': { items: [], nextCursor: null, total: 0 },
     'GET /v1/admin/entrant-groups': { items: [] },
     'GET /v1/admin/exclusions': { items: [], nextCursor: null },
+    'GET /v1/admin/lapsing-wins': { items: [] },
     'GET /v1/admin/products': { items: [] },
     'GET /v1/admin/webhooks': { items: [] },
     ...answers,

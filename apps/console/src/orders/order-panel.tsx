@@ -20,6 +20,7 @@ import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { ChargeRows, PaymentRows } from './money-rows.js';
 import { FailedRefunds, RefundRows } from './order-refunds.js';
+import { ExtendOrder } from './extend-order.js';
 import { HoldWarning, ReversalNotice } from './hold-warning.js';
 import { useOrdersTexts } from './orders-texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
@@ -118,6 +119,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace 
         )}
         {mayRefund && <button onClick={() => setOpen('refund')}>{t.refund}</button>}
         {mayShip && isPaid && isLeft && <button onClick={() => setOpen('parcel')}>{t.anotherParcel}</button>}
+        <ExtendOrder key={order.id} order={order} me={me} />
         {order.state === 'ORDERED' && may(me, 'cancelBuyersOrder', order.sale) && <CancelOrder order={order} />}
         {toPack(order).length > 0 && <button onClick={print}>{t.print}</button>}
         <button onClick={() => copy(location.href, t.copied)}>{t.copyLink}</button>

@@ -3,7 +3,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { ErrorMessage } from '../parts/error-message.js';
 import { AddCodes } from './add-codes.js';
-import { isOver, type ShortageResponse } from './code-shortage.js';
+import type { ShortageResponse } from './code-shortage.js';
+import { hasOpenProposal } from './open-proposal.js';
 import './outlook.css';
 import { useOutlookTexts } from './outlook-texts.js';
 import { useRaffleTexts } from './raffle/raffle-texts.js';
@@ -24,7 +25,7 @@ export function SaleAlerts({ sale, missing }: { sale: Schemas['SaleSummary']; mi
       {isRaffle(sale) && <span class="chip muted">{isClosed ? raffle.listedClosed : raffle.title}</span>}
       {sale.firstCome && <span class="chip muted">{t.firstCome}</span>}
       {missing !== undefined && <span class="chip bad">{t.missing(missing)}</span>}
-      {sale.proposal && !isOver(sale) && <span class="chip warn">{t.changeWaits}</span>}
+      {hasOpenProposal(sale) && <span class="chip warn">{t.changeWaits}</span>}
     </span>
   );
 }

@@ -4,6 +4,7 @@ import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useReasonTexts } from '../reasons/use-reason-texts.js';
+import { isWindowProposed, ShortenWindow, useLapseDetail, useLapseTexts } from '../sales/demand/lapsing-wins.js';
 import { useGroupTexts } from '../sales/entrants/group-texts.js';
 import { useOutlookTexts } from '../sales/outlook-texts.js';
 import { useStartTexts } from './start-texts.js';
@@ -23,9 +24,13 @@ export function TaskRow({ task, me }: { task: Task; me: Me }): JSX.Element {
         <h2 dir="auto">{useTitle(task)}</h2>
         <p class="when">{useDetail(task)}</p>
       </div>
-      <a class="button" href={linkOf(task, me)}>
-        {actions[task.kind]}
-      </a>
+      {task.kind === 'wins-lapse' && task.lapses.suggestedWindowSeconds && !isWindowProposed(task.sale) ? (
+        <ShortenWindow sale={task.sale} me={me} seconds={task.lapses.suggestedWindowSeconds} />
+      ) : (
+        <a class="button" href={linkOf(task, me)}>
+          {actions[task.kind]}
+        </a>
+      )}
     </li>
   );
 }
@@ -62,6 +67,8 @@ function linkOf(task: Task, me: Me): string {
 function useTitle(task: Task): string {
   const t = useStartTexts();
   const more = useTaskTexts();
+  const { inSale } = useLapseTexts();
+  if (task.kind === 'wins-lapse') return inSale(task.sale.title);
   if (task.kind === 'codes-missing') return more.short(task.sale.title, task.missing);
   if ('sale' in task) return { ...t.sentences, ...more.sentences }[task.kind](task.sale.title);
   return { ...t.counts, ...more.counts }[task.kind](task.count, task.isMore);
@@ -74,6 +81,8 @@ function useDetail(task: Task): string {
   const { share } = useGroupTexts();
   const { consequence } = useOutlookTexts();
   const language = useLanguage();
+  const lapseDetail = useLapseDetail();
+  if (task.kind === 'wins-lapse') return lapseDetail(task.lapses);
   if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
   if (task.kind === 'codes-missing') return consequence;
   if (task.kind === 'unusual-group') return share(task.group, task.entrants);

@@ -64,6 +64,7 @@ const responses: Record<string, object> = {
     { saleId: 'old', createdBy: 'mia' },
     { saleId: 'next', createdBy: 'mia', undoBy: 'ann' },
   ),
+  listLapsingWins: page(),
   listWebhooks: { items: [{ refused: 2 }, { refused: 0 }] },
   listHouseholdReviews: page({ id: 'S1.1' }),
   listDeadLetters: page({ id: '1' }),
@@ -111,12 +112,36 @@ describe('the work that waits', () => {
     expect(work.next?.id).toBe('next');
   });
 
+  it('for merchants: a sale whose winners do not pay, also after its close', async () => {
+    const work = await workOf(['merchant'], {
+      ...responses,
+      listAdminSales: page({ ...sale('drop', 'ENDED', -20), winnersWindowSeconds: 43_200 }),
+      listLapsingWins: page({ saleId: 'drop', title: 'drop', lapsingWins: { expired: 24, paid: 6 } }),
+    });
+    expect(work.tasks[0]).toMatchObject({ kind: 'wins-lapse', sale: { id: 'drop' }, lapses: { expired: 24 } });
+  });
+
   it('for approvers: sales that wait for them', async () => {
     expect(kinds(await workOf(['approver']))).toEqual([
       'exclusion-to-approve old',
       'change-to-approve moved',
       'to-approve new',
     ]);
+  });
+
+  it("for approvers: a new winners' window, for as long as the waitlist runs", async () => {
+    const closed = (id: string, field: string, waitlistUntil?: string): object => ({
+      ...sale(id, 'ENDED', -20),
+      waitlistUntil,
+      proposal: { proposedBy: 'mia', changes: [{ field }] },
+    });
+    const listAdminSales = page(
+      closed('waitlist', 'winnersWindowSeconds', at(9)),
+      closed('over', 'winnersWindowSeconds'),
+      closed('too late', 'price', at(9)),
+    );
+    const work = await workOf(['approver'], { listAdminSales });
+    expect(kinds(work)).toEqual(['change-to-approve waitlist']);
   });
 
   it('for operators: dead letters, stuck orders, and what is missing before the next openings', async () => {

@@ -3,6 +3,7 @@ import type { QueryOf } from '@floodgate/contracts/api';
 import type { Call } from '../frame/api.js';
 import { may, mayApproveExclusion, mayForAll } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
+import { hasOpenProposal } from '../sales/open-proposal.js';
 import { isDrawLate } from '../sales/raffle/raffle-stage.js';
 
 type Sale = Schemas['SaleSummary'];
@@ -22,6 +23,7 @@ export type Task =
   | { kind: 'codes-missing'; sale: Pick<Sale, 'id' | 'title'>; missing: number }
   | { kind: 'exclusion-to-approve'; sale: Pick<Sale, 'id' | 'title'>; reason: string }
   | { kind: 'unusual-group'; sale: Sale; group: Schemas['EntrantGroup']; entrants: number }
+  | { kind: 'wins-lapse'; sale: Pick<Sale, 'id' | 'title' | 'merchantId' | 'proposal'>; lapses: Schemas['LapsingWins'] }
   | { kind: 'not-ready'; sale: Sale; checks: Check[] }
   | ({
       kind:
@@ -75,6 +77,7 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
   const tasks: Task[] = [
     ...draws.tasks,
     ...entrantTasks(lists, me),
+    ...lapseTasks(lists, me),
     ...short.map(({ saleId: id, title, missing }): Task => ({ kind: 'codes-missing', sale: { id, title }, missing })),
     ...counted('dead-letters', letters),
     ...counted(
@@ -99,8 +102,9 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
       only(webhooks, ({ refused }) => refused > 0),
     ),
     ...withdrawalsIn(orders.withdrawn),
-    ...byOpening(changed, 'APPROVED', 'ARMED', 'OPEN', 'PAUSED')
-      .filter((sale) => sale.proposal && (sale.proposal.proposedBy !== me.accountId || may(me, 'publishSale', sale)))
+    ...byOpening(changed, 'APPROVED', 'ARMED', 'OPEN', 'PAUSED', 'ENDED')
+      .filter(hasOpenProposal)
+      .filter((sale) => sale.proposal?.proposedBy !== me.accountId || may(me, 'publishSale', sale))
       .map((sale): Task => ({ kind: 'change-to-approve', sale })),
     ...byOpening(submitted, 'SUBMITTED')
       .filter((sale) => sale.submittedBy !== me.accountId || may(me, 'publishSale', sale))
@@ -170,9 +174,11 @@ async function readLists(call: Call, me: Me) {
     .filter((sale) => may(me, 'createExclusion', sale))
     .map(({ id }) => id);
   const groups = await list(saleIds.length > 0 && call('listEntrantGroups', { query: { saleIds } }));
+  const lapsing = await list(isMerchant && sales.items.some(hasWinners) && call('listLapsingWins', {}));
   return {
     lists: {
       groups,
+      lapsing,
       exclusions: await exclusions,
       sales,
       reviews,
@@ -189,6 +195,9 @@ async function readLists(call: Call, me: Me) {
     error: errors[0] ?? null,
   };
 }
+
+const hasWinners = ({ state, winnersWindowSeconds, entriesCloseAt }: Sale): boolean =>
+  ['OPEN', 'PAUSED', 'ENDED'].includes(state) && Boolean(winnersWindowSeconds || entriesCloseAt);
 
 const only = <Row>(page: Page<Row>, isKept: (row: Row) => boolean): Page<Row> => ({
   ...page,
@@ -238,6 +247,14 @@ function entrantTasks({ sales, groups, exclusions }: Awaited<ReturnType<typeof r
     return sale && group ? [{ kind: 'unusual-group', sale, group, entrants }] : [];
   });
   return [...approvals.values(), ...unusual];
+}
+
+function lapseTasks({ sales, lapsing }: Awaited<ReturnType<typeof readLists>>['lists'], me: Me): Task[] {
+  return lapsing.items.map(({ saleId: id, title, lapsingWins: lapses }) => ({
+    kind: 'wins-lapse',
+    sale: sales.items.find((sale) => sale.id === id) ?? { id, title, merchantId: me.merchantId ?? me.accountId },
+    lapses,
+  }));
 }
 
 /** One task for all rows of a list, with the oldest of their times. */

@@ -15,8 +15,10 @@ import { NotReady } from '../check-list.js';
 import { isOver } from '../code-shortage.js';
 import { refreshed } from '../demand/demand-table.js';
 import { useDemandTexts } from '../demand/demand-texts.js';
+import { isWindowProposed, ShortenWindow, useLapseDetail, useLapseTexts } from '../demand/lapsing-wins.js';
 import { OldPriceNotice } from '../demand/old-price-notice.js';
 import { useGroupTexts } from '../entrants/group-texts.js';
+import { hasOpenProposal } from '../open-proposal.js';
 import { Approvers } from '../publish/approvers.js';
 import { PublishSale } from '../publish/publish-sale.js';
 import { CopyLink } from '../publish/share-sale.js';
@@ -58,9 +60,10 @@ const steps: Record<string, NextStep> = {
   publish: { Card: PublishSale, when: (props) => isPending(props) && publishesAlone(props) },
   submit: { Card: Submit, when: (props) => isPending(props) && isOwn(props) && !publishesAlone(props) },
   sessions: { Card: SaleSessions, when: ({ sale }) => sale.activityId && !isPublished(sale) },
-  proposal: { Card: Proposal, when: ({ sale }) => !isOver(sale) },
+  proposal: { Card: Proposal, when: ({ sale }) => hasOpenProposal(sale) },
   exclusion: { Card: PendingExclusion, when: (props) => hasRecords(props) && may(props.me, 'approveExclusion') },
   group: { Card: StrikingGroup, when: (props) => hasRecords(props) && !props.sale.firstCome },
+  lapses: { Card: LapsingWins, when: ({ overview }) => overview.value?.lapsingWins },
   prices: { Card: OldPrices, when: ({ sale, overview }) => !isRaffle(sale) && overview.value?.total.waiting },
   households: { Card: Households, when: (props) => hasOwnOrders(props) && props.sale.onePerHousehold },
   ship: { Card: ToShip, when: hasOwnOrders },
@@ -174,6 +177,17 @@ function StrikingGroup({ sale, me, overview }: SaleProps): JSX.Element | null {
   return (
     <Step title={share(group, entrants)} detail={t.steps.groupHint} isWarning>
       <Go href={tabAddress(sale, 'entrants')}>{actions['unusual-group']}</Go>
+    </Step>
+  );
+}
+
+function LapsingWins(props: SaleProps): JSX.Element {
+  const { sale, me, overview } = props;
+  const lapses = overview.value!.lapsingWins!;
+  const seconds = isOwn(props) && !isWindowProposed(sale) && lapses.suggestedWindowSeconds;
+  return (
+    <Step title={useLapseTexts().title} detail={useLapseDetail()(lapses)} isWarning>
+      {seconds && <ShortenWindow sale={sale} me={me} seconds={seconds} />}
     </Step>
   );
 }
