@@ -29,6 +29,7 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
   const isStart = address.area === '';
   const hasPipeline = own.some(({ path }) => path === 'pipeline');
   const showsPipeline = hasPipeline && address.area === 'pipeline' && address.parts.length === 0;
+  const showsOneSale = address.area === 'sales' && (address.parts.length > 0 || 'view' in address.query);
   const [dialog, setDialog] = useState<'search' | 'keys' | null>(null);
   useFrameKeys(own, setDialog);
   useEffect(() => {
@@ -57,8 +58,7 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
           </p>
         )}
         {!showsPipeline && <HealthBanner hasLink={hasPipeline} />}
-        {/* The live page itself shows more. */}
-        {address.area !== 'live' && !showsPipeline && <OpenSale me={me} />}
+        {!showsOneSale && !showsPipeline && <OpenSale />}
         {area && mayOpen(area, me) && <LoadedArea key={area.path} area={area} me={me} place={placeAt(address)} />}
         {area && !mayOpen(area, me) && (
           <Empty isPage next={t.notYoursHint}>

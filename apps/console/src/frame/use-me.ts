@@ -1,6 +1,7 @@
 import { type Refusal, type Schemas } from '@floodgate/client';
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import { Shared } from '../parts/shared.js';
+import { againMs, mayRecover } from '../parts/use-query.js';
 import { call } from './api.js';
 import { logins } from './login.js';
 import { roles, type Me } from './page.js';
@@ -20,14 +21,20 @@ export function useMe(): { me: Me | 'nobody' | null; error: Refusal | null; load
     setMe((known) => (JSON.stringify(known) === JSON.stringify(found) ? known : found));
   };
   const load = useCallback(async (): Promise<void> => {
-    if (!logins.current) return setMe('nobody');
-    setError(null);
+    if (!logins.current) {
+      setError(null);
+      return setMe('nobody');
+    }
     setMe((known) => (known === 'nobody' ? null : known));
     const response = await call('getMe', {});
+    setError(response.ok || response.status === 401 ? null : response);
     if (response.ok) show(response.value);
     else if (response.status === 401) logins.set(null);
-    else setError(response);
   }, []);
+  useEffect(() => {
+    const timer = error && mayRecover(error) ? setTimeout(() => void load(), againMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [error, load]);
   useEffect(() => {
     void load();
     return logins.subscribe(() => void load());

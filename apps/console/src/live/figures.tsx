@@ -7,6 +7,7 @@ import { useResultTexts } from '../result/result-texts.js';
 import { useMoney } from './live-money.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live-texts.js';
+import { withWinners } from './sentence-texts.js';
 
 /** The four figures that say how a sale goes. The wall view shows the same ones. */
 export function Figures({ sale, overview }: { sale: LiveSale; overview: SaleOverview | null }): JSX.Element {
@@ -17,7 +18,9 @@ export function Figures({ sale, overview }: { sale: LiveSale; overview: SaleOver
   const entered = overview?.total.entered ?? 0;
   const total = entered > 0 ? overview?.total : undefined;
   const { left } = total ?? units;
-  const waiting = entered > 0 || isRaffle(sale) ? overview?.total.waiting : line?.waiting;
+  const queued = entered > 0 || isRaffle(sale) ? overview?.total.waiting : line?.waiting;
+  const isOver = overview !== null && hasEnded(overview);
+  const waiting = queued === undefined || isOver ? queued : withWinners(queued, sale);
   return (
     <dl class="live-figures">
       <Figure title={t.left} value={formatCount(left)} more={t.of(units.quota)}>
@@ -37,7 +40,7 @@ export function Figures({ sale, overview }: { sale: LiveSale; overview: SaleOver
         <Attempts sale={sale} overview={overview} />
       ) : waiting !== undefined || isRaffle(sale) ? (
         <Figure
-          title={overview && hasEnded(overview) ? t.missedOut : t.inQueue}
+          title={isOver ? t.missedOut : t.inQueue}
           value={waiting === undefined ? '–' : formatCount(waiting)}
           more={entered > 0 ? t.ofEntered(entered) : null}
         />

@@ -5,7 +5,8 @@ import type { LiveSale } from './live-sale.js';
 import { about, aboutInChinese, peopleWait } from './live-texts.js';
 
 /** Winners have left the queue, but are still waiting until they have an order. */
-const waitingIn = ({ line, health }: LiveSale): number => (line?.waiting ?? 0) + (health?.awaitingOrder ?? 0);
+export const withWinners = (queued: number, { health }: LiveSale): number => queued + (health?.awaitingOrder ?? 0);
+const waitingIn = (sale: LiveSale): number => withWinners(sale.line?.waiting ?? 0, sale);
 const openIn = ({ orders }: LiveSale): number => orders?.open ?? 0;
 const stillMs = ({ line, atMs }: LiveSale): number => (line?.stillSince ? atMs - Date.parse(line.stillSince) : 0);
 /** A sale is quiet after ten seconds without an attempt. It must have been open for so long. */

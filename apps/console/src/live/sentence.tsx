@@ -2,7 +2,6 @@ import { isRaffle } from '@floodgate/client';
 import type { SaleOverview } from '@floodgate/contracts/overview';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { addressOf } from '../frame/place.js';
 import { useHealthTexts } from '../health/health-texts.js';
 import { useHealth } from '../health/use-health.js';
 import { withHealth, type Status } from '../overview/status.js';
@@ -11,6 +10,7 @@ import { useLanguage } from '../parts/values.js';
 import { useShortage } from '../sales/code-shortage.js';
 import { useOutlookTexts } from '../sales/outlook-texts.js';
 import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
+import { tabAddress } from '../sales/workspace/sale-props.js';
 import type { LiveSale } from './live-sale.js';
 import { nameOf, sourceOfStatus } from './live-status.js';
 import { useLiveTexts } from './live-texts.js';
@@ -79,14 +79,13 @@ export function Sentence({ sale, overview, ageMs }: Props): JSX.Element {
       ? { sign: 'away', headline: t.lost, detail: t.old(ageMs) }
       : withHealth(said(), buyers, healthTexts, isRunning);
   const winners = (status.sign === 'bad' || buyers?.order !== 'ok') && sale.health?.awaitingOrder;
-  const salePage = addressOf('sales', [sale.saleId]);
   return (
     <StatusBanner status={status} isCountdown={why === 'opening'}>
       {winners ? <p>{awaitingOrder(winners)}</p> : null}
-      {isRaffle(sale) && <a href={salePage}>{words.live.more}</a>}
+      {isRaffle(sale) && <a href={tabAddress({ id: sale.saleId }, 'entrants')}>{words.live.more}</a>}
       {missing && (
         <p>
-          <b>{outlook.missing(missing)}</b> · {outlook.consequence} <a href={salePage}>{outlook.toSale}</a>
+          <b>{outlook.missing(missing)}</b> · {outlook.consequence}
         </p>
       )}
     </StatusBanner>

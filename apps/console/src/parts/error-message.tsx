@@ -4,6 +4,7 @@ import { logInAgain } from '../frame/login.js';
 import { useReasonTexts, type ReasonTexts } from '../reasons/use-reason-texts.js';
 import { errorTexts, usePartsTexts } from './parts-texts.js';
 import { Technical } from './technical.js';
+import { mayRecover } from './use-query.js';
 import { useLanguage } from './values.js';
 
 interface Props {
@@ -18,7 +19,7 @@ const errorsMax = 8;
 export function ErrorMessage({ error, onRetry }: Props): JSX.Element | null {
   const t = usePartsTexts();
   const language = useLanguage();
-  const isRead = error !== null && onRetry !== undefined && (error.status === 0 || error.status >= 500);
+  const isRead = error !== null && onRetry !== undefined && mayRecover(error);
   const isExplained = error?.requestId !== undefined && !isRead;
   const texts = useReasonTexts(isExplained);
   if (!error || texts === 'loading') return null;

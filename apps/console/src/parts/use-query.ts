@@ -24,7 +24,8 @@ logins.subscribe(() => {
 });
 
 /** After a failure, the answer is requested again after this time. */
-const againMs = 5_000;
+export const againMs = 5_000;
+export const mayRecover = ({ status }: Refusal): boolean => status === 0 || status >= 500;
 const unfinishedMs = 3_000;
 
 const withoutQuery = (key: string | null): string => key?.split('?')[0] ?? '';
@@ -80,8 +81,7 @@ export function useLoaded<T>(
         error: response.ok ? null : response,
         isLoading: false,
       }));
-      const mayRecover = !response.ok && (response.status === 0 || response.status >= 500);
-      const waitMs = mayRecover ? againMs : everyMs;
+      const waitMs = !response.ok && mayRecover(response) ? againMs : everyMs;
       if (waitMs > 0) timer = setTimeout(() => void whenVisible(load, stop.signal), waitMs);
     };
     void load();

@@ -119,7 +119,7 @@ export const useShopTexts = textsOf({
     choices: {
       font: { system: '标准', serif: '衬线体', geometric: '几何体', mono: '等宽体' },
       corners: { round: '圆角', soft: '小圆角', square: '直角' },
-      listPriceLabel: { 'list-price': '标价', rrp: '建议零售价', 'lowest-30-days': '近 30 天最低价' },
+      listPriceLabel: { 'list-price': '原价', rrp: '建议零售价', 'lowest-30-days': '近 30 天最低价' },
       stockCounts: { shown: '在活动页显示', hidden: '在活动页隐藏' },
     },
     countries: { label: '常用国家或地区', hint: '地址表单会优先显示这些选项，买家仍可选择其他国家或地区。' },

@@ -7,6 +7,7 @@ import { useReasonTexts } from '../reasons/use-reason-texts.js';
 import { isWindowProposed, ShortenWindow, useLapseDetail, useLapseTexts } from '../sales/demand/lapsing-wins.js';
 import { useGroupTexts } from '../sales/entrants/group-texts.js';
 import { useOutlookTexts } from '../sales/outlook-texts.js';
+import { tabAddress } from '../sales/workspace/sale-props.js';
 import { useStartTexts } from './start-texts.js';
 import type { Task } from './tasks.js';
 import { useTaskTexts } from './tasks-texts.js';
@@ -57,6 +58,9 @@ function linkOf(task: Task, me: Me): string {
       return addressOf('pipeline', [], { show: 'failed' });
     case 'stuck-orders':
       return addressOf('pipeline', [], { show: 'stuck' });
+    case 'unusual-group':
+    case 'exclusion-to-approve':
+      return tabAddress(task.sale, 'entrants');
     case 'ended':
       return addressOf('records', [task.sale.id]);
     default:

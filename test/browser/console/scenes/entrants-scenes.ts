@@ -104,7 +104,7 @@ export const scenes: Scenes = {
     ...salePage('merchant', { state: 'pending' }, toDo),
     publishesAlone: true,
     at: '',
-    shows: `.tasks >> text=${domain}`,
+    shows: `.tasks li:has-text("${domain}") a[href="#/sales/autumn/entrants"]`,
   },
   preview: {
     ...salePage('merchant'),

@@ -105,6 +105,19 @@ export const scenes: Scenes = {
     shows: '.notice.fault button',
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
   },
+  'connection-returns': {
+    roles: ['merchant'],
+    at: '#/nothing',
+    answers: calm,
+    act: async (page) => {
+      await page.route('**/v1/me', (route) => route.abort('internetdisconnected'));
+      await page.reload();
+      await page.locator('.door .notice.fault').waitFor();
+      await page.unroute('**/v1/me');
+    },
+    shows: 'main .empty',
+    expectedErrors: /ERR_INTERNET_DISCONNECTED/,
+  },
   printed: {
     roles: everybody,
     at: '#/start',

@@ -125,6 +125,7 @@ export const scenes: Scenes = {
   'live-names-the-cause': {
     ...stalled,
     answers: { ...stalled.answers, [health]: memoryAlarm },
+    act: (page) => page.locator('.live-figures > :last-child b:text-is("32")').waitFor(),
     shows: 'main:has(.health-banner [data-cause]):has(.live-cause) .live-sentence.bad:has-text("32")',
   },
   'live-without-payments': { ...unpayable, shows: '.live-sentence.bad' },
