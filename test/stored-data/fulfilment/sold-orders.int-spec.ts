@@ -320,6 +320,27 @@ it('an order can have several parcels, and is delivered with the last one', asyn
   await reported('order.delivered', ['T1']);
 });
 
+it('finds orders with a full, pending or partial refund, but not with a chargeback', async () => {
+  const { saleId } = sale;
+  const first = sale.items[0]!.itemId;
+  orders.provider.away = false;
+  const refundPart = async (part: object): Promise<string> => {
+    const { rid } = await pay([{ itemId: first, quantity: 2 }]);
+    const request = { actor: operator, rid, key: rid, reason: 'called', ...part };
+    expect(await orders.service.client.request('refund-order', request)).toMatchObject({ ok: true });
+    return rid;
+  };
+  const byAmount = await refundPart({ amount: { amount: 100, currency: sale.currency } });
+  const byItem = await refundPart({ items: [{ itemId: first, quantity: 1 }], itemUnits: 'sell' });
+  const whole = [placed.refunding.rid, placed.refunded.rid];
+  const refunded = async (filters: Filters) => idsOf(await list({ refund: 'any', ...filters }));
+  await eventually(async () => expect(await refunded({ saleId })).toEqual([byItem, byAmount, ...whole]), 20_000);
+  expect(await refunded({ actor: merchant('m-7'), search: byAmount })).toEqual([byAmount]);
+  expect(await refunded({ actor: merchant('m-8') })).toEqual([]);
+  await orders.database.query('UPDATE refund SET is_chargeback = true WHERE rid = $1', [byAmount]);
+  expect(await refunded({ saleId })).toEqual([byItem, ...whole]);
+});
+
 it('a purged sale leaves the list, and questions about it say so', async () => {
   const { saleId } = sale;
   await orders.database.query(`INSERT INTO sale_purge (sale_id, entries, head) VALUES ($1, 0, '')`, [saleId]);

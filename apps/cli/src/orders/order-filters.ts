@@ -23,8 +23,8 @@ export const filterOptions = [
   },
   {
     flags: '--refund <state>',
-    about: 'only orders with a failed refund that needs an operator',
-    choices: ['failed'],
+    about: 'only orders with any full or partial refund, or with a failed one that needs an operator',
+    choices: ['any', 'failed'],
   },
   { flags: '--hold <reason>', about: 'only orders on hold', choices: ['dispute', 'household'] },
   { flags: '--from <time>', about: 'only orders paid at or after this time, such as 2026-11-27T10:00:00+01:00' },

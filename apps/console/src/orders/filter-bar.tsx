@@ -66,11 +66,11 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   const language = useLanguage();
   const { value: sales } = useQuery('listAdminSales', isOfSale && latestSales);
   const { withdrew } = useBuyerWithdrawalTexts();
-  const { failed } = useRefundTexts();
+  const { any, failed } = useRefundTexts();
   const holds = useHoldTexts();
   return (name, value) => {
     if (name === 'hold') return holds[value as keyof typeof holds]?.name ?? value;
-    if (name === 'refund') return failed;
+    if (name === 'refund') return value === 'any' ? any : failed;
     if (name === 'buyerWithdrawal') return withdrew;
     if (name === 'state') return t.states[value as keyof typeof t.states] ?? value;
     if (name === 'delivery') return t.deliveries[value as keyof typeof t.deliveries] ?? value;

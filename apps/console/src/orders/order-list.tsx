@@ -18,6 +18,7 @@ import { OrderAmount } from './order-refunds.js';
 import { filtersIn, isShippable, remaining, type Filters, type Order } from './order.js';
 import { useHoldTexts } from './hold-texts.js';
 import { useOrdersTexts } from './orders-texts.js';
+import { useRefundTexts } from './refunds-texts.js';
 import { StandingChips } from './standing.js';
 import { itemsText } from './timeline-texts.js';
 import { UndoBar } from './undo-bar.js';
@@ -145,8 +146,7 @@ function DailyFilters({ place }: { place: AreaPlace }): JSX.Element {
     { name: t.deliveries.shipped, query: { delivery: 'shipped' } },
     { name: t.states.ORDERED, query: { state: 'ORDERED' } },
     { name: useBuyerWithdrawalTexts().filter, query: { buyerWithdrawal: 'open' } },
-    { name: t.states.REFUNDING, query: { state: 'REFUNDING' } },
-    { name: t.states.RELEASED, query: { state: 'RELEASED' } },
+    { name: useRefundTexts().any, query: { refund: 'any' } },
     { name: useHoldTexts().dispute.name, query: { hold: 'dispute' } },
   ];
   return <SavedFilters place={place} given={given} />;

@@ -7,6 +7,7 @@ export const useRefundTexts = textsOf({
     ofAmount: (amount: string) => `${amount} refunded`,
     chargedBack: 'Charged back',
     chargedBackOf: (amount: string) => `${amount} charged back`,
+    any: 'Refunds',
     failed: 'Refund failed',
     failedHint: (amount: string) =>
       `A refund of ${amount} didn’t reach the buyer. Your platform team can retry it or mark it as paid another way.`,
@@ -18,6 +19,7 @@ export const useRefundTexts = textsOf({
     ofAmount: (amount) => `已退 ${amount}`,
     chargedBack: '银行拒付',
     chargedBackOf: (amount) => `拒付 ${amount}`,
+    any: '退款',
     failed: '退款失败',
     failedHint: (amount) => `一笔 ${amount} 的退款未到账。平台运营人员可以重新退款，或记录已通过其他方式退还。`,
     settle: '去处理',

@@ -146,6 +146,10 @@ export const orderTexts: ReasonTable<typeof orderReasons> = {
     'Too many orders match. Add a name, or search by email or phone number.',
     '匹配的订单过多，请补充姓名，或按邮箱、电话搜索。',
   ],
+  'too-many-refunds': () => [
+    'There are too many refunds for one export. Choose one sale, or filter by the status “Refunded” instead.',
+    '退款订单过多，无法一次导出。请选择一场活动，或改为按“已退款”状态筛选。',
+  ],
   'recipient-filter-needs-sale': ['Choose a sale to use this filter.', '请先选择活动再使用此筛选。'],
   'recipient-filter-needs-paid': ['This filter works only for paid orders.', '此筛选仅适用于已付款订单。'],
   'export-too-large': ({ max, orders }, f) => [

@@ -29,6 +29,8 @@ type Filters = Omit<RequestOf<'listSoldOrders'>['query'], 'limit' | 'cursor' | '
 const addressTimeoutMs = 1_000;
 /** Each address in a pasted list is a search of its own. */
 const pastedMax = 10;
+/** The IDs of refunded orders travel in one message. */
+const refundedMax = 10_000;
 
 /** Finds orders by anything that staff or a buyer may know about them. The text is compared as a whole, unless it is a pasted address line. */
 @Injectable()
@@ -63,12 +65,23 @@ export class OrderSearch {
     if (rids === null) return refuseField(`${place}/search`, because('search-too-wide', { max: foundMax }));
     const saleId = filters.saleId ?? null;
     const open = buyerWithdrawal ? await this.client.request('find-buyer-withdrawals', { merchantId, saleId }) : null;
-    const failed = refund ? await this.client.request('find-failed-refunds', { merchantId }) : null;
+    const failed = refund === 'failed' ? await this.client.request('find-failed-refunds', { merchantId }) : null;
     const held = hold && (await this.heldFor(hold, { merchantId, saleId }));
     const reviews = review ? await this.reviews.read([review], merchantId) : undefined;
     const members = reviews?.flatMap(({ orders }) => orders.map(({ id }) => id));
     const paid = { paidFromMs: parseTime(paidFrom), paidUntilMs: parseTime(paidUntil) };
-    return { ...filters, ...paid, merchantId, rids: [rids, open?.rids, failed?.rids, held, members].reduce(inBoth) };
+    const among = [rids, open?.rids, failed?.rids, held, members].reduce(inBoth);
+    if (refund !== 'any') return { ...filters, ...paid, merchantId, rids: among };
+    const refunded = await this.client.request('find-refunded-orders', {
+      merchantId,
+      saleId,
+      among,
+      limit: refundedMax + 1,
+    });
+    // A list may end after the most recent refunds, but an export must be complete.
+    if (place === '' && refunded.rids.length > refundedMax)
+      return refuseField('/refund', because('too-many-refunds', { max: refundedMax }));
+    return { ...filters, ...paid, merchantId, rids: refunded.rids.slice(0, refundedMax) };
   }
 
   private async heldFor(hold: View.OrderHold, scope: SearchScope): Promise<string[]> {

@@ -87,6 +87,13 @@ export const soldOrderRequests = {
   'find-failed-refunds': toOrder({ merchantId: z.string().nullable() }).checkedResponse({
     rids: z.array(rid),
   }),
+  /** The orders with a full or partial refund, the most recently refunded first. `among`: only these orders. */
+  'find-refunded-orders': toOrder({
+    merchantId: z.string().nullable(),
+    saleId: z.string().nullable(),
+    among: z.array(z.string()).optional(),
+    limit: z.int().min(1),
+  }).checkedResponse({ rids: z.array(rid) }),
   /** The orders on hold, each with its reason. Without a filter, those of all merchants. */
   'find-held-orders': toOrder({ merchantId: z.string().nullish(), rids: z.array(rid).optional() }).response<{
     orders: { rid: string; hold: View.OrderHold }[];

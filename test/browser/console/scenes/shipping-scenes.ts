@@ -74,8 +74,7 @@ export const scenes: Scenes = {
     at: '#/orders',
     answers: {
       'GET /v1/admin/sales': sales,
-      'GET /v1/admin/orders': ({ query }) =>
-        pageOf([order, refunded].filter(({ state }) => (query.get('state') ?? state) === state)),
+      'GET /v1/admin/orders': ({ query }) => pageOf(query.get('refund') === 'any' ? [refunded] : [order, refunded]),
     },
     act: async (page) => {
       await page.locator('.list tbody tr').nth(1).waitFor();

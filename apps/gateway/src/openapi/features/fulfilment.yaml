@@ -279,7 +279,10 @@ components:
         paidUntil: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         recipient: { type: string, enum: [missing] }
         buyerWithdrawal: { type: string, enum: [open] }
-        refund: { type: string, enum: [failed] }
+        refund:
+          type: string
+          enum: [failed, any]
+          description: '`any` returns 400 if more than 10,000 orders have a refund.'
         hold: { type: string, enum: [dispute, household] }
         search: { type: string, minLength: 1, maxLength: 2000 }
       additionalProperties: false

@@ -94,8 +94,10 @@ components:
     RefundFilter:
       name: refund
       in: query
-      description: Only orders with a refund that has `failedAt`, at most the 10,000 that have waited longest.
-      schema: { type: string, enum: [failed] }
+      description: |-
+        `any`: only orders with a full or partial refund in any state, at most the 10,000 most recently refunded. Chargebacks don't count.
+        `failed`: only orders with a refund that has `failedAt`, at most the 10,000 that have waited longest.
+      schema: { type: string, enum: [failed, any] }
     HoldFilter:
       name: hold
       in: query

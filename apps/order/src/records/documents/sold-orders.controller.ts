@@ -23,6 +23,11 @@ export class SoldOrdersController {
     return this.orders.failedRefunds(request);
   }
 
+  @Answers('find-refunded-orders')
+  refunded(request: RequestOf<'find-refunded-orders'>): Promise<ResponseOf<'find-refunded-orders'>> {
+    return this.orders.refunded(request);
+  }
+
   @Answers('list-sold-sales')
   sales(request: RequestOf<'list-sold-sales'>): Promise<ResponseOf<'list-sold-sales'>> {
     return this.orders.sales(request);

@@ -103,6 +103,22 @@ export class SoldOrdersStore {
     return { rids: rows.map(({ rid }) => rid) };
   }
 
+  /** An order in REFUNDING may not have its refund yet. A chargeback can leave a refund of nothing behind. */
+  async refunded(request: RequestOf<'find-refunded-orders'>): Promise<ResponseOf<'find-refunded-orders'>> {
+    const { merchantId, saleId, among = null, limit } = request;
+    const rows = await this.database.query<{ rid: string }>(
+      `SELECT r.rid FROM (
+         SELECT sale_id, rid, created_at AS at FROM refund f WHERE NOT is_chargeback
+           AND (amount > 0 OR NOT EXISTS (SELECT FROM refund c WHERE c.payment_id = f.payment_id AND c.is_chargeback))
+         UNION ALL SELECT sale_id, rid, updated_at FROM orders WHERE state = 'REFUNDING') AS r JOIN sale s USING (sale_id)
+       WHERE (s.merchant_id = $1::text OR $1 IS NULL) AND (r.sale_id = $2::text OR $2 IS NULL)
+         AND (r.rid = ANY ($3::text[]) OR $3 IS NULL)
+       GROUP BY r.rid ORDER BY max(r.at) DESC LIMIT $4`,
+      [merchantId, saleId, among, limit],
+    );
+    return { rids: rows.map(({ rid }) => rid) };
+  }
+
   /** Sales that have opened. Without `archived`, an index finds the few that are still in Redis. */
   async sales({ archived, after }: RequestOf<'list-sold-sales'>): Promise<ResponseOf<'list-sold-sales'>> {
     const sales = await this.database.query<SoldSale>(

@@ -31,6 +31,10 @@ export const orderReasons = {
     `matches more than ${max} recipients: add a name, or use the email address or phone number`,
     'The search matches too many orders.',
   ]),
+  'too-many-refunds': withParams({ max: 10_000 }, ({ max }) => [
+    `matches more than ${max} orders: export one sale at a time, or use the state RELEASED for full refunds`,
+    'Too many orders have a refund.',
+  ]),
   'records-deleted': 'The records of this sale were deleted.',
   'refund-shipping-alone': [
     'can only be used alone or with items',
