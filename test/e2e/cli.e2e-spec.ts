@@ -132,6 +132,9 @@ const cases: Record<string, () => Promise<void>> = {
     expect(out).toMatch(/^on-call +webhook +127\.0\.0\.1:9 +alerts /m);
     expect(out).not.toContain('not-to-be-seen');
   },
+  'payments list': async () => {
+    expect((await ended(0, 'payments list')).out).toMatch(/^sandbox +test$/m);
+  },
   'payments check': async () => {
     expect((await ended(0, 'payments check sandbox')).out).toMatch(/^ok +book: .*\nsandbox passed the check\n$/);
     expect((await ended(1, 'payments check paypal')).err).toMatch(/is not set up\. Available providers: .*sandbox/);

@@ -2783,8 +2783,11 @@ export interface components {
             recipient?: "missing";
             /** @enum {string} */
             buyerWithdrawal?: "open";
-            /** @enum {string} */
-            refund?: "failed";
+            /**
+             * @description `any` returns 400 if more than 10,000 orders have a refund.
+             * @enum {string}
+             */
+            refund?: "failed" | "any";
             /** @enum {string} */
             hold?: "dispute" | "household";
             search?: string;
@@ -4248,6 +4251,16 @@ export interface components {
             saleId: components["schemas"]["Id"];
             /** @description Saved in the audit log. */
             reason: string;
+        };
+        ConfiguredProviders: {
+            items: {
+                provider: string;
+                /**
+                 * @description `test` moves no real money. `unknown` means the settings don't tell, for example with a custom API URL.
+                 * @enum {string}
+                 */
+                mode: "test" | "live" | "unknown";
+            }[];
         };
         ProviderCheck: {
             provider: string;

@@ -1,4 +1,5 @@
 import type { Money, View } from '@floodgate/contracts';
+import type { PaymentMode } from './payment-mode.js';
 
 /** The state of a payment in the provider's records. */
 export const providerStates = ['open', 'captured', 'declined', 'closed', 'expired', 'refunded'] as const;
@@ -183,6 +184,10 @@ export abstract class PaymentProvider {
 
   /** How many payments all instances together can start per second. Null: no limit is known. */
   readonly paymentsPerSecond: number | null = null;
+
+  get mode(): PaymentMode {
+    return 'unknown';
+  }
 
   get backlog(): PaymentBacklog {
     return { buyers: 0, waitMs: 0 };

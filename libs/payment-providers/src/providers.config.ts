@@ -2,6 +2,7 @@ import { secret, secretPair } from '@floodgate/platform';
 import { z } from 'zod';
 import { alipayConfig, alipayGroup, alipaySettings } from './alipay/alipay.config.js';
 import type { AlipaySettings } from './alipay/alipay-provider.js';
+import { isAlipaySandbox, isStripeTestKey } from './payment-mode.js';
 import type { SandboxSettings } from './sandbox/sandbox-provider.js';
 import type { StripeSettings } from './stripe/stripe-provider.js';
 import {
@@ -88,8 +89,8 @@ export function* providerErrors(config: ProviderConfig): Generator<{ path: strin
 /** The variables that lead to a provider at which no real money moves. */
 export function* testSettings(config: Partial<ProviderConfig>): Generator<keyof ProviderConfig> {
   if (config.SANDBOX_URL !== undefined) yield 'SANDBOX_URL';
-  if (config.STRIPE_SECRET_KEY?.includes('_test_')) yield 'STRIPE_SECRET_KEY';
-  if (config.ALIPAY_URL?.includes('alipaydev.com')) yield 'ALIPAY_URL';
+  if (isStripeTestKey(config.STRIPE_SECRET_KEY ?? '')) yield 'STRIPE_SECRET_KEY';
+  if (isAlipaySandbox(config.ALIPAY_URL ?? '')) yield 'ALIPAY_URL';
 }
 
 export const secondSandboxName = 'sandbox-2';
@@ -115,7 +116,7 @@ export function providerSettings(config: ProviderConfig): ProviderSettings {
     STRIPE_WEBHOOK_SECRET: stripeWebhook,
     STRIPE_RETURN_URL: returnUrl,
     STRIPE_API_URL: apiUrl,
-    STRIPE_CALLS_PER_SECOND: perSecond = secretKey?.includes('_test_') ? 25 : 100,
+    STRIPE_CALLS_PER_SECOND: perSecond = isStripeTestKey(secretKey ?? '') ? 25 : 100,
     STRIPE_CALLS_PER_ENDPOINT: perEndpoint = 25,
     PUBLIC_URL: publicUrl,
   } = config;

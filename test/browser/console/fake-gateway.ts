@@ -24,7 +24,7 @@ const empty: Record<string, object> = {
   overview: overviewOf('selling'),
   live: events(),
   orders: { items: [], nextCursor: null },
-  'payment-providers': { providers: ['stripe'] },
+  'payment-providers': { items: [{ provider: 'stripe', mode: 'live' }] },
   demand: { waiting: 0, atOldPrice: 0, askedToAccept: 0, items: [] },
 };
 

@@ -70,7 +70,7 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     explainPlace getMe getHealth listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
-    getSaleDefaults saveSaleDefaults getApprovers
+    getSaleDefaults saveSaleDefaults getApprovers listConfiguredProviders
     listEarlierProducts listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere
     putQueueEntry getQueueEntry leaveQueue listMyQueueEntries`,

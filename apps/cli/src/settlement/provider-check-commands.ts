@@ -4,6 +4,15 @@ import { realProviders } from './settlement-commands.js';
 
 export const providerCheckCommands: readonly Command[] = [
   command({
+    name: 'payments list',
+    about: 'list the payment providers, and whether each is in test or live mode',
+    operation: 'listConfiguredProviders',
+    async run({ gateway }) {
+      const value = await gateway.call('listConfiguredProviders', {});
+      return { value, lines: value.items.map(({ provider, mode }) => `${provider.padEnd(12)} ${mode}`) };
+    },
+  }),
+  command({
     name: 'payments check',
     about: "test a payment provider's credentials without moving money; exit 1 if a check fails",
     operation: 'checkPaymentProvider',

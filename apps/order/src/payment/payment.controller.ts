@@ -39,8 +39,14 @@ export class PaymentController {
 
   @Answers('list-payment-providers')
   listProviders({ currency }: RequestOf<'list-payment-providers'>): ResponseOf<'list-payment-providers'> {
-    const { choices } = this.providers;
-    return { providers: choices.filter((provider) => this.providers.of({ provider }).amounts(currency) !== null) };
+    return { providers: this.providers.accepting(currency).map(({ name }) => name) };
+  }
+
+  @Answers('listConfiguredProviders')
+  listConfigured({ query }: RequestOf<'listConfiguredProviders'>): ResponseOf<'listConfiguredProviders'> {
+    return accept({
+      items: this.providers.accepting(query.currency).map(({ name, mode }) => ({ provider: name, mode })),
+    });
   }
 
   /** Answers after the commit, so that the provider repeats a webhook that a crash may have lost. */

@@ -2780,8 +2780,11 @@ export interface Schemas {
         recipient?: "missing";
         /** @enum {string} */
         buyerWithdrawal?: "open";
-        /** @enum {string} */
-        refund?: "failed";
+        /**
+         * @description `any` returns 400 if more than 10,000 orders have a refund.
+         * @enum {string}
+         */
+        refund?: "failed" | "any";
         /** @enum {string} */
         hold?: "dispute" | "household";
         search?: string;
@@ -4245,6 +4248,16 @@ export interface Schemas {
         saleId: Schemas["Id"];
         /** @description Saved in the audit log. */
         reason: string;
+    };
+    ConfiguredProviders: {
+        items: {
+            provider: string;
+            /**
+             * @description `test` moves no real money. `unknown` means the settings don't tell, for example with a custom API URL.
+             * @enum {string}
+             */
+            mode: "test" | "live" | "unknown";
+        }[];
     };
     ProviderCheck: {
         provider: string;
@@ -5947,7 +5960,7 @@ export interface Operations {
                 /** @enum {string} */
                 buyerWithdrawal?: "open";
                 /** @enum {string} */
-                refund?: "failed";
+                refund?: "failed" | "any";
                 /** @enum {string} */
                 hold?: "dispute" | "household";
                 review?: Schemas["Id"];
@@ -7178,6 +7191,16 @@ export interface Operations {
         answer: Schemas["UnpaidReservations"];
         /** @constant */
         answerName: "UnpaidReservations";
+    };
+    listConfiguredProviders: {
+        input: {
+            query?: {
+                currency?: Schemas["Currency"];
+            };
+        };
+        answer: Schemas["ConfiguredProviders"];
+        /** @constant */
+        answerName: "ConfiguredProviders";
     };
     checkPaymentProvider: {
         input: {

@@ -2,6 +2,7 @@ import type { Money, PaymentWay } from '@floodgate/contracts';
 import { Batcher, createLogger } from '@floodgate/platform';
 import { z } from 'zod';
 import { inTurn } from '../in-turn.js';
+import { alipayMode, type PaymentMode } from '../payment-mode.js';
 import {
   moneyOf,
   ProviderUnavailableError,
@@ -81,6 +82,10 @@ export class AlipayProvider extends WalletProvider {
     this.atAlipay = new AlipayTrades(this.client, trades);
     this.refunds = new AlipayRefunds(this.client);
     this.bill = new AlipayBill(this.client, this.atAlipay, trades);
+  }
+
+  override get mode(): PaymentMode {
+    return alipayMode(this.settings.url);
   }
 
   override async *moved(within: Span): AsyncIterable<MovedMoney> {

@@ -3,6 +3,7 @@ import { withTimeLimit } from '@floodgate/platform';
 import { Pool } from 'undici';
 import { z } from 'zod';
 import { isBrokenConnection } from '../broken-connection.js';
+import type { PaymentMode } from '../payment-mode.js';
 import { signatureIsGood } from '../webhook-signature.js';
 import { parseJson } from '../parse-json.js';
 import {
@@ -75,6 +76,10 @@ export class SandboxProvider extends PaymentProvider {
       bodyTimeout: responseTimeoutMs,
       keepAliveTimeout: 10_000,
     });
+  }
+
+  override get mode(): PaymentMode {
+    return 'test';
   }
 
   /** The sandbox also accepts a price of 0. */

@@ -1,4 +1,5 @@
 import type { Stripe } from 'stripe';
+import { isStripeTestKey } from '../payment-mode.js';
 import { PaymentRefusedError, ProviderUnavailableError, type ProviderFinding } from '../payment-provider.js';
 import { textForOperators } from '../refusal-reason.js';
 import { createdIn } from './stripe-charges.js';
@@ -62,7 +63,7 @@ async function finding(check: string, look: () => Promise<Verdict>): Promise<Pro
 
 async function checkKey(stripe: Stripe, secretKey: string): Promise<Verdict> {
   await ifPermitted(stripe.checkout.sessions.list({ limit: 1 }));
-  const mode = secretKey.includes('_test_') ? 'It is a test key, so no real money moves.' : 'It is a live key.';
+  const mode = isStripeTestKey(secretKey) ? 'It is a test key, so no real money moves.' : 'It is a live key.';
   return { result: 'ok', text: `Stripe accepts the key. ${mode}` };
 }
 

@@ -2,6 +2,7 @@ import { idSchema, type Money } from '@floodgate/contracts';
 import { Stripe } from 'stripe';
 import { z } from 'zod';
 import { CallBudget, type CallLimits } from '../call-budget.js';
+import { stripeMode, type PaymentMode } from '../payment-mode.js';
 import {
   moneyOf,
   PaymentProvider,
@@ -73,6 +74,10 @@ export class StripeProvider extends PaymentProvider {
     this.sessions = new CheckoutSessions(this.clients, store, this.queue, settings.returnUrl);
     this.charges = new StripeCharges(this.clients);
     this.refunds = new StripeRefunds(this.clients, this.charges);
+  }
+
+  override get mode(): PaymentMode {
+    return stripeMode(this.settings);
   }
 
   override get backlog(): PaymentBacklog {

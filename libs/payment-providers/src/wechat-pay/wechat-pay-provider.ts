@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { PaymentWay } from '@floodgate/contracts';
 import { z } from 'zod';
 import { inTurn } from '../in-turn.js';
+import { wechatPayMode, type PaymentMode } from '../payment-mode.js';
 import {
   moneyOf,
   PaymentRefusedError,
@@ -74,6 +75,10 @@ export class WechatPayProvider extends WalletProvider {
     this.refunds = new WechatPayRefunds(this.client);
     this.bills = new WechatPayBills(this.client, this.refunds);
     this.webhooks = new WechatPayWebhooks(this.client, trades, this.refunds, settings);
+  }
+
+  override get mode(): PaymentMode {
+    return wechatPayMode(this.settings.url);
   }
 
   override async wayFor(payment: PaymentOrder, payer: Payer): Promise<PaymentWay | null> {

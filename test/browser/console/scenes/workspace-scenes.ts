@@ -46,7 +46,13 @@ const drop: Omit<Scene, 'shows'> = {
     },
     'GET /v1/admin/orders': ({ query }) => ({ ...pageOf(query.get('saleId') === 'autumn' ? [order] : []), total: 15 }),
     [`GET /v1/admin/orders/${order.id}`]: order,
-    'GET /v1/sales/autumn/payment-providers': { providers: ['stripe', 'sandbox'] },
+    'GET /v1/admin/payment-providers': {
+      items: [
+        { provider: 'stripe', mode: 'test' },
+        { provider: 'alipay', mode: 'live' },
+        { provider: 'wechat-pay', mode: 'unknown' },
+      ],
+    },
   },
 };
 
@@ -54,12 +60,18 @@ export const scenes: Scenes = {
   overview: {
     ...drop,
     act: async (page) => {
-      await page.locator('.sale-summary dd:has-text("Stripe") .test-mode').waitFor();
+      await page.locator('.sale-summary [data-mode=test]:has-text("Stripe") .chip.warn').waitFor();
+      expect(await page.locator('.open-now').count()).toBe(0);
       expect(await page.locator('.sale-summary dd').first().innerText()).toMatch(/^12\b/);
       await page.locator('.size-product:nth-of-type(4) .is-short .is-waiting :text-is("20")').waitFor();
       expect(await page.locator('.size-product .is-short').count()).toBe(12);
     },
     shows: '.sale-step.warn:has-text("kickflip.example") + .sale-step:has-text("15")',
+  },
+  draft: {
+    ...drop,
+    answers: { ...drop.answers, ...ofSale({ state: 'DRAFT', items }) },
+    shows: '.sale-summary [data-mode=live] + [data-mode=unknown]',
   },
   'all-figures': {
     ...drop,

@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import { Facts, type FactRow } from '../../parts/facts.js';
 import { useQuery } from '../../parts/use-query.js';
 import { Time, useLanguage } from '../../parts/values.js';
-import { isShareable } from '../publish/share-sale.js';
 import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import { useSalesTexts } from '../sales-texts.js';
 import { isTime } from '../terms/form-field.js';
@@ -53,19 +52,18 @@ export function SaleTerms({ sale, names = fieldNames }: { sale: Sale; names?: re
   return <Facts rows={[...timeToPay.flatMap(rowsOf), useProviders(sale), ...others.flatMap(rowsOf)]} />;
 }
 
-/** The API names the providers of published sales only. It doesn't say whether a real provider uses a test key. */
-function useProviders(sale: Sale): FactRow {
+const modeChips = { test: 'warn', live: 'good', unknown: 'muted' } as const;
+
+/** Who takes the money, and whether it's real. Buyers who pay at pickup need no provider. */
+function useProviders({ collectBy, purgedAt, items }: Sale): FactRow {
   const t = useWorkspaceTexts();
-  const isKnown = !sale.collectBy && !sale.purgedAt && (isShareable(sale) || sale.state === 'ENDED');
-  const { value, error } = useQuery('listPaymentProviders', isKnown && { path: { saleId: sale.id } });
-  if (!value) return [t.payments, error && error.status !== 404 ? t.providersUnknown : null];
-  const nameOf = (provider: string): JSX.Element =>
-    provider.startsWith('sandbox') ? (
-      <div key={provider} class="test-mode">
-        {t.providers['sandbox']} <span class="chip warn">{t.testMode}</span>
-      </div>
-    ) : (
-      <div key={provider}>{t.providers[provider] ?? provider}</div>
-    );
-  return [t.payments, value.providers.length > 0 ? value.providers.map(nameOf) : t.noProvider];
+  const currency = items[0]?.price.currency;
+  const { value, error } = useQuery('listConfiguredProviders', !collectBy && !purgedAt && { query: { currency } });
+  if (!value) return [t.payments, error && t.providersUnknown];
+  const providers = value.items.map(({ provider, mode }) => (
+    <div key={provider} class="payment-provider" data-mode={mode}>
+      {t.providers[provider] ?? provider} <span class={`chip ${modeChips[mode]}`}>{t.modes[mode]}</span>
+    </div>
+  ));
+  return [t.payments, providers.length > 0 ? providers : t.noProvider];
 }

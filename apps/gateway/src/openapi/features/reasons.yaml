@@ -597,6 +597,7 @@ components:
         too-many-pictures: [count, max]
         too-many-raffle-lookups: []
         too-many-refunded: [remaining, itemId]
+        too-many-refunds: [max]
         too-many-requests: []
         too-many-resizes: []
         too-many-sale-lookups: []

@@ -3,6 +3,19 @@ info: { title: Payment providers and settlements, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:
+  /v1/admin/payment-providers:
+    get:
+      operationId: listConfiguredProviders
+      x-forward: { to: order }
+      summary: List the payment providers and their modes
+      description: Shows who takes the money for a sale in any state, and whether that money is real.
+      x-roles: [merchant, approver, operator, support, auditor]
+      parameters: [{ $ref: '#/components/parameters/AcceptedCurrency' }]
+      responses:
+        '200':
+          description: The providers, default first.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ConfiguredProviders' } } }
+
   /v1/admin/payment-providers/{provider}/check:
     post:
       operationId: checkPaymentProvider
@@ -73,6 +86,11 @@ paths:
 
 components:
   parameters:
+    AcceptedCurrency:
+      name: currency
+      in: query
+      description: Only providers that accept this currency.
+      schema: { $ref: 'common.yaml#/components/schemas/Currency' }
     PaymentId:
       name: id
       in: path
@@ -92,6 +110,21 @@ components:
       schema: { type: string, format: date }
 
   schemas:
+    ConfiguredProviders:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [provider, mode]
+            properties:
+              provider: { type: string }
+              mode:
+                type: string
+                enum: [test, live, unknown]
+                description: "`test` moves no real money. `unknown` means the settings don't tell, for example with a custom API URL."
     ProviderCheck:
       type: object
       required: [provider, result, checkedAt, findings]

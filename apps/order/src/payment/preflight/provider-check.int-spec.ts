@@ -34,6 +34,16 @@ it('tells the doctor where webhooks are sent', async () => {
   expect(await at.service.client.request('name-providers', {})).toMatchObject({ publicUrl: 'https://shop.example' });
 });
 
+it('lists the providers that accept a currency, with their modes and nothing else', async () => {
+  const list = (query: { currency?: string }) =>
+    at.service.client.request('listConfiguredProviders', callOf({ actor, query }));
+  const amounts = jest.spyOn(real, 'amounts').mockReturnValue(null);
+  const [all, inPounds] = [await list({}), await list({ currency: 'GBP' })];
+  amounts.mockRestore();
+  expect(all.ok && all.value.items).toContainEqual({ provider: 'real', mode: 'unknown' });
+  expect(inPounds.ok && inPounds.value.items.map(({ provider }) => provider)).toEqual([at.provider.name]);
+});
+
 describe('the check of a payment provider', () => {
   it.each<[ProviderFinding['result'][], string, string[]]>([
     [['ok', 'ok'], 'ok', []],

@@ -23,6 +23,12 @@ export class PaymentProviders implements BeforeApplicationShutdown {
     return this.names.filter((name) => name !== outsideName);
   }
 
+  /** Those at which buyers can pay in this currency, or in any. The first one is the default. */
+  accepting(currency?: string): PaymentProvider[] {
+    const choices = this.choices.map((provider) => this.of({ provider }));
+    return choices.filter((provider) => currency === undefined || provider.amounts(currency) !== null);
+  }
+
   get all(): PaymentProvider[] {
     return [...this.byName.values()];
   }
