@@ -11,9 +11,9 @@ const usage = 'node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR] [--roots
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
 // price has changed, the fourth one a shipping fee, the fifth one a raffle, the sixth one paid orders that have given back some of their
 // units, and orders with prices from before their reservation. The seventh one adds the limit of a product over its variants, the
-// eighth one a raffle that can be proven. The ninth one adds the essential items of queue entries, and the tenth one reversed
-// chargebacks.
-const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((number) => `floodgate-certificate/${number}`);
+// eighth one a raffle that can be proven. The ninth one adds the essential items of queue entries, the tenth one reversed
+// chargebacks, and the eleventh one the extras of queue entries.
+const formats = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
 /** The list of a waiting line closes at most this long before the opening: the highest value of the switch `line.draw-seconds`. */
@@ -727,10 +727,10 @@ const haveSameUnits = (one, other) => covers(one, other) && covers(other, one);
 
 /** What a line of each file must have. A comparison with a missing number is always false, so it would hide a finding. */
 const queueLines = {
-  'queue.ndjson': ({ rank, firstRound, lastRound, items, essentialItemIds }) =>
+  'queue.ndjson': ({ rank, firstRound, lastRound, items, essentialItemIds, extraItemIds }) =>
     areCounts([rank, firstRound - 1, firstRound, lastRound]) &&
     areItems(items) &&
-    Array.isArray(essentialItemIds ?? []),
+    [essentialItemIds, extraItemIds].every((itemIds) => Array.isArray(itemIds ?? [])),
   'rounds.ndjson': ({ at, ledgerEntries, deferredFrom, free, lacking, revoked }) =>
     areCounts([Date.parse(at), ledgerEntries, deferredFrom ?? 0, ...Object.values(free), ...Object.values(lacking)]) &&
     Array.isArray(revoked),
@@ -891,14 +891,30 @@ class QueueReplay {
 const fits = (items, free) => items.every(({ itemId, quantity }) => quantity <= free(itemId));
 const isEssential = ({ allowPartial, essentialItemIds }, { itemId }) =>
   !allowPartial || essentialItemIds?.includes(itemId);
-const dueTo = (entry, free) => entry.items.filter((item) => isEssential(entry, item) || fits([item], free));
 
-/** An entry is owed the `items` of a need while everything in `required` is free. */
+/** An entry wins nothing without one of these. If it asks only for extras, they all count. */
+function mainItemsOf({ items, extraItemIds }) {
+  const main = items.filter(({ itemId }) => !extraItemIds?.includes(itemId));
+  return main.length > 0 ? main : items;
+}
+
+function dueTo(entry, free) {
+  if (!mainItemsOf(entry).some((item) => fits([item], free))) return [];
+  return entry.items.filter((item) => isEssential(entry, item) || fits([item], free));
+}
+
+/** An entry is owed the `items` of a need while everything in `required` is free. Extras have a need for each main item. */
 function needsOf(entry) {
   const essential = entry.items.filter((item) => isEssential(entry, item));
   const optional = entry.items.filter((item) => !isEssential(entry, item));
   const needs = optional.map((item) => ({ items: [item], required: [item, ...essential] }));
-  return essential.length > 0 ? [{ items: essential, required: essential }, ...needs] : needs;
+  if (essential.length > 0) needs.unshift({ items: essential, required: essential });
+  const main = mainItemsOf(entry);
+  return needs.flatMap((need) =>
+    need.required.some((item) => main.includes(item))
+      ? need
+      : main.map((item) => ({ items: need.items, required: [item, ...need.required] })),
+  );
 }
 
 const keyOfUnits = (items) =>
@@ -996,8 +1012,11 @@ class DemandWalk {
     if (need.entries.best) this.#heads.push({ rank: need.entries.best.rank, need });
     if (!this.isWaiting(entry)) return;
     this.#visited.push([need, entry]);
-    for (const { itemId, quantity } of need.items)
-      entryIn(this.#ahead, itemId, () => []).push({ rank: entry.rank, units: owed(itemId) + quantity });
+    for (const { itemId, quantity } of need.items) {
+      const ahead = entryIn(this.#ahead, itemId, () => []);
+      // An extra is owed once, however many of the entry's main items are free.
+      if (ahead.at(-1)?.rank !== entry.rank) ahead.push({ rank: entry.rank, units: owed(itemId) + quantity });
+    }
   }
 }
 

@@ -1336,6 +1336,8 @@ CREATE TABLE sale_item (
   product_no integer,
   product_limit integer,
   reduced_at_ms bigint,
+  -- The merchant has marked the item as an add-on, which never uses up a rank by itself.
+  is_extra boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id, item_id),
   FOREIGN KEY (sale_id) REFERENCES sale(sale_id),
   CHECK (later_units >= 0),
@@ -1589,6 +1591,8 @@ CREATE TABLE wish (
   mail_domain text COLLATE "C",
   -- A keyed hash of the network that the entry first came from, for grouping entrants.
   network text COLLATE "C",
+  -- With allow_partial, the items that are only ordered with one of the others. Follows the sale.
+  extra_item_ids text[],
   PRIMARY KEY (sale_id, number)
 );
 CREATE INDEX wish_to_adopt ON wish (sale_id) WHERE rid IS NULL AND pseudonym IS NULL;
@@ -1630,6 +1634,8 @@ CREATE TABLE wish_history (
   skip_reason text,
   -- wish.essential_item_ids in this version.
   essential_item_ids text[],
+  -- wish.extra_item_ids in this version.
+  extra_item_ids text[],
   PRIMARY KEY (sale_id, since)
 );
 CREATE INDEX wish_history_of_rank ON wish_history (sale_id, rank, since);

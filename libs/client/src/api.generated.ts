@@ -159,6 +159,8 @@ export interface components {
             perAccount: number | null;
             /** @description The per-person limit across all variants of the product. */
             productLimit?: number;
+            /** @description Present if the item is an extra, which never uses up a rank by itself. */
+            extra?: boolean;
         };
         SaleStock: {
             id: components["schemas"]["Id"];
@@ -209,6 +211,8 @@ export interface components {
             perAccount: number | null;
             /** @description The per-person limit across all variants of the product. */
             productLimit?: number;
+            /** @description Present if the item is an extra, which never uses up a rank by itself. */
+            extra?: boolean;
             /** @description Units that can be reserved now. */
             remaining: number;
             /** @description `remaining` is 0. */
@@ -592,7 +596,7 @@ export interface components {
         QueueEntryRequest: {
             /** @description Each item at most once. */
             items: components["schemas"]["ReservationItemInput"][];
-            /** @description Order the available items even if others are sold out. A quantity is never split. The default is all or nothing. */
+            /** @description Order the available items even if others are sold out. A quantity is never split, and items marked `extra` only come with a main item, unless the request has none. The default is all or nothing. */
             allowPartial?: boolean;
             /** @description With `allowPartial`, the requested items that the order must include. The entry keeps its rank until all of them are available. */
             essentialItemIds?: components["schemas"]["Id"][];
@@ -619,6 +623,8 @@ export interface components {
             allowPartial: boolean;
             /** @description The items that a partial order must include. Absent if there are none. */
             essentialItemIds?: components["schemas"]["Id"][];
+            /** @description The requested extras, which are only ordered together with one of the other items. Absent unless the entry has `allowPartial` and both kinds of item. */
+            extraItemIds?: components["schemas"]["Id"][];
             /** @description What the buyer has accepted. Null only for a wish that was made without one. */
             maxTotal: components["schemas"]["Money"] | null;
             /** @description What all of the requested items would cost now, including shipping and fees. It uses the old prices if the merchant honours them. */
@@ -1756,6 +1762,8 @@ export interface components {
             perAccount?: number | null;
             /** @description The per-person limit across all variants of the product, which must all have the same value. After approval, a product with this limit can't gain or lose variants. */
             productLimit?: number | null;
+            /** @description Marks an add-on, such as socks with shoes. A queue entry that also asks for a main item never wins only extras. All variants of a product must have the same value. */
+            extra?: boolean | null;
             id?: components["schemas"]["SetByPlatform"];
             stockVersion?: components["schemas"]["SetByPlatform"];
         };
@@ -1895,6 +1903,8 @@ export interface components {
             perAccount?: number | null;
             /** @description The per-person limit across all variants of the product. */
             productLimit?: number;
+            /** @description Present if the item is an extra, which never uses up a rank by itself. */
+            extra?: boolean;
             /** @description Increases with each change of the quota after approval. Absent before the first. */
             stockVersion?: number;
         };
@@ -2171,13 +2181,15 @@ export interface components {
          * @description See `docs/build/sales.md`. Ignore kinds that you don't know.
          * @enum {string}
          */
-        QueueChangeKind: "price" | "unavailable" | "limit" | "renamed" | "delivery" | "countries" | "pickup" | "payment-window" | "opening" | "closing" | "waitlist" | "household";
+        QueueChangeKind: "price" | "unavailable" | "limit" | "renamed" | "delivery" | "countries" | "pickup" | "payment-window" | "opening" | "closing" | "waitlist" | "household" | "extra";
         /** @description How an edit of the sale affects a waiting entry, with the new value. */
         QueueChange: {
             kind: components["schemas"]["QueueChangeKind"];
             itemId?: components["schemas"]["Id"];
-            /** @description The item, for `unavailable`, `renamed` and `delivery`. */
+            /** @description The item, for `unavailable`, `renamed`, `delivery` and `extra`. */
             title?: string;
+            /** @description Whether the item is now an extra. */
+            extra?: boolean;
             /** @description The most that the buyer can get, for `unavailable` and `limit`. */
             units?: number;
             /** @description Where the shop still ships. */

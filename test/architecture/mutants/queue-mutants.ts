@@ -196,7 +196,7 @@ export const queueMutants: readonly Mutant[] = [
     name: 'wish-retry-accepts-price',
     guard: 'repeating a wish does not accept a higher price',
     file: `${queue}/entry/put-entries.ts`,
-    find: 'atCurrentPrice(checked, sale)',
+    find: 'atCurrentPrice(sent, sale)',
     replace: 'checked',
     test: { path: `${queue}/demand/demand.int-spec.ts`, name: 'sells nothing at the mistyped price' },
   },

@@ -18,6 +18,8 @@ export interface Terms {
   seed: number;
   quotas: readonly number[];
   perAccount: number | null;
+  /** Whether each item is an extra. */
+  extras: readonly boolean[];
 }
 
 /** A sale in Postgres and in the reference model. Each method applies one event to both. */
@@ -40,12 +42,13 @@ export class ModelledSale {
     this.model.change({
       totalOf: (items) => this.totalOf(items),
       mayBuy: (order) => !this.blocked.has(order.person) && this.isWithinLimit(order),
+      isExtra: (itemId) => terms.extras[Number(itemId.at(-1)) - 1]!,
     });
     this.model.addUnits(itemsOf(saleId, terms.quotas));
   }
 
   static async announce(at: PurchaseFixture, queue: QueueFixture, terms: Terms): Promise<ModelledSale> {
-    const items = terms.quotas.map((quota) => ({ quota }));
+    const items = terms.quotas.map((quota, index) => ({ quota, extra: terms.extras[index] }));
     const more = { state: 'ARMED' as const, opensAtMs: Date.now() + 3_600_000 };
     return new ModelledSale(at, queue, await at.sale({ items, perAccount: terms.perAccount, more }), terms);
   }

@@ -51,12 +51,25 @@ describe('the reference model of the queue', () => {
     expect(queue.orders).toMatchObject([{ person: 'bob', ...ticket }]);
   });
 
-  it('does not spend a rank on the extras of a cart', () => {
+  it('does not spend a rank on a part without its essential item', () => {
     queue.enter('ann', { items: units({ ticket: 1, parking: 1 }), acceptsPart: true, essential: ['ticket'] });
     open({ parking: 1 });
     queue.buyDirectly('ann', { items: units({ parking: 1 }) });
     queue.addUnits(ticket.items);
     expect(queue.orders.map(({ items }) => items)).toEqual([units({ parking: 1 }), ticket.items]);
+  });
+
+  it('gives an extra only with one of the main items, unless the buyer asked for nothing else', () => {
+    queue.change({ isExtra: (itemId) => ['socks', 'laces'].includes(itemId) });
+    queue.enter('ann', { items: units({ runner: 1, court: 1, socks: 1 }), acceptsPart: true });
+    queue.enter('bob', { items: units({ socks: 1, laces: 1 }), acceptsPart: true });
+    open({ socks: 2 });
+    expect(queue.explain('ann')).toBe('sold-out');
+    queue.addUnits(units({ court: 1 }));
+    expect(queue.orders).toMatchObject([
+      { person: 'bob', items: units({ socks: 1 }) },
+      { person: 'ann', items: units({ court: 1, socks: 1 }) },
+    ]);
   });
 
   it('skips entries that are blocked or have not accepted the price, and keeps their ranks', () => {

@@ -60,6 +60,8 @@ export interface Conditions {
   mayBuy: (order: ModelOrder) => boolean;
   /** An excluded entry keeps its rank, but doesn't count as waiting. */
   isExcluded: (person: string) => boolean;
+  /** An extra never uses up a rank by itself, unless the buyer has asked for nothing else. */
+  isExtra: (itemId: string) => boolean;
 }
 
 /**
@@ -74,7 +76,13 @@ export class QueueModel {
   /** The waiting entries by person, best rank first. A map keeps a key's position when its value is replaced. */
   private entries = new Map<string, Entry>();
   private readonly free = new Map<string, number>();
-  private conditions: Conditions = { isSelling: false, totalOf: () => 0, mayBuy: () => true, isExcluded: () => false };
+  private conditions: Conditions = {
+    isSelling: false,
+    totalOf: () => 0,
+    mayBuy: () => true,
+    isExcluded: () => false,
+    isExtra: () => false,
+  };
   private hasOpened = false;
   private readonly schedule: Schedule;
 
@@ -178,12 +186,20 @@ export class QueueModel {
     const reached = entry.items.filter(
       ({ itemId }) => this.freeUnits(itemId) > 0 || missed.some((one) => one.itemId === itemId),
     );
-    return isEnough(reached, entry) ? (missed.at(-1)?.obstacle ?? obstacle) : 'sold-out';
+    return this.isEnough(reached, entry) ? (missed.at(-1)?.obstacle ?? obstacle) : 'sold-out';
   }
 
   /** Whether the entry was skipped as ineligible while a worse rank got one of the items that it asked for. */
   hasLostTurn(person: string): boolean {
     return this.entries.get(person)!.missed.some(({ obstacle }) => obstacle === 'ineligible');
+  }
+
+  /** Whether a buyer would take these of the requested items. */
+  isEnough(part: readonly ItemQuantity[], { items, acceptsPart, essential = [] }: QueueRequest): boolean {
+    if (!acceptsPart) return part.length === items.length;
+    const areExtras = (cart: readonly ItemQuantity[]) => cart.every(({ itemId }) => this.conditions.isExtra(itemId));
+    if (areExtras(part) && !areExtras(items)) return false;
+    return part.length > 0 && essential.every((itemId) => part.some((item) => item.itemId === itemId));
   }
 
   /**
@@ -220,7 +236,7 @@ export class QueueModel {
     const items = this.availableOf(request);
     if (isExcluded(person)) return 'excluded';
     if (totalOf(request.items) > maxTotal) return 'price-changed';
-    if (!isEnough(items, request)) return 'not-enough-units';
+    if (!this.isEnough(items, request)) return 'not-enough-units';
     if (totalOf(items) > maxTotal) return 'part-costs-more';
     return mayBuy({ person, items }) ? null : 'ineligible';
   }
@@ -247,10 +263,4 @@ export class QueueModel {
       ? { window: 'winners', payByMs: this.nowMs + winnersWindowMs }
       : { window: 'checkout', payByMs: this.nowMs + checkoutWindowMs };
   }
-}
-
-/** Whether a buyer would take these of the requested items. */
-export function isEnough(part: readonly ItemQuantity[], { items, acceptsPart, essential = [] }: QueueRequest): boolean {
-  if (!acceptsPart) return part.length === items.length;
-  return part.length > 0 && essential.every((itemId) => part.some((item) => item.itemId === itemId));
 }

@@ -39,6 +39,7 @@ const plan = fc.record({
   tokenClients: fc.oneof(fc.constant([]), fc.array(fc.option(cart), { minLength: 1, maxLength: 4 })),
   events: fc.array(event, { minLength: 15, maxLength: 25 }),
   front: fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 8 })),
+  extras: perItem(fc.constantFrom(false, false, true)),
 });
 
 let at: PurchaseFixture;

@@ -138,6 +138,7 @@ const rows: Record<TermName, 'fixed' | [Row, ...Row[]]> = {
   'items.taxRate': [[{ item: { taxRate: 20 } }]],
   'items.perAccount': [[{ item: { perAccount: 1 } }, { ann: 'limit' }]],
   'items.productLimit': [[{ item: { productLimit: 1 } }, { ann: 'limit' }]],
+  'items.extra': [[{ item: { extra: true } }]],
   'items.quota': [
     [{ item: { quota: 0 } }, { ann: 'unavailable' }],
     [{ item: { quota: 1 } }, { ann: 'unavailable' }],
@@ -184,6 +185,21 @@ it.each(namesOf(allTerms))(
     }
   },
 );
+
+it.each([true, false])('a waiting cart follows when an item gets extra: %s, and its buyer is told', async (extra) => {
+  const id = await announce({ limits: { perAccount: null } });
+  await edit(id, { item: { extra: !extra || undefined } });
+  // The second item has only five units.
+  expect(await queue.put(id, 'cat', [1, 6], { allowPartial: true })).toBe('ok');
+  const impact = await edit(id, { item: { extra: extra || undefined } });
+  expect(impact.changes).toEqual([{ kind: 'extra', entries: 1 }]);
+  expect((await queue.entry(id, 'cat'))!.changes).toMatchObject([{ kind: 'extra', itemId: `${id}-1`, extra }]);
+  expect(await emailed(id)).toEqual(['cat']);
+  await arm(id);
+  await queue.open(id);
+  await queue.settle(id);
+  expect((await queue.winners(id)).includes('cat')).toBe(!extra);
+});
 
 it('several changes are one email, stay up to date, and mean nothing to later buyers', async () => {
   const id = await announce();

@@ -197,9 +197,12 @@ async function show({
           { head: 'price', cell: (item) => moneyText(item.price) },
           { head: 'quota', cell: (item) => item.quota },
           { head: 'per account', cell: (item) => item.perAccount },
-          // Released scripts read this table, so only sales with such a limit have the column.
+          // Released scripts read this table, so only sales that use them have these columns.
           ...(sale.items.some((item) => item.productLimit)
             ? [{ head: 'product limit', cell: (item: (typeof sale.items)[number]) => item.productLimit }]
+            : []),
+          ...(sale.items.some((item) => item.extra)
+            ? [{ head: 'extra', cell: (item: (typeof sale.items)[number]) => (item.extra ? 'yes' : 'no') }]
             : []),
         ],
         sale.items,

@@ -141,6 +141,10 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
   ],
   'title-repeated': ({ skuId }) => [`${skuId} has the same name.`, `与 ${skuId} 的名称相同。`],
   'too-many-variants': ({ max }) => [`A product can have up to ${max} variants.`, `每种商品最多 ${max} 个规格。`],
+  'product-extra-differs': ({ skuId }) => [
+    `Mark all variants of a product as extras, or none. This one differs from ${skuId}.`,
+    `同一商品的所有规格须一并设为搭配商品，或都不设。此规格与 ${skuId} 不一致。`,
+  ],
   'product-limit-differs': ({ skuId }) => [
     `Use the same product limit as ${skuId}.`,
     `商品限购数量须与 ${skuId} 相同。`,

@@ -168,7 +168,7 @@ export function stockOf(
 
 function describedItem(item: Item, currency: string) {
   const { itemId, skuId, title, imageUrl, kind, price, listPrice, quota, perAccount } = item;
-  const { product, options, description, moreImageUrls, deliveryNote, taxRate, productLimit } = item;
+  const { product, options, description, moreImageUrls, deliveryNote, taxRate, productLimit, extra } = item;
   return {
     id: itemId,
     skuId,
@@ -186,5 +186,6 @@ function describedItem(item: Item, currency: string) {
     quota,
     perAccount,
     productLimit,
+    extra,
   };
 }

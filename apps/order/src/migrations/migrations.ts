@@ -112,6 +112,7 @@ import { listUnemailedWins } from './list-unemailed-wins.migration.js';
 import { serveTheFront } from './serve-the-front.migration.js';
 import { addSellingEnd } from './add-selling-end.migration.js';
 import { extendExclusions } from './extend-exclusions.migration.js';
+import { addExtras } from './add-extras.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -231,4 +232,5 @@ export const migrations: readonly Migration[] = [
   addSellingEnd,
   addPaymentReminders,
   extendExclusions,
+  addExtras,
 ];

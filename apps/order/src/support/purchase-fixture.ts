@@ -34,7 +34,10 @@ interface SaleOptions {
    * created.
    */
   items?: (Partial<
-    Pick<SaleDocument['items'][number], 'skuId' | 'quota' | 'price' | 'perAccount' | 'product' | 'productLimit'>
+    Pick<
+      SaleDocument['items'][number],
+      'skuId' | 'quota' | 'price' | 'perAccount' | 'product' | 'productLimit' | 'extra'
+    >
   > & { inventory?: number })[];
   merchantId?: string;
   perAccount?: number | null;
@@ -137,6 +140,7 @@ export class PurchaseFixture {
         perAccount: item.perAccount ?? null,
         product: item.product,
         productLimit: item.productLimit,
+        extra: item.extra,
       })),
       ...more,
     };

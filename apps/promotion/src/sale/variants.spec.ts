@@ -27,6 +27,13 @@ function saleWith(...items: object[]): Sale {
   return draftSale(numberItems(content.value.items));
 }
 
+it('a product is an extra in all of its variants or in none', () => {
+  expect(read(shoe(41, { extra: true }), shoe(42))).toMatchObject({
+    extra: { errors: [{ path: '/items/1/extra', message: expect.stringContaining('SKU shoe-41') }] },
+  });
+  expect(read(shoe(41, { extra: false }), shoe(42), shoe(43, { product: 'Socks', extra: true })).ok).toBe(true);
+});
+
 describe('the limit of a product', () => {
   const merchant = { accountId: 'merchant-1', roles: ['merchant' as const] };
   const one = { productLimit: 1 };

@@ -2,7 +2,7 @@ import { because, fieldError, type Cause } from '@floodgate/contracts';
 import type { InputError, SaleInput } from './draft/sale-input-schema.js';
 import type { SaleItem } from './sale.js';
 
-type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options' | 'productLimit'>;
+type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options' | 'productLimit' | 'extra'>;
 type StoredItem = Item & Pick<SaleItem, 'formerTitles'>;
 
 /** A page shows all variants of a product on one card. */
@@ -41,7 +41,7 @@ const fullTitle = ({ product, options }: Item): string | undefined =>
 
 /**
  * Finds variants that a page cannot offer with one row of buttons for each option, that an order cannot tell apart, or
- * that disagree about their limit.
+ * that disagree about their limit or about being an extra.
  */
 export function variantErrors(items: SaleInput['items'], stored: SaleInput['items'] = []): InputError[] {
   const before = new Map(stored.map((item) => [item.skuId, item]));
@@ -58,6 +58,7 @@ export function variantErrors(items: SaleInput['items'], stored: SaleInput['item
         names,
         values,
         limit: item.productLimit ?? null,
+        isExtra: Boolean(item.extra),
         title: titleOf(item, before.get(skuId)),
       },
     ];
@@ -67,7 +68,7 @@ export function variantErrors(items: SaleInput['items'], stored: SaleInput['item
 }
 
 /** `names` and `values` are JSON, so that they can be compared. */
-type Variant = { index: number; limit: number | null } & Record<
+type Variant = { index: number; limit: number | null; isExtra: boolean } & Record<
   'skuId' | 'product' | 'names' | 'values' | 'title',
   string
 >;
@@ -87,7 +88,7 @@ function itemErrors({ title, product, options }: Item, index: number): InputErro
 function productErrors(variants: readonly Variant[]): InputError[] {
   const surplus = variants[variantsMax];
   if (surplus) return errorAt(surplus.index, 'product', because('too-many-variants', { max: variantsMax }));
-  return variants.flatMap(({ index, names, values, title, limit }, place) => {
+  return variants.flatMap(({ index, names, values, title, limit, isExtra }, place) => {
     const earlier = variants.slice(0, place);
     const [first] = earlier;
     if (first && names !== first.names)
@@ -98,6 +99,8 @@ function productErrors(variants: readonly Variant[]): InputError[] {
         'productLimit',
         because('product-limit-differs', { skuId: first.skuId, limit: first.limit }),
       );
+    if (first && isExtra !== first.isExtra)
+      return errorAt(index, 'extra', because('product-extra-differs', { skuId: first.skuId }));
     const twin = earlier.find((other) => other.names === names && other.values === values);
     if (twin) return errorAt(index, 'options', because('options-repeated', { skuId: twin.skuId }));
     const namesake = earlier.find((other) => other.title === title);

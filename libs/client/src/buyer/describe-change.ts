@@ -12,6 +12,8 @@ export const changeTexts = textTable('queueChanges', {
       `The purchase limit is now ${units}. Please choose fewer items so that we can place your order.`,
     renamed: (item: string) => `Your item is now listed as “${item}”. Please check that you still want it.`,
     delivery: (item: string) => `The delivery details for ${item} have changed. Please check that they still suit you.`,
+    extra: (item: string) => `${item} is now an extra, which we only order for you together with a main item.`,
+    mainItem: (item: string) => `${item} is no longer an extra, so you could now get it without your other items.`,
     countries: (names: string) => `We now only ship to: ${names}. You’ll need an address there.`,
     pickup: (time: string) => `The pickup deadline is now ${time}.`,
     window: (duration: string) => `If your turn comes, you’ll now have ${duration} to pay.`,
@@ -25,6 +27,8 @@ export const changeTexts = textTable('queueChanges', {
     limit: (units) => `限购数量已改为 ${units} 件，请减少数量，否则无法下单。`,
     renamed: (item) => `您选择的商品已更名为“${item}”，请确认是否仍然需要。`,
     delivery: (item) => `${item} 的配送说明有变，请留意查看。`,
+    extra: (item) => `${item} 已改为搭配商品，仅随主商品一起为您下单。`,
+    mainItem: (item) => `${item} 不再是搭配商品，即使您选的其他商品缺货，也可能单独为您下单。`,
     countries: (names) => `现仅配送至：${names}。您需要提供当地的收货地址。`,
     pickup: (time) => `自提截止时间已改为 ${time}。`,
     window: (duration) => `轮到您时，付款时限已改为 ${duration}。`,
@@ -36,7 +40,7 @@ export const changeTexts = textTable('queueChanges', {
 
 /** What one of an entry's `changes` means for its buyer. Null for a price or an opening, which the buyer's state already shows. */
 export function describeChange(
-  { kind, title = '', units = 0, countries = [], seconds = 0, time = '' }: Schemas['QueueChange'],
+  { kind, title = '', extra, units = 0, countries = [], seconds = 0, time = '' }: Schemas['QueueChange'],
   language: string,
   timeText = (at: string): string => formatTime(at, language),
 ): string | null {
@@ -49,6 +53,8 @@ export function describeChange(
     case 'renamed':
     case 'delivery':
       return t[kind](title);
+    case 'extra':
+      return extra ? t.extra(title) : t.mainItem(title);
     case 'countries': {
       const names = new Intl.DisplayNames(language, { type: 'region' });
       return t.countries(countries.map((country) => names.of(country)).join(', '));

@@ -1078,6 +1078,10 @@ export const queueChanges = {
   renamed: (item: string) => `Ihr Artikel heißt jetzt „${item}“. Bitte prüfen Sie, ob Sie ihn noch möchten.`,
   delivery: (item: string) =>
     `Die Lieferangaben für ${item} haben sich geändert. Bitte prüfen Sie, ob sie noch für Sie passen.`,
+  extra: (item: string) =>
+    `${item} ist jetzt ein Zusatzartikel, den wir nur zusammen mit einem Hauptartikel für Sie bestellen.`,
+  mainItem: (item: string) =>
+    `${item} ist kein Zusatzartikel mehr. Sie können ihn jetzt auch ohne Ihre anderen Artikel erhalten.`,
   countries: (names: string) => `Wir liefern nur noch in diese Länder: ${names}. Sie brauchen dort eine Adresse.`,
   pickup: (time: string) => `Die Abholung ist jetzt bis ${time} möglich.`,
   window: (duration: string) => `Wenn Sie an der Reihe sind, haben Sie jetzt ${duration} Zeit zum Bezahlen.`,

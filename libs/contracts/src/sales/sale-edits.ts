@@ -11,6 +11,7 @@ const noticeSchema = z.object({
   atMs: timeMs,
   itemId: idSchema.optional(),
   title: z.string().optional(),
+  extra: z.boolean().optional(),
   time: z.string().optional(),
   seconds: z.int().optional(),
   countries: z.array(z.string()).optional(),

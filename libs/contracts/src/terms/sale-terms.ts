@@ -118,6 +118,8 @@ export const itemTerms = {
   perAccount: itemTerm(kind.limit, beforeArming, kept),
   /** The most units that one person may have of all variants of the product together. Each variant states the same number. */
   productLimit: itemTerm(kind.optionalLimit, beforeArming, kept),
+  /** An add-on that never uses up a rank by itself. It is fixed before the draw, so it can't be changed to favour a rank. */
+  extra: itemTerm(kind.flag, beforeArming, kept),
   /** The units that this sale offers. */
   quota: itemTerm(kind.quota, beforeArming, kept),
   /** When the units are released. Absent: all at the opening. They move with the opening, which is no change of this term. */

@@ -1,4 +1,3 @@
-import { isEnough } from '../../../integration/queue/queue-model.js';
 import { verifierOutput } from '../proofs.js';
 import { awaited, demand, same } from '../waiting.js';
 import { unitsOf, windowSeconds, type Buyer, type Order } from './queue-records.js';
@@ -94,8 +93,11 @@ async function findNewOrders({ caller, cast, records, saleId }: QueueScene): Pro
     demand(texts.includes(text) && !found.has(text), winnersRule, `${text}, but ${inModel}`);
     found.set(text, { id, hasWinnersWindow: Date.parse(payBy) > Date.now() + 2 * windowSeconds.checkout * 1_000 });
     const buyer = records.buyerOf(accountId)!;
+    const isDirect = !expected[texts.indexOf(text)]!.entry;
     const isAccepted =
-      records.hasRank(buyer) || amount.amount <= (buyer.request.acceptedTotal ?? buyer.request.maxTotal ?? Infinity);
+      isDirect ||
+      records.hasRank(buyer) ||
+      amount.amount <= (buyer.request.acceptedTotal ?? buyer.request.maxTotal ?? Infinity);
     demand(isAccepted, 'no order costs more than its buyer accepted', `${text} for ${amount.amount}`);
   }
   awaited(found.size === expected.length, winnersRule, `only ${found.size} orders were placed, but ${inModel}`);
@@ -154,7 +156,8 @@ function noteCases({ records, reached }: QueueScene, orders: readonly Order[]): 
     const { items, acceptsPart } = buyer.request;
     const part = items.filter(({ itemId, quantity }) => quantity <= records.model.freeUnits(itemId));
     if (part.length < (acceptsPart ? 1 : items.length)) continue;
-    if (!isEnough(part, buyer.request)) reached.add('a cart waits for its essential item');
+    if (!records.model.isEnough(part, { items, acceptsPart })) reached.add('a cart passes up its extras');
+    else if (!records.model.isEnough(part, buyer.request)) reached.add('a cart waits for its essential item');
     else if (buyer.exclusion) reached.add('an excluded entry is skipped');
     else if (buyer.isBlocked) reached.add('a blocked entry is skipped');
     else if (records.needsNewPrice(buyer)) reached.add('an entry is skipped for its price');

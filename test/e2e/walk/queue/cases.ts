@@ -38,6 +38,9 @@ export const slowCase = 'units return while an old client stays silent';
 export const optInCases = [
   "an order has the winners' window",
   'a cart waits for its essential item',
+  'a cart passes up its extras',
+  'an extra changes while buyers wait',
+  'a waiting buyer makes a separate purchase',
   'an entry wins after an honoured price rise',
   'a unit is passed on after the close',
   'a restock is allocated after the close',

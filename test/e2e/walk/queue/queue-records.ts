@@ -25,6 +25,7 @@ export interface Item {
   readonly itemId: string;
   readonly title: keyof typeof prices;
   price: number;
+  isExtra: boolean;
 }
 
 interface Exclusion {
@@ -88,6 +89,7 @@ export class QueueRecords {
     this.model.change({
       totalOf: (cart) => this.totalOf(cart),
       isExcluded: (person) => this.buyerOf(person)!.exclusion !== undefined,
+      isExtra: (itemId) => this.itemOf(itemId)?.isExtra ?? false,
       mayBuy: ({ person, items }) => !this.buyerOf(person)!.isBlocked && unitsOf(items) <= this.allowanceOf(person),
     });
   }

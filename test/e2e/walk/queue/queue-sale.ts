@@ -26,8 +26,15 @@ export async function announceSale(stage: QueueStage, seed: number): Promise<Que
   await caller.must(cast.operator, 'allowSelfPublishing', { at: [name] });
   const sale = await caller.must(cast.merchant, 'createSale', { body: saleInput(name, features) });
   await caller.must(cast.merchant, 'publishSale', { at: [sale.id] });
-  await caller.read(null, 'getSale', { at: [sale.id] });
-  const items = sale.items.map(({ id, title, price }: any) => ({ itemId: id, title, price: price.amount }));
+  const shown = await caller.read(null, 'getSale', { at: [sale.id] });
+  const extras = shown.items.flatMap(({ title, extra }: any) => (extra ? title : []));
+  same('buyers see which items are extras', name, extras.toSorted(), features.extras.toSorted());
+  const items = sale.items.map(({ id, title, price }: any) => ({
+    itemId: id,
+    title,
+    price: price.amount,
+    isExtra: features.extras.includes(title),
+  }));
   const records = new QueueRecords(items, features.perAccount, features.optsIn);
   const scene: QueueScene = {
     stage,
@@ -78,7 +85,7 @@ export async function changeStock({ caller, cast, saleId }: QueueScene, itemId: 
   await caller.accepted(cast.operator, 'changeStock', { at: [saleId, itemId], body: { delta, reason: 'Walk' } });
 }
 
-function saleInput(name: string, { start, stock, perAccount, optsIn }: QueueFeatures): object {
+function saleInput(name: string, { start, stock, perAccount, optsIn, extras }: QueueFeatures): object {
   const opensAtMs = Date.now() + opensInMs[start];
   const waves = [
     { at: timeOf(opensAtMs), units: openingUnits },
@@ -101,6 +108,7 @@ function saleInput(name: string, { start, stock, perAccount, optsIn }: QueueFeat
       title,
       kind: 'goods',
       price: yuan(price),
+      ...(extras.includes(title) && { extra: true }),
       ...(stock === 'two lanes' ? { quota: quotaOfTwoLanes } : { waves }),
     })),
   };

@@ -20,6 +20,8 @@ export interface QueueFeatures {
   readonly oldClients: 'none' | 'present' | 'absent';
   /** Whether the walk uses a winners' window, essential items, honoured prices and exclusions. Otherwise it makes only the calls of 1.2. */
   readonly optsIn: boolean;
+  /** The items that the sale is announced with as extras. */
+  readonly extras: readonly string[];
 }
 
 /** One walk's sale. */
@@ -53,8 +55,11 @@ export const featuresOf = (seed: number): QueueFeatures => ({
   stock: seed % 2 === 0 ? 'a wave and a waitlist' : 'two lanes',
   perAccount: seed % 3 === 1 ? null : 3,
   oldClients: (['absent', 'present', 'present', 'none', 'none', 'present', 'present'] as const)[seed % 7]!,
-  optsIn: (seed + 2) % 11 > 2,
+  optsIn: optsIn(seed),
+  extras: optsIn(seed) ? [['pin'], [], ['pin', 'mug'], ['pin']][seed % 4]! : [],
 });
+
+const optsIn = (seed: number): boolean => (seed + 2) % 11 > 2;
 
 export class Dice {
   private readonly chance: Chance;

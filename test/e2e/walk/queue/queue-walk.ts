@@ -4,6 +4,7 @@ import type { Case } from './cases.js';
 import { demandActs } from './demand-acts.js';
 import { entryActs, join } from './entry-acts.js';
 import { compareExclusions, exclusionActs, exclusionStory } from './exclusion-acts.js';
+import { extraActs } from './extra-acts.js';
 import { announceSale, draw, open } from './queue-sale.js';
 import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
 import { endSelling } from './remainder-acts.js';
@@ -78,7 +79,10 @@ export class QueueWalk {
     while (this.timeline.length < end)
       await this.play(
         scene,
-        scene.dice.pick(scene.features.optsIn ? [...acts, ...exclusionActs] : acts, ({ weight }) => weight)!,
+        scene.dice.pick(
+          scene.features.optsIn ? [...acts, ...exclusionActs, ...extraActs] : acts,
+          ({ weight }) => weight,
+        )!,
       );
   }
 

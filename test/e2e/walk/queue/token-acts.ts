@@ -35,7 +35,7 @@ async function useUpLimit(scene: QueueScene): Promise<string | null> {
   return item && quantity > 0 ? reserveDirectly(scene, buyer, [{ itemId: item.itemId, quantity }]) : null;
 }
 
-async function reserveDirectly(scene: QueueScene, buyer: Buyer, items: Cart): Promise<string> {
+export async function reserveDirectly(scene: QueueScene, buyer: Buyer, items: Cart): Promise<string> {
   const { caller, records, reached, saleId } = scene;
   buyer.mayRejoin = false;
   const { token } = await caller.accepted(asAccount(buyer), 'createEntryToken', { at: [saleId], body: {} });

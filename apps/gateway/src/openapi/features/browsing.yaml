@@ -368,6 +368,7 @@ components:
         quota: { type: integer }
         perAccount: { type: [integer, 'null'] }
         productLimit: { type: integer, description: The per-person limit across all variants of the product. }
+        extra: { type: boolean, description: 'Present if the item is an extra, which never uses up a rank by itself.' }
     SaleStock:
       type: object
       required: [id, state, newcomersWaitMs, items]
@@ -436,6 +437,7 @@ components:
         quota: { type: integer }
         perAccount: { type: [integer, 'null'] }
         productLimit: { type: integer, description: The per-person limit across all variants of the product. }
+        extra: { type: boolean, description: 'Present if the item is an extra, which never uses up a rank by itself.' }
         remaining: { type: integer, minimum: 0, description: Units that can be reserved now. }
         soldOut: { type: boolean, description: '`remaining` is 0.' }
         unpaid:

@@ -119,6 +119,7 @@ components:
           closing,
           waitlist,
           household,
+          extra,
         ]
     QueueChange:
       type: object
@@ -127,7 +128,8 @@ components:
       properties:
         kind: { $ref: '#/components/schemas/QueueChangeKind' }
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
-        title: { type: string, description: 'The item, for `unavailable`, `renamed` and `delivery`.' }
+        title: { type: string, description: 'The item, for `unavailable`, `renamed`, `delivery` and `extra`.' }
+        extra: { type: boolean, description: Whether the item is now an extra. }
         units: { type: integer, description: 'The most that the buyer can get, for `unavailable` and `limit`.' }
         countries: { type: array, items: { type: string }, description: Where the shop still ships. }
         seconds: { type: integer, description: The time to pay. }

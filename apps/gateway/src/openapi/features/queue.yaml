@@ -126,7 +126,7 @@ components:
           description: Each item at most once.
         allowPartial:
           type: boolean
-          description: Order the available items even if others are sold out. A quantity is never split. The default is all or nothing.
+          description: Order the available items even if others are sold out. A quantity is never split, and items marked `extra` only come with a main item, unless the request has none. The default is all or nothing.
         essentialItemIds:
           type: array
           maxItems: 20
@@ -180,6 +180,10 @@ components:
           type: array
           items: { $ref: 'common.yaml#/components/schemas/Id' }
           description: The items that a partial order must include. Absent if there are none.
+        extraItemIds:
+          type: array
+          items: { $ref: 'common.yaml#/components/schemas/Id' }
+          description: The requested extras, which are only ordered together with one of the other items. Absent unless the entry has `allowPartial` and both kinds of item.
         maxTotal:
           oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }]
           description: What the buyer has accepted. Null only for a wish that was made without one.

@@ -394,6 +394,7 @@ components:
         prices-partly-payable: [providers]
         prices-unpayable: [count, items, ranges]
         probe-ticket-invalid: []
+        product-extra-differs: [skuId]
         product-limit-differs: [skuId, limit]
         product-limit-reached: []
         product-limits-not-enforced: []

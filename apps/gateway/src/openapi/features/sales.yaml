@@ -527,6 +527,9 @@ components:
           type: [integer, 'null']
           minimum: 1
           description: The per-person limit across all variants of the product, which must all have the same value. After approval, a product with this limit can't gain or lose variants.
+        extra:
+          type: [boolean, 'null']
+          description: Marks an add-on, such as socks with shoes. A queue entry that also asks for a main item never wins only extras. All variants of a product must have the same value.
         id: { $ref: '#/components/schemas/SetByPlatform' }
         stockVersion: { $ref: '#/components/schemas/SetByPlatform' }
       additionalProperties: false
@@ -707,6 +710,7 @@ components:
           description: When the units are released. Absent if they are all released at the opening.
         perAccount: { type: [integer, 'null'] }
         productLimit: { type: integer, description: The per-person limit across all variants of the product. }
+        extra: { type: boolean, description: 'Present if the item is an extra, which never uses up a rank by itself.' }
         stockVersion:
           type: integer
           description: Increases with each change of the quota after approval. Absent before the first.

@@ -6,6 +6,7 @@ export interface Candidate {
   items: readonly ItemQuantity[];
   allowPartial?: boolean;
   essentialItemIds?: readonly string[] | null;
+  extraItemIds?: readonly string[] | null;
 }
 
 /** The free units of one round, which candidates take in the order of their ranks. */
@@ -20,10 +21,13 @@ export class Allocation {
     private readonly unitsAhead: (itemId: string, rank: number) => number,
   ) {}
 
-  /** What the free units can give a candidate: the available items, or nothing if one that it can't do without is missing. */
-  partOf({ items, allowPartial, essentialItemIds }: Omit<Candidate, 'rank'>): readonly ItemQuantity[] | null {
+  /** What the free units can give a candidate: the available items, or nothing if it needs a missing one or would get only extras. */
+  partOf(cart: Omit<Candidate, 'rank'>): readonly ItemQuantity[] | null {
+    const { items, allowPartial, essentialItemIds, extraItemIds } = cart;
     const part = items.filter(({ itemId, quantity }) => quantity <= (this.free.get(itemId) ?? 0));
     const isOptional = ({ itemId }: ItemQuantity) => allowPartial && !essentialItemIds?.includes(itemId);
+    const isMain = ({ itemId }: ItemQuantity) => !extraItemIds?.includes(itemId);
+    if (!part.some(isMain) && items.some(isMain)) return null;
     return part.length > 0 && items.every((item) => part.includes(item) || isOptional(item)) ? part : null;
   }
 

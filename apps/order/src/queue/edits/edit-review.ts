@@ -3,6 +3,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { QueueEmails } from '../outcome/queue-emails.js';
 import { entryColumns, writeSkipReasons, type Entry } from '../state/entry-sql.js';
+import { updateExtras } from '../state/extras.js';
 import { readOffer, type QueueSale } from '../state/queue-sales.js';
 import { QueueStore } from '../state/queue.store.js';
 import { EntryCheck } from './entry-check.js';
@@ -13,8 +14,8 @@ const entriesAtOnce = 5_000;
 export type ReviewedEntry = Entry & { told?: string[] | null };
 
 /**
- * Checks every waiting entry after an edit, emails the affected buyers, and marks the entries that have to accept a new price. The
- * dispatcher never reads marked entries, and allocates nothing until the marks match the sale's version.
+ * Checks every waiting entry after an edit, updates its extras, emails the affected buyers, and marks the entries that have to accept a new
+ * price. The dispatcher never reads marked entries, and allocates nothing until the marks match the sale's version.
  */
 @Injectable()
 export class EditReview {
@@ -30,6 +31,7 @@ export class EditReview {
   /** Call it under the queue's lock. */
   async review(tx: Transaction, sale: QueueSale, entries: readonly ReviewedEntry[]): Promise<void> {
     const check = new EntryCheck(sale, await readOffer(tx, sale, entries));
+    await updateExtras(tx, sale.saleId, entries, check.offer);
     const results = entries.map((entry) => {
       const { skipReason, changes } = check.standingOf(entry);
       // The notification service announces a new opening itself, also to buyers without an entry.

@@ -5,7 +5,10 @@ import type { Offer, QueueSale } from '../state/queue-sales.js';
 import { editLagMs, honouredPriceOf } from './honoured-price.js';
 
 type Change = Schema<'QueueChange'>;
-export type CheckedEntry = Pick<Entry, 'items' | 'maxTotal' | 'keepsPrice' | 'madeAtMs' | 'ipHash' | 'skipReason'>;
+export type CheckedEntry = Pick<
+  Entry,
+  'items' | 'allowPartial' | 'maxTotal' | 'keepsPrice' | 'madeAtMs' | 'ipHash' | 'skipReason'
+>;
 
 /** Where an entry stands after the edits since it was made. */
 export interface Standing {
@@ -40,9 +43,14 @@ export class EntryCheck {
     const broken = this.limits.brokenBy({ accountId: '', ipHash, items });
     if (broken) changes.set(`limit ${madeAtMs}`, { kind: 'limit', units: broken.limit });
     const hasGoods = items.some(({ itemId }) => this.offer.itemOf(itemId)?.kind === 'goods');
+    const appliesTo: Record<string, boolean> = {
+      unavailable: false,
+      countries: hasGoods,
+      extra: entry.allowPartial && items.length > 1,
+    };
     for (const itemId of [...items.map((item) => item.itemId), undefined])
       for (const { atMs, ...notice } of this.notices.get(itemId) ?? []) {
-        const applies = notice.kind !== 'unavailable' && (notice.kind !== 'countries' || hasGoods);
+        const applies = appliesTo[notice.kind] ?? true;
         if (applies && madeAtMs <= atMs) changes.set(`${notice.kind} ${itemId ?? ''} ${atMs}`, notice as Change);
       }
     const otherReason = entry.skipReason === 'price-changed' ? null : entry.skipReason;

@@ -7,6 +7,7 @@ import { rankedUpTo, readQueue } from '../state/queue-row.js';
 import { readOffer, servedUntilMs, waitlistUntilOf, type QueueSale } from '../state/queue-sales.js';
 import { firstSilentRanks } from '../token-clients/silent-places.js';
 import { essentialsOf, type FoundEntry } from '../state/entry-sql.js';
+import { extrasOf } from '../state/extras.js';
 
 const undeclaredCountedMax = 1_000;
 
@@ -19,7 +20,8 @@ export async function viewsOf(
   if (entries.length === 0) return [];
   const { saleId, currency } = sale;
   const queue = await readQueue(database, saleId);
-  const check = new EntryCheck(sale, await readOffer(database, sale, entries));
+  const offer = await readOffer(database, sale, entries);
+  const check = new EntryCheck(sale, offer);
   const nowMs = queue?.nowMs ?? Date.now();
   const hasEnded = nowMs >= servedUntilMs(sale);
   // Behind this rank, a position would count only some of those ahead, and a rank may not have been copied from its place yet.
@@ -42,12 +44,14 @@ export async function viewsOf(
     const state = stateOf(entry, hasEnded);
     const { total, skipReason, changes } = check.standingOf(entry);
     const essentialItemIds = essentialsOf(entry);
+    const extraItemIds = extrasOf(entry, offer);
     const view: QueueEntryView = {
       saleId,
       state,
       items: entry.items.map((item) => ({ ...item, ahead: placed.has(entry) ? ahead(item.itemId, rank!) : null })),
       allowPartial: entry.allowPartial,
       ...(essentialItemIds.length > 0 && { essentialItemIds }),
+      ...(extraItemIds && { extraItemIds }),
       maxTotal: maxTotal === null ? null : { amount: maxTotal, currency },
       total: { amount: total, currency },
       rank,

@@ -16,14 +16,22 @@ import {
 import { Batchers, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readPricedItems, refusalForTotal } from '../../stock/offer/present-prices.js';
-import type { BrokenLimit } from '../../purchase/steps/purchase-limits.js';
+import type { BrokenLimit, Hoarding } from '../../purchase/steps/purchase-limits.js';
 import { BuyerLimits } from '../buyer-limits.js';
 import { pseudonymsWithGrant } from '../state/grant-sql.js';
 import { followOpening, rankedUpTo, readQueue, type Queue } from '../state/queue-row.js';
 import { readOffer, servedUntilMs, type QueueSale } from '../state/queue-sales.js';
 import { QueueStore } from '../state/queue.store.js';
 import { lineNumberOf, Places, type Person } from '../state/places.js';
-import { essentialsOf, findEntries, hasSameItems, writeEntries, type FoundEntry } from '../state/entry-sql.js';
+import {
+  essentialsOf,
+  findEntries,
+  hasSameItems,
+  isPartOf,
+  writeEntries,
+  type FoundEntry,
+} from '../state/entry-sql.js';
+import { extrasOf } from '../state/extras.js';
 import { isAllocated } from './entry-views.js';
 
 export type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number] & {
@@ -35,7 +43,10 @@ export type EntryRequest = RequestOf<'put-queue-entries'>['entries'][number] & {
 interface Checked extends EntryRequest {
   person: Person;
   total: number;
+  extraItemIds: string[] | null;
   refusal: Refusal | null;
+  /** The refusal without the limit of unpaid reservations. */
+  refusalIfReduced: Refusal | null;
 }
 
 /** Adds and changes entries. Concurrent requests share one transaction, so the queue's lock is taken once per batch, not per buyer. */
@@ -82,23 +93,26 @@ export class PutEntries {
     const pricesToKeep =
       keepingPrice.length > 0 && sale.copy ? await readPricedItems(this.database, sale.saleId, keepingPrice) : null;
 
-    const refusalOf = (request: EntryRequest, total: number): Refusal | null => {
+    const refusalOf = (request: EntryRequest, total: number, hoarding: Hoarding): Refusal | null => {
       const { items, maxTotal = Infinity } = request;
       if (nowMs >= servedUntilMs(sale)) return saleEnded();
       const unknown = items.find(({ itemId }) => !offer.limits.ofItem(itemId));
       if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
-      const broken = limits.brokenBy(request);
+      const broken = limits.brokenBy(request, hoarding);
       if (broken) return refuseLimit(broken);
       if (request.viaDeprecatedApi && pricesToKeep) return refusalForTotal(pricesToKeep, items, maxTotal, nowMs);
       return total > maxTotal ? refusePrice(total, maxTotal, sale.currency) : null;
     };
     return requests.map((request) => {
       const total = offer.totalOf(request.items);
+      const refusal = refusalOf(request, total, 'unpaid');
       return {
         ...request,
         person: placePseudonymsOf(sale, request.accountId),
         total,
-        refusal: refusalOf(request, total),
+        extraItemIds: extrasOf(request, offer),
+        refusal,
+        refusalIfReduced: refusal && refusalOf(request, total, 'none'),
       };
     });
   }
@@ -128,12 +142,14 @@ async function write(
   const results = requests.map((checked, index): Outcome<FoundEntry> => {
     const key = personKeyInSale(sale, checked.accountId);
     const latest = written.get(key) ?? stored[index];
-    const request = latest?.skipReason === 'price-changed' ? atCurrentPrice(checked, sale) : checked;
+    const waiting = latest?.rid === null ? latest : null;
+    // A buyer who has just reserved a product separately must be able to drop it from their entry before paying.
+    const sent = waiting && isPartOf(checked, waiting) ? { ...checked, refusal: checked.refusalIfReduced } : checked;
+    const request = latest?.skipReason === 'price-changed' ? atCurrentPrice(sent, sale) : sent;
     if (latest && hasActiveWin(latest, request)) {
       if (hasSameItems(latest, request)) return accept(latest);
       return request.viaDeprecatedApi ? beingOrdered() : hasOrder(latest);
     }
-    const waiting = latest?.rid === null ? latest : null;
     if (waiting && isRepeated(waiting, request)) return accept(waiting);
     // After the close, only those who are still waiting can change their entry or accept a price.
     if (!waiting && queue.nowMs >= sale.closesAtMs) return saleEnded();
@@ -188,6 +204,7 @@ function entryOf(
     items,
     allowPartial,
     essentialItemIds,
+    extraItemIds,
     maxTotal,
     total,
     viaDeprecatedApi = false,
@@ -205,6 +222,7 @@ function entryOf(
     items,
     allowPartial,
     essentialItemIds: essentialItemIds?.length ? essentialItemIds : null,
+    extraItemIds,
     maxTotal: maxTotal ?? (viaDeprecatedApi ? null : total),
     keepsPrice: viaDeprecatedApi,
     rank,

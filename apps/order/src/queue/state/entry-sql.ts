@@ -22,6 +22,8 @@ export interface Entry {
   allowPartial: boolean;
   /** With `allowPartial`, the items that the buyer can't do without. */
   essentialItemIds: string[] | null;
+  /** With `allowPartial`, the items that are only ordered together with one of the others. */
+  extraItemIds: string[] | null;
   maxTotal: number | null;
   /** The entry pays the price at the time it was made. Only the deprecated waitlist API promises that. */
   keepsPrice: boolean;
@@ -50,6 +52,12 @@ export const hasSameItems = (one: Cart, other: Cart): boolean =>
     other.items.some(({ itemId, quantity }) => itemId === item.itemId && quantity === item.quantity),
   );
 
+/** Whether `cart` asks for nothing beyond `other`. */
+export const isPartOf = (cart: Cart, other: Cart): boolean =>
+  cart.items.every((item) =>
+    other.items.some(({ itemId, quantity }) => itemId === item.itemId && quantity >= item.quantity),
+  );
+
 /** A cart's essential items, in the order of `items`. */
 export const essentialsOf = ({
   items,
@@ -59,7 +67,7 @@ export const essentialsOf = ({
 
 export const entryColumns = `w.number AS "entryId", w.account_id AS "accountId", w.pseudonym, w.ip_hash AS "ipHash", w.items,
   w.allow_partial AS "allowPartial", w.max_total AS "maxTotal", w.keeps_price AS "keepsPrice", w.rank, w.line_number AS "lineNumber",
-  w.essential_item_ids AS "essentialItemIds", w.skip_reason AS "skipReason",
+  w.essential_item_ids AS "essentialItemIds", w.extra_item_ids AS "extraItemIds", w.skip_reason AS "skipReason",
   floor(extract(epoch FROM w.made_at) * 1000)::bigint AS "madeAtMs"`;
 
 /** Whether Postgres refused to give the order `o` its units. The entry then waits again. */
@@ -91,17 +99,17 @@ export async function writeEntries(tx: Transaction, sale: QueueSale, entries: re
   await tx.query({
     name: 'entries-write',
     text: `INSERT INTO wish (sale_id, account_id, person, pseudonym, ip_hash, items, item_id, allow_partial, max_total, keeps_price, rank,
-        essential_item_ids, line_number, made_at, since, mail_domain, network)
+        essential_item_ids, extra_item_ids, line_number, made_at, since, mail_domain, network)
       SELECT $1, "accountId", person, pseudonym, "ipHash", items, items -> 0 ->> 'itemId', "allowPartial", "maxTotal", "keepsPrice", rank,
-        "essentialItemIds", "lineNumber", to_timestamp("madeAtMs" / 1000.0), nextval('queue_clock'), "mailDomain", network
+        "essentialItemIds", "extraItemIds", "lineNumber", to_timestamp("madeAtMs" / 1000.0), nextval('queue_clock'), "mailDomain", network
       FROM json_to_recordset($2) AS n ("accountId" text, person text, pseudonym text, "ipHash" text, items jsonb, "allowPartial" boolean,
         "essentialItemIds" text[], "maxTotal" bigint, "keepsPrice" boolean, rank int, "lineNumber" int, "madeAtMs" bigint,
-        "mailDomain" text, network text)
+        "extraItemIds" text[], "mailDomain" text, network text)
       ON CONFLICT (pseudonym, sale_id) WHERE rid IS NULL AND pseudonym IS NOT NULL DO UPDATE
       SET account_id = excluded.account_id, ip_hash = excluded.ip_hash, items = excluded.items, item_id = excluded.item_id,
         allow_partial = excluded.allow_partial, max_total = excluded.max_total, keeps_price = excluded.keeps_price,
         essential_item_ids = excluded.essential_item_ids, made_at = excluded.made_at, since = excluded.since, skip_reason = NULL,
-        mail_domain = coalesce(wish.mail_domain, excluded.mail_domain)`,
+        extra_item_ids = excluded.extra_item_ids, mail_domain = coalesce(wish.mail_domain, excluded.mail_domain)`,
     values: [sale.saleId, JSON.stringify(rows)],
   });
 }

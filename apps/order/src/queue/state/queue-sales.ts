@@ -63,6 +63,7 @@ interface OfferedItem extends ItemLimits {
   title: string;
   kind: string;
   price: number;
+  isExtra: boolean;
   /** Sold or not, and with those of later waves. */
   units: number;
   /** When staff last removed units from the armed sale. */
@@ -145,7 +146,7 @@ export async function readOffer(
     : await from.query<OfferedItem>({
         name: 'queue-offer',
         text: `SELECT item_id AS "itemId", kind, price, per_account AS "perAccount", product_no AS "productNo",
-          product_limit AS "productLimit", title, quota + later_units AS units, reduced_at_ms AS "reducedAtMs"
+          product_limit AS "productLimit", title, is_extra AS "isExtra", quota + later_units AS units, reduced_at_ms AS "reducedAtMs"
           FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)`,
         values: [sale.saleId, texts([...itemIds])],
       });
@@ -193,6 +194,7 @@ function itemsOfDocument({ items }: SaleDocument): OfferedItem[] {
     kind: item.kind,
     price: item.price,
     title: item.title,
+    isExtra: item.extra ?? false,
     units: item.quota,
     perAccount: itemLimitOf(item),
     ...(products.get(item.itemId) ?? { productNo: null, productLimit: null }),

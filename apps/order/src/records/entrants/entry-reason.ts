@@ -16,7 +16,7 @@ export interface Overtaking {
 
 /** What is known about a queue entry that has neither won nor left. */
 export interface QueueFacts {
-  entry: Pick<Entry, 'items' | 'allowPartial' | 'essentialItemIds' | 'rank' | 'skipReason'>;
+  entry: Pick<Entry, 'items' | 'allowPartial' | 'essentialItemIds' | 'extraItemIds' | 'rank' | 'skipReason'>;
   queue: 'served' | 'ended' | 'cancelled';
   /** Free units by item: now, or when the queue ended. */
   free: Map<string, number>;

@@ -101,7 +101,7 @@ const purchases: Declaration = {
 
 const queues: Declaration = {
   wish: {
-    plain: 'sale_id items essential_item_ids item_id rid skip_reason told',
+    plain: 'sale_id items essential_item_ids extra_item_ids item_id rid skip_reason told',
     rules: [
       {
         rows: `t.sale_id = ANY (:lineSaleIds) AND ${isPerson('t.account_id')} AND t.rid IS NULL`,
@@ -116,7 +116,7 @@ const queues: Declaration = {
   },
   // After `wish`, because deleting an entry adds its last version here.
   wish_history: {
-    plain: 'sale_id items essential_item_ids',
+    plain: 'sale_id items essential_item_ids extra_item_ids',
     rules: [{ rows: ofPlaces, pseudonyms: 'pseudonym skip_reason', stays: provesQueue }],
   },
   line_place: { plain: 'sale_id token', rules: [{ rows: ofPlaces, pseudonyms: 'pseudonym', stays: provesQueue }] },

@@ -158,10 +158,15 @@ export class ExportStore {
     return rows.length > 0;
   }
 
-  async hasEssentialItems(tx: Transaction, saleId: string): Promise<boolean> {
+  /** Whether any version of a ranked entry has this list of items. */
+  async hasEntryWith(
+    tx: Transaction,
+    saleId: string,
+    column: 'essential_item_ids' | 'extra_item_ids',
+  ): Promise<boolean> {
     const rows = await tx.queryLong(
-      `SELECT FROM wish WHERE sale_id = $1 AND rank IS NOT NULL AND essential_item_ids IS NOT NULL
-       UNION ALL SELECT FROM wish_history WHERE sale_id = $1 AND essential_item_ids IS NOT NULL LIMIT 1`,
+      `SELECT FROM wish WHERE sale_id = $1 AND rank IS NOT NULL AND ${column} IS NOT NULL
+       UNION ALL SELECT FROM wish_history WHERE sale_id = $1 AND ${column} IS NOT NULL LIMIT 1`,
       [saleId],
       batchTimeoutMs,
     );

@@ -19,10 +19,11 @@ export const queueSources = {
   // Every version of every ranked entry. Deleting an entry after the last round leaves its line as it was.
   queue: `SELECT rank, pseudonym AS account, items, allow_partial AS "allowPartial", max_total::float8 AS "maxTotal",
       skip_reason AS "skipReason", ${roundsUntil('since')} + 1 AS "firstRound", ${roundsUntil('until')} AS "lastRound", rid AS "orderId",
-      essential_item_ids AS "essentialItemIds"
-    FROM (SELECT rank, pseudonym, items, allow_partial, essential_item_ids, max_total, skip_reason, since, until, NULL AS rid
+      essential_item_ids AS "essentialItemIds", extra_item_ids AS "extraItemIds"
+    FROM (SELECT rank, pseudonym, items, allow_partial, essential_item_ids, extra_item_ids, max_total, skip_reason, since, until, NULL AS rid
         FROM wish_history WHERE sale_id = $1
-      UNION ALL SELECT rank, pseudonym, items, allow_partial, essential_item_ids, max_total, skip_reason, since, ${Number.MAX_SAFE_INTEGER}, rid
+      UNION ALL SELECT rank, pseudonym, items, allow_partial, essential_item_ids, extra_item_ids, max_total, skip_reason, since,
+          ${Number.MAX_SAFE_INTEGER}, rid
         FROM wish WHERE sale_id = $1 AND rank IS NOT NULL) AS versions
     ORDER BY rank, since`,
   // A sale can have thousands of items, so a round shows the free units of only those that it granted.

@@ -61,6 +61,14 @@ describe('the verifier catches a platform that', () => {
     expect(await findings(saleId)).toBe('round 2 of the queue served a direct buyer while rank 1 waited');
   });
 
+  it('grants a direct buyer the extra of a cart, one of whose main items is free', async () => {
+    const saleId = await at.sale({ items: [{ quota: 0 }, { quota: 1 }, { quota: 1, extra: true }] });
+    await queue.put(saleId, 'ann', [1, 1, 1], { allowPartial: true });
+    await hide(saleId, 1);
+    await queue.attempt(saleId, 'passer-by', [0, 0, 1]);
+    expect(await findings(saleId)).toBe('round 2 of the queue served a direct buyer while rank 1 waited');
+  });
+
   it.each([
     ['waits for', false, /^order \S+ has no grant, and was served while rank 1 waited$/],
     ['was granted', true, /^order \S+ has no grant, and took units that were granted to others$/],
@@ -102,6 +110,40 @@ describe('the export of a queue in which a cart waited for its essential item, t
         'it still was',
         (made) => Object.assign(versionOf(made, 2), needsFirstItem(saleId)),
         /not what an entry of rank 2 was waiting for/,
+      ],
+    ],
+  );
+});
+
+describe('the export of a queue in which a cart passed up its extra, then won it with one of two main items', () => {
+  let genuine: ParsedExport;
+  let saleId: string;
+  beforeAll(async () => {
+    saleId = await at.sale({ items: [{ quota: 0 }, { quota: 0 }, { quota: 3, extra: true }] });
+    await queue.put(saleId, 'ann', [1, 1, 1], { allowPartial: true });
+    await enter(saleId, { bob: [0, 0, 1] });
+    await queue.settle(saleId);
+    await queue.restock(saleId, [0, 1]);
+    await queue.settle(saleId);
+    genuine = await exportOf(at.database, saleId);
+  });
+
+  it('has a format that earlier verifiers refuse, and names extras only where there are some', () => {
+    expect(genuine.certificate['format']).toBe('floodgate-certificate/11');
+    expect(genuine.queue.map((entry) => entry['extraItemIds'])).toEqual([[`${saleId}-3`], undefined]);
+  });
+  rejects(
+    () => genuine,
+    [
+      [
+        'the item was no extra',
+        (made) => Object.assign(made.queue[0]!, { extraItemIds: [] }),
+        /served rank 2 while rank 1 waited/,
+      ],
+      [
+        'it won nothing but extras',
+        (made) => Object.assign(made.queue[0]!, { extraItemIds: [`${saleId}-2`, `${saleId}-3`] }),
+        /not what an entry of rank 1 was waiting for/,
       ],
     ],
   );

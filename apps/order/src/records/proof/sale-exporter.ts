@@ -36,7 +36,7 @@ import { sealedAtOnceMax, SealStore, type ChainHead, type SealedLedgerEntry } fr
  * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item,
  * the fourth one a shipping fee, the fifth one a raffle, the sixth one a paid order that has given back some of its units, or an
  * order with prices from before its reservation. The seventh one has the limit of a product, the eighth one a raffle of format 2,
- * the ninth one a queue entry with essential items, and the tenth one a reversed chargeback.
+ * the ninth one a queue entry with essential items, the tenth one a reversed chargeback, and the eleventh one an entry with extras.
  */
 const formats = {
   first: 'floodgate-certificate/1',
@@ -49,6 +49,7 @@ const formats = {
   eighth: 'floodgate-certificate/8',
   ninth: 'floodgate-certificate/9',
   tenth: 'floodgate-certificate/10',
+  eleventh: 'floodgate-certificate/11',
 } as const;
 const files = {
   ledger: 'ledger.ndjson',
@@ -188,8 +189,9 @@ export class SaleExporter {
     policy: SalePolicy,
     raffle: RaffleRecord | null,
   ): Promise<keyof typeof formats> {
+    if (await this.store.hasEntryWith(tx, policy.saleId, 'extra_item_ids')) return 'eleventh';
     if (await this.store.hasReversedChargebacks(tx, policy.saleId)) return 'tenth';
-    if (await this.store.hasEssentialItems(tx, policy.saleId)) return 'ninth';
+    if (await this.store.hasEntryWith(tx, policy.saleId, 'essential_item_ids')) return 'ninth';
     if (raffle?.terms) return 'eighth';
     if (policy.productLimits) return 'seventh';
     if (await this.store.needsSixthFormat(tx, policy.saleId)) return 'sixth';
@@ -281,6 +283,7 @@ function shown(
     shipping,
     shippingRefunded,
     essentialItemIds,
+    extraItemIds,
     ...row
   }: ExportRow,
   { ridSecret, personRule, hasQueue }: SalePolicy,
@@ -294,6 +297,7 @@ function shown(
       ...(typeof taken === 'number' ? { taken } : {}),
       ...(shippingRefunded ? { shippingRefunded } : {}),
       ...(essentialItemIds ? { essentialItemIds } : {}),
+      ...(extraItemIds ? { extraItemIds } : {}),
     };
   // The verifier sees only pseudonyms, so it cannot tell which accounts are one person.
   const person = personRule === 'mailbox' ? personKey(accountId) : accountId;

@@ -1,7 +1,7 @@
 import { itemLimitOf, laterWaves, productLimitsOf, unitsOfWaves, type SaleDocument } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 
-/** Writes the items of a sale's copy. Their limits never change afterwards, and neither do the variants that share one. */
+/** Writes the items of a sale's copy. Their limits never change afterwards, and neither do the variants that share one or the extras. */
 export async function copyItems(tx: Transaction, sale: SaleDocument): Promise<void> {
   const items = sale.items.map((item) => {
     const later = laterWaves(item.waves);
@@ -14,10 +14,10 @@ export async function copyItems(tx: Transaction, sale: SaleDocument): Promise<vo
   );
   await tx.query(
     `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota,
-       per_account, later_waves, later_units, tax_rate, options, product_no, product_limit)
+       per_account, later_waves, later_units, tax_rate, options, product_no, product_limit, is_extra)
        SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[],
          $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[], $14::float8[], $15::jsonb[], $16::int[],
-         $17::int[]) AS i`,
+         $17::int[], $18::boolean[]) AS i`,
     [
       sale.saleId,
       items.map((i) => i.itemId),
@@ -36,6 +36,7 @@ export async function copyItems(tx: Transaction, sale: SaleDocument): Promise<vo
       items.map((i) => (i.options ? JSON.stringify(i.options) : null)),
       items.map((i) => products.get(i.itemId)?.number ?? null),
       items.map((i) => products.get(i.itemId)?.limit ?? null),
+      items.map((i) => i.extra ?? false),
     ],
   );
 }

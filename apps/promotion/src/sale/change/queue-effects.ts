@@ -54,6 +54,7 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
   'items.taxRate': 'none', // It is included in the price.
   'items.perAccount': 'per-entry',
   'items.productLimit': 'per-entry',
+  'items.extra': () => 'extra',
   'items.quota': (_, { before, after }) => after.quota < before.quota && 'unavailable',
   'items.waves': 'none', // Entries wait for later waves, and their sum is the quota.
   'items.kind': 'none',

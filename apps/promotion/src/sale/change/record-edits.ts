@@ -60,6 +60,8 @@ function detailsOf(kind: string, sale: Sale, item?: SaleItem): Omit<Schema<'Queu
       return sale.onePerHousehold ? {} : null;
     case 'countries':
       return sale.shipping?.countries ? { countries: sale.shipping.countries } : null;
+    case 'extra':
+      return item ? { title: nameOf(item), extra: Boolean(item.extra) } : null;
     default:
       return item ? { title: nameOf(item) } : {};
   }

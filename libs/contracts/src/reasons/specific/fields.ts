@@ -144,6 +144,10 @@ export const fieldReasons = {
     { skuId: 'SHOE-42' },
     ({ skuId }) => `is the same as that of SKU ${skuId}: name the variant, or leave it out`,
   ),
+  'product-extra-differs': withParams(
+    { skuId: 'SOCKS-S' },
+    ({ skuId }) => `must be the same for all variants of a product, but differs from SKU ${skuId}`,
+  ),
   'product-limit-differs': withParams<{ skuId: string; limit: number | null }>(
     { skuId: 'SHOE-42', limit: 1 },
     ({ skuId, limit }) => `must be the same for all variants of a product: SKU ${skuId} has ${limit ?? 'none'}`,
