@@ -151,7 +151,7 @@ it('keeps orders on hold when their buyers add flat numbers, until staff release
   const seen = (await shop.reviews()).items[0]!;
   // This is how 1.3 stores an order that was held from the start.
   await database.query(`UPDATE recipient SET household_cleared = '{}' WHERE rid = $1`, [rids[2]]);
-  for (const flat of [1, 2])
+  for (const flat of [2, 1])
     accepted(await address(rids[flat]!, home(1, { lines: ['Musterstraße 1', `Wohnung ${flat}`] })));
   expect(await held(...rids)).toEqual([true, true, true]);
   expect(await shop.release(seen)).toMatchObject({ reason: 'review-changed' });

@@ -148,7 +148,7 @@ export const scenes: Scenes = {
       { state: 'active', copiedFrom: 'summer', entries: 0 },
       {
         ...ofSale({ ...sale, state: 'DRAFT', opensAt: inMinutes(600) }),
-        'GET /v1/admin/sales': pageOf(...['autumn', 'spring'].map((id) => ({ ...sale, id, state: 'DRAFT' }))),
+        'GET /v1/admin/sales': ({ query }) => (query.has('state') ? pageOf() : pageOf(sale, { ...sale, id: 'spring' })),
         [`POST ${path}/exclusions/copy`]: ({ body }) => ((sent = body), { copied: 1 }),
       },
     ),

@@ -51,7 +51,7 @@ async function repriceWaitlist(scene: QueueScene): Promise<string> {
 export async function restockAll(scene: QueueScene): Promise<string | null> {
   const { caller, cast, dice, records, saleId } = scene;
   const items = records.items.map(({ itemId }) => ({ itemId, quantity: dice.pick([1, 3, 8])! }));
-  if (!admitReturn(scene, items)) return null;
+  if (records.hasEnded || !admitReturn(scene, items)) return null;
   const request = { at: [saleId], body: { items, reason: 'Walk' } };
   records.model.addUnits(items);
   const expected = records.model.orders.slice(records.orders.length).map((order) => records.describe(order.items));
