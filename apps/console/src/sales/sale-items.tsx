@@ -11,6 +11,7 @@ import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
 import type { Shortage } from './code-shortage.js';
 import { useOutlookTexts } from './outlook-texts.js';
+import { useExtrasTexts } from './products/extras-texts.js';
 import { useProductTexts } from './products/products-texts.js';
 import { ItemContent } from './sale-content.js';
 import { useSalesTexts } from './sales-texts.js';
@@ -52,28 +53,7 @@ export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): 
         rows={items.slice(0, count)}
         idOf={({ id }) => id}
         columns={[
-          {
-            title: t.products,
-            show: (item) => (
-              <span class="item">
-                {item.imageUrl && (
-                  <img
-                    srcset={smallSizeOf(item.imageUrl)}
-                    src={item.imageUrl}
-                    alt=""
-                    loading="lazy"
-                    width="40"
-                    height="40"
-                  />
-                )}
-                <span>
-                  {item.title}
-                  <small>{item.skuId}</small>
-                  <ItemContent item={item} isOpen={isOpen} />
-                </span>
-              </span>
-            ),
-          },
+          { title: t.products, show: (item) => <Item item={item} isOpen={isOpen} /> },
           { title: t.price, isNumber: true, show: ({ price }) => <Amount value={price} /> },
           hasOldPrices && {
             title: t.oldPrice,
@@ -100,6 +80,29 @@ export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): 
       {voucher && <AddCodes saleId={sale.id} item={voucher} onClose={() => setVoucher(null)} />}
     </section>
   );
+}
+
+function Item({ item, isOpen }: { item: Schemas['SaleItem']; isOpen: boolean }): JSX.Element {
+  const { extra } = useExtrasTexts();
+  return (
+              <span class="item">
+                {item.imageUrl && (
+                  <img
+                    srcset={smallSizeOf(item.imageUrl)}
+                    src={item.imageUrl}
+                    alt=""
+                    loading="lazy"
+                    width="40"
+                    height="40"
+                  />
+                )}
+                <span>
+                  {item.title} {item.extra && <span class="chip">{extra}</span>}
+                  <small>{item.skuId}</small>
+                  <ItemContent item={item} isOpen={isOpen} />
+                </span>
+              </span>
+);
 }
 
 function Heading({ items }: Pick<Schemas['Sale'], 'items'>): JSX.Element {

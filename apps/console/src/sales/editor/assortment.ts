@@ -4,6 +4,7 @@ import { amountText } from '@floodgate/contracts/tables';
 import { isSettled, openWorkbook, readingOf, sheetOf } from '../../spreadsheet/columns/opened-file.js';
 import { productLimitOf, type Product } from '../../spreadsheet/products/check.js';
 import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
+import { extraMark } from '../../spreadsheet/products/extras.js';
 import { withValidSkus } from '../../spreadsheet/products/generated-skus.js';
 import { optionFields, type Field } from '../../spreadsheet/products/product-columns.js';
 import { productLayout, type ProductFile } from '../../spreadsheet/products/product-layout.js';
@@ -179,6 +180,7 @@ export function rowsOfItems(items: readonly SaleItem[]): ProductRow[] {
       taxRate: hasOneRate ? '' : taxRateText(item.taxRate),
       perAccount: productLimitOf(item) ?? '',
       variantLimit: (item.product && item.perAccount) || '',
+      ...(item.extra && { extra: extraMark }),
       imageUrl: [item.imageUrl ?? [], item.moreImageUrls ?? []].flat().join(' '),
       description: item.description ?? '',
     },
@@ -213,6 +215,7 @@ export function itemsFrom(
       ...(before?.product && { product: null, options: null }),
       ...(before?.moreImageUrls && { moreImageUrls: null }),
       ...(before?.productLimit && { productLimit: null }),
+      ...(before?.extra && { extra: null }),
       ...product,
       // The API has two fields for the limit of a product without variants. An armed sale refuses a change from one to the other.
       ...(before?.productLimit &&

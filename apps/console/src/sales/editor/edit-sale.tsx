@@ -10,9 +10,11 @@ import { say } from '../../parts/toast.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { ChangeReview } from '../consequences/change-review.js';
+import { ExtrasQuestion } from '../products/extras-question.js';
 import { cardsAtOnce, ProductCards } from '../products/product-cards.js';
 import { useProductTexts } from '../products/products-texts.js';
 import { productsOf } from '../products/variant-rows.js';
+import type { SaleType } from '../terms/form-field.js';
 import { ChangeRulesBanner, WithChangeRules } from '../terms/change-rules.js';
 import { useTermTexts, wordFor } from '../terms/terms-texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
@@ -119,7 +121,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
       <ChangeRulesBanner />
       <Steps shown={steps} current={step} linkOf={(one) => place.link([opened.id, 'edit', one])} />
       {step === 'products' ? (
-        <Products assortment={assortment} rows={rows} checked={checked} wasTried={wasTried} onChange={change} />
+        <Products {...{ assortment, rows, checked }} type={form.mode} wasTried={wasTried} onChange={change} />
       ) : (
         <SaleFields
           step={step}
@@ -158,7 +160,7 @@ function Save({
 }
 
 /** A few products are cards, and many are a table. */
-function Products({ wasTried, ...list }: Parameters<typeof ProductCards>[0]): JSX.Element {
+function Products({ wasTried, type, ...list }: Parameters<typeof ProductCards>[0] & { type: SaleType }): JSX.Element {
   const words = useProductTexts();
   const [isTable, setTable] = useState(() => productsOf(list.rows).size > cardsAtOnce);
   return (
@@ -169,6 +171,7 @@ function Products({ wasTried, ...list }: Parameters<typeof ProductCards>[0]): JS
         </button>
       </p>
       {isTable ? <CheckStep {...list} /> : <ProductCards {...list} wasTried={wasTried} />}
+      <ExtrasQuestion {...list} type={type} />
     </>
   );
 }

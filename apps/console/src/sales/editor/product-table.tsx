@@ -16,6 +16,7 @@ import { fields, type Field } from '../../spreadsheet/products/product-columns.j
 import { groupBy, type ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { shownText } from '../../spreadsheet/sheet.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
+import { useExtrasTexts } from '../products/extras-texts.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { withEdit, withNewRow, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor-texts.js';
@@ -246,6 +247,7 @@ function ProductLine({
   const names = useFieldNames();
   const language = useLanguage();
   const fixed = useFixed();
+  const { yes } = useExtrasTexts();
   const place = row.place ?? row.number;
   const textOf = (field: Field): string => {
     if (product && (field === 'price' || field === 'listPrice'))
@@ -254,6 +256,7 @@ function ProductLine({
       const count = field === 'quota' ? product.quota : productLimitOf(product);
       return count === null ? '' : formatCount(count);
     }
+    if (product && field === 'extra') return product.extra ? yes : '';
     if (product && field === 'taxRate') return taxRateText(product.taxRate);
     if (product?.imageUrl && field === 'imageUrl') return t.pictures(1 + (product.moreImageUrls?.length ?? 0));
     return shownText(row.values[field] ?? '');

@@ -5,6 +5,7 @@ import { say } from '../../parts/toast.js';
 import { openFile } from '../../spreadsheet/open-file.js';
 import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
 import { EarlierProducts } from '../products/earlier-products.js';
+import { ExtrasQuestion } from '../products/extras-question.js';
 import { ProductCards } from '../products/product-cards.js';
 import { useProductTexts } from '../products/products-texts.js';
 import { isBlank } from '../products/variant-rows.js';
@@ -58,6 +59,7 @@ function TypedProducts({ place, sale, list, wasTried }: Props): JSX.Element {
         onChange={change}
       />
       <ProductCards {...list} assortment={assortment} wasTried={wasTried} newProduct={newProduct} onChange={change} />
+      <ExtrasQuestion {...list} type={sale.form.mode} assortment={assortment} onChange={change} />
     </>
   );
 }
@@ -108,6 +110,7 @@ function ImportedProducts({ me, place, page, sale, list }: Props): JSX.Element {
       ) : (
         <>
           <CheckStep assortment={assortment} {...list} onChange={change} />
+          <ExtrasQuestion {...list} type={sale.form.mode} assortment={assortment} onChange={change} />
           <BuyersView me={me} checked={list.checked} />
         </>
       )}

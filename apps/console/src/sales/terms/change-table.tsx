@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { List } from '../../parts/list.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { useOutlookTexts } from '../outlook-texts.js';
+import { useExtrasTexts } from '../products/extras-texts.js';
 import { useProductTexts } from '../products/products-texts.js';
 import { Pictures } from '../sale-content.js';
 import { useSalesTexts } from '../sales-texts.js';
@@ -56,9 +57,11 @@ export function ChangeTable({ changes, items = [] }: Props): JSX.Element {
   const words = useTermTexts();
   const language = useLanguage();
   const { variantCount } = useProductTexts();
+  const { yes, no } = useExtrasTexts();
   const shown = ({ field }: Change, value: unknown, isAfter: boolean): string | JSX.Element => {
     const urls = pictureFields.includes(field) ? [value].flat().filter((url) => typeof url === 'string') : [];
     if (urls.length > 0) return <Pictures urls={urls} />;
+    if (field === 'extra') return value ? yes : no;
     if (field !== 'skuId') return valueText(field, value, words, language);
     if (value) return isAfter ? words.added : words.none;
     return isAfter ? words.removed : words.none;

@@ -1,8 +1,11 @@
 import { isRaffle, type Schemas } from '@floodgate/client';
+import { productCountOf } from '@floodgate/contracts/products';
 import type { JSX } from 'preact';
 import { Facts, type FactRow } from '../../parts/facts.js';
 import { useQuery } from '../../parts/use-query.js';
 import { Time, useLanguage } from '../../parts/values.js';
+import { useExtrasTexts } from '../products/extras-texts.js';
+import { canHaveExtras } from '../products/has-extras.js';
 import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import { useSalesTexts } from '../sales-texts.js';
 import { isTime } from '../terms/form-field.js';
@@ -49,7 +52,20 @@ export function SaleTerms({ sale, names = fieldNames }: { sale: Sale; names?: re
     return [[timeNames[name], sale[name] && <Time key={name} iso={sale[name]} />]];
   };
   const others = names.filter((name) => !timeToPay.includes(name));
-  return <Facts rows={[...timeToPay.flatMap(rowsOf), useProviders(sale), ...others.flatMap(rowsOf)]} />;
+  return (
+    <Facts rows={[...timeToPay.flatMap(rowsOf), useProviders(sale), ...others.flatMap(rowsOf), useExtras(sale)]} />
+  );
+}
+
+const extrasNamedMax = 5;
+
+/** Says "None" too, so that a merchant or an approver notices a forgotten mark. */
+function useExtras(sale: Sale): FactRow {
+  const t = useExtrasTexts();
+  if (!canHaveExtras(typeOf(sale), productCountOf(sale.items))) return [t.extras, null];
+  const all = [...new Set(sale.items.filter(({ extra }) => extra).map(({ product, title }) => product ?? title))];
+  const names = all.slice(0, extrasNamedMax).join(t.comma);
+  return [t.extras, all.length > extrasNamedMax ? t.andMore(names, all.length - extrasNamedMax) : names || t.none];
 }
 
 const modeChips = { test: 'warn', live: 'good', unknown: 'muted' } as const;

@@ -2,6 +2,7 @@ import { ColumnCheck, type DamageKind } from '@floodgate/contracts/tables';
 import { itemsMax } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
 import type { ErrorKind, ReportError } from './error-kind.js';
+import { ExtraCheck, isMarkedExtra } from './extras.js';
 import { fittedSku, skuLengthMax } from './generated-skus.js';
 import { markOf, type DecimalMark } from './number-text.js';
 import { optionFields, type Field } from './product-columns.js';
@@ -28,6 +29,7 @@ export interface Product {
   perAccount: number | null;
   /** Only for variants: the limit of all of them together. */
   productLimit?: number;
+  extra?: true;
   imageUrl: string | null;
   moreImageUrls?: string[];
   description?: string;
@@ -82,6 +84,7 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     titles: new TitleCheck(),
     firstWith: new Map(),
     limits: new Map(),
+    extras: new ExtraCheck(),
     hasSkus: own.some(({ values }) => textOf(values.skuId) !== ''),
     doubts: [],
   };
@@ -99,6 +102,7 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     if (stated) product.productLimit = stated.limit;
     else if (usualLimit && product.product) product.productLimit = usualLimit;
     else if (usualLimit) product.perAccount ??= usualLimit;
+    if (product.product && list.extras.has(product.product)) product.extra = true;
   }
   const kept = new Set(own);
   const leftOut = rows.filter((row) => !kept.has(row)).map(({ number }) => number);
@@ -146,6 +150,7 @@ interface List extends NumberList {
   firstWith: Map<string, number>;
   /** The limit of each product with variants, and the first row that states it. */
   limits: Map<string, { row: number; limit: number }>;
+  extras: ExtraCheck;
   hasSkus: boolean;
 }
 
@@ -164,6 +169,7 @@ function readRow(row: ProductRow, list: List): { product: Product | null; errors
   const variantLimit = readCount(row, 'variantLimit', list, error);
   const names = readNames(row, list, error);
   if (names.product && limit !== null) noteLimit(row, names.product, limit, list, error);
+  list.extras.add(row, names.product, error);
   const perAccount = names.product ? variantLimit : lowerOf(limit, variantLimit);
   const pictures = readPictures(row, error);
   const description = readText(row, 'description', charactersMax.description, error);
@@ -180,6 +186,7 @@ function readRow(row: ProductRow, list: List): { product: Product | null; errors
       price: { amount: price, currency },
       listPrice: listPrice === null ? null : { amount: listPrice, currency },
       ...(description ? { description } : {}),
+      ...(isMarkedExtra(row) && { extra: true }),
       ...(typeof taxRate === 'number' ? { taxRate } : {}),
     },
   };

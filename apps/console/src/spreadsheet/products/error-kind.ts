@@ -8,6 +8,8 @@ export type ErrorKind =
   | 'repeated'
   | 'same-title'
   | 'other-limit'
+  | 'other-extra'
+  | 'no-flag'
   | 'shared'
   | 'below-zero'
   | 'net'

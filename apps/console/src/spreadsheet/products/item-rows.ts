@@ -87,7 +87,7 @@ function itemOf(row: FileRow & Pick<ItemRow, 'options'>, family: Family, columns
   const lacks = (field: FileField): boolean => /^(?:parent)?$/.test(textOf(row.values[field]));
   const isShared = (at = -1): boolean => row.shared?.includes(at) ?? false;
   const priced = isParent && lacks('price') ? lead : row;
-  const inherited: FileField[] = ['taxRate', 'perAccount', 'currency'];
+  const inherited: FileField[] = ['taxRate', 'perAccount', 'extra', 'currency'];
   if (priced !== row) inherited.push('price', 'salePrice', 'listPrice', 'discount');
   if (isParent || isFlag(textOf(lead.values.tracked))) inherited.push('tracked');
   if (isParent) inherited.push('quota');

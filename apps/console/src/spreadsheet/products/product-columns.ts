@@ -15,6 +15,7 @@ export const fields = [
   'quota',
   'perAccount',
   'variantLimit',
+  'extra',
   'imageUrl',
   'description',
 ] as const;
@@ -177,6 +178,7 @@ export const rules: Readonly<Record<FileField, FieldRule>> = {
     headings: `variantlimit limitpervariant limitpersize maxpervariant maxpersize limitprovariante limitprogröße
       maxprogröße 规格限购 每规格限购 每个规格限购`,
   },
+  extra: { headings: 'extra isextra addon isaddon zusatzartikel 搭配商品 是否搭配商品' },
   imageUrl: {
     headings: `imageurl image imagelink imagesrc img picture pictureurl photo photourl mainimage bild bildurl bild-url
       bildlink foto produktbild 图片 图片链接 图片地址 主图 主图链接 商品图片 产品图片 imagen immagine zdjęcie фото 画像 images pictures

@@ -1,6 +1,7 @@
 import { headingOf, headingsIn, hasWord, isNamed, wordsOf, type Layout } from '../columns/layout.js';
 import { assign, isFree, type Column } from '../columns/column.js';
 import type { OpenedFile } from '../columns/opened-file.js';
+import { isFlag } from '../columns/row-groups.js';
 import type { SheetRow } from '../sheet.js';
 import { currenciesIn } from './currency.js';
 import { otherColumns } from './other-product-columns.js';
@@ -17,6 +18,7 @@ export const productLayout: Layout<FileField> = {
   fields: Object.keys(rules) as FileField[],
   others: otherColumns,
   refine: (columns, rows) => {
+    checkExtras(columns);
     findOptionNames(columns);
     findPercentages(columns);
     findTaxRates(columns);
@@ -38,6 +40,12 @@ export const namesSizeOrColour = (text: string): boolean =>
   namesSize(text) || headingsIn(colourHeadings).includes(headingOf(text));
 export const having = (columns: Columns, field: FileField): Columns =>
   columns.filter(({ meaning }) => meaning === field);
+
+/** In a supplier's file, a column called `Extra` may hold anything, such as a note or a fee. */
+function checkExtras(columns: Columns): void {
+  for (const column of having(columns, 'extra'))
+    if (column.state !== 'chosen' && !column.samples.some(isFlag)) assign(column, 'unused', 'known');
+}
 
 /** Shops write the name of an option, such as `Size`, into one column, and its value into one of the next. */
 function findOptionNames(columns: Columns): void {
