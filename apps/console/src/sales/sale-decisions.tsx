@@ -80,7 +80,7 @@ export function Proposal({ sale, me }: Props): JSX.Element | null {
       <h2>{t.proposal}</h2>
       <p>{t.proposalHint}</p>
       {!mayApprove && may(me, 'getApprovers', sale) && <Approvers />}
-      <ChangeTable changes={proposal.changes} />
+      <ChangeTable changes={proposal.changes} items={sale.items} />
       {proposal.priceRise && (
         <p>
           {priceRise}: <b>{priceRises[proposal.priceRise]}</b>

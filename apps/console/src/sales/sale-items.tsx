@@ -85,24 +85,17 @@ export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): 
 function Item({ item, isOpen }: { item: Schemas['SaleItem']; isOpen: boolean }): JSX.Element {
   const { extra } = useExtrasTexts();
   return (
-              <span class="item">
-                {item.imageUrl && (
-                  <img
-                    srcset={smallSizeOf(item.imageUrl)}
-                    src={item.imageUrl}
-                    alt=""
-                    loading="lazy"
-                    width="40"
-                    height="40"
-                  />
-                )}
-                <span>
-                  {item.title} {item.extra && <span class="chip">{extra}</span>}
-                  <small>{item.skuId}</small>
-                  <ItemContent item={item} isOpen={isOpen} />
-                </span>
-              </span>
-);
+    <span class="item">
+      {item.imageUrl && (
+        <img srcset={smallSizeOf(item.imageUrl)} src={item.imageUrl} alt="" loading="lazy" width="40" height="40" />
+      )}
+      <span>
+        {item.title} {item.extra && <span class="chip">{extra}</span>}
+        <small>{item.skuId}</small>
+        <ItemContent item={item} isOpen={isOpen} />
+      </span>
+    </span>
+  );
 }
 
 function Heading({ items }: Pick<Schemas['Sale'], 'items'>): JSX.Element {

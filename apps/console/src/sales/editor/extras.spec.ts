@@ -20,7 +20,7 @@ it.each([
 });
 
 it('names variants that disagree, and a cell that is neither yes nor no', () => {
-  expect((imported('Extra', '', 'yes', 'no', 'maybe')).errors).toEqual(['4 extra other-extra', '5 extra no-flag']);
+  expect(imported('Extra', '', 'yes', 'no', 'maybe').errors).toEqual(['4 extra other-extra', '5 extra no-flag']);
 });
 
 it('does not take a column of notes for the mark', () => {

@@ -33,7 +33,9 @@ export function ExtrasQuestion({ type, assortment, rows, checked, onChange }: Pr
   const found = products.filter(({ name }) => !hasSearch || name.toLowerCase().includes(search.trim().toLowerCase()));
   const shown = new Set([...found.slice(0, choicesMax), ...marked.slice(0, choicesMax)]);
   const mark = (variants: Variants, isExtra: boolean): void =>
-    onChange(variants.reduce((next, { number }) => withEdit(next, number, 'extra', isExtra ? extraMark : ''), assortment));
+    onChange(
+      variants.reduce((next, { number }) => withEdit(next, number, 'extra', isExtra ? extraMark : ''), assortment),
+    );
   return (
     <div class="card extras-question">
       <fieldset disabled={isFixed} aria-describedby={hintId}>
