@@ -50,7 +50,7 @@ export { refundText } from './order/reservation-texts.js';
 export { describePurchase, type PurchaseDescription } from './purchase/describe-purchase.js';
 export { offerFor, type Offer } from './purchase/offer.js';
 export { openPurchase } from './purchase/purchase-session.js';
-export type { ActionInput, BuyOptions, PurchaseAction, PurchaseAttempt } from './purchase/types.js';
+export type { ActionInput, BuyOptions, EntryOptions, PurchaseAction, PurchaseAttempt } from './purchase/types.js';
 export type { PurchaseOptions, PurchaseSession, PurchaseState, PurchaseView } from './purchase/types.js';
 export { forgetPurchases, unfinishedSales } from './purchase/unfinished.js';
 export { checkRaffleResult } from './raffle/check.js';

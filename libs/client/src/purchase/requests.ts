@@ -18,7 +18,7 @@ export class Requests {
   /** Resolves as soon as the request is decided or in the queue, where it stays even if its items sell out. */
   submit(items: Items, maxTotal: BuyOptions['maxTotal']): Promise<Result<unknown>> {
     const { allowPartial = false, entryOptions } = this.options;
-    const options = { ...entryOptions?.(items), maxTotal, allowPartial, waitsForReturns: true };
+    const options = { allowPartial, ...entryOptions?.(items), maxTotal, waitsForReturns: true };
     return new Promise((resolve, reject) => {
       this.untilDecided(items, options).then(resolve, reject);
       this.#onQueued = () => resolve({ ok: true, value: null });

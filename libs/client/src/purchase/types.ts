@@ -58,7 +58,7 @@ export interface PurchaseOptions {
   returnedOrder?: string | null;
 }
 
-export type EntryOptions = Pick<SessionReserveOptions, 'essentialItemIds' | 'keepsEntry'>;
+export type EntryOptions = Pick<SessionReserveOptions, 'allowPartial' | 'essentialItemIds' | 'keepsEntry'>;
 
 export interface ActionInput {
   /** Required for `enter-address`. */

@@ -61,11 +61,14 @@ function skipRefusal({ skipReason, items }: QueueEntry, { limits, items: offered
  * The refusal for a buyer who does not want to wait for returned units. Null while the entry can be served, and while the whole sale is
  * waiting for more units, because there is nothing else to choose then.
  */
-function soldOutFor({ items, allowPartial, essentialItemIds, skipReason }: QueueEntry, sale: Sale): Refusal | null {
+function soldOutFor(entry: QueueEntry, sale: Sale): Refusal | null {
+  const { items, allowPartial, essentialItemIds, extraItemIds = [], skipReason } = entry;
   const short = sale.items.filter(({ id, remaining }) =>
     items.some((one) => one.itemId === id && one.quantity > remaining),
   );
-  const essential = short.find(({ id }) => essentialItemIds?.includes(id));
+  const shortMain = short.filter(({ id }) => !extraItemIds.includes(id));
+  const lacksMain = shortMain.length === items.length - extraItemIds.length;
+  const essential = short.find(({ id }) => essentialItemIds?.includes(id)) ?? (lacksMain ? shortMain[0] : undefined);
   if (sale.state !== 'OPEN' || short.length < (allowPartial && !skipReason && !essential ? items.length : 1))
     return null;
   const { id: itemId, remaining, unpaid, nextUnitsAt: moreAt } = essential ?? short[0]!;

@@ -109,6 +109,16 @@ describe.each(['a session', 'no session'])('`reserve` with %s', (kind) => {
     expect(await later(call(cart, options))).toMatchObject({ ok: false, reservationId: 'R1' });
   });
 
+  it('is refused if only an extra is left, but does not need the extra', async () => {
+    drop.sale.items.find(({ id }) => id === '47')!.extra = true;
+    [queue.ahead, drop.stockOf('42').remaining] = [0, 0];
+    const cart = [...socks, ...shoes];
+    const refusal = await later(call(cart, { allowPartial: true }));
+    expect([refusal, ordered()]).toMatchObject([{ code: 'SOLD_OUT', itemId: '42' }, []]);
+    [drop.stockOf('42').remaining, drop.stockOf('47').remaining] = [1, 0];
+    expect(await later(call(cart, { allowPartial: true }))).toMatchObject({ value: { items: shoes } });
+  });
+
   it('leaves if the available part costs more than the whole cart', async () => {
     [queue.skipReason, drop.stockOf('42').remaining] = ['part-costs-more', 0];
     const result = call([...shoes, ...socks], { allowPartial: true });

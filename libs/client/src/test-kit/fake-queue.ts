@@ -82,6 +82,9 @@ export class FakeQueue {
     if (!request) return null;
     const total = totalOf(sale, request.items)!;
     const { allowPartial = false, essentialItemIds = [], maxTotal = total } = request;
+    const extraItemIds = request.items
+      .map(({ itemId }) => itemId)
+      .filter((itemId) => sale.items.some(({ id, extra }) => id === itemId && extra));
     const waitlist = this.waitlist({ sale, stock });
     const isWaiting = !order && (!!waitlist || !['ENDED', 'WITHDRAWN'].includes(stock.state));
     return {
@@ -93,6 +96,7 @@ export class FakeQueue {
       items: request.items.map((item) => ({ ...item, ahead: order || rank === null ? null : this.ahead })),
       allowPartial,
       ...(essentialItemIds.length > 0 && { essentialItemIds }),
+      ...(allowPartial && extraItemIds.length > 0 && extraItemIds.length < request.items.length && { extraItemIds }),
       maxTotal,
       total,
       rank,
@@ -126,6 +130,7 @@ export class FakeQueue {
       made.stock.items.some(({ id, remaining }) => id === itemId && remaining >= quantity),
     );
     if (entry.essentialItemIds?.some((id) => !orderedItems.some(({ itemId }) => itemId === id))) return;
+    if (orderedItems.every(({ itemId }) => entry.extraItemIds?.includes(itemId))) return;
     if (orderedItems.length >= (entry.allowPartial ? 1 : entry.items.length))
       this.order = {
         reservationId: made.reserve(orderedItems, this.takeWindow(entry, made))['reservationId'] as string,
