@@ -24,10 +24,10 @@ async function shows(page: Page, text: string, picture: string): Promise<void> {
 
 it('a sold-out add-on does not cost the rest of the cart, and the page names it', async () => {
   const made = scenes['waiting']!();
-  made.sale.items[0]!.price.amount = made.sale.items[1]!.price.amount + 100;
+  made.sale.items[1]!.extra = true;
   const page = await tabs.open(fake(made), '/#/sale/S1', phone);
   for (const item of ['Glass star', 'Stoneware mug']) await button(page, `Join the queue: ${item}`).click();
-  await shows(page, 'include whatever else is in stock.', 'cart');
+  await shows(page, 'never just an extra.', 'cart');
   made.stock.items[1]!.remaining = 0;
   made.queue!.ahead = 0;
   await shows(page, 'Not ordered: Stoneware mug, forest.', 'partial');

@@ -13,7 +13,9 @@ interface Props {
 /** The bar at the bottom of the screen: the way to the checkout, on phones, and the selected items. */
 export function Dock({ clock, purchase: { state }, children }: Props): JSX.Element | null {
   const second = useSecondScript();
-  const pay = state.name === 'to-pay' && second && <second.PayBar clock={clock} order={state.reservation} />;
+  const pay = state.name === 'to-pay' && second && (
+    <second.PayBar clock={clock} order={state.reservation} hasCart={!!children} />
+  );
   if (!pay && !children) return null;
   return (
     <div class="dock">

@@ -452,7 +452,6 @@ export const wait = {
 export const stateDetails = {
   yourPlace: 'Ihre Nummer',
   promise: 'Wir reservieren automatisch für Sie, sobald Sie an der Reihe sind und genug verfügbar ist.',
-  takesPart: 'Ist ein Artikel ausverkauft, erhalten Sie die übrigen.',
   sound: 'Ton abspielen, wenn ich dran bin',
   exclusions: (count: string, entries: string) =>
     `Der Shop hat nach der Auslosung geändert, wer von diesem Verkauf ausgeschlossen ist (Ausschlüsse: ${count}, betroffene Plätze: ${entries}). Die ausgeloste Reihenfolge bleibt gleich.`,
@@ -505,9 +504,18 @@ export const choiceBar = {
 };
 
 export const entryTerms = {
-  essential: 'Muss dabei sein',
-  waitsForEssentials:
-    'Wir bestellen erst, wenn die markierten Artikel verfügbar sind. Die übrigen kommen dazu, soweit vorrätig.',
+  gets: {
+    any: 'Sie erhalten eine Bestellung mit allem, was davon verfügbar ist, wenn Sie dran sind.',
+    mainItem:
+      'Sie erhalten eine Bestellung mit allem, was davon verfügbar ist, wenn Sie dran sind, aber nie nur ein Extra.',
+    everything: 'Wir bestellen erst, wenn alles gleichzeitig verfügbar ist.',
+    essential: (items: string) => `Wir bestellen erst, wenn wir ${items} haben. Der Rest kommt dazu, soweit vorrätig.`,
+  },
+  everything: 'Nur wenn ich alles bekomme',
+  extra: 'Extra',
+  separate: 'Ein Kauf wird zu einer eigenen Bestellung. Ihr Platz bleibt erhalten.',
+  otherVariant: (item: string) =>
+    `Statt ${item} können Sie eine vorrätige Variante kaufen. Für den Rest behalten Sie Ihren Platz.`,
   oneUnpaid: 'Bitte bezahlen Sie andere Bestellungen sofort. Solange eine offen ist, werden Sie übersprungen.',
 };
 

@@ -58,7 +58,7 @@ export function BuyRow(props: Props): JSX.Element {
   const refusal = isPressed && refusalBelow(props);
   return (
     <div class="row buy">
-      {main.reserves && hasOthers && !laterIn(view) && !item?.soldOut && (
+      {main.reserves && hasOthers && isSelectable(props, chosen) && (
         <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={askForOption ?? toggle}>
           {t.select}
         </button>
@@ -112,6 +112,10 @@ const quantityOptions = (max: number, { t }: Words): JSX.Element[] =>
       {t.pieces(index + 1)}
     </option>
   ));
+
+/** Buying an extra is a separate order, but a waiting buyer may only want it together with the entry. */
+const isSelectable = ({ item, view }: Props, chosen: number): boolean =>
+  !item?.soldOut && (!laterIn(view) || (!!item?.extra && view.phase === 'open' && !chosen));
 
 /** Whether the buyer's last attempt came from this button. */
 const wasPressed = ({ item, purchase: { state }, hasOthers }: Props): boolean =>

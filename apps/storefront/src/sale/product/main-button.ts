@@ -43,7 +43,7 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
   const items = [{ itemId: item.id, quantity }];
   // A product whose size isn't picked yet has no ID.
   const isRequested = !!view.wanted?.some(ofSameProduct(item, view.sale!));
-  const side = view.wanted && !isRequested && !item.soldOut && sidePurchase(items, view);
+  const side = view.wanted && !item.soldOut && sidePurchase(items, view);
   const waits = !side && (!!later || item.soldOut);
   const press = (): void => (hasOthers && waits ? setInCart(purchase, item.id, quantity) : void session.buy(items));
   const buying = (text: string): MainButton => ({ text, press, reserves: true });
@@ -58,7 +58,11 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
     'choose-another': { text: another, press: askForAnother },
     sending: { text: waits ? t.wishing : t.buying, reserves: true },
     requested: {
-      text: state.account ? (item.soldOut && !awaitsResult(view) ? t.waitlisted : t.requested) : t.selected,
+      text: state.account
+        ? (item.soldOut || state.name === 'size-gone') && !awaitsResult(view)
+          ? t.waitlisted
+          : t.requested
+        : t.selected,
       reserves: true,
       isDone: !item.soldOut,
     },
@@ -72,6 +76,7 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
     (one) => one.state !== 'RELEASED' && one.items.some(({ itemId }) => itemId === item.id),
   );
   if (side) buttons.request = buttons[side === 'beside' ? 'reserve' : isHeld ? 'limit-reached' : 'change-request'];
+  else if (isRequested && view.phase === 'open') buttons.request = buttons['change-request'];
   // Until a size is picked, the item has no ID, and there is nothing to change a request to. A first-come sale has no waitlist to offer.
   const mustChoose = hasAlternative && (!item.id || view.sale?.firstCome);
   const button = buttons[mustChoose ? 'choose-another' : offerFor(view, [item], hasOthers || !item.id)];

@@ -22,7 +22,9 @@ export function Stock({ item, view }: { item: SaleItem | undefined; view: Purcha
   // A refusal may know better than the last poll.
   if (remaining === 0 || offerFor(view, [item]) === 'sold-out')
     return <p class="stock">{hasCounts && unpaid ? t.unpaid(unpaid) : t.soldOut}</p>;
-  if (!hasCounts) return <p class="stock" />;
+  // Units of an item that the buyer is still waiting for are not for this entry, so their number would only mislead.
+  const isWaitedFor = view.phase !== 'upcoming' && view.wanted?.some(({ itemId }) => itemId === item.id);
+  if (!hasCounts || isWaitedFor) return <p class="stock" />;
   // An item is only running out once some have sold and no more are planned.
   if (view.phase === 'upcoming' || remaining >= quota || nextUnitsAt)
     return <p class="stock">{t.available(remaining)}</p>;

@@ -7,15 +7,14 @@ import {
   type PurchaseView,
 } from '@floodgate/client';
 import { deviceStorage, readJson, tabStorage } from '@floodgate/pages';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { openProvider, paymentRequest } from '../../checkout/open-provider.js';
 import { forgetReturn, returnedOrder } from '../../checkout/returned-order.js';
 import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
 import { payWhenShown } from '../../recipient/before-paying.js';
 import { useWords } from '../../texts/words.js';
 import { beginSteps, type EmitStep } from '../sale-steps.js';
-import { essentialsOf } from './essentials.js';
-import { sidePurchase } from './side-purchase.js';
+import { entryOptionsFor } from './entry-options.js';
 
 export interface PurchaseProps {
   saleId: string;
@@ -34,8 +33,6 @@ export interface Purchase {
   isPaidInShop: boolean;
   /** The provider's URL, if the frame around the element has not let the page open it. */
   blockedUrl: string | null;
-  /** Changes which items of the waiting entry are essential. */
-  setEssentials: (itemIds: string[]) => Promise<void>;
 }
 
 /** Connects the client's purchase session to this page's login, address form and events. */
@@ -44,16 +41,9 @@ export function usePurchase({ saleId, logins, emit, isPaidInShop }: PurchaseProp
   const { language } = useWords();
   const [newest, setNewest] = useState<string | null>(null);
   const [blockedUrl, setBlockedUrl] = useState<string | null>(null);
-  const [options] = useState<PurchaseOptions>({ tabStorage, allowPartial: true });
-  const picked = useRef<string[] | null>(null);
+  const [options] = useState<PurchaseOptions>({ tabStorage });
   Object.assign(options, {
-    entryOptions: (items) => {
-      const essentialItemIds = picked.current ?? essentialsOf(items, session.view);
-      return {
-        ...(essentialItemIds.length > 0 && { essentialItemIds }),
-        keepsEntry: sidePurchase(items, session.view) === 'beside',
-      };
-    },
+    entryOptions: (items) => entryOptionsFor(items, session.view),
     returnedOrder: returnedOrder(saleId),
     isOwnLogin: () => isOwnLogin(logins),
     // The storefront's own dialog opens for `state.afterLogin`.
@@ -78,12 +68,7 @@ export function usePurchase({ saleId, logins, emit, isPaidInShop }: PurchaseProp
     forgetReturn();
     takeOverChoice(session, `floodgate choice ${saleId} ${state.account}`);
   }, [state.account]);
-  const setEssentials = async (itemIds: string[]): Promise<void> => {
-    picked.current = itemIds;
-    await session.buy(view.wanted!, { maxTotal: view.entry?.maxTotal });
-    picked.current = null;
-  };
-  return { session, view, state, newest, isPaidInShop, blockedUrl, setEssentials };
+  return { session, view, state, newest, isPaidInShop, blockedUrl };
 }
 
 /** Version 1.1 kept an account's request in the browser. It joins the queue on the buyer's next visit. */

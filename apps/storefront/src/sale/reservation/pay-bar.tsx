@@ -16,13 +16,15 @@ const visibleRatio = 0.98;
 interface Props {
   clock: ServerClock;
   order: { id: string; payBy: string | null };
+  /** Whether the dock also has a cart, which can cover the Pay button. */
+  hasCart?: boolean;
 }
 
 /**
  * Leads to an order's checkout while its Pay button is off a phone's screen. The bar never places the order itself, because
  * German law requires the items and the total directly above a button that does (§ 312j BGB).
  */
-export function PayBar({ clock, order: { id, payBy } }: Props): JSX.Element {
+export function PayBar({ clock, order: { id, payBy }, hasCart }: Props): JSX.Element {
   const { t } = useWords();
   const bar = useRef<HTMLDivElement>(null);
   const [isNeeded, setNeeded] = useState(false);
@@ -32,11 +34,10 @@ export function PayBar({ clock, order: { id, payBy } }: Props): JSX.Element {
     const card = findCard();
     const button = card?.querySelector('.pay');
     if (!card || !button) return undefined;
+    const cartPx = bar.current!.parentElement!.querySelector<HTMLElement>('.cart')?.offsetHeight ?? 0;
     const observer = new IntersectionObserver(
       (changes) => setNeeded(changes.at(-1)!.intersectionRatio < visibleRatio),
-      {
-        threshold: visibleRatio,
-      },
+      { threshold: visibleRatio, rootMargin: `0px 0px -${cartPx}px` },
     );
     const onFocus = ({ target }: Event): void =>
       void requestAnimationFrame(() => uncover(target, bar.current?.parentElement));
@@ -46,7 +47,7 @@ export function PayBar({ clock, order: { id, payBy } }: Props): JSX.Element {
       observer.disconnect();
       card.removeEventListener('focusin', onFocus);
     };
-  }, [id]);
+  }, [id, hasCart]);
   const goToCheckout = (): void => {
     const next = findCard()?.querySelector<HTMLElement>('.field :is(:invalid, [aria-invalid=true]), .due');
     next?.focus({ preventScroll: true });

@@ -16,7 +16,7 @@ import type { Chosen } from '../request/choice-bar.js';
 import type { Purchase } from '../request/use-purchase.js';
 import { isInBand, sentencePlaces } from '../state/sentence-places.js';
 import css from './cart.css?inline';
-import { EntryTerms, EssentialBox } from './entry-terms.js';
+import { EntryTerms, ItemTag } from './entry-terms.js';
 
 addStyles(css);
 
@@ -45,8 +45,8 @@ export function Cart({ pictureBase, ...props }: Props & { pictureBase: string })
             </div>
           ),
           picture: (item) => <Picture url={photoOf(item, sale)} title={nameOf(item)} base={pictureBase} sizes="32px" />,
-          option: (item) => <EssentialBox item={item} purchase={purchase} />,
-          terms: <EntryTerms purchase={purchase} />,
+          option: (item) => <ItemTag {...props} item={item} />,
+          terms: <EntryTerms {...props} />,
           action: (chosen) => <Action {...props} {...chosen} />,
         }}
       />
@@ -79,7 +79,10 @@ function Sentence({ sale, purchase, short }: Props & { short: SaleItem | undefin
   const ofShort = short && ({ ...facts, name: 'size-gone', item: short, isKept: !!state.request } as const);
   const about = sentencePlaces[state.name] === 'choice' ? state : ofShort;
   const refusal = isCartAttempt(state) && state.attempt?.refusal;
-  if (!refusal || (about && refusal.code === 'SOLD_OUT') || refusal.code === 'PRICE_CHANGED')
+  // The state says what has sold out in the cart, but not in a separate purchase.
+  const isSaid =
+    about && refusal && refusal.code === 'SOLD_OUT' && cartOf(state).some(({ itemId }) => itemId === refusal.itemId);
+  if (!refusal || isSaid || refusal.code === 'PRICE_CHANGED')
     return (
       <p class="promise" role="status">
         {state.isRetrying && isCartAttempt(state) ? words.t.retrying : about && stateSentence(about, words.language)}

@@ -53,7 +53,11 @@ export function ProductTile({ sizes, isFirst = false, isTeaser, ...props }: Prop
           <ProductLink productId={first.id}>{nameOf(first)}</ProductLink>
         </h2>
         <Price item={item} sale={sale} isLowest={variants.some(({ price }) => price.amount > item.price.amount)} />
-        {rows ? rows.stock(variants) : !isOver && <Stock item={item} view={purchase.view} />}
+        {rows
+          ? rows.stock(variants)
+          : !isOver && (
+              <Stock item={(view.phase !== 'upcoming' && view.wanted && chosen[0]) || item} view={purchase.view} />
+            )}
       </div>
       {!isTeaser && !isOver && <TileAction {...props} hasOptions={hasOptions} isChosen={!!chosen[0]} />}
     </li>

@@ -15,6 +15,7 @@ import { ProductTile } from './product-tile.js';
 import css from './several.css?inline';
 import { useSeveralTexts } from './several-texts.js';
 import { useEmptiedCart } from './use-emptied-cart.js';
+import { useSideOrder } from './use-side-order.js';
 
 addStyles(css + gridCss + listCss);
 
@@ -32,6 +33,7 @@ export function SeveralProducts(props: ShowcaseProps): JSX.Element {
   const [search, setSearch] = useState<Search>({ text: '', pages: 1 });
   const frame = useFocusOfProduct(shown?.[0].id);
   useEmptiedCart(buying.purchase);
+  useSideOrder(buying.purchase);
   return (
     <div ref={frame} class="several" tabIndex={-1}>
       {shown ? (

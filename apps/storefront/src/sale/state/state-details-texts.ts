@@ -4,7 +4,6 @@ export const useDetailTexts = buyerTextsOf('stateDetails', {
   en: {
     yourPlace: 'Your number',
     promise: "We'll reserve your items automatically if they're available when it's your turn.",
-    takesPart: "If one sells out, you'll get the rest.",
     sound: "Play a sound when it's my turn",
     exclusions: (count: string, entries: string) =>
       `The shop changed who is excluded from this sale after the draw (exclusions: ${count}, entries affected: ${entries}). The drawn order hasn't changed.`,
@@ -18,7 +17,6 @@ export const useDetailTexts = buyerTextsOf('stateDetails', {
   'zh-CN': {
     yourPlace: '您的排队号',
     promise: '排到您时如仍有货，将自动为您下单。',
-    takesPart: '若部分商品售罄，其余商品照常下单。',
     sound: '排到时响铃提醒',
     exclusions: (count, entries) =>
       `摇号后，商家调整了本场的限制参与名单（共 ${count} 项，涉及 ${entries} 条排队记录），摇号顺序不变。`,
