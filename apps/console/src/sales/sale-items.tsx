@@ -2,6 +2,7 @@ import { formatCount, type Schemas } from '@floodgate/client';
 import { productCountOf } from '@floodgate/contracts/products';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { useOverviewTexts } from '../overview/overview-texts.js';
 import { List, type Column } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
@@ -29,13 +30,16 @@ interface Props {
   mayAddCodes: boolean;
   /** Absent while it is not known whether codes are missing. */
   shortages: readonly Shortage[] | undefined;
+  /** The units in stock, by item. Absent before the opening, and while they aren't known. */
+  left: ReadonlyMap<string, number> | undefined;
   lastColumn: Column<Schemas['SaleItem']> | false;
 }
 
 /** The products of a sale. */
-export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): JSX.Element {
+export function SaleItems({ sale, mayAddCodes, shortages, left, lastColumn }: Props): JSX.Element {
   const t = useSalesTexts();
   const { rate } = useTaxTexts();
+  const { figures } = useOverviewTexts();
   const [count, setCount] = useState(rowsAtFirst);
   const [voucher, setVoucher] = useState<Schemas['SaleItem'] | null>(null);
   const { items } = sale;
@@ -62,6 +66,7 @@ export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): 
           },
           hasRates && { title: rate, isNumber: true, show: ({ taxRate }) => taxRateText(taxRate) },
           { title: t.units, isNumber: true, show: ({ quota }) => formatCount(quota) },
+          left !== undefined && { title: figures.left, isNumber: true, show: ({ id }) => countText(left.get(id)) },
           hasLimits && { title: t.perAccount, isNumber: true, show: (item) => <Limit item={item} /> },
           hasCodes && {
             title: t.codes,
@@ -81,6 +86,8 @@ export function SaleItems({ sale, mayAddCodes, shortages, lastColumn }: Props): 
     </section>
   );
 }
+
+const countText = (count: number | undefined): string => (count === undefined ? '–' : formatCount(count));
 
 function Item({ item, isOpen }: { item: Schemas['SaleItem']; isOpen: boolean }): JSX.Element {
   const { extra } = useExtrasTexts();
@@ -104,11 +111,7 @@ function Heading({ items }: Pick<Schemas['Sale'], 'items'>): JSX.Element {
   const variants = items.filter(({ product }) => product).length;
   return (
     <h2>
-      {t.products}{' '}
-      <small>
-        {formatCount(productCountOf(items))}
-        {variants > 0 && ` · ${variantCount(variants)}`}
-      </small>
+      {t.products} ({formatCount(productCountOf(items))}) {variants > 0 && <small>{variantCount(variants)}</small>}
     </h2>
   );
 }

@@ -9,7 +9,7 @@ const useTexts = textsOf({
   en: {
     title: 'Reminders',
     hint: 'Buyers who signed up for an email reminder.',
-    waiting: 'Waiting',
+    waiting: 'To be sent',
     sent: 'Sent',
     dropped: 'Not sent (too late or sale cancelled)',
     failed: 'Undeliverable',

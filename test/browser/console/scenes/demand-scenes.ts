@@ -134,7 +134,10 @@ export const scenes: Scenes = {
   },
   'waitlist-end': {
     ...afterClose(),
-    act: async (page) => (await moreActions(page)).filter({ hasText: /waitlist end|候补结束时间/ }).click(),
+    act: async (page) => {
+      await page.locator('.sale-standing', { hasText: /waitlist|候补/ }).waitFor();
+      await (await moreActions(page)).filter({ hasText: /waitlist end|候补结束时间/ }).click();
+    },
     shows: 'body:has(.add-units) dialog [type=datetime-local]',
   },
   'waitlist-copy': {

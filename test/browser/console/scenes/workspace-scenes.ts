@@ -100,7 +100,8 @@ export const scenes: Scenes = {
       await page.locator('[role=tab][aria-selected=true]').focus();
       for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
     },
-    shows: '.workspace:has([aria-selected=true][href$=products]:focus) .sale-items',
+    shows:
+      '.workspace:has([aria-selected=true][href$=products]:focus) .sale-items tbody tr:last-child .number:text-is("1")',
   },
   settings: { ...drop, at: '#/sales/autumn/settings', shows: '.sale-terms dd >> text=/^10/' },
   'more-actions': {

@@ -28,7 +28,7 @@ interface Props {
 /** One tile per size, grouped by product. Sizes with more people waiting than units in stock stand out. */
 export function SizeGrid({ items, rows, overview, productsMax, children }: Props): JSX.Element {
   const t = useOverviewTexts();
-  const { unpaid } = useDemandTexts();
+  const { unpaid, missed } = useDemandTexts();
   const { products: title } = useSalesTexts();
   const products = [...groupBy(items, ({ product, id }) => (product ? `of ${product}` : id)).values()].slice(
     0,
@@ -36,7 +36,7 @@ export function SizeGrid({ items, rows, overview, productsMax, children }: Props
   );
   const byId = new Map(rows?.map((row) => [row.itemId, row]));
   const all: Figure[] = [
-    ['waiting', overview && hasEnded(overview) ? t.missedOut : t.figures.waiting],
+    ['waiting', overview && hasEnded(overview) ? missed : t.figures.waiting],
     ['left', t.figures.left],
     ['awaitingPayment', unpaid],
     ['paid', t.figures.paid],

@@ -5,7 +5,7 @@ import { SaleWaves } from '../../waves/sale-waves.js';
 import { AdjustStock } from '../demand/adjust-stock.js';
 import { isShareable } from '../publish/share-sale.js';
 import { SaleItems } from '../sale-items.js';
-import { mayAddCodes, type SaleProps } from './sale-props.js';
+import { isBeforeOpening, mayAddCodes, type SaleProps } from './sale-props.js';
 
 /** What the sale sells, and when its units are released. */
 export function ProductsTab({ sale, me, overview, shortage }: SaleProps): JSX.Element {
@@ -18,6 +18,7 @@ export function ProductsTab({ sale, me, overview, shortage }: SaleProps): JSX.El
         sale={sale}
         mayAddCodes={mayAddCodes(me, sale)}
         shortages={shortage.value?.items}
+        left={overview.value && !overview.error && !isBeforeOpening(sale) ? left : undefined}
         lastColumn={
           mayAdjust && {
             title: t.stock,

@@ -9,6 +9,7 @@ export const useWorkspaceTexts = textsOf({
     tabsLabel: 'Sale',
     tabs: { overview: 'Overview', entrants: 'Entrants', orders: 'Orders', products: 'Products', settings: 'Settings' },
     moreActions: 'More actions',
+    waitlistRuns: 'Its waitlist is still selling.',
     steps: {
       submit: 'Submit this sale when it’s ready',
       submitted: 'Waiting for an approver',
@@ -36,6 +37,7 @@ export const useWorkspaceTexts = textsOf({
     tabsLabel: '活动',
     tabs: { overview: '概览', entrants: '参与者', orders: '订单', products: '商品', settings: '设置' },
     moreActions: '更多操作',
+    waitlistRuns: '候补仍在进行中。',
     steps: {
       submit: '准备好后请提交审批',
       submitted: '等待审批人处理',

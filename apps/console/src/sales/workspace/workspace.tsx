@@ -78,7 +78,9 @@ export function Workspace({ me, place, id }: PageProps & { id: string }): JSX.El
 function Standing({ sale, me, shortage }: SaleProps): JSX.Element | null {
   const t = useSalesTexts();
   const approval = useApprovalTexts();
+  const { waitlistRuns } = useWorkspaceTexts();
   const { state, armError } = sale;
+  if (state === 'ENDED' && sale.waitlistUntil) return <span>{waitlistRuns}</span>;
   const lacksSomething = armError || shortage.value?.items.length;
   if (lacksSomething && ['APPROVED', 'ARMED', 'OPEN'].includes(state)) return null;
   if (isRaffle(sale) && ['OPEN', 'PAUSED'].includes(state)) return null;
