@@ -70,7 +70,7 @@ describe('announcing the waitlist', () => {
     jest.spyOn(at.database, 'page').mockImplementationOnce(async (statement, values) => {
       const page = await readPage(statement, values);
       await announce(saleId);
-      return page as never;
+      return page;
     });
     expect(await announce(saleId)).toEqual(['b1']);
   });
