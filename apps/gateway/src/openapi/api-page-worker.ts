@@ -9,9 +9,13 @@ const server = fastify();
 await server.register(scalar, {
   routePrefix: '/docs',
   configuration: {
-    url: '/openapi.json',
+    url: '/docs/openapi.json',
     cdn: '/docs/scalar.js',
     pageTitle: 'Floodgate API',
+    // The links in reference-document.ts rely on this.
+    generateOperationSlug: ({ operationId }: { operationId?: string }) => operationId ?? '',
+    // Clients should be generated from /openapi.json, whose tags are stable.
+    documentDownloadType: 'none',
     // Test requests go to the gateway that serves the page, whatever its address.
     servers: [{ url: '/' }],
     // Everything below would contact other hosts.

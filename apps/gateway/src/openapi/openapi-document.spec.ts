@@ -18,6 +18,7 @@ describe('the OpenAPI document and the routes', () => {
   it('agree: each route is an operation, or a page listed in x-outside', () => {
     const outside = [
       'GET /docs',
+      'GET /docs/openapi.json',
       'GET /docs/scalar.js',
       'GET /openapi.json',
       'GET /pictures/:name',
@@ -169,7 +170,7 @@ describe('the OpenAPI document and the routes', () => {
     const page = await gateway.app.inject('/docs');
     expect(page.headers['content-type']).toContain('text/html');
     const urls = [...page.body.matchAll(/(?:src|href|url|cdn)"?[=:] *"([^"]*)"/g)].map(([, url]) => url);
-    expect(new Set(urls)).toEqual(new Set(['/', '/docs/scalar.js', '/openapi.json']));
+    expect(new Set(urls)).toEqual(new Set(['/', '/docs/scalar.js', '/docs/openapi.json']));
     // By this policy the browser refuses other hosts, whatever the script does.
     const sources = String(page.headers['content-security-policy'])
       .split('; ')

@@ -3,6 +3,7 @@ import { RouteConfig } from '@nestjs/platform-fastify';
 import type { FastifyReply } from 'fastify';
 import { cachedFor } from '../http/caching.js';
 import { renderApiPage, type ApiPage } from './api-page.js';
+import { referenceDocument } from './reference/reference-document.js';
 import { servedDocument } from './served-document.js';
 import { ServedRoutes } from './served-routes.js';
 
@@ -12,6 +13,7 @@ import { ServedRoutes } from './served-routes.js';
 @Controller()
 export class OpenApiController {
   private json: string | undefined;
+  private referenceJson: string | undefined;
   private page: Promise<ApiPage> | undefined;
 
   constructor(private readonly routes: ServedRoutes) {}
@@ -28,6 +30,13 @@ export class OpenApiController {
   async docs(@Res() reply: FastifyReply): Promise<void> {
     const { html, policy } = await this.rendered();
     reply.header('content-type', 'text/html; charset=utf-8').header('content-security-policy', policy).send(html);
+  }
+
+  @Get('docs/openapi.json')
+  @RouteConfig({ outside: '/docs/openapi.json' })
+  reference(@Res() reply: FastifyReply): void {
+    this.referenceJson ??= JSON.stringify(referenceDocument(servedDocument(this.routes.operationIds)));
+    reply.header('content-type', 'application/json; charset=utf-8').send(this.referenceJson);
   }
 
   @Get('docs/scalar.js')

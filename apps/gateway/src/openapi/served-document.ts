@@ -2,7 +2,7 @@ import { document, type OpenApiDocument } from './openapi-document.js';
 
 /**
  * The OpenAPI document without operations that are not served, and without components that only they use. It lacks
- * `x-forward`, because callers must not rely on which service answers. Deprecated paths come last, and so they do at /docs.
+ * `x-forward`, because callers must not rely on which service answers. Deprecated paths come last.
  */
 export function servedDocument(operationIds: ReadonlySet<string>): OpenApiDocument {
   const paths = Object.fromEntries(

@@ -1,0 +1,96 @@
+import { describe, expect, it } from '@jest/globals';
+import { document, operations } from '../openapi-document.js';
+import { compileSchema } from '../request-validator.js';
+import { servedDocument } from '../served-document.js';
+import {
+  referenceDocument,
+  type Content,
+  type ReferenceDocument,
+  type ReferenceOperation,
+} from './reference-document.js';
+import { sections } from './sections.js';
+
+const served = servedDocument(new Set(operations.keys()));
+const original = JSON.stringify(served);
+const reference = referenceDocument(served);
+const nodesOf = ({ paths }: Pick<ReferenceDocument, 'paths'>) =>
+  Object.values(paths).flatMap((item) => Object.values(item));
+const nodes = nodesOf(reference);
+const resolved = <T extends object>(node: T | { $ref?: string }): T => {
+  if (!('$ref' in node) || node.$ref === undefined) return node as T;
+  const [kind = '', name = ''] = node.$ref.split('/').slice(2);
+  return document.components[kind]![name] as T;
+};
+const parametersOf = (node: ReferenceOperation) =>
+  (node.parameters ?? []).map((one) => resolved<Exclude<typeof one, { $ref: string }>>(one));
+const bodiesOf = ({ requestBody, responses }: ReferenceOperation): [string, Content | undefined][] => [
+  ['request', requestBody?.content],
+  ...Object.entries(responses).map(([status, one]): [string, Content | undefined] => [
+    status,
+    resolved<typeof one>(one).content,
+  ]),
+];
+
+describe('the reference at /docs', () => {
+  it('groups operations by task with the deprecated ones last, and leaves the original unchanged', () => {
+    expect(reference.tags.map(({ name }) => name)).toEqual(sections);
+    const idsIn = (section: string) => nodes.filter(({ tags }) => tags[0] === section).map((one) => one.operationId);
+    expect(idsIn('The queue')).toContain('putQueueEntry');
+    expect(idsIn(sections.at(-1)!)).toEqual(nodes.filter((one) => one.deprecated).map((one) => one.operationId));
+    expect(JSON.stringify(served)).toBe(original);
+  });
+
+  it('links every call that its opening names', () => {
+    const { description } = reference.info;
+    expect(description).toContain('[`putQueueEntry`](#tag/the-queue/putQueueEntry)');
+    const unlinked = [...description.matchAll(/`(\w+)`(?!\])/g)].map(([, name]) => name!);
+    expect(unlinked.filter((name) => operations.has(name))).toEqual([]);
+  });
+
+  it('offers the walkthrough only where the development login is served', () => {
+    const withoutLogin = servedDocument(new Set([...operations.keys()].filter((id) => id !== 'loginDeveloper')));
+    expect(reference.info.description).toContain('## Try the examples');
+    expect(referenceDocument(withoutLogin).info.description).not.toContain('## Try the examples');
+  });
+
+  it('has examples for every buyer and shop-integration operation', () => {
+    const forBuyers = new Set(
+      nodesOf(JSON.parse(original))
+        .filter(({ tags }) => tags.includes('Buyer'))
+        .map(({ operationId }) => operationId),
+    );
+    const isForShops = ({ tags, 'x-rights': rights = [] }: ReferenceOperation) =>
+      tags.includes('Events, webhooks and keys') || rights.some((right) => right !== 'manage-sales');
+    const covered = nodes.filter((node) => forBuyers.has(node.operationId) || isForShops(node));
+    expect(covered.map(({ operationId }) => operationId)).toEqual(expect.arrayContaining(['getOrder', 'reportMoney']));
+
+    const missing = covered.flatMap((node) =>
+      [
+        ...parametersOf(node)
+          .filter(({ required, example }) => required && example === undefined)
+          .map(({ name }) => name),
+        ...bodiesOf(node)
+          .filter(([part, content]) => /^(request|2)/.test(part) && content && !Object.values(content)[0]!.examples)
+          .map(([part]) => part),
+      ].map((part) => `${node.operationId} ${part}`),
+    );
+    expect(missing).toEqual([]);
+  });
+
+  it('has only examples that match their schemas', () => {
+    const cases = nodes.flatMap((node) =>
+      [
+        ...parametersOf(node).map(({ name, schema, example }) => ({ part: name, schema, value: example })),
+        ...bodiesOf(node).flatMap(([part, content = {}]) =>
+          Object.values(content).flatMap(({ schema = {}, examples = {} }) =>
+            Object.values(examples).map((one) => ({ part, schema, value: resolved<typeof one>(one).value })),
+          ),
+        ),
+      ].map((one) => ({ ...one, part: `${node.operationId} ${one.part}` })),
+    );
+    const errors = cases
+      .filter(({ value }) => value !== undefined)
+      .flatMap(({ part, schema, value }) => compileSchema(schema)(value).map((error) => ({ part, ...error })));
+    expect(errors).toEqual([]);
+  });
+});
