@@ -131,6 +131,7 @@ describe('the OpenAPI document and the routes', () => {
       'getStaffOrder',
       'listAdminSales',
       'listCodeShortages',
+      'listConfiguredProviders',
       'listExclusions',
       'listHouseholdReviews',
       'listOrderMails',
