@@ -17,14 +17,22 @@ export async function copyRemainder(scene: QueueScene): Promise<string> {
   return 'the merchant publishes a copy with the remaining stock';
 }
 
+/** A waitlist that has served everyone is over, and then the copy may open. */
+export async function checkCopyWaits({ caller, cast, records }: QueueScene): Promise<null> {
+  if (!records.copyId || records.hasEnded) return null;
+  const { state } = await caller.read(cast.merchant, 'getAdminSale', { at: [records.copyId] });
+  demand(state === 'APPROVED', rule, 'the copy is armed beside the waitlist');
+  return null;
+}
+
 /** Ends the sale, or its waitlist. A copy must have waited for that, and may then offer only what the model has left. */
-export async function endSelling({ caller, cast, records, reached, saleId }: QueueScene): Promise<void> {
-  const readCopy = () => caller.read(cast.merchant, 'getAdminSale', { at: [records.copyId!] });
-  if (records.copyId) demand((await readCopy()).state === 'APPROVED', rule, 'the copy is armed beside the waitlist');
+export async function endSelling(scene: QueueScene): Promise<void> {
+  const { caller, cast, records, reached, saleId } = scene;
+  await checkCopyWaits(scene);
   await caller.must(records.hasClosed ? cast.merchant : cast.operator, 'closeSale', { at: [saleId] });
   if (!records.copyId) return;
   const { items, state } = await caller.until(async () => {
-    const copy = await readCopy();
+    const copy = await caller.read(cast.merchant, 'getAdminSale', { at: [records.copyId!] });
     const isEmpty = copy.items.every(({ quota }: any) => quota === 0);
     awaited(copy.state === 'OPEN' || isEmpty, 'a copy opens when its original is over', copy.armError);
     return copy;

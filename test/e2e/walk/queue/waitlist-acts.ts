@@ -6,7 +6,7 @@ import { change, join } from './entry-acts.js';
 import { excludeWinner } from './exclusion-acts.js';
 import { priceRise, prices } from './queue-records.js';
 import type { QueueAct, QueueFeatures, QueueScene } from './queue-scene.js';
-import { copyRemainder, moveCodesAfterClose } from './remainder-acts.js';
+import { checkCopyWaits, copyRemainder, moveCodesAfterClose } from './remainder-acts.js';
 import { changePrices, orderEndings } from './staff-acts.js';
 
 type Act = Omit<QueueAct, 'weight'>;
@@ -30,6 +30,7 @@ export function waitlistActsOf({ optsIn, stock }: QueueFeatures): readonly Act[]
     { play: change },
     takeBack,
     ...returns.slice(1),
+    { play: checkCopyWaits },
     { play: restockAll, serves: 'a restock is allocated after the close' },
   ];
 }
