@@ -1,16 +1,21 @@
 import { allTerms, namesOf, type PriceRise, type Schema, type TermName } from '@floodgate/contracts';
 import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { goodsSql } from '../../../apps/order/src/payment/money-records/payment-description.js';
+import { agreementOf } from '../../../apps/order/src/purchase/steps/order-offer.js';
 import { DemandController } from '../../../apps/order/src/queue/demand/demand.controller.js';
 import { EditReview } from '../../../apps/order/src/queue/edits/edit-review.js';
 import { QueueSales } from '../../../apps/order/src/queue/state/queue-sales.js';
 import { CopySaleConsumer } from '../../../apps/order/src/stock/arming/copy-sale.consumer.js';
+import { OfferVersionStore } from '../../../apps/order/src/stock/offer/offer-version.store.js';
+import { readOffer } from '../../../apps/order/src/stock/offer/read-offers.js';
 import { StockChangeController } from '../../../apps/order/src/stock/stock-change/stock-change.controller.js';
 import { exportOf, findingsOf } from '../../../apps/order/src/support/export-findings.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';
 import { QueueFixture } from '../../../apps/order/src/support/queue-fixture.js';
 import { changedFields } from '../../../apps/promotion/src/sale/change/changed-fields.js';
 import { withEdits } from '../../../apps/promotion/src/sale/change/record-edits.js';
+import { rewordingsOf } from '../../../apps/promotion/src/sale/change/rewording.js';
 import type { Sale, SaleItem } from '../../../apps/promotion/src/sale/sale.js';
 import { saleDocument } from '../../../apps/promotion/src/sale/sale-view.js';
 import { draftSale } from '../../../apps/promotion/src/support/sale-samples.js';
@@ -228,6 +233,57 @@ it('a buyer whose size is removed from an armed sale is told, and keeps her rank
   await queue.put(saleId, 'ann', [0, 1]);
   const changed = (await queue.entry(saleId, 'ann'))!;
   expect([changed.rank, changed.changes]).toEqual([rank, undefined]);
+});
+
+describe.each(['before', 'after'])('an item that is renamed %s the arming', (when) => {
+  /** Like the promotion service, this dates the new words a moment after the notice. */
+  async function reword(id: string, change: Edit): Promise<void> {
+    const before = { ...sales.get(id)!, isCopied: !!(await queue.sale(id)).copy };
+    await edit(id, change);
+    for (const rewording of rewordingsOf(before, { ...sales.get(id)!, updatedAtMs: Date.now() }))
+      await new OfferVersionStore(at.database).noteWording(rewording);
+  }
+  const size = (value: string) => ({ title: `Runner (${value})`, options: [{ name: 'Size', value }] });
+
+  it('has its new name in the next order, which keeps the price, terms and sale title that its buyer saw', async () => {
+    const id = await announce();
+    const { merchantId, title: saleTitle } = sales.get(id)!;
+    if (when === 'after') await arm(id);
+    await edit(id, { item: { price: gbp(101) } }, 'honour');
+    const terms = { url, version: id };
+    await new OfferVersionStore(at.database).noteTerms({ merchantId, terms, savedAtMs: Date.now() } as never);
+    await reword(id, { title: 'New sale', item: size('44') });
+    expect(await emailed(id)).toEqual(['ann']);
+    if (when === 'before') await arm(id);
+    await queue.open(id);
+    await queue.settle(id);
+
+    const order = (await at.orders.find((await queue.entry(id, 'ann'))!.reservationId!))!;
+    await reword(id, { item: size('45') });
+    const offer = await readOffer(at.database, order);
+    expect(offer).toMatchObject({ saleTitle, items: [{ ...size('44'), price: 100 }] });
+    expect([order.terms, offer.terms]).not.toContainEqual(terms);
+    const described = await at.database.query(
+      `SELECT g.title FROM orders o, LATERAL ${goodsSql} WHERE o.sale_id = $1 AND o.rid = $2`,
+      [id, order.rid],
+    );
+    expect(described).toEqual([{ title: 'Runner (44)' }]);
+    // A late payment places a new order with this agreement.
+    expect(agreementOf(order).agreement).toMatchObject({ namedAtMs: order.namedAt!.getTime() });
+    expect(await findingsOf(await exportOf(at.database, id))).toBe('');
+  });
+
+  it('keeps its old name if the buyer was not told', async () => {
+    const id = await announce();
+    const { title } = sales.get(id)!.items[0]!;
+    if (when === 'after') await arm(id);
+    await reword(id, { item: { title: title.toLowerCase(), imageUrl: url } });
+    if (when === 'before') await arm(id);
+    await queue.open(id);
+    await queue.settle(id);
+    const order = (await at.orders.find((await queue.entry(id, 'ann'))!.reservationId!))!;
+    expect((await readOffer(at.database, order)).items).toMatchObject([{ title }]);
+  });
 });
 
 const paymentSql = `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays)

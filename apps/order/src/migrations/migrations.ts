@@ -37,6 +37,7 @@ import { addOrderCountries } from './add-order-countries.migration.js';
 import { addPartners } from './add-partners.migration.js';
 import { addPickup } from './add-pickup.migration.js';
 import { addShipments } from './add-shipments.migration.js';
+import { addGrantNamedAt, addOrderNamedAt } from './add-named-at.migration.js';
 import { addOffers } from './add-offers.migration.js';
 import { addOrderReference } from './add-order-reference.migration.js';
 import { addOutboxOrigin } from './add-outbox-origin.migration.js';
@@ -233,4 +234,6 @@ export const migrations: readonly Migration[] = [
   addPaymentReminders,
   extendExclusions,
   addExtras,
+  addOrderNamedAt,
+  addGrantNamedAt,
 ];

@@ -16,6 +16,8 @@ import type { OrderRow } from '../order/order-row.js';
 export interface Agreement {
   offeredAtMs: number;
   pricedAtMs: number;
+  /** The items take their names from this time instead, because the buyer was told of a new one. */
+  namedAtMs?: number | null;
   /** Absent: the terms that applied at `offeredAtMs`. */
   terms?: ShopTerms | null;
 }
@@ -44,16 +46,17 @@ export const agreementAt = (time: Date, maxTotal: number | null): Agreed => ({
 });
 
 /** Of an order that a new one continues: after a late payment, or after a pickup at which units were missing. */
-export const agreementOf = ({ offeredAt, pricedAt, reservedAt, terms, amount }: OrderRow): Agreed => ({
+export const agreementOf = ({ offeredAt, pricedAt, namedAt, reservedAt, terms, amount }: OrderRow): Agreed => ({
   agreement: {
     offeredAtMs: (offeredAt ?? reservedAt).getTime(),
     pricedAtMs: (pricedAt ?? reservedAt).getTime(),
+    namedAtMs: namedAt && namedAt.getTime(),
     terms,
   },
   maxTotal: amount,
 });
 
-type OfferFields = Pick<OrderRow, 'amount' | 'offeredAt' | 'pricedAt' | 'terms'> & ChargeAmounts;
+type OfferFields = Pick<OrderRow, 'amount' | 'offeredAt' | 'pricedAt' | 'namedAt' | 'terms'> & ChargeAmounts;
 
 interface LockedSale {
   sale: SaleCopy;
@@ -94,6 +97,7 @@ export function offerFieldsOf(work: LockedSale, lane: number, reservation: Agree
     ...priceOf(work.sale, lines),
     offeredAt: offeredAtMs === reservedAtMs ? null : new Date(offeredAtMs),
     pricedAt,
+    namedAt: agreement?.namedAtMs ? new Date(agreement.namedAtMs) : null,
     // The buyers of a sales partner have not seen the shop's terms.
     terms: accountId.startsWith('partner:') ? null : terms,
   };

@@ -25,6 +25,7 @@ export class AllocationChecks {
   readonly limits: BuyerLimits;
   private readonly boughtInOtherSession = new Set<string>();
   private readonly excluded = new Set<string>();
+  private readonly renamedAtMs: Map<string | undefined, number>;
   private readonly currentApiChecks = this.checksOf('queue');
   private readonly deprecatedApiChecks = this.checksOf('wish');
 
@@ -36,6 +37,8 @@ export class AllocationChecks {
     private readonly hasDirectOrders: boolean,
   ) {
     this.limits = new BuyerLimits(sale, limitsOf(work, 0));
+    const renamings = sale.edits?.notices.filter(({ kind }) => kind === 'renamed');
+    this.renamedAtMs = new Map(renamings?.map(({ itemId, atMs }) => [itemId, atMs]));
   }
 
   /** Counts the grants that have no order yet towards their buyers' limits. */
@@ -91,12 +94,17 @@ export class AllocationChecks {
     return this.costsMore(attempt, attempt.maxTotal ?? null) ? { word: 'unavailable' } : null;
   }
 
-  /** The order gets the offer that its buyer saw, and a price that cannot rise between the grant and the order. */
+  /** The order gets the offer that its buyer saw, any new names that they were told, and a price that cannot rise after the grant. */
   agreementOf(entry: Entry): Agreement {
     const { madeAtMs, keepsPrice } = entry;
     const { stock, nowMs } = this.work;
     const honouredAtMs = honouredPriceOf(this.sale, (itemId) => stock.find(0, itemId), entry)?.pricedAtMs ?? nowMs;
-    return { offeredAtMs: madeAtMs, pricedAtMs: keepsPrice ? madeAtMs : Math.min(honouredAtMs, nowMs) };
+    return {
+      offeredAtMs: madeAtMs,
+      pricedAtMs: keepsPrice ? madeAtMs : Math.min(honouredAtMs, nowMs),
+      // A notice is dated by the merchant's request, a moment before the new name applies, so its own time would find the old one.
+      namedAtMs: entry.items.some(({ itemId }) => madeAtMs <= (this.renamedAtMs.get(itemId) ?? -1)) ? nowMs : null,
+    };
   }
 
   /** Rounds never read entries that are marked as excluded. This finds those that a gateway admitted before it heard of the exclusion. */

@@ -100,7 +100,6 @@ export class RankWalk {
     }
     this.budgetLeft--;
     const { accountId, ipHash, maxTotal, pseudonym, rank, lineNumber, entryId } = entry;
-    const { offeredAtMs, pricedAtMs } = checks.agreementOf(entry);
     const rid = newRid(this.saleId);
     this.grant({
       rid,
@@ -112,8 +111,7 @@ export class RankWalk {
       rank,
       lineNumber,
       entryId,
-      offeredAtMs,
-      pricedAtMs,
+      ...checks.agreementOf(entry),
     });
   }
 

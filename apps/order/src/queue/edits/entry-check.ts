@@ -64,7 +64,9 @@ export class EntryCheck {
       if (!item || quantity <= item.units) return [];
       const cutAtMs = item.reducedAtMs ?? this.notices.get(itemId)?.find(({ kind }) => kind === 'unavailable')?.atMs;
       const wasWaiting = cutAtMs !== undefined && madeAtMs <= cutAtMs + editLagMs;
-      return wasWaiting ? { kind: 'unavailable', itemId, title: item.title, units: item.units } : [];
+      // Notices have the item's current name, whereas an armed sale keeps the one it was copied with.
+      const title = this.notices.get(itemId)?.[0]?.title ?? item.title;
+      return wasWaiting ? { kind: 'unavailable', itemId, title, units: item.units } : [];
     });
   }
 }

@@ -57,10 +57,11 @@ export async function writeGrants(tx: Transaction, saleId: string, round: RoundR
     name: 'grants-write',
     text: `WITH n AS MATERIALIZED (
         SELECT $1::text AS sale_id, * FROM json_to_recordset($3) AS m (rid text, "accountId" text, "ipHash" text, items jsonb,
-          "maxTotal" bigint, pseudonym text, rank int, "entryId" bigint, "offeredAtMs" bigint, "pricedAtMs" bigint, "extraWindowMs" int)),
+          "maxTotal" bigint, pseudonym text, rank int, "entryId" bigint, "offeredAtMs" bigint, "pricedAtMs" bigint,
+          "namedAtMs" bigint, "extraWindowMs" int)),
       granted AS (
         INSERT INTO queue_grant (sale_id, rid, account_id, ip_hash, items, max_total, pseudonym, rank, wish, offered_at_ms, priced_at_ms,
-          extra_window_ms, sent_at_ms)
+          named_at_ms, extra_window_ms, sent_at_ms)
         SELECT *, $2 FROM n),
       served AS (UPDATE wish w SET rid = n.rid FROM n WHERE w.sale_id = n.sale_id AND w.number = n."entryId" RETURNING 1),
       recorded AS (INSERT INTO queue_round (sale_id, at_ms, free, grants, deferred_from, lacking, ledger_entries)

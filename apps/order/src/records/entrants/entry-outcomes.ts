@@ -10,12 +10,19 @@ import { readSupply } from '../../queue/waitlist/supply.js';
 import { findRaffleEntries, raffleEntriesOfPerson } from '../../raffle/raffle-entries-sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
+import { namedAtOf, readTitles } from '../../stock/offer/read-offers.js';
 import { linePlacesOf } from '../person/person.store.js';
 import { reasonInQueue, reasonInRaffle, reasonOfWinner, soldOutItemIds, type QueueFacts } from './entry-reason.js';
 import { findLeftEntry, newestSales, readLeftovers, readOvertakings } from './queue-history-sql.js';
 
 type EntryOutcome = Schema<'EntryOutcome'>;
-type Verdict = Pick<EntryOutcome, 'reason'> & { isWaiting?: boolean; orderId?: string; soldOut?: string[] };
+interface Verdict extends Pick<EntryOutcome, 'reason'> {
+  isWaiting?: boolean;
+  orderId?: string;
+  soldOut?: string[];
+  /** The time of the names by which the buyer knows their items. Default: now. */
+  namedAt?: Date;
+}
 type JudgedEntry = Pick<Entry, 'accountId' | 'items' | 'rank' | 'maxTotal'> & Verdict;
 
 const salesMax = 20;
@@ -65,6 +72,7 @@ export class EntryOutcomes {
         : queue && (await this.inQueue(sale, accountId, queue.nowMs));
     if (!entry) return null;
     const { itemOf } = await readOffer(this.database, sale, [entry]);
+    const titles = await readTitles(this.database, saleId, entry.items, entry.namedAt ?? new Date());
     return {
       saleId,
       saleTitle: sale.title,
@@ -72,7 +80,7 @@ export class EntryOutcomes {
       accountId: entry.accountId,
       items: entry.items.map(({ itemId, quantity }) => ({
         itemId,
-        title: itemOf(itemId)?.title ?? itemId,
+        title: titles.get(itemId) ?? itemOf(itemId)?.title ?? itemId,
         quantity,
         ...(entry.soldOut?.includes(itemId) && { soldOut: true }),
       })),
@@ -91,7 +99,8 @@ export class EntryOutcomes {
     const verdict = rid
       ? await this.ofWinner(rid)
       : { reason: reasonInRaffle(entry, state === 'WITHDRAWN'), isWaiting: !isOver && outReason === null };
-    return { accountId: entry.accountId, items: [{ itemId, quantity: 1 }], maxTotal: null, rank, ...verdict };
+    const items = [{ itemId, quantity: 1 }];
+    return { accountId: entry.accountId, items, maxTotal: null, rank, namedAt: entry.enteredAt, ...verdict };
   }
 
   private async inQueue(sale: QueueSale, accountId: string, nowMs: number): Promise<JudgedEntry | null> {
@@ -115,7 +124,8 @@ export class EntryOutcomes {
   private async ofWinner(orderId: string): Promise<Verdict> {
     const order = await this.orders.find(orderId);
     const replacement = order && (await this.lists.later([order])).get(orderId)?.replacedBy;
-    return replacement ? this.ofWinner(replacement) : { reason: reasonOfWinner(order), orderId };
+    if (replacement) return this.ofWinner(replacement);
+    return { reason: reasonOfWinner(order), orderId, ...(order && { namedAt: namedAtOf(order) }) };
   }
 
   private async withoutOrder(sale: QueueSale, entry: Entry, nowMs: number): Promise<Verdict> {

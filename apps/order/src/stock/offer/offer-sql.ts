@@ -14,7 +14,7 @@ export const saleTitleSql = (order: string): string => `coalesce(
 /** A table with the `title`, `options` and `image_url` of an item. It has no row if the sale has no such item. */
 export const wordingSql = (order: string, itemId: string): string => `(
   SELECT version, title, options, image_url FROM offer_item
-    WHERE sale_id = ${order}.sale_id AND item_id = ${itemId} AND from_at <= ${offeredAtSql(order)}
+    WHERE sale_id = ${order}.sale_id AND item_id = ${itemId} AND from_at <= coalesce(${order}.named_at, ${offeredAtSql(order)})
   UNION ALL SELECT 0, title, options, image_url FROM sale_item WHERE sale_id = ${order}.sale_id AND item_id = ${itemId}
   ORDER BY version DESC LIMIT 1)`;
 

@@ -28,6 +28,7 @@ export interface OrderOfOffer {
   createdAt: Date;
   offeredAt: Date | null;
   pricedAt: Date | null;
+  namedAt: Date | null;
 }
 
 /** What the buyer of an order saw at the click. */
@@ -61,9 +62,9 @@ const offersSql = `
           WHERE sale_id = o.sale_id AND item_id = n."itemId" OFFSET 0) AS i ON true
         LEFT JOIN LATERAL ${wordingSql('o', 'n."itemId"')} AS w ON true) AS items
   FROM (SELECT sale_id, rid, items, to_timestamp(offered_ms / 1000) AS offered_at, to_timestamp(priced_ms / 1000) AS priced_at,
-      NULL::timestamptz AS reserved_at, to_timestamp(created_ms / 1000) AS created_at
-    FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::jsonb[], $4::float8[], $5::float8[], $6::float8[])
-      AS given (sale_id, rid, items, offered_ms, priced_ms, created_ms)) AS o
+      to_timestamp(named_ms / 1000) AS named_at, NULL::timestamptz AS reserved_at, to_timestamp(created_ms / 1000) AS created_at
+    FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::jsonb[], $4::float8[], $5::float8[], $6::float8[], $7::float8[])
+      AS given (sale_id, rid, items, offered_ms, priced_ms, created_ms, named_ms)) AS o
     LEFT JOIN LATERAL (SELECT * FROM sale WHERE sale_id = o.sale_id OFFSET 0) AS s ON true`;
 
 /** The offers of these orders, by order. Reads only their own items, with one statement. */
@@ -82,9 +83,28 @@ export async function readOffers(
       numbers(orders.map((order) => (order.offeredAt ?? order.reservedAt).getTime())),
       numbers(orders.map((order) => (order.pricedAt ?? order.reservedAt).getTime())),
       numbers(orders.map(({ createdAt }) => createdAt.getTime())),
+      numbers(orders.map((order) => namedAtOf(order).getTime())),
     ],
   });
   return new Map(rows.map(({ rid, country, ...offer }) => [rid, country ? deliveredTo(country, offer) : offer]));
+}
+
+/** The time from which an order's items take their titles, options and images. */
+export const namedAtOf = ({ namedAt, offeredAt, reservedAt }: OrderOfOffer): Date => namedAt ?? offeredAt ?? reservedAt;
+
+/** The titles that these items had at a time, by ID. It omits items that have never been reworded. */
+export async function readTitles(
+  database: Database,
+  saleId: string,
+  items: readonly ItemQuantity[],
+  at: Date,
+): Promise<Map<string, string>> {
+  const rows = await database.query<{ itemId: string; title: string }>(
+    `SELECT DISTINCT ON (item_id) item_id AS "itemId", title FROM offer_item
+     WHERE sale_id = $1 AND item_id = ANY ($2::text[]) AND from_at <= $3 ORDER BY item_id, version DESC`,
+    [saleId, texts(items.map(({ itemId }) => itemId)), at],
+  );
+  return new Map(rows.map(({ itemId, title }) => [itemId, title]));
 }
 
 const deliveredTo = (country: string, offer: Offer): Offer => ({
