@@ -651,6 +651,8 @@ CREATE TABLE orders (
   parked_win jsonb,
   checkout_until timestamptz,
   checkout_time interval,
+  -- The items have the titles, options and images of this time. Null: those of the offer.
+  named_at timestamptz,
   PRIMARY KEY (sale_id, rid),
   CHECK ((state = ANY (ARRAY['CLOSING', 'REFUNDING', 'CLOSED'])) = (reason IS NOT NULL)),
   CHECK (amount >= 0),
@@ -1013,6 +1015,8 @@ CREATE TABLE queue_grant (
   sent_at_ms bigint NOT NULL,
   -- When the units were granted.
   granted_at timestamptz NOT NULL DEFAULT statement_timestamp(),
+  -- Becomes orders.named_at. Null unless an item was renamed while its buyer waited.
+  named_at_ms bigint,
   PRIMARY KEY (sale_id, rid)
 );
 

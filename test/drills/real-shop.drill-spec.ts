@@ -176,7 +176,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await Promise.all(Array.from({ length: othersInLine }, join));
       await page.getByRole('radio', { name: '42' }).check({ force: true });
       await button(/^Join the queue/).click();
-      await page.locator('.place b').waitFor({ timeout: 90_000 });
+      await page.locator('.draw-proof').waitFor({ timeout: 90_000 });
       await look('3-line');
     }),
     180_000,

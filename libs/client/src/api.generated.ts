@@ -4171,6 +4171,8 @@ export interface components {
                 itemId: components["schemas"]["Id"];
                 title: string;
                 quantity: number;
+                /** @description How many people are ahead for this item, as the buyer's page and emails count them. Only for a queue entry that is waiting after the draw, and isn't being skipped. */
+                ahead?: number;
                 /** @description Marks the items that the reason `sold-out` refers to. */
                 soldOut?: boolean;
             }[];
@@ -4181,6 +4183,11 @@ export interface components {
             reason: components["schemas"]["EntryReason"];
             /** @description Whether the entry can still win. */
             isWaiting: boolean;
+            /**
+             * @description Only for a queue entry that is waiting for sold-out items. `some`: the coming waves and half of the unpaid units would reach it. `low`: they would not. `restock`: only a cancellation or a restock can help.
+             * @enum {string}
+             */
+            chance?: "some" | "low" | "restock";
             /** @description The order that the entry won, or its replacement. */
             orderId: string | null;
         };

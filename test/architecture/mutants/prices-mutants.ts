@@ -27,6 +27,14 @@ export const pricesMutants: readonly Mutant[] = [
     test: { path: 'apps/console/src/sales/editor/product-files.spec.ts', name: 'once about the price 0' },
   },
   {
+    name: 'win-keeps-the-old-name',
+    guard: 'a new win has the name that its buyer was last told',
+    file: 'apps/order/src/queue/dispatch/allocation-checks.ts',
+    find: '?? -1)) ? nowMs : null',
+    replace: '?? -1)) ? madeAtMs : null',
+    test: { path: 'test/integration/queue/sale-edits.int-spec.ts', name: 'has its new name in the next order' },
+  },
+  {
     name: 'late-money-gets-new-offer',
     guard: 'the order that late money buys keeps the offer of the first one',
     file: 'apps/order/src/purchase/place-order/purchase-locks.ts',

@@ -72,6 +72,34 @@ it('a page far back in a large crowd estimates its position from the stock alone
   await expectText(page, '.band', /Size 42 is sold out.*behind about 1,900 people.*chances are low/);
 });
 
+it.each(['drawn-far-back', 'far-behind'] as const)('the rank is only shown with the proof: %s', async (name) => {
+  const made = dropScenes[name]();
+  made.queue!.rank = 54_321;
+  const page = await open(made);
+  await expectText(page, '.draw-proof', /^Verify the order of the queue$/);
+  expect(await page.getByText('54,321').filter({ visible: true }).count()).toBe(0);
+  await page.getByText('Verify the order of the queue').click();
+  await expectText(page, '.draw-proof', /Your number 54,321/);
+  await takePicture(page, `drop-proof-${name}`);
+});
+
+it("the link in a loser's email asks a guest to log in, instead of offering the waitlist", async () => {
+  const made = dropScenes['all-paid']();
+  const place = '/?floodgate-entry=S1#/sale/S1';
+  const offers = (page: Page): Promise<number> => page.getByText(/Join the waitlist/).count();
+  const guest = await tabs.open({ ...fake(made), stored: {} }, place, { ...looks[0], viewport });
+  await expectText(guest, '.state-card', /^Log in to see your place in the queue/);
+  expect(guest.url()).not.toContain('floodgate-entry');
+  await guest.reload();
+  await expectText(guest, '.state-card', /^Log in to see your place in the queue/);
+  await takePicture(guest, 'drop-from-email');
+  expect(await offers(guest)).toBe(0);
+
+  const loggedIn = await open(made, place);
+  await expectText(loggedIn, '.band', /behind 3 people/);
+  expect(await offers(loggedIn)).toBe(0);
+});
+
 it('a guest sees how many exclusions followed the draw', async () => {
   const made = dropScenes['far-behind']();
   const progress = made.queue!.progress(made);

@@ -121,8 +121,8 @@ describe('the pages of the storefront', () => {
     const page = await open(scenes['reserved-in-line']!());
     const topOf = async (text: string): Promise<number> => (await page.getByText(text).first().boundingBox())!.y;
     await page.getByRole('button', { name: 'Join the queue: Wall clock' }).click();
-    await page.getByText('Your number').waitFor();
-    expect(await topOf('You got it!')).toBeLessThan(await topOf('Your number'));
+    await page.getByText('Play a sound').waitFor();
+    expect(await topOf('You got it!')).toBeLessThan(await topOf('Play a sound'));
   });
 
   it('a buyer who is not logged in can do so after the end, to pay what is reserved', async () => {

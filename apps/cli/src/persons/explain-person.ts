@@ -63,7 +63,10 @@ const eventLines = (story: TimelineView): string[] =>
   timelineLines({ ...story, events: story.events.filter(({ orderId }) => orderId !== null || !story.entries?.length) });
 
 function entryLines({ kind, saleId, saleTitle, items, maxTotal, rank, reason, isWaiting, orderId }: Entry): string[] {
-  const request = items.map(({ quantity, title, soldOut }) => `${quantity} x ${title}${soldOut ? ' (sold out)' : ''}`);
+  const request = items.map(
+    ({ quantity, title, soldOut, ahead }) =>
+      `${quantity} x ${title}${soldOut ? ' (sold out)' : ''}${ahead === undefined ? '' : `, ${ahead} ahead`}`,
+  );
   return pairs([
     [kind, `${saleTitle} (${saleId})`],
     ['outcome', `${reasons[reason]}${isWaiting ? '; still waiting' : ''}`],

@@ -1,4 +1,4 @@
-import { formatMoney, type Language, type Schemas } from '@floodgate/client';
+import { formatCount, formatMoney, type Language, type Schemas } from '@floodgate/client';
 import { chargebacksOf, chargedBack } from '../orders/chargebacks.js';
 import { remaining, standingOf, type Order, type Standing } from '../orders/order.js';
 import { itemsText } from '../orders/timeline-texts.js';
@@ -69,8 +69,17 @@ const english = {
   number: (number: number) => `You drew number ${number}.`,
   stillWaiting: 'Your entry is still active.',
   noOrder: (sale: string) => `we couldn’t find an order from you in “${sale}”.`,
-  line: (number: number) => `Your position in the queue was ${number}.`,
-  lastPlace: (item: string, number: number) => `The last buyer to get ${item} was at position ${number}.`,
+  ahead: (item: string, count: number) =>
+    count === 0
+      ? `You’re next in line for ${item}.`
+      : `${count === 1 ? '1 person is' : `${formatCount(count, 'en')} people are`} ahead of you for ${item}.`,
+  chances: {
+    some: 'You still have a chance.',
+    low: 'Your chances are low.',
+    restock: 'Your only chance is a cancellation or a restock.',
+  },
+  line: 'You had a place in the queue.',
+  notReached: (item: string) => `Everyone who got ${item} from the queue was ahead of you.`,
   higherNumber:
     'Someone behind you may have got one if you weren’t waiting for that item at the time, hadn’t accepted a price change, or wanted more than was available or allowed.',
   entered: ({ title, number, isOut }: RaffleEntry) =>
@@ -119,8 +128,10 @@ const chinese: typeof english = {
   number: (number) => `您的抽签号码是 ${number}。`,
   stillWaiting: '您的报名仍然有效。',
   noOrder: (sale) => `您在“${sale}”中没有订单。`,
-  line: (number) => `您的排队号码是 ${number}。`,
-  lastPlace: (item, number) => `排队的买家中，抢到 ${item} 的最大号码是 ${number}。`,
+  ahead: (item, count) => `${item}：${count === 0 ? '下一位就是您' : `您前面还有 ${formatCount(count, 'zh-CN')} 人`}。`,
+  chances: { some: '您还有机会。', low: '抢到的机会较小。', restock: '只能等待退单或补货。' },
+  line: '您参与了本场排队。',
+  notReached: (item) => `排队抢到 ${item} 的买家都排在您前面。`,
   higherNumber:
     '如果您当时没有该商品的有效请求、尚未接受当前价格，或购买数量超出剩余库存或限购数量，排在您后面的买家也可能抢到。',
   entered: ({ title, number, isOut }) =>
@@ -223,13 +234,17 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
 /** A message to an entrant who has not won. */
 export function answerForEntry(entry: Entry, reader: Reader): string {
   const t = words[reader.language];
-  const { kind, rank, reason, isWaiting } = entry;
+  const { kind, items, rank, reason, isWaiting, chance } = entry;
   const [, reply] = entryReasons[reader.language][reason];
+  const soldOut = items.filter((item) => item.soldOut);
   const sentences = [
     t.joined(entry, itemsText(entry, reader.language)),
-    rank !== null && (kind === 'raffle' ? t.number(rank) : t.line(rank)),
+    // A queue's rank counts the buyers of all items, so it would contradict the position on the buyer's page.
+    kind === 'raffle' && rank !== null && t.number(rank),
     reply,
     isWaiting && t.stillWaiting,
+    ...(soldOut.length > 0 ? soldOut : items).map(({ title, ahead }) => ahead !== undefined && t.ahead(title, ahead)),
+    chance && t.chances[chance],
   ];
   return letter(
     sentences.filter((sentence) => typeof sentence === 'string'),
@@ -246,13 +261,15 @@ export function answerWithoutOrder(events: Timeline['events'], sale: string, rea
   // In a raffle, the number explains the result, and not the time at which a product sold out.
   const entry = events.find(({ raffleEntry }) => raffleEntry)?.raffleEntry;
   if (entry) return letter([t.noOrder(sale), t.entered(entry)], null, reader);
+  const own = events.find(({ about }) => about?.kind === 'line')?.about?.number;
   const reported = events.flatMap(({ at, about, lastPlace }) => {
-    if (lastPlace) return [t.lastPlace(lastPlace.title, lastPlace.rank ?? lastPlace.number)];
-    if (about?.kind === 'line') return [t.line(about.number ?? 0)];
+    if (lastPlace) return (lastPlace.rank ?? lastPlace.number) < (own ?? 0) ? [t.notReached(lastPlace.title)] : [];
+    if (about?.kind === 'line') return [t.line];
     if (about?.kind === 'sold-out' && at) return [t.soldOut(about.title ?? '', time(at))];
     return about?.kind === 'never-sold-out' ? [t.neverSoldOut(about.title ?? '')] : [];
   });
-  const own = events.find(({ about }) => about?.kind === 'line')?.about?.number ?? Infinity;
-  const wasPassed = events.some(({ lastPlace }) => lastPlace && (lastPlace.rank ?? lastPlace.number) > own);
+  const wasPassed = events.some(
+    ({ lastPlace }) => lastPlace && (lastPlace.rank ?? lastPlace.number) > (own ?? Infinity),
+  );
   return letter([t.noOrder(sale), ...reported, ...(wasPassed ? [t.higherNumber] : [])], null, reader);
 }

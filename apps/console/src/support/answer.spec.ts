@@ -66,9 +66,9 @@ describe('the answer to a buyer', () => {
   });
 
   it.each([
-    [812, /get Kettle was at position 812\.\n/],
-    [5211, /get Kettle was at position 5211\. Someone behind you may have got one if/],
-  ])('tells number 5210 that the last place was %i, and explains a higher one', (number, expected) => {
+    [812, /in the queue\. Everyone who got Kettle from the queue was ahead of you\.\n/],
+    [5211, /in the queue\. Someone behind you may have got one if/],
+  ])('tells rank 5210 whether the last winner, at %i, was ahead or behind', (number, expected) => {
     const events = [
       { about: { kind: 'line' as const, number: 5210 } },
       { lastPlace: { itemId: 'S-1', title: 'Kettle', number } },
@@ -76,12 +76,24 @@ describe('the answer to a buyer', () => {
     expect(answerWithoutOrder(events, 'Autumn', reader)).toMatch(expected);
   });
 
-  it('gives an entrant their request, their rank and one reason', () => {
+  it('gives an entrant their request and one reason, without their rank', () => {
     const items = [{ title: 'Kettle', quantity: 1 }];
     const entry = { kind: 'queue', saleTitle: 'Autumn', items, rank: 4, reason: 'left', isWaiting: false } as Entry;
     expect(answerForEntry(entry, reader).split('\n\n')[1]).toBe(
-      'You joined the queue for Kettle in “Autumn”. Your position in the queue was 4. You then withdrew your entry, so no order was placed.',
+      'You joined the queue for Kettle in “Autumn”. You then withdrew your entry, so no order was placed.',
     );
+  });
+
+  it('tells a waiting buyer who is ahead for their sold-out item, and their chances', () => {
+    const items = [
+      { title: 'Kettle', quantity: 1, ahead: 9, soldOut: true },
+      { title: 'Mug', quantity: 1, ahead: 11 },
+    ];
+    const waiting = { rank: 82, reason: 'sold-out', isWaiting: true, chance: 'low' };
+    const entry = { kind: 'queue', saleTitle: 'Autumn', items, ...waiting } as Entry;
+    expect(answerForEntry(entry, reader)).toContain('9 people are ahead of you for Kettle. Your chances are low.');
+    for (const language of ['en', 'zh-CN'] as const)
+      expect(answerForEntry(entry, { language }).match(/\d+/g)).toEqual(['9']);
   });
 
   it('explains why somebody got nothing', () => {
@@ -91,7 +103,7 @@ describe('the answer to a buyer', () => {
       { at: null, about: { kind: 'no-order' as const } },
     ].map((event) => ({ saleId: 'S', orderId: null, text: '', ...event }));
     expect(answerWithoutOrder(events, 'Autumn', reader)).toMatch(
-      /couldn’t find an order from you in “Autumn”.*5210.*Kettle sold out on 27 November/s,
+      /couldn’t find an order from you in “Autumn”.*a place in the queue.*Kettle sold out on 27 November/s,
     );
   });
 });

@@ -13,9 +13,13 @@ export function EntryCard({ entry, reader, hasKey }: { entry: Entry; reader: Rea
   const language = useLanguage();
   const { kind, items, rank, maxTotal } = entry;
   const [label] = entryReasons[language][entry.reason];
+  const positions = items.flatMap(({ title, ahead }) =>
+    ahead === undefined ? [] : `${items.length > 1 ? `${title}: ` : ''}${formatCount(ahead)}`,
+  );
   const facts = [
     [t.items, itemsText(entry, language)],
     [t.soldOut, items.length > 1 && itemsText({ items: items.filter(({ soldOut }) => soldOut) }, language)],
+    [t.ahead, positions.join(', ')],
     [t.rank[kind], rank !== null && formatCount(rank)],
     [t.maxTotal, maxTotal && formatMoney(maxTotal, language)],
   ] as const;

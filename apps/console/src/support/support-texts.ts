@@ -26,7 +26,8 @@ export const useSupportTexts = textsOf({
     refund: 'Refund',
     entry: {
       kinds: { queue: 'Queue', raffle: 'Raffle' },
-      rank: { queue: 'Queue position', raffle: 'Raffle number' },
+      rank: { queue: 'Rank, for verifying the draw', raffle: 'Raffle number' },
+      ahead: 'People ahead',
       items: 'Asked for',
       soldOut: 'Sold out',
       maxTotal: 'Accepted total',
@@ -78,7 +79,8 @@ export const useSupportTexts = textsOf({
     refund: '退款',
     entry: {
       kinds: { queue: '排队', raffle: '抽签' },
-      rank: { queue: '排队号码', raffle: '抽签号码' },
+      rank: { queue: '排队号（用于核验摇号）', raffle: '抽签号码' },
+      ahead: '前面的人数',
       items: '所选商品',
       soldOut: '已售罄',
       maxTotal: '已接受的总价',

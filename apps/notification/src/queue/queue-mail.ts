@@ -5,6 +5,7 @@ import { describeUnits } from '../templates/mail-bill.js';
 import { mailTexts, type MailContent } from '../templates/mail-content.js';
 import { moneyFor, oneLine, timeFor } from '../templates/mail-formats.js';
 import { queueTexts } from '../templates/queue-texts.js';
+import { entryLink } from './entry-link.js';
 
 export type QueueMailKind = MessageBody<'notify-queue'>['kind'];
 type Entry = Pick<QueueEntryView, 'items' | 'total' | 'maxTotal' | 'changes'>;
@@ -45,6 +46,8 @@ export function queueMailOf(
     goods: describeUnits(items, sale).map((item) => goods(item.quantity, item.title)),
     details: [[names.sale, title]],
     button:
-      kind === 'queue-price-changed' ? { label: mustAccept ? t.reviewPrice : t.reviewSelection, link: saleLink } : null,
+      kind === 'queue-price-changed'
+        ? { label: mustAccept ? t.reviewPrice : t.reviewSelection, link: entryLink(saleLink, sale.saleId) }
+        : null,
   };
 }

@@ -1,5 +1,6 @@
 import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
 import type { MessageSettingsView, Seller, ShopTerms } from '@floodgate/contracts';
+import { entryLink } from '../queue/entry-link.js';
 import { queueTexts } from './queue-texts.js';
 import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
@@ -269,6 +270,6 @@ export function saleMailOf(update: SaleUpdate, reader: Reader, link: string | nu
     goods: [title],
     picture: { itemId: null },
     details: [],
-    button: kind === 'moved' && link !== null ? { label: texts.buttons.sale, link } : null,
+    button: kind === 'moved' && link !== null ? { label: texts.buttons.sale, link: entryLink(link, saleId) } : null,
   };
 }

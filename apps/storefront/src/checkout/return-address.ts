@@ -22,8 +22,8 @@ export function returnAddress(orderId: string, pages: readonly string[]): string
 }
 
 /** They stay as they are written, because `URLSearchParams` would spell them anew. */
-export const otherParameters = (search: string): string[] =>
+export const otherParameters = (search: string, name = parameter): string[] =>
   search
     .slice(1)
     .split('&')
-    .filter((one) => one && !one.startsWith(`${parameter}=`));
+    .filter((one) => one && !one.startsWith(`${name}=`));

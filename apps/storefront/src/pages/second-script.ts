@@ -18,6 +18,7 @@ export { PriceChangeCard } from '../sale/price-change/price-change-card.js';
 export { Zoom } from '../sale/product/zoom.js';
 export { ReservationCards } from '../sale/reservation/reservation-cards.js';
 export { ExclusionNote } from '../sale/state/exclusion-note.js';
+export { DrawProof } from '../sale/state/draw-proof.js';
 export { outlookOf } from '../sale/state/outlook.js';
 export { PlaceCard } from '../sale/state/state-details.js';
 export { useDetailTexts } from '../sale/state/state-details-texts.js';

@@ -79,6 +79,7 @@ export function RacePanel(props: Props): JSX.Element {
             <>
               <SaleTerms sale={sale} view={view} clock={clock} />
               {phase !== 'ended' && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
+              {second && <second.DrawProof entry={view.entry} />}
               {second && <second.ExclusionNote sale={sale} />}
             </>
           }

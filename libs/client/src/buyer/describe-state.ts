@@ -1,4 +1,3 @@
-import { lacksPosition } from '../queue/progress.js';
 import { hasWaitlist, nextUnitsAt } from '../session/sale-view.js';
 import { withBuiltIn } from '../texts/built-in.js';
 import type { BuyerLanguage } from '../texts/buyer-language.js';
@@ -7,9 +6,13 @@ import { joined, texts } from '../texts/texts.js';
 import type { Place } from '../token-clients/place.js';
 import type { BuyerState } from './buyer-state.js';
 import { describeWait } from './describe-wait.js';
+import { prospectsOf } from './prospects.js';
 import { returnedText, stateSentence } from './state-sentence.js';
 import { stateTexts } from './state-texts.js';
 import { waitTexts } from './wait-texts.js';
+
+/** More would push the buyer's next step off a phone's screen. */
+const positionsMax = 3;
 
 export interface StateDescription {
   /** What the buyer must know. Show it on the first screen. */
@@ -52,22 +55,42 @@ function detailOf(state: BuyerState<string>, language: BuyerLanguage): string | 
   }
 }
 
-function aboutPlace(
-  { name, sale, entry }: BuyerState<string>,
-  place: Place,
-  language: BuyerLanguage,
-): (string | null)[] {
+function aboutPlace(buyer: BuyerState<string>, place: Place, language: BuyerLanguage): (string | null)[] {
   const t = stateTexts(language);
-  const { state, ahead, waitMs, odds } = place;
+  const { name, sale, entry } = buyer;
+  const { state, ahead, waitMs } = place;
   if (state === 'draw') return [entry ? t.drawAt(formatTime(entry.drawAt, language)) : t.draw];
   if (state === 'joining') return [t.crowded, t.ahead(ahead)];
+  const prospects = name === 'size-gone' && entry && !entry.skipReason && sale && prospectsOf(entry, place, sale);
+  const hasPosition = name !== 'waiting' && place.number !== null && !(entry?.skipReason && ahead === 0);
+  const { odds } = texts(withBuiltIn(language));
+  const chances = { some: odds.possible, low: odds.unlikely, restock: waitTexts(language).onlyRestock };
   // The odds count all units of the sale, so good ones say nothing about one size.
-  const areOddsTrue = odds === 'unlikely' || sale?.items.length === 1;
-  const position = entry && lacksPosition(entry) && ahead > 1 ? waitTexts(language).aheadAbout(ahead) : t.ahead(ahead);
+  const areOddsTrue = place.odds === 'unlikely' || sale?.items.length === 1;
+  const ofOdds = place.odds && areOddsTrue ? odds[place.odds] : null;
   return [
-    name === 'waiting' || place.number === null || (entry?.skipReason && ahead === 0) ? null : position,
+    ...(hasPosition ? positionsOf(buyer, place, prospects ? prospects.missing : [], language) : []),
     state === 'paused' ? t.linePaused : null,
     waitMs === null ? null : t.turnIn(waitMs),
-    odds && areOddsTrue ? texts(withBuiltIn(language)).odds[odds] : null,
+    prospects && prospects.chance ? chances[prospects.chance] : ofOdds,
   ];
+}
+
+/** A cart has a position for each item. Like the waitlist's email, this names the ones that it is missing, if there are any. */
+function positionsOf(
+  { sale, entry }: BuyerState<string>,
+  { ahead, items = [], isEstimate }: Place,
+  missing: readonly string[],
+  language: BuyerLanguage,
+): string[] {
+  const t = waitTexts(language);
+  const position = (count: number): string =>
+    isEstimate && count > 1 ? t.aheadAbout(count) : stateTexts(language).ahead(count);
+  if (items.length < 2) return [position(ahead)];
+  const shown = items.filter(({ itemId }) =>
+    missing.length > 0 ? missing.includes(itemId) : !entry?.extraItemIds?.includes(itemId),
+  );
+  return shown
+    .slice(0, positionsMax)
+    .map((one) => t.forItem(sale?.items.find(({ id }) => id === one.itemId)?.title ?? one.itemId, position(one.ahead)));
 }

@@ -49,7 +49,7 @@ export const stateTexts = textTable('buyerState', {
     membersOnly: "Members only. Your account doesn't have access to this sale.",
     loginExpired: {
       reservation: 'Your login has expired. Log in again to pay.',
-      request: 'Your login has expired. Log in again to see your place in the queue.',
+      request: 'Log in to see your place in the queue.',
     },
 
     moreAt: (time: string) => `Next release: ${time}. No need to reload.`,
@@ -109,7 +109,7 @@ export const stateTexts = textTable('buyerState', {
     membersOnly: '本场为会员专享，您的账号暂无购买资格。',
     loginExpired: {
       reservation: '登录已过期，请重新登录后付款。',
-      request: '登录已过期，请重新登录查看排队进度。',
+      request: '登录后查看排队进度。',
     },
 
     moreAt: (time) => `${time} 再次开抢，届时页面会自动更新，无需刷新。`,

@@ -4,6 +4,8 @@ import { textTable } from '../texts/translation.js';
 export const waitTexts = textTable('wait', {
   en: {
     aheadAbout: (count: number) => `About ${formatCount(count)} people are ahead of you.`,
+    forItem: (item: string, position: string) => `${item}: ${position}`,
+    onlyRestock: 'Your only chance is a cancellation or a restock.',
     byEmail: "We'll email you if you get it.",
     byShop: "We'll let you know if you get it.",
     keepOpen: 'Keep this page open to see if you get it.',
@@ -16,6 +18,8 @@ export const waitTexts = textTable('wait', {
   },
   'zh-CN': {
     aheadAbout: (count) => `您前面约有 ${formatCount(count)} 人。`,
+    forItem: (item, position) => `${item}：${position}`,
+    onlyRestock: '只能等待退单或补货。',
     byEmail: '抢到后将邮件通知您。',
     byShop: '抢到后将通知您。',
     keepOpen: '请勿关闭页面，结果将在本页公布。',

@@ -270,7 +270,7 @@ export const buyerState = {
   membersOnly: 'Nur für Mitglieder. Ihr Konto steht nicht auf der Liste dieser Aktion.',
   loginExpired: {
     reservation: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
-    request: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich erneut an, um Ihren Platz in der Warteschlange zu sehen.',
+    request: 'Melden Sie sich an, um Ihren Platz in der Warteschlange zu sehen.',
   },
 
   moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
@@ -438,6 +438,8 @@ export const storefront = {
 
 export const wait = {
   aheadAbout: (count: number) => `Etwa ${number(count)} Personen sind vor Ihnen.`,
+  forItem: (item: string, position: string) => `${item}: ${position}`,
+  onlyRestock: 'Eine Chance haben Sie nur noch bei einer Stornierung oder neuer Ware.',
   byEmail: 'Wir melden uns per E-Mail.',
   byShop: 'Wir melden uns bei Ihnen.',
   keepOpen: 'Lassen Sie die Seite geöffnet, um zu sehen, ob es klappt.',
@@ -451,6 +453,9 @@ export const wait = {
 
 export const stateDetails = {
   yourPlace: 'Ihre Nummer',
+  drawProof: 'Reihenfolge nachprüfen',
+  aboutNumber:
+    'Die Nummern gelten für alle Artikel gemeinsam und ändern sich nie. Mit Ihrer lässt sich nachprüfen, dass niemand vorgezogen wurde. Vor Ihnen ist nur, wer auf denselben Artikel wartet.',
   promise: 'Wir reservieren automatisch für Sie, sobald Sie an der Reihe sind und genug verfügbar ist.',
   sound: 'Ton abspielen, wenn ich dran bin',
   exclusions: (count: string, entries: string) =>
@@ -1145,6 +1150,7 @@ export const waitlistMails = {
   available: (items: readonly string[], hasMore: boolean) =>
     `Noch verfügbar: ${items.join(', ')}${hasMore ? ' und weitere' : ''}.`,
   seeAvailable: 'Verfügbare Artikel ansehen',
+  seePosition: 'Platz auf der Warteliste ansehen',
 };
 
 export const raffleMails = {

@@ -33,7 +33,8 @@ export function offerFor(view: Known, items: readonly SaleItem[], addsToRequest 
   }
   if (request && !addsToRequest) return 'change-request';
   if (sale.firstCome && (isGone || !canReserve)) return isGone && phase !== 'upcoming' ? 'sold-out' : 'closed';
-  if (isGone) return 'join-waitlist';
+  // A buyer who only lacks a login may be on that waitlist already.
+  if (isGone) return name === 'login-expired' ? 'sold-out' : 'join-waitlist';
   const isContested = ({ id, remaining }: SaleItem): boolean =>
     !!sale.queue?.items.some(({ itemId, waiting }) => itemId === id && waiting >= remaining);
   return canReserve === 'now' && !items.some(isContested) ? 'reserve' : 'request';

@@ -204,7 +204,7 @@ class Purchase implements PurchaseSession {
 
   readonly #publish = (): void => {
     const { view } = this.#sale;
-    const { initialSale, returnedOrder = null, onCheckout } = this.options;
+    const { initialSale, returnedOrder = null, hasEntry, onCheckout } = this.options;
     if (view.phase === 'loading') this.view = initialView(initialSale, this.#selection, view);
     else {
       const nowMs = this.client.clock.now();
@@ -218,7 +218,7 @@ class Purchase implements PurchaseSession {
         declined: this.#declined,
         unpaid: this.#unpaid.counts,
         returnedOrder,
-        beforeLogout: this.#account ? null : this.#unfinished.beforeLogout(nowMs),
+        beforeLogout: this.#account ? null : (this.#unfinished.beforeLogout(nowMs) ?? (hasEntry ? 'request' : null)),
         addressOf: (order) => (onCheckout ? 'settled' : this.#addresses.statusOf(order)),
       });
     }

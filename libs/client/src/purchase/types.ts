@@ -56,6 +56,8 @@ export interface PurchaseOptions {
   isOwnLogin?: () => boolean;
   /** The order number, if your return URL carries one. A buyer who comes back without a login then gets the state `returned`. */
   returnedOrder?: string | null;
+  /** Whether the buyer came from an email about their queue entry. Without a login, they then get the state `login-expired`. */
+  hasEntry?: boolean;
 }
 
 export type EntryOptions = Pick<SessionReserveOptions, 'allowPartial' | 'essentialItemIds' | 'keepsEntry'>;

@@ -126,6 +126,37 @@ it('a winner leaves the entry alone during a late draw, and is never told that t
   expect([shown.has('to-pay'), shown.has('size-gone')]).toEqual([true, false]);
 });
 
+it('a near miss learns the result from the stock, and then the same position as their email', async () => {
+  [crowd, demand.waiting] = [200, 30];
+  await join();
+  draw(82, 11);
+  await until(-1);
+  expect(details()).toMatch(/^11 people are ahead of you/);
+  sellOutUpTo(10);
+  [queue.ahead, reads] = [9, []];
+  await until(15);
+  expect(reads).not.toContain('queue-entry');
+  expect(details()).toMatch(/^About 10 people are ahead of you\. Your chances are low/);
+  await until(30);
+  expect(details()).toMatch(/^9 people are ahead of you\. Your chances are low/);
+
+  // Somebody ahead leaves.
+  [queue.ahead, demand.waiting] = [8, 29];
+  await until(330);
+  expect(details()).toMatch(/^8 people are ahead of you/);
+});
+
+it('a cart has a position for each sold-out item, and keeps its chances', async () => {
+  [crowd, demand.waiting] = [200, 30];
+  await join({ sizes: ['42', '47'] });
+  draw(82, 9);
+  await until(-1);
+  expect(details().match(/9 people are ahead of you/g)).toHaveLength(2);
+  sellOutUpTo(10);
+  await until(30);
+  expect(details()).toMatch(/^[^:]*42[^:]*: 9 people are ahead of you\. Your chances are low/);
+});
+
 it('an entry made during the draw has no odds until it has a position', async () => {
   crowd = 2_000;
   await join({ rank: 2_001 });

@@ -6,7 +6,7 @@ import type { QueueEntry, QueueExit, Reservation, ReservationItem, Sale } from '
 import { spread } from '../token-clients/pace.js';
 import type { Estimate } from './estimate.js';
 import { mayHaveWon, nextCheck, shouldEstimate, type Check, type Waiting } from './next-check.js';
-import { progressOf } from './progress.js';
+import { movedUp, progressOf } from './progress.js';
 import { getQueueEntry, isPending, joinQueue, lacksQueue, leaveQueue, type QueueOptions } from './queue-entry.js';
 
 /** The pause after a failed read, which doubles with each further one. */
@@ -40,6 +40,8 @@ export class MyEntry {
   onChange: (() => void) | null = null;
   readonly #waiters: (() => void)[] = [];
   #progress = '';
+  /** The stock when the entry was last read. */
+  #saleAtRead: Sale | null = null;
   readonly #estimates = new WeakMap<QueueEntry, Estimate | undefined>();
   /** Whether the last read knew of the queue. */
   #hadQueue = false;
@@ -87,6 +89,7 @@ export class MyEntry {
     const before = this.#waiting(estimate);
     if (sale.state !== this.sale?.state) this.#tries = 0;
     this.sale = sale;
+    this.#saleAtRead ??= sale;
     const hasNews = isPending(entry)
       ? progressOf(entry, sale, !!estimate) !== this.#progress || (before && mayHaveWon(before, sale))
       : this.#hadQueue !== this.hasQueue;
@@ -99,6 +102,11 @@ export class MyEntry {
   /** The entry with an estimated position, while it is too far behind in a large crowd to be worth reading. */
   estimateAt(sale: Sale | null): QueueEntry | undefined {
     return this.entry && sale ? this.#estimates.get(this.entry)?.(sale) : undefined;
+  }
+
+  /** The entry with estimated positions, if the queue has moved since it was read. */
+  movedUpAt(sale: Sale): QueueEntry | undefined {
+    return this.entry && this.#saleAtRead ? movedUp(this.entry, this.#saleAtRead, sale) : undefined;
   }
 
   /** Plans the next check. A read that is under way does so when it ends. */
@@ -195,6 +203,7 @@ export class MyEntry {
     this.failure = order.ok || lacksQueue(order) ? null : order;
     if (response.ok && order.ok) [this.entry, this.order, this.isStale] = [response.value, order.value, false];
     const { entry } = this;
+    if (order.ok) this.#saleAtRead = sale;
     if (entry && sale) this.#progress = progressOf(entry, sale);
     const hasChanged = entry?.rank !== before?.rank || entry?.state !== before?.state;
     if (hasChanged || this.#hasFailed === order.ok) this.#tries = 0;
@@ -231,7 +240,15 @@ export class MyEntry {
     if (!isPending(entry) || !sale || !clock.isKnown) return null;
     const nowMs = clock.now();
     const entryAtMs = nowMs - (performance.now() - this.#readAtMs);
-    return { entry, sale, nowMs, entryAtMs, tries: this.#tries, random: this.#random };
+    return {
+      entry,
+      sale,
+      nowMs,
+      entryAtMs,
+      tries: this.#tries,
+      random: this.#random,
+      hasMoved: !!this.movedUpAt(sale),
+    };
   }
 
   async #orderOf(entry: QueueEntry | null): Promise<Result<Reservation | undefined>> {

@@ -17,6 +17,8 @@ export interface Waiting {
   tries: number;
   /** From 0 to 1, drawn once per page. */
   random: number;
+  /** Whether people ahead may have won or left since the entry was read. */
+  hasMoved?: boolean;
 }
 
 export interface Check {
@@ -35,6 +37,8 @@ export const largeCrowd = 3_000;
 const stockSettlesMs = 3_500;
 /** The last page checks this long after the opening, which leaves time for a retry within two minutes. */
 const resultsWithinMs = 105_000;
+/** The first seconds after an opening belong to the winners. Exact positions follow, at about the time of the waitlist's emails. */
+const recountAfterMs = 20_000;
 /** With fewer people ahead, a few cancelled orders are enough to win. */
 const front = 5;
 
@@ -121,7 +125,16 @@ function laterCheck(waiting: Waiting): Check {
   const plannedMs = moments.map((time) => Date.parse(time) + slotByRank(waiting) - nowMs).filter((ms) => ms > 0);
   // The stock does not show that people ahead have left, or what the buyer did on another device.
   const isEntryOld = nowMs - entryAtMs > Math.max(60_000, 5 * pauseMs) * (1 + random / 4);
-  return { reads: isEntryOld ? 'both' : 'stock', inMs: Math.min(pauseMs, ...plannedMs) };
+  const inMs = Math.min(pauseMs, ...plannedMs);
+  const recountMs = recountIn(waiting);
+  return recountMs < inMs ? { reads: 'entry', inMs: recountMs } : { reads: isEntryOld ? 'both' : 'stock', inMs };
+}
+
+/** When to replace an estimated position with the server's count. In a crowd, only those with a chance do. */
+function recountIn(waiting: Waiting): number {
+  const { sale, nowMs, hasMoved, random } = waiting;
+  if (!hasMoved || (crowdOf(waiting) > smallCrowd && !standingOf(waiting).mayInherit)) return Infinity;
+  return Math.max(500 + 1_000 * random, Date.parse(sale.opensAt) + recountAfterMs + slotByRank(waiting) - nowMs);
 }
 
 const safetyCheck = ({ random }: Waiting): Check => ({ reads: 'stock', inMs: silenceMaxMs * (1 - random / 5) });

@@ -5,6 +5,9 @@ import { oddsOf, type Place } from '../token-clients/place.js';
 
 const itemOf = (sale: Sale, itemId: string): SaleItem | undefined => sale.items.find(({ id }) => id === itemId);
 
+const progressFor = (sale: Pick<Sale, 'queue'>, itemId: string) =>
+  sale.queue?.items.find((one) => one.itemId === itemId);
+
 /** Whether the queue has ended, which can be days after the sale. */
 export const hasEnded = ({ state, queue }: Pick<Sale, 'state' | 'queue'>): boolean =>
   state === 'WITHDRAWN' || (state === 'ENDED' && !queue?.waitlistUntil);
@@ -20,7 +23,7 @@ export const lacksPosition = ({ state, items }: Pick<QueueEntry, 'state' | 'item
 export function progressOf(entry: QueueEntry, sale: Sale, hasEstimate: boolean = false): string {
   const { items, rank } = entry;
   const ofItems = items.map(({ itemId }) => {
-    const progress = sale.queue?.items.find((one) => one.itemId === itemId);
+    const progress = progressFor(sale, itemId);
     // After a change of size or price, an entry can win below `servedUpToRank`. Only `waiting` shows that.
     return progress && progress.servedUpToRank >= (rank ?? Infinity) ? progress : null;
   });
@@ -28,33 +31,55 @@ export function progressOf(entry: QueueEntry, sale: Sale, hasEstimate: boolean =
   return JSON.stringify([ofItems, ofDraw, totalOf(sale, items), hasEnded(sale)]);
 }
 
-/** The position for the most contested item. Buyers who have not said what they want count too, because they may want it. */
-export function placeOfEntry(entry: QueueEntry, sale: Sale, phase: SalePhase): Place {
-  const { items, rank, undeclaredAhead } = entry;
-  const aheadFor = ({ itemId, ahead }: QueueEntry['items'][number]): number => {
-    // The stock can be newer than the entry, and those who have been served are no longer ahead.
-    const unserved = (rank ?? 0) - 1 - (sale.queue?.items.find((one) => one.itemId === itemId)?.servedUpToRank ?? 0);
-    return unserved < 0 ? (ahead ?? 0) : Math.min(ahead ?? unserved, unserved);
-  };
-  const ahead = Math.max(...items.map(aheadFor)) + undeclaredAhead;
+/**
+ * The entry with estimated positions, if people ahead of it may have won or left since it was read. Undefined while its own are good.
+ * @param before the stock at the time of that read
+ */
+export function movedUp(entry: QueueEntry, before: Sale, sale: Sale): QueueEntry | undefined {
+  let hasMoved = false;
+  const items = entry.items.map((item) => {
+    const [old, now] = [before, sale].map((one) => progressFor(one, item.itemId));
+    if (!item.ahead || !old || !now || (now.servedUpToRank <= old.servedUpToRank && now.waiting >= old.waiting))
+      return item;
+    hasMoved = true;
+    // Those ahead are spread evenly over the ranks that had not been served.
+    const share = (entry.rank! - now.servedUpToRank) / (entry.rank! - old.servedUpToRank);
+    return share > 0 && share < 1 ? { ...item, ahead: Math.round(item.ahead * share) } : item;
+  });
+  return hasMoved ? { ...entry, items } : undefined;
+}
+
+/**
+ * The positions that the server counted. Buyers who have not said what they want count too, because they may want the same item.
+ * @param estimate the entry with estimated positions, if its own are missing or outdated
+ */
+export function placeOfEntry(entry: QueueEntry, sale: Sale, phase: SalePhase, estimate?: QueueEntry): Place {
+  const { rank, undeclaredAhead } = estimate ?? entry;
+  const items = (estimate ?? entry).items.map(({ itemId, ahead }) => ({
+    itemId,
+    ahead: (ahead ?? Math.max(0, (rank ?? 0) - 1 - (progressFor(sale, itemId)?.servedUpToRank ?? 0))) + undeclaredAhead,
+  }));
+  const counts = items.map(({ ahead }) => ahead);
   const units = (kind: 'remaining' | 'unpaid'): number =>
     items.reduce((sum, { itemId }) => sum + (itemOf(sale, itemId)?.[kind] ?? 0), 0);
   const unitsLeft = units('remaining');
   const ranked = phase === 'upcoming' ? 'drawn' : phase === 'paused' ? phase : unitsLeft > 0 ? 'waiting' : 'sold-out';
   const state = rank === null ? 'draw' : ranked;
-  const odds = oddsOf(Math.min(...items.map(aheadFor)) / unitsLeft);
+  const odds = oddsOf((Math.min(...counts) - undeclaredAhead) / unitsLeft);
   // These are the odds at best, so bad ones hold for any entry, unless more units are coming.
   const areOddsTrue =
     odds === 'unlikely' ? !nextUnitsAt(sale) : items.length === 1 && !undeclaredAhead && !entry.skipReason;
   return {
     state,
     number: rank,
-    ahead,
+    ahead: Math.max(...counts),
+    items,
+    isEstimate: !!estimate || lacksPosition(entry),
     joined: sale.queue?.waiting ?? 1,
     unitsLeft,
     unitsUnpaid: units('unpaid'),
     nextUnitsAt: nextUnitsAt(sale),
     waitMs: null,
-    odds: areOddsTrue && unitsLeft > 0 && phase !== 'paused' && !lacksPosition(entry) ? odds : null,
+    odds: areOddsTrue && unitsLeft > 0 && phase !== 'paused' && !lacksPosition(estimate ?? entry) ? odds : null,
   };
 }

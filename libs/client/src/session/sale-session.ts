@@ -358,7 +358,8 @@ class Session implements SaleSession {
     const canReserve = sale && canReserveIn(phase, sale, isPending(entry));
     if (!sale || !isPending(entry)) return { entry, canReserve, place: null, ...(this.view.place && { wanted: null }) };
     const wanted = entry.items.map(({ itemId, quantity }) => ({ itemId, quantity }));
-    return { entry, canReserve, place: placeOfEntry(this.#mine.estimateAt(sale) ?? entry, sale, phase), wanted };
+    const estimate = this.#mine.estimateAt(sale) ?? this.#mine.movedUpAt(sale);
+    return { entry, canReserve, place: placeOfEntry(entry, sale, phase, estimate), wanted };
   }
 
   /** Prepares for the opening, once for each login and each change of the times. */

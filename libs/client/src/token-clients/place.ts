@@ -22,6 +22,10 @@ export interface Place {
   readonly number: number | null;
   /** How many numbers are called before this buyer's. */
   readonly ahead: number;
+  /** For a queue entry: the people ahead for each of its items. `ahead` is the largest of these. */
+  readonly items?: readonly { itemId: string; ahead: number }[];
+  /** Whether those counts are estimates. */
+  readonly isEstimate?: boolean;
   /** Accounts that joined before the draw. */
   readonly joined: number;
   readonly unitsLeft: number;

@@ -4168,6 +4168,8 @@ export interface Schemas {
             itemId: Schemas["Id"];
             title: string;
             quantity: number;
+            /** @description How many people are ahead for this item, as the buyer's page and emails count them. Only for a queue entry that is waiting after the draw, and isn't being skipped. */
+            ahead?: number;
             /** @description Marks the items that the reason `sold-out` refers to. */
             soldOut?: boolean;
         }[];
@@ -4178,6 +4180,11 @@ export interface Schemas {
         reason: Schemas["EntryReason"];
         /** @description Whether the entry can still win. */
         isWaiting: boolean;
+        /**
+         * @description Only for a queue entry that is waiting for sold-out items. `some`: the coming waves and half of the unpaid units would reach it. `low`: they would not. `restock`: only a cancellation or a restock can help.
+         * @enum {string}
+         */
+        chance?: "some" | "low" | "restock";
         /** @description The order that the entry won, or its replacement. */
         orderId: string | null;
     };

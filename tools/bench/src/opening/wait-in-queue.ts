@@ -14,6 +14,7 @@ interface Waiting {
   entryAtMs: number;
   tries: number;
   random: number;
+  hasMoved: boolean;
 }
 
 type Estimate = (sale: Sale) => Entry | undefined;
@@ -24,6 +25,8 @@ export interface QueueSchedule extends StockSchedule {
   shouldEstimate(entry: Entry, sale: Sale): boolean;
   estimatorOf(entry: Entry, draw: object): Promise<Estimate>;
   progressOf(entry: Entry, sale: Sale, hasEstimate?: boolean): string;
+  /** Release 1.3 lacks it. */
+  movedUp?(entry: Entry, before: Sale, sale: Sale): Entry | undefined;
   mayHaveWon(before: Waiting, sale: Sale): boolean;
 }
 
@@ -35,6 +38,7 @@ export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<
   await (page.stock.queue ? buyer.readEntry() : browser.send({ method: 'GET', path: '/v1/time' }));
   let entry = bodyOf('putQueueEntry', await buyer.enter({ allowPartial: true }));
   let entryAtMs = Date.now();
+  let saleAtRead = saleOf(page);
   let estimate: Estimate | undefined;
   let tries = 0;
   const situation = (): string => `${entry.rank} ${entry.state} ${page.stock.state}`;
@@ -44,7 +48,8 @@ export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<
     if (entry.state === 'ORDERED' || entry.state === 'ENDED') break;
     if (hasLost(shown, page.stock)) page.showResult();
     const before = situation();
-    const waiting = { entry: shown, sale: saleOf(page), nowMs: Date.now(), entryAtMs, tries, random };
+    const hasMoved = !!schedule.movedUp?.(entry, saleAtRead, saleOf(page));
+    const waiting = { entry: shown, sale: saleOf(page), nowMs: Date.now(), entryAtMs, tries, random, hasMoved };
     const progress = schedule.progressOf(entry, waiting.sale, shown !== entry);
     const { inMs, reads } = schedule.nextCheck(waiting);
     await page.sleep(inMs);
@@ -60,6 +65,7 @@ export async function waitInQueue(page: Page, schedule: QueueSchedule): Promise<
       schedule.mayHaveWon({ ...waiting, entry: estimated ?? entry }, sale);
     if (reads !== 'stock' || hasNews) {
       estimate = undefined;
+      saleAtRead = sale;
       entry = bodyOf('getQueueEntry', await buyer.readEntry());
       entryAtMs = Date.now();
     }

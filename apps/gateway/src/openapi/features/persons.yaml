@@ -200,6 +200,10 @@ components:
               itemId: { $ref: 'common.yaml#/components/schemas/Id' }
               title: { type: string }
               quantity: { type: integer, minimum: 1 }
+              ahead:
+                type: integer
+                minimum: 0
+                description: How many people are ahead for this item, as the buyer's page and emails count them. Only for a queue entry that is waiting after the draw, and isn't being skipped.
               soldOut: { type: boolean, description: Marks the items that the reason `sold-out` refers to. }
         maxTotal:
           $ref: 'common.yaml#/components/schemas/Money'
@@ -211,6 +215,10 @@ components:
           }
         reason: { $ref: '#/components/schemas/EntryReason' }
         isWaiting: { type: boolean, description: Whether the entry can still win. }
+        chance:
+          type: string
+          enum: [some, low, restock]
+          description: 'Only for a queue entry that is waiting for sold-out items. `some`: the coming waves and half of the unpaid units would reach it. `low`: they would not. `restock`: only a cancellation or a restock can help.'
         orderId: { type: [string, 'null'], description: 'The order that the entry won, or its replacement.' }
     EntryReason:
       type: string

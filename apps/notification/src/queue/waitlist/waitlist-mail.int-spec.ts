@@ -90,7 +90,7 @@ it('tells a buyer their chances and the other sizes, once, and shows that to sup
   const { text } = await PostalMime.parse(server.mails[0]!.text);
   expect(text).toMatch(/Court \(42\) sold out.* 1,200 people .* 3 units .* May.*\s+Your chances are low/);
   expect(text).toContain('Still available: Court (41), Court (43).');
-  expect(text).toContain(`https://shop.example/sale/${saleId}`);
+  expect(text).toContain(`https://shop.example/sale/${saleId}?floodgate-entry=${saleId}`);
   expect(await waitlist('ann').then(sent)).toEqual([]);
   expect(await service.get(SaleMailStore).ofAccount(accountOf('ann'))).toMatchObject([
     { kind: 'queue-waitlisted', state: 'sent' },

@@ -3,6 +3,7 @@ import type { SaleFacts } from '../../sale/sale.store.js';
 import { describeUnits } from '../../templates/mail-bill.js';
 import { mailTexts, type MailContent } from '../../templates/mail-content.js';
 import { oneLine, timeFor } from '../../templates/mail-formats.js';
+import { entryLink } from '../entry-link.js';
 import { waitlistTexts } from './waitlist-texts.js';
 
 const alternativesMax = 8;
@@ -18,7 +19,7 @@ export function waitlistMailOf(
   saleLink: string,
 ): MailContent {
   const t = waitlistTexts(reader.language);
-  const { goods, names, buttons } = mailTexts(reader.language);
+  const { goods, names } = mailTexts(reader.language);
   const title = oneLine(sale.title);
   const heading = isFinal(prospects) ? t.missed : t.waitlisted;
   const count = (value: number): string => value.toLocaleString(reader.language);
@@ -45,7 +46,7 @@ export function waitlistMailOf(
     ],
     goods: describeUnits(prospects.items, sale).map((item) => goods(item.quantity, item.title)),
     details: [[names.sale, title]],
-    button: { label: others.length > 0 ? t.seeAvailable : buttons.sale, link: saleLink },
+    button: { label: others.length > 0 ? t.seeAvailable : t.seePosition, link: entryLink(saleLink, sale.saleId) },
   };
 }
 

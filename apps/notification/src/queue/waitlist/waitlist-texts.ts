@@ -24,6 +24,7 @@ export const waitlistTexts = textTable('waitlistMails', {
     available: (items: readonly string[], hasMore: boolean) =>
       `Still available: ${items.join(', ')}${hasMore ? ' and more' : ''}.`,
     seeAvailable: 'See what’s available',
+    seePosition: 'Check your position',
   },
   'zh-CN': {
     waitlisted: '您已进入候补',
@@ -40,6 +41,7 @@ export const waitlistTexts = textTable('waitlistMails', {
     onlyIfWon: '如果轮到您，我们会发邮件通知；候补结束时不再另行通知。',
     notCharged: '目前未产生任何费用。',
     available: (items, hasMore) => `仍然有货：${items.join('、')}${hasMore ? ' 等' : ''}。`,
-    seeAvailable: '查看有货商品',
+    seeAvailable: '看看有货的',
+    seePosition: '查看候补进度',
   },
 });

@@ -2,8 +2,9 @@ import { accept, refuse, type RequestOf, type ResponseOf, type WaitlistEntryView
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { findEntries, type FoundEntry } from '../state/entry-sql.js';
-import { countAhead, isAllocated } from '../entry/entry-views.js';
+import { isAllocated } from '../entry/entry-views.js';
 import { LeaveQueue } from '../entry/leave-queue.js';
+import { countAhead } from '../entry/positions.js';
 import { PutEntries } from '../entry/put-entries.js';
 import { noteEntriesSeen } from '../../purchase/order/unseen-orders.js';
 import { readCopiedSale, readOffer, type QueueSale } from '../state/queue-sales.js';

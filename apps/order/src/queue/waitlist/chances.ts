@@ -25,7 +25,7 @@ export function chancesOf(
   const missing = wanted.filter((item) => left(item) < item.quantity);
   if (missing.length === 0 || fills(left)) return null;
 
-  // Most winners pay, so at best half of the unpaid units come back. The storefront's outlook assumes the same.
+  // Most winners pay, so at best half of the unpaid units come back. The client's `prospectsOf` follows the same rule.
   const likely: Count = (item) =>
     Math.max(left(item), item.free + item.inWaves + Math.ceil(item.unpaid / 2) - item.ahead);
   if (fills(likely)) return { chance: 'some', missing };

@@ -2,8 +2,9 @@ import type { RequestOf, ResponseOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
-import { countAhead } from '../entry/entry-views.js';
+import { readPositions } from '../entry/positions.js';
 import { findEntries } from '../state/entry-sql.js';
+import { readQueue } from '../state/queue-row.js';
 import { readCopiedSale, servedUntilMs } from '../state/queue-sales.js';
 import { chancesOf } from './chances.js';
 import { readSupply } from './supply.js';
@@ -25,11 +26,11 @@ export class ProspectsController {
     const [entry] = await findEntries(this.database, sale, [accountId]);
     if (!entry?.rank || entry.rid !== null || entry.skipReason !== null) return notWaitlisted;
 
-    const { items, rank, madeAtMs } = entry;
-    const positions = items.map(({ itemId }) => ({ itemId, rank }));
-    const ahead = await countAhead(this.database, saleId, positions);
+    const { items, madeAtMs } = entry;
+    const queue = await readQueue(this.database, saleId);
+    const position = (await readPositions(this.database, saleId, queue, [entry])).get(entry);
     const supply = await this.database.transaction((tx) => readSupply(tx, sale.copy, this.inventory));
-    const chances = chancesOf(entry, supply, (itemId) => ahead(itemId, rank));
+    const chances = position && chancesOf(entry, supply, position.peopleAhead);
     if (!chances) return notWaitlisted;
 
     const isOpen = sale.state !== 'PAUSED' && sale.copy.readAtMs < sale.closesAtMs;

@@ -2,6 +2,8 @@ import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { QueueSales } from '../../queue/state/queue-sales.js';
+import { ProspectsController } from '../../queue/waitlist/prospects.controller.js';
+import { OfferVersionStore } from '../../stock/offer/offer-version.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture, type Cart } from '../../support/queue-fixture.js';
@@ -46,6 +48,25 @@ async function expectReasons(sale: string, expected: Record<string, string | und
 
 const orderOf = async (sale: string, accountId: string) => (await queue.entry(sale, accountId))!.reservationId!;
 const end = (sale: string) => queue.change(sale, { state: 'ENDED' });
+
+it('support gives a loser the position and chances of their page and email, under the name they were last told', async () => {
+  const saleId = await drop([2, 5], { won: [1], too: [1], other: [0, 1], ann: [1], ben: [1], loser: [1] });
+  await queue.settle(saleId);
+  const items = [{ itemId: `${saleId}-1`, title: 'Size 44', imageUrl: null }];
+  await new OfferVersionStore(at.database).noteWording({ saleId, version: 9, fromMs: Date.now(), items });
+  const { prospects } = await new ProspectsController(at.database, at.inventory).get({ saleId, accountId: 'loser' });
+  expect(await queue.entry(saleId, 'loser')).toMatchObject({ rank: 6, items: [{ ahead: 2 }] });
+  expect(prospects).toMatchObject({ chance: 'low', missing: [{ ahead: 2 }] });
+  expect(await outcomes.ofBuyer('loser', saleId)).toMatchObject({
+    chance: 'low',
+    items: [{ ahead: 2, title: 'Size 44' }],
+  });
+  expect(await outcomes.ofBuyer('ann', saleId)).toMatchObject({ chance: 'some', items: [{ ahead: 0 }] });
+  expect((await outcomes.ofBuyer('won', saleId))!.items[0]!.title).not.toBe('Size 44');
+
+  await end(saleId);
+  expect(JSON.stringify(await outcomes.ofBuyer('loser', saleId))).not.toMatch(/ahead|chance/);
+});
 
 describe('the reason for an outcome', () => {
   it('differs for buyers who were all skipped after a price rise', async () => {

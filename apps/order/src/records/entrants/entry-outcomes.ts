@@ -1,11 +1,13 @@
-import { isRaffle, personKeyInSale, type Schema } from '@floodgate/contracts';
+import { isRaffle, personKeyInSale, type ItemSupply, type Schema } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { EntryCheck } from '../../queue/edits/entry-check.js';
+import { readPositions, type Position } from '../../queue/entry/positions.js';
 import { findEntries, type Entry } from '../../queue/state/entry-sql.js';
-import { readQueue } from '../../queue/state/queue-row.js';
+import { readQueue, type Queue } from '../../queue/state/queue-row.js';
 import { QueueSales, readCopiedSale, readOffer, servedUntilMs, type QueueSale } from '../../queue/state/queue-sales.js';
+import { chancesOf } from '../../queue/waitlist/chances.js';
 import { readSupply } from '../../queue/waitlist/supply.js';
 import { findRaffleEntries, raffleEntriesOfPerson } from '../../raffle/raffle-entries-sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
@@ -16,7 +18,8 @@ import { reasonInQueue, reasonInRaffle, reasonOfWinner, soldOutItemIds, type Que
 import { findLeftEntry, newestSales, readLeftovers, readOvertakings } from './queue-history-sql.js';
 
 type EntryOutcome = Schema<'EntryOutcome'>;
-interface Verdict extends Pick<EntryOutcome, 'reason'> {
+interface Verdict extends Pick<EntryOutcome, 'reason' | 'chance'> {
+  position?: Position | undefined;
   isWaiting?: boolean;
   orderId?: string;
   soldOut?: string[];
@@ -67,9 +70,7 @@ export class EntryOutcomes {
     if (!sale) return null;
     const kind = sale.copy && isRaffle(sale.copy) ? 'raffle' : 'queue';
     const entry =
-      kind === 'raffle'
-        ? await this.inRaffle(sale, accountId)
-        : queue && (await this.inQueue(sale, accountId, queue.nowMs));
+      kind === 'raffle' ? await this.inRaffle(sale, accountId) : queue && (await this.inQueue(sale, accountId, queue));
     if (!entry) return null;
     const { itemOf } = await readOffer(this.database, sale, [entry]);
     const titles = await readTitles(this.database, saleId, entry.items, entry.namedAt ?? new Date());
@@ -82,12 +83,14 @@ export class EntryOutcomes {
         itemId,
         title: titles.get(itemId) ?? itemOf(itemId)?.title ?? itemId,
         quantity,
+        ...(entry.position && { ahead: entry.position.peopleAhead(itemId) }),
         ...(entry.soldOut?.includes(itemId) && { soldOut: true }),
       })),
       ...(entry.maxTotal !== null && { maxTotal: { amount: entry.maxTotal, currency: sale.currency } }),
       rank: entry.rank,
       reason: entry.reason,
       isWaiting: entry.isWaiting ?? false,
+      ...(entry.chance && { chance: entry.chance }),
       orderId: entry.orderId ?? null,
     };
   }
@@ -103,14 +106,14 @@ export class EntryOutcomes {
     return { accountId: entry.accountId, items, maxTotal: null, rank, namedAt: entry.enteredAt, ...verdict };
   }
 
-  private async inQueue(sale: QueueSale, accountId: string, nowMs: number): Promise<JudgedEntry | null> {
+  private async inQueue(sale: QueueSale, accountId: string, queue: Queue): Promise<JudgedEntry | null> {
     // An entry that has won is only found under the spelling that made it.
     const orderedAs = (await this.lists.ofPerson(accountId, sale.saleId, ordersMax))
       .map((order) => order.accountId)
       .filter((spelling) => personKeyInSale(sale, spelling) === personKeyInSale(sale, accountId));
     const found = await findEntries(this.database, sale, [...new Set([accountId, ...orderedAs])]);
     const [entry] = found.filter((one) => one !== null).sort((one, other) => other.entryId - one.entryId);
-    if (entry?.rid === null) return { ...entry, ...(await this.withoutOrder(sale, entry, nowMs)) };
+    if (entry?.rid === null) return { ...entry, ...(await this.withoutOrder(sale, entry, queue)) };
 
     const left = await findLeftEntry(this.database, sale, accountId);
     const hasLeftSince = (left?.rank ?? 0) > (entry?.rank ?? 0);
@@ -128,29 +131,36 @@ export class EntryOutcomes {
     return { reason: reasonOfWinner(order), orderId, ...(order && { namedAt: namedAtOf(order) }) };
   }
 
-  private async withoutOrder(sale: QueueSale, entry: Entry, nowMs: number): Promise<Verdict> {
-    const isWaiting = nowMs < servedUntilMs(sale);
+  private async withoutOrder(sale: QueueSale, entry: Entry, queue: Queue): Promise<Verdict> {
+    const isWaiting = queue.nowMs < servedUntilMs(sale);
     const { skipReason, changes } = new EntryCheck(sale, await readOffer(this.database, sale, [entry])).standingOf(
       entry,
     );
     const ending = sale.state === 'WITHDRAWN' ? 'cancelled' : 'ended';
+    const { copy } = sale;
+    const supply =
+      copy && isWaiting ? await this.database.transaction((tx) => readSupply(tx, copy, this.inventory)) : null;
     const facts: QueueFacts = {
       entry: { ...entry, skipReason },
       queue: isWaiting ? 'served' : ending,
-      free: await this.freeUnits(sale, entry, isWaiting),
+      free: await this.freeUnits(sale, entry, supply),
       removedItemIds: [...changes.values()].flatMap(({ kind, itemId }) => (kind === 'unavailable' ? itemId! : [])),
       overtakings: await readOvertakings(this.database, sale.saleId, entry),
     };
     const reason = reasonInQueue(facts);
-    return { reason, isWaiting, soldOut: reason === 'sold-out' ? soldOutItemIds(facts) : [] };
+    const soldOut = reason === 'sold-out' ? soldOutItemIds(facts) : [];
+    if (!isWaiting || skipReason) return { reason, isWaiting, soldOut };
+    const position = (await readPositions(this.database, sale.saleId, queue, [entry])).get(entry);
+    const hasOpened = queue.nowMs >= sale.opensAtMs;
+    const chances = position && supply && hasOpened ? chancesOf(entry, supply, position.peopleAhead) : null;
+    return { reason, isWaiting, soldOut, position, ...(chances && { chance: chances.chance }) };
   }
 
-  private async freeUnits(sale: QueueSale, entry: Entry, isServed: boolean): Promise<Map<string, number>> {
+  /** @param supply null if the sale isn't armed yet, or its queue has ended */
+  private async freeUnits(sale: QueueSale, entry: Entry, supply: ItemSupply[] | null): Promise<Map<string, number>> {
     const { saleId, copy, document } = sale;
     if (!copy) return new Map(document!.items.map(({ itemId, quota }) => [itemId, quota]));
-    const items = isServed
-      ? await this.database.transaction((tx) => readSupply(tx, copy, this.inventory))
-      : await readLeftovers(this.database, saleId, entry);
+    const items = supply ?? (await readLeftovers(this.database, saleId, entry));
     return new Map(items.map(({ itemId, free }) => [itemId, free]));
   }
 }

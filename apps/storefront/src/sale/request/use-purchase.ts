@@ -9,7 +9,7 @@ import {
 import { deviceStorage, readJson, tabStorage } from '@floodgate/pages';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { openProvider, paymentRequest } from '../../checkout/open-provider.js';
-import { forgetReturn, returnedOrder } from '../../checkout/returned-order.js';
+import { forgetReturn, returnedOrder, returnsToEntry } from '../../checkout/returned-order.js';
 import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
 import { payWhenShown } from '../../recipient/before-paying.js';
 import { useWords } from '../../texts/words.js';
@@ -45,6 +45,7 @@ export function usePurchase({ saleId, logins, emit, isPaidInShop }: PurchaseProp
   Object.assign(options, {
     entryOptions: (items) => entryOptionsFor(items, session.view),
     returnedOrder: returnedOrder(saleId),
+    hasEntry: returnsToEntry(saleId),
     isOwnLogin: () => isOwnLogin(logins),
     // The storefront's own dialog opens for `state.afterLogin`.
     onLogin: () => isShopLogin(logins) && logins.ask(),

@@ -2,6 +2,7 @@ import {
   describeState,
   describeWait,
   nextUnitsAt,
+  prospectsOf,
   type PurchaseState,
   type Sale,
   type SaleItem,
@@ -34,9 +35,9 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
       return awaitsResult(view) ? [t.deciding, state.place?.odds === 'unlikely' && t.chances.low] : null;
     case 'size-gone': {
       const { item, entry } = state;
-      // A cart's position is not about this one item.
+      // The client's details name a cart's position for each item.
       if (item.remaining > 0 || (entry && entry.items.length > 1)) return null;
-      const prospect = item.nextUnitsAt ? t.moreAt(time(item.nextUnitsAt)) : chanceOf(state, item, t);
+      const prospect = item.nextUnitsAt ? t.moreAt(time(item.nextUnitsAt)) : chanceOf(state, t);
       return [
         positionOf(state, t),
         sale?.firstCome ? returnOf([item], sale, words) : prospect,
@@ -64,19 +65,15 @@ function returnOf(items: SaleItem[], sale: Sale, { language, time, duration }: W
   return mayExpire ? t.returns.unpaid(duration(sale.paymentWindowSeconds)) : t.returns.restock;
 }
 
-/** In a large crowd, a position far back is an estimate. */
 function positionOf({ entry, place }: PurchaseState, t: Texts): Sentence {
   if (!entry || !place) return false;
-  const isExact = entry.items.every(({ ahead }) => ahead !== null);
-  if (isExact) return place.ahead === 0 ? t.first : t.behind(place.ahead);
-  return place.ahead > 1 && t.behindAbout(place.ahead);
+  if (place.isEstimate) return place.ahead > 1 && t.behindAbout(place.ahead);
+  return place.ahead === 0 ? t.first : t.behind(place.ahead);
 }
 
-function chanceOf({ entry, place }: PurchaseState, { unpaid = 0 }: SaleItem, t: Texts): Sentence {
-  if (!entry || !place?.number) return false;
-  if (unpaid === 0) return t.chances.restock;
-  // Most winners pay, so at best half of the unpaid units come back.
-  return place.ahead + entry.items[0]!.quantity <= Math.ceil(unpaid / 2) ? t.chances.some : t.chances.low;
+function chanceOf({ entry, place, sale }: PurchaseState, t: Texts): Sentence {
+  const chance = entry && sale && place?.number && prospectsOf(entry, place, sale).chance;
+  return !!chance && t.chances[chance];
 }
 
 function alternativesTo(item: SaleItem, items: readonly SaleItem[], t: Texts): Sentence {

@@ -3,6 +3,9 @@ import { buyerTextsOf } from '@floodgate/pages';
 export const useDetailTexts = buyerTextsOf('stateDetails', {
   en: {
     yourPlace: 'Your number',
+    drawProof: 'Verify the order of the queue',
+    aboutNumber:
+      'Numbers cover all items and never change, so yours can be used to verify that nobody jumped the queue. Only people waiting for the same item are ahead of you.',
     promise: "We'll reserve your items automatically if they're available when it's your turn.",
     sound: "Play a sound when it's my turn",
     exclusions: (count: string, entries: string) =>
@@ -16,6 +19,8 @@ export const useDetailTexts = buyerTextsOf('stateDetails', {
   },
   'zh-CN': {
     yourPlace: '您的排队号',
+    drawProof: '核验排队顺序',
+    aboutNumber: '排队号由全场商品统一编排，始终不变，可用于核验是否有人插队。只有和您抢同一商品的人才会排在您前面。',
     promise: '排到您时如仍有货，将自动为您下单。',
     sound: '排到时响铃提醒',
     exclusions: (count, entries) =>

@@ -1,4 +1,4 @@
-import { describeState, formatCount, type PurchaseState, type Sale, type SaleView } from '@floodgate/client';
+import { describeState, type PurchaseState, type Sale, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
@@ -11,14 +11,13 @@ import { useDetailTexts } from './state-details-texts.js';
 
 addStyles(css);
 
-/** The buyer's position in the queue, and what happens next. */
+/** What happens at the buyer's turn. It has the position too, unless the band does. */
 export function PlaceCard({ state }: { state: PurchaseState }): JSX.Element {
   const { language } = useWords();
   const own = useDetailTexts();
   const { place, entry } = state;
   return (
     <div class={`line card ${place?.state}`}>
-      <PlaceNumber label={own.yourPlace} number={entry && state.name !== 'size-gone' ? entry.rank : null} />
       {!isInBand(state) && <p>{describeState(state, language).details}</p>}
       {entry && !entry.skipReason && <p class="terms">{own.promise}</p>}
       <Sound />
@@ -45,16 +44,6 @@ export function QueueResult({
   return (
     <p class="notice" role="status" ref={showAtOnce}>
       {ofExit} {missing.length > 0 && own.missing(missing.map(({ title }) => title).join(', '))}
-    </p>
-  );
-}
-
-function PlaceNumber({ label, number }: { label: string; number: number | null }): JSX.Element | null {
-  const { language } = useWords();
-  if (number === null) return null;
-  return (
-    <p class="place">
-      <small>{label}</small> <b>{formatCount(number, language)}</b>
     </p>
   );
 }

@@ -10,7 +10,8 @@ export function TabAlert({ state }: { state: PurchaseState }): null {
   function title(): string | null {
     if (state.name === 'to-pay' && state.reservation.payBy) return t.payBy(time(state.reservation.payBy));
     if (state.name === 'size-gone' && state.isKept) return t.soldOut;
-    return place?.number && place.ahead > 0 ? t.tabAhead(place.ahead) : null;
+    // A cart has no single position.
+    return place?.number && place.ahead > 0 && (place.items?.length ?? 1) === 1 ? t.tabAhead(place.ahead) : null;
   }
   useTabTitle(title());
   const mustAct = ['to-pay', 'to-collect', 'price-changed', 'size-gone'].includes(name);

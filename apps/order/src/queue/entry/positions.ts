@@ -1,0 +1,59 @@
+import { numbers, texts, type Database } from '@floodgate/platform';
+import type { Entry } from '../state/entry-sql.js';
+import { rankedUpTo, type Queue } from '../state/queue-row.js';
+import { firstSilentRanks } from '../token-clients/silent-places.js';
+
+const undeclaredCountedMax = 1_000;
+
+/** Who is ahead of a waiting entry. Pages, emails and support's replies all show this count, and never the rank. */
+export interface Position {
+  /** The better-ranked entries that are waiting for this item. */
+  entriesAhead: (itemId: string) => number;
+  /** The better-ranked buyers with an entry token who have not said what they want. */
+  undeclaredAhead: number;
+  /** What the buyer is told. It counts both, because those buyers may want this item. */
+  peopleAhead: (itemId: string) => number;
+}
+
+type Ranked = Pick<Entry, 'items' | 'rank'>;
+
+/** The positions of these waiting entries. An entry has none until the draw has reached its rank. */
+export async function readPositions<Waiting extends Ranked>(
+  database: Database,
+  saleId: string,
+  queue: Queue | null,
+  entries: readonly Waiting[],
+): Promise<Map<Waiting, Position>> {
+  // Behind this rank, a position would count only some of those ahead.
+  const lastKnown = queue ? rankedUpTo(queue) : 0;
+  const placed = entries.filter(({ rank }) => rank && rank <= lastKnown);
+  const wanted = placed.flatMap(({ items, rank }) => items.map(({ itemId }) => ({ itemId, rank: rank! })));
+  const ahead = await countAhead(database, saleId, wanted);
+  const silent =
+    placed.length > 0 && queue?.silent ? await firstSilentRanks(database, saleId, 0, undeclaredCountedMax) : [];
+  const positionAt = (rank: number): Position => {
+    const undeclaredAhead = silent.filter((other) => other < rank).length;
+    const entriesAhead = (itemId: string): number => ahead(itemId, rank);
+    return { entriesAhead, undeclaredAhead, peopleAhead: (itemId) => entriesAhead(itemId) + undeclaredAhead };
+  };
+  return new Map(placed.map((entry) => [entry, positionAt(entry.rank!)]));
+}
+
+/** Counts the waiting entries ahead of these ranks, and returns a look-up. The item '' stands for all items. */
+export async function countAhead(
+  database: Database,
+  saleId: string,
+  wanted: readonly { itemId: string; rank: number }[],
+): Promise<(itemId: string, rank: number) => number> {
+  if (wanted.length === 0) return () => 0;
+  const rows = await database.query<{ key: string; ahead: number }>({
+    name: 'entries-ahead',
+    text: `SELECT n.item_id || '/' || n.rank AS key,
+        (SELECT coalesce(sum(CASE WHEN block < n.rank / 2048 THEN entries ELSE bit_count(substring(ranks FOR n.rank % 2048))::int END), 0)
+         FROM queue_demand WHERE sale_id = n.sale_id AND item_id = n.item_id AND block BETWEEN 0 AND n.rank / 2048) AS ahead
+      FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, rank) OFFSET 0) AS n`,
+    values: [saleId, texts(wanted.map(({ itemId }) => itemId)), numbers(wanted.map(({ rank }) => rank))],
+  });
+  const counts = new Map(rows.map(({ key, ahead }) => [key, ahead]));
+  return (itemId, rank) => counts.get(`${itemId}/${rank}`)!;
+}
