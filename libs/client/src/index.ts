@@ -7,6 +7,7 @@ export { describeChange } from './buyer/describe-change.js';
 export { describeState, type StateDescription } from './buyer/describe-state.js';
 export { describeWait } from './buyer/describe-wait.js';
 export { prospectsOf, type Prospects } from './buyer/prospects.js';
+export { chineseTime } from './texts/chinese-time.js';
 export { returnedText, stateSentence, variantName } from './buyer/state-sentence.js';
 export { entryToken, prepareEntry } from './entry/entry-token.js';
 export { getQueueEntry, joinQueue, leaveQueue, listMyQueueEntries, type QueueOptions } from './queue/queue-entry.js';

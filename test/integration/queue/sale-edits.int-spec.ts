@@ -251,7 +251,7 @@ describe.each(['before', 'after'])('an item that is renamed %s the arming', (whe
     if (when === 'after') await arm(id);
     await edit(id, { item: { price: gbp(101) } }, 'honour');
     const terms = { url, version: id };
-    await new OfferVersionStore(at.database).noteTerms({ merchantId, terms, savedAtMs: Date.now() } as never);
+    await new OfferVersionStore(at.database).noteTerms({ merchantId, terms, savedAtMs: Date.now() });
     await reword(id, { title: 'New sale', item: size('44') });
     expect(await emailed(id)).toEqual(['ann']);
     if (when === 'before') await arm(id);

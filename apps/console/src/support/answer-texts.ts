@@ -1,4 +1,4 @@
-import { formatCount, formatMoney, type Language, type Schemas } from '@floodgate/client';
+import { chineseTime, formatCount, formatMoney, type Language, type Schemas } from '@floodgate/client';
 import { chargebacksOf, chargedBack } from '../orders/chargebacks.js';
 import { remaining, standingOf, type Order, type Standing } from '../orders/order.js';
 import { itemsText } from '../orders/timeline-texts.js';
@@ -91,56 +91,52 @@ const english = {
   neverSoldOut: (item: string) => `${item} did not sell out.`,
 };
 
+const won = (f: Facts): string => `您于 ${f.reserved}在“${f.sale}”抢到的 ${f.items}`;
+
 const chinese: typeof english = {
   hello: (name) => (name ? `${name}，您好！` : '您好！'),
-  bye: '祝好',
-  unpaid: (f) =>
-    `您在“${f.sale}”中抢到了 ${f.items}，订单尚未付款。请在 ${f.payBy} 之前前往“我的订单”支付 ${f.amount}，完成购买。`,
-  late: (f) =>
-    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，需在 ${f.payBy} 之前付款。由于届时未收到付款，商品已转给其他买家。您没有被扣款。`,
-  declined: (f) =>
-    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但付款被拒绝，商品已转给其他买家。您没有被扣款。拒绝的原因请咨询您的银行。`,
-  cancelled: (f) => `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，订单在付款前已取消。您没有被扣款。`,
-  short: (f) =>
-    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但实际库存少于商家提供的数量，非常抱歉。您没有被扣款。`,
-  repriced: (f) => `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但价格有变，因此未下单。您没有被扣款。`,
-  withdrawn: (f) => `商家已取消“${f.sale}”，因此您的订单（${f.items}）已结束。`,
-  refunding: (f) => `您的订单（${f.items}）的 ${f.refunded} 正在退还给您。银行最多需要十个工作日。`,
+  bye: '如有其他问题，欢迎随时联系我们。',
+  unpaid: (f) => `您在“${f.sale}”抢到的 ${f.items} 还未付款，请在 ${f.payBy}前到“我的订单”付款 ${f.amount}。`,
+  late: (f) => `${won(f)}，因未在 ${f.payBy}前付款，订单已超时取消，未产生任何扣款。`,
+  declined: (f) => `${won(f)}，因支付失败，订单已取消，未产生任何扣款。失败原因请咨询发卡行。`,
+  cancelled: (f) => `${won(f)}，订单已在付款前取消，未产生任何扣款。`,
+  short: (f) => `非常抱歉，${won(f)}，因库存不足，订单已取消，未产生任何扣款。`,
+  repriced: (f) => `${won(f)}，因价格有变动，未生成订单，不会扣款。`,
+  withdrawn: (f) => `很抱歉，“${f.sale}”活动已取消，您的订单（${f.items}）也已一并取消。`,
+  refunding: (f) => `您的订单（${f.items}）正在退款中，${f.refunded} 将原路退回，预计 10 个工作日内到账。`,
   refunded: (f) =>
-    `您的订单（${f.items}）的 ${f.refunded} 已${f.madeAt ? `于 ${f.madeAt} ` : ''}退还。银行最多需要十个工作日才能显示。`,
-  disputed: (f) => `您向银行提出付款争议后，订单（${f.items}）已取消。`,
-  household: '本场活动每户限购一单，而您的订单与另一订单的地址或电话相同。',
-  part: (f) => `此外，我们已退还部分货款 ${f.refunded}。`,
-  address: (f) => `您的订单（${f.items}）已付款，只缺收货地址。请在“我的订单”页面填写，商家随后发货。`,
-  open: (f) => `您的订单（${f.items}）已付款，商家将尽快发货，届时您会收到通知。`,
-  packed: (f) => `您的订单（${f.items}）已打包，即将发出，届时您会收到通知。`,
-  shipped: (f) => `您的订单（${f.items}）正在运送途中${f.tracking && `：${f.tracking}`}。`,
+    `您的订单（${f.items}）已${f.madeAt ? `于 ${f.madeAt}` : ''}原路退款 ${f.refunded}，预计 10 个工作日内到账，具体以银行为准。`,
+  disputed: (f) => `因您向银行发起了争议（拒付），订单（${f.items}）已取消。`,
+  household: '本场活动每户限购一单，您的订单与其他订单的收货地址或手机号相同。',
+  part: (f) => `另已为您部分退款 ${f.refunded}。`,
+  address: (f) => `您的订单（${f.items}）已付款，请到“我的订单”填写收货地址，以便尽快为您发货。`,
+  open: (f) => `您的订单（${f.items}）已付款，我们会尽快发货，发货后将通知您。`,
+  packed: (f) => `您的订单（${f.items}）已打包，发货后将通知您。`,
+  shipped: (f) => `您的订单（${f.items}）已发货${f.tracking && `，物流单号：${f.tracking}`}，请注意查收。`,
   delivered: (f) =>
-    `您的订单（${f.items}）已送达${f.tracking && `（${f.tracking}）`}。如未收到，请先询问邻居，再告诉我们。`,
-  codes: (f) => `您的订单（${f.items}）的兑换码在“我的订单”页面。`,
-  waiting: (f) => `您在“${f.sale}”中抢到了 ${f.items}。请在 ${f.payBy} 之前取货，取货时支付 ${f.amount}。`,
-  collected: (f) => `您的订单（${f.items}）已于 ${f.collected} 取货。`,
-  uncollected: (f) =>
-    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但未在 ${f.payBy} 之前取货，商品已转给其他买家。您没有被扣款。`,
-  kept: (f) => `您的订单（${f.items}）已付款。`,
+    `您的订单（${f.items}）已送达${f.tracking && `，物流单号：${f.tracking}`}。如未收到，请先确认是否由他人代收，仍未找到请联系我们。`,
+  codes: (f) => `您购买的 ${f.items} 已发放券码，可在“我的订单”中查看。`,
+  waiting: (f) => `您在“${f.sale}”抢到的 ${f.items} 已为您保留，请在 ${f.payBy}前到店自提，取货时付款 ${f.amount}。`,
+  collected: (f) => `您的订单（${f.items}）已于 ${f.collected}取货。`,
+  uncollected: (f) => `${won(f)}，因未在 ${f.payBy}前取货，订单已超时取消，未产生任何扣款。`,
+  kept: (f) => `您的订单（${f.items}）已付款成功。`,
   joined: ({ kind, saleTitle }, items) =>
-    `您参加了“${saleTitle}”的${kind === 'raffle' ? '抽签' : '排队'}${items && `（${items}）`}。`,
-  number: (number) => `您的抽签号码是 ${number}。`,
-  stillWaiting: '您的报名仍然有效。',
-  noOrder: (sale) => `您在“${sale}”中没有订单。`,
+    `经查询，您参与了“${saleTitle}”的${kind === 'raffle' ? '抽签' : '排队'}${items && `，所选商品为 ${items}`}。`,
+  number: (number) => `您的抽签号是 ${number}。`,
+  stillWaiting: '您的资格仍然有效。',
+  noOrder: (sale) => `未查询到您在“${sale}”的订单。`,
   ahead: (item, count) => `${item}：${count === 0 ? '下一位就是您' : `您前面还有 ${formatCount(count, 'zh-CN')} 人`}。`,
   chances: { some: '您还有机会。', low: '抢到的机会较小。', restock: '只能等待退单或补货。' },
   line: '您参与了本场排队。',
   notReached: (item) => `排队抢到 ${item} 的买家都排在您前面。`,
-  higherNumber:
-    '如果您当时没有该商品的有效请求、尚未接受当前价格，或购买数量超出剩余库存或限购数量，排在您后面的买家也可能抢到。',
+  higherNumber: '如您当时未选择该商品、未确认新价格，或所选数量超出库存或限购，商品会顺延给后面的买家。',
   entered: ({ title, number, isOut }) =>
     isOut
-      ? `您对 ${title} 的抽签报名已失效。`
-      : `您报名了 ${title} 的抽签。${number === null ? '目前未进行抽签。' : `您的号码是 ${number}，号码较小者优先。`}`,
-  soldOut: (item, at) => `${item} 于 ${at} 售罄。`,
-  excluded: '商家已将您的账号排除出本次活动。如有误判，请告知我们。',
-  neverSoldOut: (item) => `${item} 没有售罄。`,
+      ? `您报名的 ${title} 抽签资格已失效。`
+      : `您报名了 ${title} 的抽签。${number === null ? '目前尚未开奖。' : `您的抽签号是 ${number}，号码靠前者中签。`}`,
+  soldOut: (item, at) => `${item} 已于 ${at}抢光。`,
+  excluded: '您的账号已被限制参与本场活动，如有疑问请联系我们核实。',
+  neverSoldOut: (item) => `${item} 并未抢光。`,
 };
 const words: Record<Language, typeof english> = { en: english, 'zh-CN': chinese };
 /** A released order is told by its reason, and an open one may lack its address. */
@@ -184,8 +180,8 @@ function caseOf(order: Order, needsRecipient: boolean): Case {
 
 const timeFor =
   ({ language, timeZone }: Reader) =>
-  (iso: string): string =>
-    new Date(iso).toLocaleString(language === 'en' ? 'en-GB' : language, {
+  (iso: string): string => {
+    const format = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
       day: 'numeric',
       month: 'long',
       hour: '2-digit',
@@ -194,6 +190,8 @@ const timeFor =
       timeZoneName: 'short',
       ...(timeZone ? { timeZone } : {}),
     });
+    return language === 'zh-CN' ? chineseTime(format, Date.parse(iso)) : format.format(Date.parse(iso));
+  };
 
 const letter = (sentences: readonly string[], name: string | null, { language }: Reader): string => {
   const t = words[language];

@@ -9,9 +9,9 @@ export const confirmationTexts = textTable('buyerWithdrawalMails', {
     reason: 'Your reason',
   },
   'zh-CN': {
-    heading: '我们已收到您的撤销声明',
-    received: (order, at) => `您已于 ${at} 撤销购买以下商品（订单 ${order}）。`,
-    next: '我们将为您处理退货和退款。请保留本邮件作为确认。',
-    reason: '撤销原因',
+    heading: '退货（撤销合同）申请已收到',
+    received: (order, at) => `您已于 ${at} 申请退货，撤销以下商品的购买合同（订单号 ${order}）。`,
+    next: '商家将为您办理退货退款，请保留本邮件作为凭证。',
+    reason: '退货原因',
   },
 });

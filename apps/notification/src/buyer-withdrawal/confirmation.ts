@@ -2,7 +2,7 @@ import { orderNumber } from '@floodgate/client';
 import type { MessageBody, MessageSettingsView } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
 import { describeUnits, listOf } from '../templates/mail-bill.js';
-import { oneLine } from '../templates/mail-formats.js';
+import { oneLine, subjectFor } from '../templates/mail-formats.js';
 import { mailTexts, orderDetails, orderPageOf, senderOf, type MailContent } from '../templates/mail-content.js';
 import { confirmationTexts } from './confirmation-texts.js';
 
@@ -29,7 +29,7 @@ export function confirmationOf(
   const page = orderPageOf(link, order.rid);
   return {
     ...senderOf(order, sale),
-    subject: `${t.heading}: ${texts.names.order} ${number}`,
+    subject: subjectFor(t.heading, `${texts.names.order} ${number}`, reader),
     heading: t.heading,
     sentences: [t.received(number, at), t.next],
     goods: bill.items.map(({ text }) => text),

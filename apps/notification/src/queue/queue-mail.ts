@@ -3,9 +3,9 @@ import type { MessageBody, MessageSettingsView, QueueEntryView } from '@floodgat
 import type { SaleFacts } from '../sale/sale.store.js';
 import { describeUnits } from '../templates/mail-bill.js';
 import { mailTexts, type MailContent } from '../templates/mail-content.js';
-import { moneyFor, oneLine, timeFor } from '../templates/mail-formats.js';
+import { moneyFor, oneLine, subjectFor, timeFor } from '../templates/mail-formats.js';
 import { queueTexts } from '../templates/queue-texts.js';
-import { entryLink } from './entry-link.js';
+import { entryLink } from '../templates/entry-link.js';
 
 export type QueueMailKind = MessageBody<'notify-queue'>['kind'];
 type Entry = Pick<QueueEntryView, 'items' | 'total' | 'maxTotal' | 'changes'>;
@@ -40,7 +40,7 @@ export function queueMailOf(
   return {
     saleId: sale.saleId,
     picture: { itemId: items[0]?.itemId ?? null },
-    subject: `${heading}: ${title}`,
+    subject: subjectFor(heading, title, reader),
     heading,
     sentences,
     goods: describeUnits(items, sale).map((item) => goods(item.quantity, item.title)),

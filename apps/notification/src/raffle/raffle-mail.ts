@@ -1,7 +1,7 @@
 import { buyerLanguage, formatCount } from '@floodgate/client';
 import type { MessageSettingsView, RaffleEntryView } from '@floodgate/contracts';
 import type { StoredSale } from '../sale/sale.store.js';
-import { oneLine, timeFor } from '../templates/mail-formats.js';
+import { oneLine, subjectFor, timeFor } from '../templates/mail-formats.js';
 import { mailTexts, type MailContent } from '../templates/mail-content.js';
 import { raffleTexts, type RaffleMailKind } from '../templates/raffle-texts.js';
 
@@ -31,7 +31,7 @@ export function raffleMailOf(
   return {
     saleId: sale.saleId,
     picture: { itemId },
-    subject: `${heading}: ${title}`,
+    subject: subjectFor(heading, title, reader),
     heading,
     sentences,
     goods: sale.goods?.filter((item) => item.itemId === itemId).map((item) => oneLine(item.title)) ?? [],

@@ -1,5 +1,5 @@
 import { isRaffle, type MessageSettingsView, type StopPage } from '@floodgate/contracts';
-import { oneLine, timeFor } from '../templates/mail-formats.js';
+import { oneLine, subjectFor, timeFor } from '../templates/mail-formats.js';
 import type { MailContent } from '../templates/mail-content.js';
 import { reminderTexts } from './reminder-texts.js';
 import type { ClaimedReminder } from './reminder-queue.js';
@@ -33,7 +33,7 @@ export function reminderMailOf(
   return {
     saleId: update.saleId,
     picture: { itemId: null },
-    subject: `${heading}: ${title}`,
+    subject: subjectFor(heading, title, reader),
     heading,
     sentences,
     goods: [title],

@@ -1,6 +1,6 @@
 import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
 import type { MessageSettingsView, Seller, ShopTerms } from '@floodgate/contracts';
-import { entryLink } from '../queue/entry-link.js';
+import { entryLink } from './entry-link.js';
 import { queueTexts } from './queue-texts.js';
 import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
@@ -15,7 +15,7 @@ import {
   type Wording,
 } from './mail-texts.js';
 import { billOf, describeUnits, itemsOf, type Bill } from './mail-bill.js';
-import { dayFor, moneyFor, oneLine, shortTimeFor, timeFor } from './mail-formats.js';
+import { dayFor, moneyFor, oneLine, shortTimeFor, subjectFor, timeFor } from './mail-formats.js';
 import { factsOf, finalRefundOf } from './order-facts.js';
 
 /**
@@ -85,7 +85,7 @@ export function mailOf(
   const { heading, sentences, isToCollect, isRefunded } = wordsOf(kind, order, sale, reader);
   const items = itemsOf(kind, order, sale);
   const goods = items.map(({ quantity, title }) => texts.goods(quantity, title));
-  const about = goods[0] ?? `${texts.names.order} ${orderNumber(order.rid)}`;
+  const about = `${goods[0] ?? `${texts.names.order} ${orderNumber(order.rid)}`}${goods.length > 1 ? ' …' : ''}`;
   const page = orderPageOf(link, kind === 'replaced' ? (order.replacedBy ?? order.rid) : order.rid);
   // An order that is paid at the counter binds its buyer from the start.
   const isConfirmation = kind === 'paid' || (kind === 'created' && isToCollect);
@@ -96,10 +96,9 @@ export function mailOf(
     : null;
   const isWin = statesDeadline(kind) && (order.won || order.fromQueue);
   const button = buttonOf(kind, order, isToCollect);
-  const lead = deadline === null ? `${heading}:` : `${deadline} –`;
   return {
     ...senderOf(order, sale),
-    subject: `${lead} ${about}${goods.length > 1 ? ' …' : ''}`,
+    subject: deadline === null ? subjectFor(heading, about, reader) : `${deadline} – ${about}`,
     heading,
     sentences: [...sentences, ...(isWin ? [texts.mayDecline] : []), ...(page === null ? [texts.noLink] : [])],
     goods,
@@ -264,7 +263,7 @@ export function saleMailOf(update: SaleUpdate, reader: Reader, link: string | nu
   const title = oneLine(update.title);
   return {
     saleId,
-    subject: `${heading}: ${title}`,
+    subject: subjectFor(heading, title, reader),
     heading,
     sentences,
     goods: [title],

@@ -1,3 +1,4 @@
+import { chineseTime } from '@floodgate/client';
 import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from '@floodgate/contracts';
 import QuickLRU from 'quick-lru';
 
@@ -49,9 +50,12 @@ const percentFormat = keptFormats(
   (language) => new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 3 }),
 );
 
+const written = (format: Intl.DateTimeFormat, ms: number, language: MessageLanguage): string =>
+  language === 'zh-CN' ? chineseTime(format, ms) : format.format(ms);
+
 /** For example `Tuesday 22 December at 19:32 CET`. */
 export const timeFor = (ms: number, { language, timeZone }: MessageSettingsView): string =>
-  timeFormat(language, timeZone).format(ms);
+  written(timeFormat(language, timeZone), ms, language);
 
 const shortTimeFormat = keptFormats(
   (language, timeZone) =>
@@ -68,7 +72,11 @@ const shortTimeFormat = keptFormats(
 
 /** Short enough for a subject, for example `22 Dec, 19:32 CET`. */
 export const shortTimeFor = (ms: number, { language, timeZone }: MessageSettingsView): string =>
-  shortTimeFormat(language, timeZone).format(ms);
+  written(shortTimeFormat(language, timeZone), ms, language);
+
+/** An email's subject: the news, and what it is about. */
+export const subjectFor = (news: string, about: string, { language }: MessageSettingsView): string =>
+  `${news}${language === 'zh-CN' ? '：' : ': '}${about}`;
 
 /** For example `£12.34`, always with the currency's own number of decimals. */
 export const moneyFor = (amount: number, currency: string, language: MessageLanguage): string =>

@@ -3,7 +3,7 @@ import type { MessageSettingsView } from '@floodgate/contracts';
 import type { OfferedSale } from '../../sale/offer.client.js';
 import { describeUnits, listOf } from '../../templates/mail-bill.js';
 import { mailTexts, orderDetails, orderPageOf, senderOf, type MailContent } from '../../templates/mail-content.js';
-import { timeFor } from '../../templates/mail-formats.js';
+import { subjectFor, timeFor } from '../../templates/mail-formats.js';
 import { savedAddressTexts } from './saved-address-texts.js';
 
 /**
@@ -22,7 +22,7 @@ export function savedAddressMailOf(
   const page = orderPageOf(link, rid);
   return {
     ...senderOf({ rid }, sale),
-    subject: `${heading}: ${texts.names.order} ${orderNumber(rid)}`,
+    subject: subjectFor(heading, `${texts.names.order} ${orderNumber(rid)}`, reader),
     heading,
     sentences: [saved(timeFor(savedAtMs, reader)), ifYours, ifNot],
     goods: bill.items.map(({ text }) => text),

@@ -9,9 +9,9 @@ export const savedAddressTexts = textTable('savedAddressMails', {
       "If they aren't, someone else has your link and could receive your order. Log in and change them right away, or contact the shop.",
   },
   'zh-CN': {
-    heading: '请核对订单的收货信息',
-    saved: (at) => `以下信息已于 ${at} 通过我们此前邮件中的链接保存。`,
-    ifYours: '如果是您本人的信息，则无需修改。',
-    ifNot: '如果不是，说明他人已获得您的链接，并可能收到您的商品。请立即登录修改，或联系商家。',
+    heading: '请核对收货信息',
+    saved: (at) => `您的订单于 ${at}通过邮件链接保存了以下收货信息。`,
+    ifYours: '如信息无误，无需修改。',
+    ifNot: '如非本人操作，说明链接已泄露，商品可能被他人冒领，请立即登录修改或联系商家。',
   },
 });

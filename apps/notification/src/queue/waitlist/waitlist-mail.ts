@@ -2,8 +2,8 @@ import type { MessageSettingsView, Prospects } from '@floodgate/contracts';
 import type { SaleFacts } from '../../sale/sale.store.js';
 import { describeUnits } from '../../templates/mail-bill.js';
 import { mailTexts, type MailContent } from '../../templates/mail-content.js';
-import { oneLine, timeFor } from '../../templates/mail-formats.js';
-import { entryLink } from '../entry-link.js';
+import { oneLine, subjectFor, timeFor } from '../../templates/mail-formats.js';
+import { entryLink } from '../../templates/entry-link.js';
 import { waitlistTexts } from './waitlist-texts.js';
 
 const alternativesMax = 8;
@@ -37,7 +37,7 @@ export function waitlistMailOf(
   return {
     saleId: sale.saleId,
     picture: { itemId: prospects.missing[0]!.itemId },
-    subject: `${heading}: ${title}`,
+    subject: subjectFor(heading, title, reader),
     heading,
     sentences: [
       ...standings,
