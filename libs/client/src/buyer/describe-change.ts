@@ -51,10 +51,10 @@ export function describeChange(
     case 'limit':
       return t.limit(units);
     case 'renamed':
-    case 'delivery':
-      return t[kind](title);
-    case 'extra':
+      if (extra === undefined) return t.renamed(title);
       return extra ? t.extra(title) : t.mainItem(title);
+    case 'delivery':
+      return t.delivery(title);
     case 'countries': {
       const names = new Intl.DisplayNames(language, { type: 'region' });
       return t.countries(countries.map((country) => names.of(country)).join(', '));

@@ -2178,14 +2178,14 @@ export interface Schemas {
      * @description See `docs/build/sales.md`. Ignore kinds that you don't know.
      * @enum {string}
      */
-    QueueChangeKind: "price" | "unavailable" | "limit" | "renamed" | "delivery" | "countries" | "pickup" | "payment-window" | "opening" | "closing" | "waitlist" | "household" | "extra";
+    QueueChangeKind: "price" | "unavailable" | "limit" | "renamed" | "delivery" | "countries" | "pickup" | "payment-window" | "opening" | "closing" | "waitlist" | "household";
     /** @description How an edit of the sale affects a waiting entry, with the new value. */
     QueueChange: {
         kind: Schemas["QueueChangeKind"];
         itemId?: Schemas["Id"];
-        /** @description The item, for `unavailable`, `renamed`, `delivery` and `extra`. */
+        /** @description The item, for `unavailable`, `renamed` and `delivery`. */
         title?: string;
-        /** @description Whether the item is now an extra. */
+        /** @description With `renamed`, says that the item is now listed as an extra, or no longer is, while its name is unchanged. */
         extra?: boolean;
         /** @description The most that the buyer can get, for `unavailable` and `limit`. */
         units?: number;

@@ -119,7 +119,6 @@ components:
           closing,
           waitlist,
           household,
-          extra,
         ]
     QueueChange:
       type: object
@@ -128,8 +127,10 @@ components:
       properties:
         kind: { $ref: '#/components/schemas/QueueChangeKind' }
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
-        title: { type: string, description: 'The item, for `unavailable`, `renamed`, `delivery` and `extra`.' }
-        extra: { type: boolean, description: Whether the item is now an extra. }
+        title: { type: string, description: 'The item, for `unavailable`, `renamed` and `delivery`.' }
+        extra:
+          type: boolean
+          description: With `renamed`, says that the item is now listed as an extra, or no longer is, while its name is unchanged.
         units: { type: integer, description: 'The most that the buyer can get, for `unavailable` and `limit`.' }
         countries: { type: array, items: { type: string }, description: Where the shop still ships. }
         seconds: { type: integer, description: The time to pay. }
