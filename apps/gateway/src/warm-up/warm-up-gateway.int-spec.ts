@@ -1,5 +1,6 @@
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { metrics, Shutdown, withoutMetrics } from '@floodgate/platform';
+import { HealthMonitor } from '../health/health-monitor.js';
 import { Services } from '../services.js';
 import { startGateway, testConfig } from '../testing/gateway-fixture.js';
 import { warmUpGateway } from './warm-up-gateway.js';
@@ -13,6 +14,8 @@ it('the warm-up makes reservations without the other services, and leaves no tra
   const drains = jest.spyOn(Shutdown.prototype, 'onDrain');
   const requests = jest.spyOn(Services.prototype, 'request');
   try {
+    // Reading the metrics starts the health monitor, whose first verdict would change them.
+    await gateway.app.get(HealthMonitor).current();
     const before = { metrics: await metrics.metrics(), listeners: listeners() };
     let admitted = '';
     await withoutMetrics(async () => {

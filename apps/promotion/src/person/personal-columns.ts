@@ -45,7 +45,7 @@ export const accountColumns: Declaration = {
   },
   sale: {
     plain: `id state title mode late_payment limits challenge items rid_secret person_rule arm_error former_items codes after_decline
-      description image_urls request_key request_body returns activity_id recipient copied_from more_terms draw_terms edits`,
+      description image_urls request_key request_body returns activity_id recipient copied_from remaining_stock more_terms draw_terms edits`,
     staff: 'merchant_id submitted_by approved_by edited_by',
     rules: [
       {

@@ -33,7 +33,7 @@ const entry = {
   saleTitle: sale.title,
   kind: 'queue',
   accountId: 'cleo@fans.example',
-  items: [{ itemId: 'autumn-1', title: 'Trail Runner, 42', quantity: 1, soldOut: true }],
+  items: [{ itemId: 'autumn-1', title: 'Trail Runner, 42', quantity: 1, ahead: 9, soldOut: true }],
   rank: 14,
   reason: 'sold-out',
   isWaiting: true,
@@ -169,7 +169,7 @@ export const scenes: Scenes = {
       expect(sent).toEqual({ accountId: story.accountId });
       expect(page.url()).not.toContain('cleo');
     },
-    shows: '.entrant .letter >> text=14',
+    shows: '.entrant .letter >> text=9',
   },
   'large-provider': {
     ...salePage('merchant', undefined, {

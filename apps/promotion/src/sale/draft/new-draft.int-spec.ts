@@ -71,7 +71,7 @@ describe('a copy of a sale', () => {
     });
     expect(made.ok && made.value.state).toBe('DRAFT');
     expect(made.ok && own({ ...made.value, items: made.value.items.map((item) => ({ ...item, id: '' })) })).toEqual(
-      own({ ...original, ...times, items: original.items.map((item) => ({ ...item, id: '' })) }),
+      own({ ...original, ...times, canSell: false, items: original.items.map((item) => ({ ...item, id: '' })) }),
     );
   });
 
