@@ -144,6 +144,18 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     expect((await ended(1, `sale waves ${id} cup ${later}=1,${opensAt}=1`, asMerchant)).err).toContain('wave 2 of cup');
     await ended(2, `sale waves ${id} cup noon`, asMerchant);
   },
+  'sale waitlist': async () => {
+    const { api, ended } = stage();
+    const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
+    const closesAt = '2090-01-02T00:00:00.000Z';
+    const endsAt = '2090-01-03T00:00:00.000Z';
+    const input = api.saleInput([{}], { opensAt: '2090-01-01T10:00:00.000Z', closesAt });
+    const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/sales', input));
+    const set = (exit: number, time: string) => ended(exit, `sale waitlist ${id} --ends ${time}`, asMerchant);
+    expect((await set(0, endsAt)).out).toContain(`the waitlist of ${id} ends at ${endsAt}`);
+    expect((await set(1, closesAt)).err).toContain('waitlistEndsAt');
+    expect((await set(0, 'default')).out).toContain('ends at its default time');
+  },
   'sale arm': async () => {
     const { api, fixtures, ended } = stage();
     const id = await fixtures.submittedSale();
