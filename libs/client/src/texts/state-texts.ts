@@ -1,5 +1,5 @@
 import { reservationStatus } from '../order/order-status.js';
-import { reservationTitles } from '../order/reservation-titles.js';
+import { leanReservationTitles, reservationTitles, type ReservationTitles } from '../order/reservation-titles.js';
 import {
   leanReservationTexts,
   refundTextFrom,
@@ -14,17 +14,25 @@ import type { TextTable } from './text-table.js';
 import { joined, placeText, refusalText, texts } from './texts.js';
 
 type Described = Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>;
+type TitledTexts = ReservationTexts & { titles: ReservationTitles };
+
+/** The texts of reservations in any built-in language. */
+export const titledTexts = (language: BuyerLanguage): TitledTexts => ({
+  ...reservationTexts(language),
+  titles: reservationTitles(language),
+});
 
 /**
  * The text that a buyer needs most now: why the last action failed or the sale does not load, otherwise the state of
  * the newest reservation, of the place in the waiting line, or of the sale.
  */
 export function saleText(view: SaleView, language: BuyerLanguage): string {
-  const added: TextTable & { reservation?: ReservationTexts } = texts(language);
-  return saleTextFrom(added.reservation ?? leanReservationTexts(language), view, language);
+  const added: TextTable & { reservation?: TitledTexts } = texts(language);
+  const t = added.reservation ?? { ...leanReservationTexts(language), titles: leanReservationTitles(language) };
+  return saleTextFrom(t, view, language);
 }
 
-export function saleTextFrom(t: ReservationTexts, view: SaleView, language: BuyerLanguage): string {
+export function saleTextFrom(t: TitledTexts, view: SaleView, language: BuyerLanguage): string {
   const { refusal, reservations, toPay, repeated, place, phase, sale, outdated } = view;
   if (refusal) return refusalText(refusal, language);
   if (!sale && outdated) return refusalText(outdated, language);
@@ -46,13 +54,13 @@ export function saleTextFrom(t: ReservationTexts, view: SaleView, language: Buye
  * declined, and when refunded money arrives. It is the short form of `describeOrder`.
  */
 export const stateText = (reservation: Described, language: BuyerLanguage): string =>
-  stateTextFrom(reservationTexts(language), reservation, language);
+  stateTextFrom(titledTexts(language), reservation, language);
 
-function stateTextFrom(t: ReservationTexts, reservation: Described, language: BuyerLanguage): string {
+function stateTextFrom(t: TitledTexts, reservation: Described, language: BuyerLanguage): string {
   const { reason, refund } = reservation;
   const status = reservationStatus(reservation);
-  const { hints, reasons, payThere } = t;
-  const title = reservationTitles(language)[status];
+  const { titles, hints, reasons, payThere } = t;
+  const title = titles[status];
   const money = refund && refundTextFrom(t, refund, language);
   // The reason or the refund says all that the title says.
   if (status === 'ended' || status === 'refunded') return money ?? (reason ? reasons[reason] : title);
