@@ -70,6 +70,18 @@ describe('transitions of a sale', () => {
     },
   );
 
+  it('its merchant is told the state when she ends a waitlist twice', () => {
+    const ended = { ...sale('ENDED'), winnersWindowSeconds: 3_600, endedAtMs: closesAtMs + 1 };
+    const repeated = checkAction(
+      ended,
+      'close',
+      { accountId: ended.merchantId, roles: ['merchant'] },
+      null,
+      closesAtMs + 2,
+    );
+    expect(repeated).toMatchObject({ code: 'INVALID_TRANSITION' });
+  });
+
   it.each(saleActions)('%s needs its role', (action) => {
     const others = saleActions.map(roleOf).filter((role) => role !== roleOf(action));
     for (const stored of storedSaleStates) {
