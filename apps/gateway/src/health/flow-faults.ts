@@ -5,7 +5,7 @@ import { databaseServices, queueBacklogs, saleDelays, shared, sum, type Readings
 const stuckSeconds = 20;
 /** Some handlers outside the buyers' path legitimately take two minutes. */
 const slowQueueStuckSeconds = 150;
-/** Longer than a mail server's usual delays, and than the pause after it has asked us to slow down. */
+/** Allows for the SMTP server's usual delays, and for our backoff when it throttles us. */
 const emailsStuckSeconds = 40;
 
 const stepOfQueue: Partial<Record<string, 'order' | 'email'>> = {
