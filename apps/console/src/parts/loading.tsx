@@ -7,7 +7,7 @@ const useTexts = textsOf({
   'zh-CN': { first: '正在加载…', again: '正在更新…' },
 });
 
-/** Says that an answer is on its way. What follows it on the page is older, and fades. */
+/** Says that an answer is on its way. Older content below it stays readable. */
 export function Loading({ isLoading, hasValue }: { isLoading: boolean; hasValue: boolean }): JSX.Element | null {
   const t = useTexts();
   if (!isLoading) return null;

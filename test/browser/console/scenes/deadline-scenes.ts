@@ -41,11 +41,13 @@ export const scenes: Scenes = {
     at: '#/',
     act: async (page) => {
       await page.locator('.tasks li:has-text("24") > button').click();
+      // The list never finishes updating, so axe checks that it stays readable meanwhile.
+      await page.route('**/v1/admin/sales?*', () => {});
       await page.locator('dialog .primary').click();
       await page.locator('dialog').waitFor({ state: 'detached' });
       expect(sent.pop()).toEqual({ winnersWindowSeconds: 3_600 });
     },
-    shows: '.tasks li:has-text("Court 88")',
+    shows: '.is-loading ~ .tasks li:has-text("Court 88")',
   },
   'extend-order': {
     roles: ['merchant'],
