@@ -4,7 +4,7 @@ import { files } from './source.js';
 
 it('docs/operate/operations.md has the table of outages that the drill tries', () => {
   const lines = files('docs/operate/operations.md')[0]!.text.split('\n');
-  const from = lines.slice(lines.findIndex((line) => line.startsWith('| away ')));
+  const from = lines.slice(lines.findIndex((line) => line.startsWith('| what is down ')));
   const cells = from
     .slice(0, from.indexOf(''))
     .toSpliced(1, 1)

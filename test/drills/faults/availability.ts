@@ -64,6 +64,6 @@ export const outages: readonly Outage[] = [
 
 /** The cells of the table in docs/operate/operations.md, row by row. */
 export const availabilityCells = (): string[][] => [
-  ['away', ...Object.values(acts)],
+  ['what is down', ...Object.values(acts)],
   ...outages.map(({ name, stops }) => [name, ...actNames.map((act) => (stops.includes(act) ? '**no**' : 'yes'))]),
 ];

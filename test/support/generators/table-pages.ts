@@ -63,7 +63,7 @@ export function retentionPage(rules: readonly RetentionRule[]): string {
     '| ranks, requests and rounds of a queue, under pseudonyms | until the sale is purged. If the sale ends without being armed, its whole queue is deleted after 30 days |',
     '| entries of a raffle | as long as the orders of the sale, without the person if that is erased. One that is taken back before the closing is deleted |',
     '| outbox of each service | until the broker has confirmed the message |',
-    '| uploaded pictures | 7 days after the last sale, draft, proposed change or shop profile has stopped naming them, or after an upload that is never used. A replaced picture that orders show counts as named until its sale is purged ([ADR 0046](../adr/0046-pictures-are-stored-in-postgres.md)) |',
+    '| uploaded pictures | 7 days after their last use in a sale, a draft, a proposed change, a shop profile or the defaults for new sales, or after the upload if they are never used. A replaced picture that orders still show counts as used until its sale is purged ([ADR 0046](../adr/0046-pictures-are-stored-in-postgres.md)) |',
     '| exports of a sale, in Postgres | a day |',
     '| sales, orders (also those of sales partners), payments, ledger | until an operator deletes the records of a sale that an export proves ([audit.md](../operate/audit.md#delete-a-proven-sale)) |',
     '| audit log | no limit: it proves who did what |',

@@ -35,8 +35,8 @@ paths:
         in progress at the gateway.
 
         The `pictures.megabytes-per-merchant` and `pictures.count-per-merchant` switches limit the total. A picture is
-        deleted once none of its merchant's sales, drafts, proposed changes or profile has used it for seven days. Ended
-        sales keep their pictures, and replaced ones remain as long as orders may show them.
+        deleted once none of its merchant's sales, drafts, proposed changes, sale defaults or profile has used it for seven
+        days. Ended sales keep their pictures, and replaced ones remain as long as orders may show them.
       x-roles: [merchant]
       x-rights: [manage-sales]
       requestBody:
