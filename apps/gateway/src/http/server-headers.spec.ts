@@ -64,6 +64,18 @@ describe('a browser', () => {
     },
   );
 
+  it.each(['%zz', 'x'.repeat(300)])(
+    'may read why the ID %.10s is refused, only from a configured origin',
+    async (id) => {
+      const app = await start({ CORS_ORIGINS: shop });
+      const allowedFor = async (origin: string): Promise<unknown> =>
+        (await app.inject({ url: `/v1/sales/${id}/stock`, headers: { origin } })).headers[
+          'access-control-allow-origin'
+        ];
+      expect([await allowedFor(shop), await allowedFor('https://other.example')]).toEqual([shop, undefined]);
+    },
+  );
+
   it('may read answers from a page of a configured origin, without cookies', async () => {
     const app = await start({ CORS_ORIGINS: `${shop}, https://other.example` });
     const got = await app.inject({ url: '/livez', headers: { origin: shop } });

@@ -22,7 +22,13 @@ import { Pictures } from '../pictures/pictures.js';
 import { UploadAdmission } from '../pictures/upload-admission.js';
 import { routedUrl } from '../http/callback-url.js';
 import { StaffHosts } from '../identity/console-host.js';
-import { BrowserHeaders, fixedHeaderLines, fixedHeaders } from '../http/server-headers.js';
+import { BrowserHeaders, fixedHeaderLines } from '../http/server-headers.js';
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    browserHeaders: BrowserHeaders;
+  }
+}
 
 /**
  * Options of the public server. They end slow requests, and keep idle connections long enough for a buyer's next
@@ -50,7 +56,7 @@ export const serverOptions = {
   routerOptions: { maxParamLength: 256 },
   frameworkErrors: (_error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     // Fastify runs no hooks for these errors.
-    reply.headers({ ...fixedHeaders, 'x-request-id': request.id });
+    reply.headers({ ...request.server.browserHeaders.of(request.headers.origin).byName, 'x-request-id': request.id });
     sendProblem(reply, refuseField('/path', 'url-unreadable'));
   },
   clientErrorHandler,
@@ -72,6 +78,7 @@ export function configureServer(app: NestFastifyApplication): void {
   server.decorateRequest('call', null as never);
   server.decorateRequest('limited', null);
   const browser = app.get(BrowserHeaders);
+  server.decorate('browserHeaders', browser);
   const hosts = app.get(StaffHosts);
   const config = app.get<GatewayConfig>(gatewayConfigToken);
   server.addHook('onRequest', (request, reply, done) => {
