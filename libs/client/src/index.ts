@@ -49,6 +49,7 @@ export { orderTitle } from './order/order-title.js';
 export { withPaymentWait, type PaymentWaitOptions } from './order/payment-wait.js';
 export { describePaymentWait } from './order/payment-wait-texts.js';
 export { refundText } from './order/reservation-texts.js';
+export { optionsOf, productName, productsOf, variantsWith, type Variants } from './products.js';
 export { describePurchase, type PurchaseDescription } from './purchase/describe-purchase.js';
 export { offerFor, type Offer } from './purchase/offer.js';
 export { openPurchase } from './purchase/purchase-session.js';

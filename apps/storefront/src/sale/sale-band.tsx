@@ -1,6 +1,6 @@
-import type { Sale } from '@floodgate/client';
+import { productName, type Sale } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
-import { isOneProduct, nameOf } from './product/products.js';
+import { isOneProduct } from './product/products.js';
 
 interface Props {
   sale: Sale;
@@ -18,7 +18,7 @@ interface Props {
 
 /** The title of a sale or raffle, its state, and the time until that changes. */
 export function SaleBand({ sale: { title, items }, state, isLive, update, hint, children }: Props): JSX.Element {
-  const hidesTitle = isOneProduct(items) && (update || (items[0] && nameOf(items[0]) === title));
+  const hidesTitle = isOneProduct(items) && (update || (items[0] && productName(items[0]) === title));
   return (
     <div class={`band ${isLive ? 'live' : ''}`}>
       <div>

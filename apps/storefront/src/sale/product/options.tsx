@@ -1,15 +1,8 @@
+import { optionsOf, variantsWith, type Variants } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Picture } from '../../look/picture.js';
 import { useWords } from '../../texts/words.js';
-import {
-  columnsFor,
-  optionsOf,
-  sizeOptionOf,
-  swatchOptionOf,
-  variantsWith,
-  type Values,
-  type Variants,
-} from './products.js';
+import { columnsFor, sizeOptionOf, swatchOptionOf, type Values } from './products.js';
 
 interface Props {
   variants: Variants;

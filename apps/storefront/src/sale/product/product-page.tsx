@@ -1,7 +1,7 @@
+import { optionsOf, type Variants } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Buying } from './buy-row.js';
 import { Gallery } from './gallery.js';
-import { optionsOf, type Variants } from './products.js';
 import { useProduct } from './use-product.js';
 
 /** A sale, and the parts that a race or a raffle shows around its products. */

@@ -1,6 +1,6 @@
 import type { SaleItem } from '@floodgate/client';
 import { describe, expect, it } from '@jest/globals';
-import { discountOf, isOneProduct, pictured, productsOf, swatchOptionOf } from './products.js';
+import { discountOf, isOneProduct, pictured, swatchOptionOf } from './products.js';
 
 const pounds = (amount: number) => ({ amount, currency: 'GBP' });
 const item = (id: string, more: Partial<SaleItem> = {}): SaleItem => ({
@@ -28,15 +28,6 @@ const shoe = (size: string, colour: string, imageUrl: string | null = null): Sal
   });
 
 describe('the products of a sale', () => {
-  it('variants are one product wherever they stand, and an item is never a variant by its title', () => {
-    const items = [shoe('40', 'red'), item('Runner'), shoe('41', 'red'), item('mug')];
-    expect(productsOf(items).map((variants) => variants.map(({ id }) => id))).toEqual([
-      ['red 40', 'red 41'],
-      ['Runner'],
-      ['mug'],
-    ]);
-  });
-
   it.each([
     [[item('mug')], true],
     [[shoe('40', 'red'), shoe('41', 'red')], true],

@@ -1,36 +1,16 @@
-import type { SaleItem } from '@floodgate/client';
-
-/** The items that are one product. An item without variants is a product of its own. */
-export type Variants = [SaleItem, ...SaleItem[]];
+import { optionsOf, productName, type SaleItem } from '@floodgate/client';
 
 /** What an item has even without its stock. */
 type Described = Pick<SaleItem, 'options' | 'imageUrl' | 'moreImageUrls'>;
 /** A value for each option of a product, by the option's name. */
 export type Values = ReadonlyMap<string, string>;
 
-/** The products of a sale, in the order of their first items. */
-export function productsOf(items: readonly SaleItem[]): Variants[] {
-  const products = new Map<string | SaleItem, Variants>();
-  for (const item of items) {
-    const known = products.get(item.product ?? item);
-    if (known) known.push(item);
-    else products.set(item.product ?? item, [item]);
-  }
-  return [...products.values()];
-}
-
 /** Whether all items are one product, so that the sale is a product page. */
 export const isOneProduct = (items: readonly SaleItem[]): boolean =>
   items.length === 1 || items.every(({ product }) => product !== undefined && product === items[0]?.product);
 
-export const nameOf = ({ product, title }: SaleItem): string => product ?? title;
-
 export const valuesOf = ({ options = [] }: Described): Values =>
   new Map(options.map(({ name, value }) => [name, value]));
-
-/** The variants that have these values. An option without a value allows any. */
-export const variantsWith = (variants: readonly SaleItem[], values: Values): SaleItem[] =>
-  variants.filter(({ options = [] }) => options.every(({ name, value }) => (values.get(name) ?? value) === value));
 
 /** One item that stands for several variants: it has their lowest price and all their units. It has no id, so it cannot be reserved. */
 export function summaryOf(variants: readonly SaleItem[]): SaleItem | undefined {
@@ -39,15 +19,7 @@ export function summaryOf(variants: readonly SaleItem[]): SaleItem | undefined {
   const total = (units: 'quota' | 'remaining' | 'unpaid'): number =>
     variants.reduce((sum, item) => sum + (item[units] ?? 0), 0);
   const units = { quota: total('quota'), remaining: total('remaining'), unpaid: total('unpaid') };
-  return cheapest && { ...cheapest, ...units, id: '', title: nameOf(cheapest) };
-}
-
-/** All values of each option, in the merchant's order. */
-export function optionsOf(variants: readonly Described[]): Map<string, Set<string>> {
-  const all = new Map<string, Set<string>>();
-  for (const { options = [] } of variants)
-    for (const { name, value } of options) all.set(name, (all.get(name) ?? new Set<string>()).add(value));
-  return all;
+  return cheapest && { ...cheapest, ...units, id: '', title: productName(cheapest) };
 }
 
 const isSize = (name: string): boolean => /size|grö(ß|ss)e|taille|talla|taglia|maat|尺|码/i.test(name);

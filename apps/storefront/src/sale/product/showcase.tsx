@@ -1,7 +1,8 @@
+import type { Variants } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useProductsScript } from '../../scripts/scripts.js';
 import { ProductPage, type ShowcaseProps } from './product-page.js';
-import { isOneProduct, type Variants } from './products.js';
+import { isOneProduct } from './products.js';
 
 /** Arranges a sale so that its products come first. */
 export function Showcase(props: ShowcaseProps): JSX.Element | null {

@@ -1,3 +1,4 @@
+import { productName, type Variants } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LinkedText } from '../../look/linked-text.js';
@@ -5,7 +6,7 @@ import { cartOf } from '../request/cart.js';
 import { BuyRow, type Buying } from './buy-row.js';
 import { Options } from './options.js';
 import { Price } from './price.js';
-import { nameOf, pictured, picturesOf, sizeOptionOf, summaryOf, swatchOptionOf, type Variants } from './products.js';
+import { pictured, picturesOf, sizeOptionOf, summaryOf, swatchOptionOf } from './products.js';
 import { Stock } from './stock.js';
 import { noValue, useVariant } from './use-variant.js';
 
@@ -36,7 +37,7 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
   const model = pictured(variants, values);
   const item = missing ? summaryOf(matches) : matches[0];
   const priced = item ?? model ?? variants[0];
-  const title = nameOf(priced);
+  const title = productName(priced);
   const isOver = view.phase === 'ended' && !view.canReserve;
   const askForOption = (): void => {
     setAsking(true);

@@ -1,7 +1,7 @@
-import type { ReservationItem, SaleItem } from '@floodgate/client';
+import { optionsOf, variantsWith, type ReservationItem, type SaleItem, type Variants } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useRef, useState } from 'preact/hooks';
-import { optionsOf, swatchOptionOf, valuesOf, variantsWith, type Values, type Variants } from './products.js';
+import { swatchOptionOf, valuesOf, type Values } from './products.js';
 
 /** The value of an option whose pick the buyer has taken back. */
 export const noValue = '';

@@ -1,4 +1,4 @@
-import { offerFor, stateSentence, type Offer, type Sale, type SaleItem } from '@floodgate/client';
+import { offerFor, productName, stateSentence, type Offer, type Sale, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Picture } from '../../look/picture.js';
@@ -9,7 +9,7 @@ import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
 import { laterIn } from '../choice.js';
 import { notYet } from '../product/main-button.js';
-import { nameOf, pictured, picturesOf, valuesOf } from '../product/products.js';
+import { pictured, picturesOf, valuesOf } from '../product/products.js';
 import { refusalIn } from '../refusal-in.js';
 import { cartOf, isCartAttempt } from '../request/cart.js';
 import type { Chosen } from '../request/choice-bar.js';
@@ -44,7 +44,9 @@ export function Cart({ pictureBase, ...props }: Props & { pictureBase: string })
               {state.entry && isInBand(state) && <p class="outlook">{outlookOf(state, view, words)}</p>}
             </div>
           ),
-          picture: (item) => <Picture url={photoOf(item, sale)} title={nameOf(item)} base={pictureBase} sizes="32px" />,
+          picture: (item) => (
+            <Picture url={photoOf(item, sale)} title={productName(item)} base={pictureBase} sizes="32px" />
+          ),
           option: (item) => <ItemTag {...props} item={item} />,
           terms: <EntryTerms {...props} />,
           action: (chosen) => <Action {...props} {...chosen} />,

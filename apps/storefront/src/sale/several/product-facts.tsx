@@ -1,7 +1,7 @@
+import type { Variants } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
 import { productLimitOf } from '../limits.js';
-import type { Variants } from '../product/products.js';
 import type { ProductProps } from '../product/use-product.js';
 
 export const isGone = (variants: Variants): boolean =>

@@ -1,7 +1,7 @@
+import type { Variants } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
 import type { Buying } from '../product/buy-row.js';
-import type { Variants } from '../product/products.js';
 import { findItems } from './find-items.js';
 import { ProductCard } from './product-card.js';
 import { ProductTile } from './product-tile.js';

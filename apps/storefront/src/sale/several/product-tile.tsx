@@ -1,10 +1,10 @@
-import { variantName } from '@floodgate/client';
+import { productName, variantName } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Picture } from '../../look/picture.js';
 import { useWords } from '../../texts/words.js';
 import { BuyRow } from '../product/buy-row.js';
 import { Price } from '../product/price.js';
-import { hasSizes, nameOf, pictured, picturesOf, summaryOf, valuesOf } from '../product/products.js';
+import { hasSizes, pictured, picturesOf, summaryOf, valuesOf } from '../product/products.js';
 import { Stock } from '../product/stock.js';
 import type { ProductProps } from '../product/use-product.js';
 import { cartOf } from '../request/cart.js';
@@ -37,7 +37,7 @@ export function ProductTile({ sizes, isFirst = false, isTeaser, ...props }: Prop
       <div class="photo">
         <Picture
           url={model && picturesOf(model)[0]}
-          title={nameOf(first)}
+          title={productName(first)}
           base={pictureBase}
           sizes={sizes}
           isFirst={isFirst}
@@ -50,7 +50,7 @@ export function ProductTile({ sizes, isFirst = false, isTeaser, ...props }: Prop
       </div>
       <div class="item-text">
         <h2 dir="auto">
-          <ProductLink productId={first.id}>{nameOf(first)}</ProductLink>
+          <ProductLink productId={first.id}>{productName(first)}</ProductLink>
         </h2>
         <Price item={item} sale={sale} isLowest={variants.some(({ price }) => price.amount > item.price.amount)} />
         {rows

@@ -1,10 +1,10 @@
+import { productsOf, type Variants } from '@floodgate/client';
 import type { JSX, RefObject } from 'preact';
 import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { LinkedText } from '../../look/linked-text.js';
 import { addStyles } from '../../look/styles.js';
 import { useWords } from '../../texts/words.js';
 import { ProductPage, type ShowcaseProps } from '../product/product-page.js';
-import { productsOf, type Variants } from '../product/products.js';
 import { ShownProductContext } from '../product/shown-product.js';
 import gridCss from './grid.css?inline';
 import listCss from './list.css?inline';

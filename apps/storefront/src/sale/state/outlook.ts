@@ -3,6 +3,7 @@ import {
   describeWait,
   nextUnitsAt,
   prospectsOf,
+  variantsWith,
   type PurchaseState,
   type Sale,
   type SaleItem,
@@ -10,7 +11,7 @@ import {
 } from '@floodgate/client';
 import type { Words } from '../../texts/words.js';
 import { awaitsResult } from '../choice.js';
-import { hasSizes, sizeOptionOf, valuesOf, variantsWith } from '../product/products.js';
+import { hasSizes, sizeOptionOf, valuesOf } from '../product/products.js';
 import { outlookTexts } from './outlook-texts.js';
 
 type Texts = ReturnType<typeof outlookTexts>;
