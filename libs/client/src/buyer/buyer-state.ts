@@ -41,7 +41,9 @@ export interface PriceChange {
 }
 
 type Situation =
-  | { name: 'loading' | 'raffle' | 'upcoming' | 'waiting' | 'your-turn' | 'open' | 'paused' }
+  /** `error` is why the sale has not loaded. `SALE_NOT_FOUND` and a blocked origin are final; anything else is being retried. */
+  | { name: 'loading'; error?: Refusal | null }
+  | { name: 'raffle' | 'upcoming' | 'waiting' | 'your-turn' | 'open' | 'paused' }
   | { name: 'limit-reached' | 'sold-out' | 'lost' | 'ended' | 'withdrawn' }
   | { name: 'login-needed' | 'will-reserve' }
   | { name: 'size-gone'; item: SaleItem; isKept: boolean }
@@ -83,7 +85,8 @@ const newsMs = 10 * 60_000;
 /** The buyer's one state in a sale. What the buyer must do comes first, then what the buyer waits for or has, and last the sale's phase. */
 export function buyerState(view: SaleView, facts: BuyerFacts): BuyerState {
   const { sale, wanted, entry } = view;
-  if (!sale || view.phase === 'loading') return { name: 'loading', action: null, place: null, sale, chosen: [] };
+  if (!sale || view.phase === 'loading')
+    return { name: 'loading', error: view.outdated, action: null, place: null, sale, chosen: [] };
   const known: Known = { ...view, choice: wanted && { items: wanted, isAsked: true }, ...facts, sale };
   // A refusal that the page has passed in is about the page's own choice.
   if (known.refusal !== view.refusal) delete known.refusedItems;

@@ -14,6 +14,8 @@ export function stateSentence(state: BuyerState<string>, language: BuyerLanguage
   const isRequest = state.name === 'will-reserve' || state.name === 'size-gone';
   if (isRequest && entry?.skipReason && entry.skipReason !== 'price-changed') return t.skipped[entry.skipReason];
   switch (state.name) {
+    case 'loading':
+      return state.error ? refusalText(state.error, language) : t.sentences.loading;
     case 'refused':
       // The usual text offers an invitation code, which not every sale accepts.
       return state.refusal.code === 'NOT_ELIGIBLE' && !sale?.acceptsCodes

@@ -99,7 +99,7 @@ function nextAction(view: PurchaseView): PurchaseAction | null {
   const { state } = view;
   switch (state.name) {
     case 'loading':
-      return view.outdated && view.outdated.status !== 404 ? 'retry' : null;
+      return view.outdated && view.outdated.code !== 'SALE_NOT_FOUND' ? 'retry' : null;
     case 'price-changed':
       return 'accept-price';
     case 'refused':

@@ -1,4 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { buyerState } from '../buyer/buyer-state.js';
+import { describeState } from '../buyer/describe-state.js';
+import { describePurchase } from '../purchase/describe-purchase.js';
+import { openPurchase } from '../purchase/purchase-session.js';
 import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
 import { saleText } from '../texts/sale-text.js';
@@ -36,9 +40,31 @@ describe('a sale that does not load', () => {
     return { text, more: sent.length - first, detail: session.view.outdated?.detail };
   }
 
-  it('because it does not exist says so, and is not asked for again', async () => {
-    const page = await pageWith(() => problem(404, 'SALE_NOT_FOUND'));
-    expect(page).toMatchObject({ text: "We couldn't find this sale.", more: 0 });
+  describe.each([
+    ['it does not exist', 404, 'SALE_NOT_FOUND'],
+    ['its ID is malformed', 400, 'INVALID_REQUEST'],
+    ['its ID leads to no route', 404, 'NOT_FOUND'],
+  ])('because %s', (_, status, code) => {
+    const text = "We couldn't find this sale.";
+
+    it('says so, and is not asked for again', async () => {
+      expect(await pageWith(() => problem(status, code))).toMatchObject({ text, more: 0 });
+    });
+
+    it("has the error in the buyer's state, and no button", async () => {
+      const purchase = openPurchase(scriptedClient(() => problem(status, code)).client, 'S1');
+      purchase.subscribe(() => {});
+      await jest.advanceTimersByTimeAsync(1_000);
+      purchase.close();
+      expect(purchase.state.error).toMatchObject({ code: 'SALE_NOT_FOUND', status });
+      expect(describePurchase(purchase.state, 'en')).toMatchObject({ sentence: text, error: null, button: null });
+      expect(describeState(buyerState(purchase.view, { nowMs: 0 }), 'en').sentence).toBe(text);
+    });
+  });
+
+  it('because a proxy responds with its own 404 is asked for again', async () => {
+    const { more } = await pageWith(() => new Response('no healthy route', { status: 404 }));
+    expect(more).toBeGreaterThan(40);
   });
 
   it('because the origin is blocked names the setting, and is not asked for again', async () => {

@@ -26,7 +26,9 @@ export async function firstLoad(client: Client, saleId: string): ReturnType<type
  * @param tries how often it has failed
  */
 export async function failedLoad(client: Client, refusal: Refusal, tries: number): Promise<FailedLoad> {
-  if (refusal.status === 404 || refusal.status === 400) return { refusal, againMs: null };
+  // Only the ID can make the request invalid or miss the route. A proxy's own 404, as during a deployment, has none of these codes.
+  if (['INVALID_REQUEST', 'NOT_FOUND', 'SALE_NOT_FOUND'].includes(refusal.code))
+    return { refusal: { ...refusal, code: 'SALE_NOT_FOUND' }, againMs: null };
   const againMs = Math.min(pauseMs.most, pauseMs.first * 2 ** (tries - 1));
   if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !isOtherOrigin(client.url))
     return { refusal, againMs };

@@ -46,7 +46,7 @@ export interface SaleView {
   readonly refusal: Refusal | null;
   /** The items of the last `reserve` that was refused. */
   readonly refusedItems?: readonly ReservationItem[];
-  /** Why the view may be out of date: the last update failed. Null once one succeeds. */
+  /** Why the view may be out of date: the last update failed. Null once one succeeds. Without `sale`, why it has not loaded. */
   readonly outdated: Refusal | null;
 }
 
