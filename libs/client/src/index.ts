@@ -51,6 +51,7 @@ export { describePaymentWait } from './order/payment-wait-texts.js';
 export { refundText } from './order/reservation-texts.js';
 export { optionsOf, productName, productsOf, variantsWith, type Variants } from './products.js';
 export { describePurchase, type PurchaseDescription } from './purchase/describe-purchase.js';
+export { formInput, type PurchaseField } from './purchase/form.js';
 export { offerFor, type Offer } from './purchase/offer.js';
 export { openPurchase } from './purchase/purchase-session.js';
 export type { ActionInput, BuyOptions, EntryOptions, PurchaseAction, PurchaseAttempt } from './purchase/types.js';

@@ -13,5 +13,16 @@ export const getRecipient = (client: Client, orderId: string): Promise<Result<Or
  * Stores who gets an order, if the sale's `recipient` is `contact` or `address`. Possible from the reservation on, until the order is
  * packed. Payments do not wait for it, so call it first if the sale ships only to some countries, or has `countryTaxRates`.
  */
-export const setRecipient = (client: Client, orderId: string, recipient: Recipient): Promise<Result<OrderRecipient>> =>
-  retry(client, () => client.request(pathOf(orderId), { method: 'PUT', body: recipient }));
+export async function setRecipient(
+  client: Client,
+  orderId: string,
+  recipient: Recipient,
+): Promise<Result<OrderRecipient>> {
+  const result = await retry(client, () =>
+    client.request<OrderRecipient>(pathOf(orderId), { method: 'PUT', body: recipient }),
+  );
+  // The gateway's own `detail` names at most one field.
+  if (!result.ok && result.code === 'INVALID_REQUEST' && result.errors.length > 1)
+    result.detail = result.errors.map(({ path, message }) => `${path}: ${message}.`).join(' ');
+  return result;
+}

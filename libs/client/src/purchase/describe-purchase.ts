@@ -4,12 +4,16 @@ import { isSame } from '../reserve/attempt.js';
 import { refusalText } from '../texts/built-in.js';
 import type { BuyerLanguage } from '../texts/buyer-language.js';
 import { formatMoney } from '../texts/format.js';
+import { joined } from '../texts/texts.js';
+import { fieldsOf, inputErrors, type PurchaseField } from './form.js';
 import { purchaseTexts } from './purchase-texts.js';
 import type { PurchaseState } from './types.js';
 
 export interface PurchaseDescription extends StateDescription {
-  /** The text for `state.error`. */
+  /** The text for `state.error`, unless `sentence` already says it. For an address, it names each invalid field. */
   error: string | null;
+  /** The inputs that the action needs, if any. Render them in a form, and pass its `formInput` to `act`. */
+  fields: PurchaseField[];
   /** The label of the button that calls `act`. Null if there is nothing to do. */
   button: string | null;
   /** The label of the button that calls `cancelPurchase`. Null if there is nothing to cancel. */
@@ -20,11 +24,14 @@ export interface PurchaseDescription extends StateDescription {
 export function describePurchase(state: PurchaseState, language: BuyerLanguage): PurchaseDescription {
   const t = purchaseTexts(language);
   const { sentence, details } = describeState(state, language);
-  const error = errorOf(state, language);
+  const errors = inputErrors(state, language);
+  const refusal = state.error && state.name !== 'loading' ? refusalText(state.error, language) : null;
   const wait = state.paymentWaitMs === null ? null : describePaymentWait(state.paymentWaitMs, language);
   const label = state.action && (wait?.countdown ?? t.actions[state.action]);
   return {
-    ...(state.name === 'loading' && error ? { sentence: error, error: null } : { sentence, error }),
+    sentence,
+    error: joined(language, ...errors.values()) || refusal,
+    fields: fieldsOf(state, errors, language),
     details: wait?.notice ?? detailsOf(state, language) ?? details,
     button: typeof label === 'function' ? label(state.total ? formatMoney(state.total, language) : '') : label,
     cancelButton: state.canCancel ? t.cancel[cancelledIn(state)] : null,
@@ -37,14 +44,6 @@ function detailsOf(state: PurchaseState, language: BuyerLanguage): string | null
   if (state.action === 'enter-address') return t.recipient[state.sale?.recipient === 'contact' ? 'contact' : 'address'];
   if (state.name !== 'price-changed') return null;
   return t.newTotal(formatMoney(state.change.maxTotal, language), formatMoney(state.change.total, language));
-}
-
-function errorOf({ error, attempt }: PurchaseState, language: BuyerLanguage): string | null {
-  const t = purchaseTexts(language);
-  const isWrongInput = error?.code === 'NOT_ELIGIBLE' || error?.code === 'INVALID_REQUEST';
-  if (isWrongInput && attempt?.kind === 'code') return t.wrongCode;
-  if (isWrongInput && attempt?.kind === 'address') return t.wrongRecipient;
-  return error && refusalText(error, language);
 }
 
 function cancelledIn(state: PurchaseState): 'order' | 'queue' | 'waitlist' | 'price' | 'login' {

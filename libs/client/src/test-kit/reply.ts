@@ -58,6 +58,12 @@ export function refuse(code: ScriptedCode, members: object = {}): Reply {
 export const invalid = (path: string, message: string): Reply =>
   refuse('INVALID_REQUEST', { detail: `${path} ${message}`, errors: [{ path, message }] });
 
+export const refuseMissing = (paths: string[]): Reply =>
+  refuse('INVALID_REQUEST', {
+    detail: `${paths[0]} is required`,
+    errors: paths.map((path) => ({ path, message: 'is required', reason: 'required' })),
+  });
+
 export function responseOf({ status, text, headers }: Reply): Response {
   if (typeof Response !== 'undefined') return new Response(text, { status, headers });
   // Jest's jsdom environment has no `Response`.

@@ -2,7 +2,7 @@ import { isSame } from '../reserve/attempt.js';
 import type { Recipient, Reservation, Schemas } from '../types.js';
 import { FakeQueue } from './fake-queue.js';
 import { refuseIfClosed, refuseIfNotAllowed, refuseIfTaken } from './refusals.js';
-import { event, invalid, json, refuse, type Reply, type ScriptedCode } from './reply.js';
+import { event, json, refuse, refuseMissing, type Reply, type ScriptedCode } from './reply.js';
 import { inSeconds } from './sample-sale.js';
 import type { ScriptedSale } from './scripted-sale.js';
 
@@ -68,7 +68,7 @@ export function route(drop: ScriptedSale, request: ScriptedRequest): Reply {
 }
 
 function reserve(drop: ScriptedSale, { key, body }: ScriptedRequest): Reply {
-  if (!key) return invalid('/headers/idempotency-key', 'is required');
+  if (!key) return refuseMissing(['/headers/idempotency-key']);
   const wanted = (body ?? {}) as Schemas['ReservationRequest'];
   if (!drop.ordersByKey.has(key)) {
     const refusal = refuseIfClosed(drop) ?? refuseIfNotAllowed(drop, wanted) ?? refuseIfTaken(drop, wanted);
@@ -136,8 +136,8 @@ function recipientOf({ id, state }: Reservation, { sale, recipients }: ScriptedS
 function saveRecipient(order: Reservation, drop: ScriptedSale, { body }: ScriptedRequest): Reply {
   const recipient = (body ?? {}) as Recipient;
   const required: (keyof Recipient)[] = drop.sale.recipient === 'address' ? ['name', 'lines', 'country'] : ['name'];
-  const missing = required.find((field) => !recipient[field]?.length);
-  if (missing) return invalid(`/${missing}`, 'is required');
+  const missing = required.filter((field) => !recipient[field]?.length);
+  if (missing.length > 0) return refuseMissing(missing.map((field) => `/${field}`));
   drop.recipients.set(order.id, recipient);
   return recipientOf(order, drop);
 }
