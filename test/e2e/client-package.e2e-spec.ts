@@ -3,7 +3,6 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { startBrowser } from '../support/browser/browser.js';
-import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { buildShop, type Shop } from '../support/shops/shop.js';
 
@@ -14,6 +13,18 @@ const text = {
   open: 'The sale is open.',
   reserved: 'You got it!',
   paid: 'Order confirmed.',
+  notFound: "We couldn't find this sale.",
+};
+
+/** What the console sends for a new sale if the merchant changes nothing (apps/console/src/sales/terms/terms.ts). */
+const consoleDefaults = {
+  mode: 'race',
+  firstCome: false,
+  recipient: 'address',
+  challenge: 'proof-of-work',
+  limits: { unpaidReservations: 3 },
+  winnersWindowSeconds: 12 * 3_600,
+  afterDecline: 'retry',
 };
 
 describe('promise: a shop needs thirty lines of code for a page that sells', () => {
@@ -58,7 +69,7 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     expectStatus(200, await api.call('GET', `/v1/me/reservations?saleId=${saleId}`, { token: buyer.token })).items;
 
   it('sells from another origin: a buyer clicks in two tabs at once, gets and pays one order, and both tabs show it', async () => {
-    const sale = await api.armedSale([{ title: 'Lamp', quota: 10 }], { challenge: 'proof-of-work' });
+    const sale = await api.armedSale([{ title: 'Lamp', quota: 10 }], consoleDefaults);
     const buyer = api.buyer();
     const { opened, streams } = await visit(buyer, sale.id, 2);
     const [first, second] = opened as [Page, Page];
@@ -86,12 +97,73 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     expect(await reservationsOf(buyer, sale.id)).toMatchObject([{ state: 'PAID' }]);
   });
 
-  it('sells in a React component', async () => {
-    const sale = await api.armedSale([{ quota: 10 }]);
-    const buyer = api.buyer();
-    const { opened } = await visit(buyer, sale.id, 1, '/react/');
-    await opened[0]!.getByRole('button', { name: 'Buy', disabled: false }).click();
-    await eventually(async () => expect(await reservationsOf(buyer, sale.id)).toHaveLength(1));
+  it("the first example takes a guest through the queue and a wrong address to a paid order, with the console's defaults", async () => {
+    const page = await browser.newPage();
+    const errors: Error[] = [];
+    page.on('pageerror', (error) => errors.push(error));
+    const click = (name: string): Promise<void> => page.getByRole('button', { name }).click();
+    const sale = await api.armedSale([{ title: 'Lamp' }, { title: 'Desk' }], consoleDefaults);
+    // In a paused sale, buyers join the queue as they do before the opening, and the test decides when it moves.
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/pause`));
+    await page.goto(`${shopOrigin}/react/?sale=${sale.id}`);
+    await page.getByLabel('Desk').click();
+    await click('Join the queue');
+    await shows(page, "You're in the queue");
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/resume`));
+
+    await shows(page, 'Enter your shipping address.');
+    const address = { 'Full name': 'Ada', Street: 'Weg 1', Country: 'Germany' };
+    for (const [label, value] of Object.entries(address)) await page.getByLabel(label).fill(value);
+    for (const [error, label, value] of [
+      ['Enter a two-letter country code', 'Country', 'de'],
+      ['City is required.', 'City', 'Berlin'],
+    ] as const) {
+      await click('Save and continue');
+      await page.getByRole('alert').filter({ hasText: error }).waitFor();
+      await page.getByLabel(label).fill(value);
+    }
+    await click('Save and continue');
+    await click('Pay £2.50');
+    await page.waitForURL(/checkout/);
+    await click('Pay');
+    await page.getByRole('link', { name: 'Back to the shop' }).click();
+    await shows(page, 'Order confirmed');
+
+    const ada = api.buyer('ada');
+    const orders = await reservationsOf(ada, sale.id);
+    expect(orders).toMatchObject([{ state: 'PAID', items: [{ itemId: sale.items[1]!.id }] }]);
+    const saved = expectStatus(200, await api.call('GET', `/v1/orders/${orders[0].id}/recipient`, ada));
+    expect(saved.recipient).toEqual({ name: 'Ada', lines: ['Weg 1'], city: 'Berlin', country: 'DE' });
+    expect(errors).toEqual([]);
+  });
+
+  it.each<[string, () => Promise<string>]>([
+    ['unknown', async () => 'nope'],
+    ['malformed', async () => 'no such/sale!'],
+    ['too long', async () => 'x'.repeat(300)],
+    ['empty', async () => ''],
+    ["a draft's", async () => expectStatus(201, await api.admin('merchant', 'POST', '/sales', api.saleInput([{}]))).id],
+  ])('both examples and the element say that there is no such sale if its ID is %s', async (_, idOf) => {
+    const saleId = await idOf();
+    const query = `?sale=${encodeURIComponent(saleId)}`;
+    const page = await browser.newPage();
+    await page.goto(`${shopOrigin}/react/${query}`);
+    expect(await page.getByRole('heading').textContent()).toBe('Sale not found');
+    await page.goto(`${shopOrigin}/${query}`);
+    await shows(page, text.notFound);
+    // Without an ID, the element waits for the page's script to set one.
+    if (saleId) {
+      await page.setContent(`<floodgate-sale sale="${saleId}"></floodgate-sale>`);
+      await page.addScriptTag({ type: 'module', url: `http://${gatewayHost}/floodgate-sale.js` });
+      await page.getByRole('alert').filter({ hasText: text.notFound }).waitFor();
+    }
+    await page.close();
+  });
+
+  it('the storefront says that there is no such sale', async () => {
+    const page = await browser.newPage();
+    await page.goto(`http://${gatewayHost}/sale/nope`);
+    expect(await page.getByRole('alert').textContent()).toContain(text.notFound);
   });
 
   it('the script that the page loads at first has less than 20 kB', () => {

@@ -1,11 +1,15 @@
 'use client';
-import { describePurchase, formatMoney, variantName, type PurchaseSession, type Sale } from '@floodgate/client';
+import {
+  describePurchase,
+  formatMoney,
+  formInput,
+  variantName,
+  type PurchaseSession,
+  type Sale,
+} from '@floodgate/client';
 import { useSale } from '@floodgate/client/react';
 import type { SubmitEvent } from 'react';
 import { client, logIn, saleId } from './floodgate';
-
-const contact = { name: 'Name', mail: 'Email', phone: 'Phone' };
-const address = { street: 'Street', city: 'City', region: 'State', postalCode: 'Postal code', country: 'Country code' };
 
 const onChoose = (): void => document.querySelector<HTMLElement>('[name=item]')?.focus();
 
@@ -16,17 +20,12 @@ export function Drop({ initialSale }: { initialSale: Sale | null }) {
 type Props = Pick<PurchaseSession, 'state' | 'choose' | 'act' | 'cancelPurchase'>;
 
 export function DropForm({ state, choose, act, cancelPurchase }: Props) {
-  const { sentence, details, error, button, cancelButton } = describePurchase(state, 'en');
-  const fields = {
-    ...(state.action === 'enter-code' && { code: 'Invitation code' }),
-    ...(state.action === 'enter-address' && { ...contact, ...(state.sale?.recipient === 'address' && address) }),
-  };
+  const { sentence, details, fields, error, button, cancelButton } = describePurchase(state, 'en');
+  if (state.error?.code === 'SALE_NOT_FOUND') return <p role="status">Sale not found. Check the link.</p>;
 
   function submit(event: SubmitEvent<HTMLFormElement>): void {
     event.preventDefault();
-    const filled = [...new FormData(event.currentTarget)].filter(([key, value]) => key in fields && value);
-    const { code = '', name = '', street, ...rest } = Object.fromEntries(filled) as Record<string, string>;
-    void act({ code, recipient: { name, ...rest, lines: street ? [street] : undefined } });
+    void act(formInput(new FormData(event.currentTarget)));
   }
 
   return (
@@ -46,9 +45,9 @@ export function DropForm({ state, choose, act, cancelPurchase }: Props) {
       <p role="status">
         <strong>{sentence}</strong> {details}
       </p>
-      {Object.entries(fields).map(([name, label]) => (
+      {fields.map(({ name, label, autoComplete, error: problem }) => (
         <label key={name}>
-          {label} <input type="text" name={name} />
+          {label} <input type="text" name={name} autoComplete={autoComplete} aria-invalid={!!problem} />
         </label>
       ))}
       <p role="alert">{error}</p>

@@ -115,7 +115,7 @@ describe('promise: the package and its README are enough to build and test a pag
     import Drop from './drop.vue';
     import { Gallery } from './gallery.jsx';
     const [react, vue, gallery] = document.querySelectorAll('section');
-    const { client, saleId, logIn } = createScriptedGateway({ isLoggedIn: false });
+    const { client, saleId, logIn } = createScriptedGateway({ isLoggedIn: false, sale: { recipient: 'address' } });
     createRoot(react).render(<Demo />);
     createApp(Drop, { client, saleId, logIn }).mount(vue);
     createRoot(gallery).render(<Gallery />);`;
@@ -151,6 +151,12 @@ describe('promise: the package and its README are enough to build and test a pag
     const section = page.locator(`#${id}`);
     await section.getByLabel('size 42').click();
     await section.getByRole('button', { name: 'Buy now' }).click();
+    // The README's demo has the scripted gateway's own sale, which asks for no address.
+    if (id === 'Vue') {
+      for (const [label, value] of Object.entries({ name: 'Ann', Street: 'Weg 1', Country: 'DE' }))
+        await section.getByLabel(label).fill(value);
+      await section.getByRole('button', { name: 'Save and continue' }).click();
+    }
     expect(await section.getByRole('button', { name: 'Pay' }).textContent()).toContain('€120');
   });
 

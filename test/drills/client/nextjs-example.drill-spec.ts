@@ -67,6 +67,10 @@ async function checkOut(): Promise<void> {
     Postal: '10115',
     Country: 'DE',
   };
+  await click('Save and continue');
+  await page.getByRole('alert').filter({ hasText: 'Full name is required.' }).waitFor();
+  expect(await page.getByLabel('Full name').getAttribute('aria-invalid')).toBe('true');
+  await screenshot('address');
   for (const [label, value] of Object.entries(address)) await page.getByLabel(label).fill(value);
   expect(await accessibilityErrors(page)).toEqual([]);
   await click('Save and continue');
@@ -125,5 +129,12 @@ describe('promise: a statically rendered Next.js page sells', () => {
     await eventually(async () => expect((await api.audit(id)).items).toMatchObject([{ sold: 0 }, { sold: 1 }]));
     await page.getByRole('link', { name: 'Back to the shop' }).click();
     await shows('paid');
+
+    // The build has fixed the sale's ID, so the requests are pointed at one that doesn't exist.
+    await page.route(`**/v1/sales/${id}/**`, (route) =>
+      route.continue({ url: route.request().url().replace(id, 'nope') }),
+    );
+    await page.reload();
+    await page.getByText('Sale not found').waitFor();
   });
 });

@@ -19,13 +19,12 @@ export interface Shop {
   close(): void;
 }
 
-/** Mounts the component of docs/build/client.md. */
+/** Mounts the component of docs/build/client.md, after the page's own lines that create `client` and `onLogin`. */
 const mount = `
 import { createClient } from '@floodgate/client';
 import { createRoot } from 'react-dom/client';
 const query = new URLSearchParams(location.search);
-const client = createClient({ url: 'http://localhost:8080', token: () => sessionStorage.getItem('token') });
-createRoot(document.body).render(<Drop client={client} saleId={query.get('sale')} />);
+createRoot(document.body).render(<Drop client={client} saleId={query.get('sale')} onLogin={onLogin} />);
 `;
 
 /**
@@ -43,7 +42,7 @@ export async function buildShop(): Promise<Shop> {
       'package.json': '{ "private": true, "type": "module" }',
       'index.html': example('html'),
       'react/index.html': '<!doctype html><script type="module" src="main.jsx"></script>',
-      'react/main.jsx': example('jsx') + mount,
+      'react/main.jsx': example('jsx') + example('js') + mount,
     }))
       writeFileSync(path.join(folder, name), text);
     await installClient(folder);
