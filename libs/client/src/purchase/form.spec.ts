@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { describePurchase, formInput, loadLanguage, openPurchase, setRecipient } from '../index.js';
 import type { PurchaseSession, PurchaseState, Refusal } from '../index.js';
 import { createScriptedGateway, stateFixtures } from '../testing.js';
@@ -53,7 +53,11 @@ describe('the form of a purchase', () => {
 
 describe('an invalid address', () => {
   let purchase: PurchaseSession | undefined;
-  afterEach(() => purchase?.close());
+  beforeEach(() => void jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] }));
+  afterEach(() => {
+    purchase?.close();
+    jest.useRealTimers();
+  });
 
   it.each<[string, string | undefined, string]>([
     ['/city', 'address-needed', 'City is required.'],
