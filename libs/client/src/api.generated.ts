@@ -2132,6 +2132,13 @@ export interface components {
                 /** @description Available units, plus those in unreleased waves. */
                 left: number;
             }[];
+            /** @description The latest five copies that were made with this remaining stock, newest first, except those that were cancelled or ended without opening. Their sales aren't deducted from `left`. Absent if there are none. */
+            copies?: components["schemas"]["SaleCopy"][];
+        };
+        SaleCopy: {
+            id: components["schemas"]["Id"];
+            title: string;
+            opensAt: components["schemas"]["Timestamp"];
         };
         WithdrawalPreview: {
             /** @description Unpaid orders. */

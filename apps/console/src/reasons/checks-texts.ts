@@ -38,6 +38,10 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     'The original sale or its waitlist can still sell this stock. This copy won’t open until that ends, and units sold in the meantime are deducted from it.',
     '原活动或其候补仍可能售出这些库存。在其结束前，本活动不会开始；期间售出的数量将从本活动中扣除。',
   ],
+  'stock-in-another-copy': ({ title, opensAt }, f) => [
+    `“${title}” (${f.time(opensAt)}) was copied with the same remaining stock, so both copies could sell the same units. Split the stock between them, or duplicate that sale instead.`,
+    `“${title}”（${f.time(opensAt)}）也使用了同一批剩余库存，两场活动可能重复售出同一件商品。请在两场活动间分配库存，或改为复制该活动。`,
+  ],
   'window-closed': () => ['The closing time has passed. Choose new dates.', '结束时间已过，请重新设置时间。'],
   'opening-far-ahead': ({ days, opensAt }, f) => [
     `The sale opens in ${days} days, on ${f.time(opensAt)}. Is the year right?`,

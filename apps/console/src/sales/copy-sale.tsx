@@ -2,12 +2,14 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
+import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Select } from '../parts/field.js';
 import { Submit } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { useFreshQuery, type QueryResult } from '../parts/use-query.js';
+import { timeText, useLanguage } from '../parts/values.js';
 import { useConsequenceTexts } from './consequences/consequences-texts.js';
 import { Counting } from './consequences/counting.js';
 import { totalOf } from './consequences/units-left.js';
@@ -83,6 +85,7 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
       ) : (
         <UnitsChoice counted={counted} choice={choice} onChoose={setChoice} />
       )}
+      {choice === 'left' && counted.value?.copies && <OtherCopies copies={counted.value.copies} onLeave={onClose} />}
       {['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(sale.state) && <p class="notice warn">{stillRuns}</p>}
       {sale.waitlistUntil && (
         <>
@@ -96,6 +99,26 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
       {exclusions.boxes}
       <Submit action={t.copy} onClick={copy} isBusy={isBusy} error={error} />
     </Dialog>
+  );
+}
+
+function OtherCopies({ copies, onLeave }: { copies: Schemas['SaleCopy'][]; onLeave: () => void }): JSX.Element {
+  const t = useConsequenceTexts();
+  const language = useLanguage();
+  return (
+    <div class="notice warn">
+      <div>
+        {t.copiedBefore}
+        {copies.map(({ id, title, opensAt }) => (
+          <div key={id}>
+            <a href={addressOf('sales', [id])} onClick={onLeave}>
+              <bdi>{title}</bdi>
+            </a>{' '}
+            · {timeText(opensAt, language)}
+          </div>
+        ))}
+      </div>
+    </div>
   );
 }
 

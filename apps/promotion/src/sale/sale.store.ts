@@ -9,8 +9,9 @@ import {
   type RequestOf,
   type Outcome,
   type Refusal,
+  type Schema,
 } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { Database, isoTime, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from './audience-members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, refuseMissingPictures, saleUseChange, withFormerPictures } from './picture-use.js';
@@ -38,6 +39,7 @@ import {
 const itemsPerPageMax = 5_000;
 const charactersPerPageMax = 2_000_000;
 const publishedPerPage = 20;
+const copiesNamedMax = 5;
 /** How long gateways show a sale after its end, or after the latest end of its waitlist. */
 const publishedAfterEndMs = 2 * 24 * 3_600_000;
 
@@ -135,6 +137,23 @@ export class SaleStore {
   async recentApprovers(merchantId: string): Promise<string[]> {
     const rows = await this.database.query<{ account: string }>(recentApproversSql, [merchantId]);
     return rows.map(({ account }) => account);
+  }
+
+  /** The latest copies made with this sale's remaining stock, newest first, except those that were cancelled or ended without opening. */
+  async copiesWithRemainingStock(
+    { id, merchantId }: Pick<Sale, 'id' | 'merchantId'>,
+    nowMs: number,
+  ): Promise<Schema<'SaleCopy'>[]> {
+    const rows = await this.rows
+      .createQueryBuilder('sale')
+      .select(['sale.id', 'sale.title', 'sale.opensAtMs'])
+      .where({ merchantId, copiedFrom: id, neverOpened: false })
+      .andWhere(`remaining_stock IS NOT NULL AND state <> 'WITHDRAWN'`)
+      .andWhere(`NOT (state = 'APPROVED' AND closes_at <= :now)`, { now: new Date(nowMs) })
+      .orderBy('sale.position', 'DESC')
+      .limit(copiesNamedMax)
+      .getMany();
+    return rows.map((row) => ({ id: row.id, title: row.title, opensAt: isoTime(row.opensAtMs) }));
   }
 
   /** The approved sales with vouchers that are not over or still have a waitlist, by their opening. @param merchantId null: of all merchants */

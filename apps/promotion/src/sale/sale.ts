@@ -104,7 +104,7 @@ export interface Sale extends SaleContent {
   activity?: Activity;
   /** The sale of which this one is a copy. */
   copiedFrom?: string;
-  /** What the original had left when it was copied with its remaining stock. Null once this copy has taken those units over. */
+  /** What the original had left when it was copied with its remaining stock. Empty once this copy has taken those units over. */
   remainingStock?: { skuId: string; left: number }[] | null;
   /** The profile of the merchant's shop, which is stored once for all sales. Absent if the merchant has none. */
   shop?: Shop;

@@ -2129,6 +2129,13 @@ export interface Schemas {
             /** @description Available units, plus those in unreleased waves. */
             left: number;
         }[];
+        /** @description The latest five copies that were made with this remaining stock, newest first, except those that were cancelled or ended without opening. Their sales aren't deducted from `left`. Absent if there are none. */
+        copies?: Schemas["SaleCopy"][];
+    };
+    SaleCopy: {
+        id: Schemas["Id"];
+        title: string;
+        opensAt: Schemas["Timestamp"];
     };
     WithdrawalPreview: {
         /** @description Unpaid orders. */

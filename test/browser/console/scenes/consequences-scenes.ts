@@ -83,6 +83,16 @@ export const scenes: Scenes = {
     },
     shows: 'dialog select:has-text("396")',
   },
+  'second-copy': {
+    ...ofOwner({
+      [`GET ${path}/units`]: {
+        items: [{ itemId: 'autumn-1', planned: 400, sold: 4, held: 0, left: 396 }],
+        copies: [{ id: 'encore', title: 'Autumn encore', opensAt: inMinutes(600) }],
+      },
+    }),
+    act: async (page) => (await moreActions(page)).first().click(),
+    shows: 'dialog .notice a[href="#/sales/encore"]:has-text("Autumn encore")',
+  },
   warnings: {
     ...ofOwner({
       ...ofSale(),

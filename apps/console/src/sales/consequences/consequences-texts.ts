@@ -40,6 +40,8 @@ export const useConsequenceTexts = textsOf({
     stillRuns: 'This sale hasn’t ended and could still sell the same stock.',
     waitlistRuns:
       'This sale’s waitlist can still sell the same stock. A copy with the remaining stock won’t open until it ends.',
+    copiedBefore:
+      'The remaining stock has already been copied, so another copy could sell the same units twice. Split the stock between the copies, or duplicate the latest one instead:',
     endWaitlistFirst: 'End the waitlist now. This cannot be undone.',
     unknownLeft:
       'This sale’s records were deleted, so the copy uses the original quantities. Check them before publishing.',
@@ -77,6 +79,8 @@ export const useConsequenceTexts = textsOf({
     noWaves: '只有库存全部剩余的商品才会复制分批放量计划。',
     stillRuns: '此活动尚未结束，仍可能售出这些库存。',
     waitlistRuns: '此活动的候补仍可能售出这些库存。候补结束前，使用剩余库存的副本不会开售。',
+    copiedBefore:
+      '剩余库存已被复制过，再次复制可能导致同一件商品重复售出。请在各副本间分配库存，或改为复制最新的副本：',
     endWaitlistFirst: '立即结束候补（无法撤销）',
     unknownLeft: '此活动的记录已删除，副本将使用原计划库存，请核对。',
   },

@@ -548,6 +548,7 @@ components:
         state-forbids-edit: [state]
         stock-change-outcome-unknown: []
         stock-change-unavailable: []
+        stock-in-another-copy: [saleId, title, opensAt]
         stock-not-changeable: []
         stock-not-loaded: [count, items]
         stock-unknown: []

@@ -128,6 +128,17 @@ components:
               sold: { type: integer }
               held: { type: integer, description: Units held by unpaid orders. }
               left: { type: integer, description: 'Available units, plus those in unreleased waves.' }
+        copies:
+          type: array
+          description: The latest five copies that were made with this remaining stock, newest first, except those that were cancelled or ended without opening. Their sales aren't deducted from `left`. Absent if there are none.
+          items: { $ref: '#/components/schemas/SaleCopy' }
+    SaleCopy:
+      type: object
+      required: [id, title, opensAt]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
     WithdrawalPreview:
       type: object
       required: [cancelled, refunded, partlyRefunded, kept, refundByShop]

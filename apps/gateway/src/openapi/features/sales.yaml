@@ -156,7 +156,8 @@ paths:
         with `moveCodes`.
 
         A copy with `units: left` isn't armed while the original or its waitlist is still selling, and `warnings` says so. Units that the
-        original sells in the meantime are deducted from the copy's quotas.
+        original sells in the meantime are deducted from the copy's quotas. Units sold by another such copy are not, so `warnings`
+        names that copy.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:

@@ -85,7 +85,7 @@ export class ArmJob {
 
   private async errorOf(sale: Sale, nowMs: number): Promise<string | null> {
     // Taking the stock over changes the sale's version, so it is checked in the next round.
-    if (sale.remainingStock) return this.remainingStock.takeOver(sale, nowMs);
+    if (sale.remainingStock?.length) return this.remainingStock.takeOver(sale, nowMs);
     return armError(sale, await this.facts.gather(sale, 'before'), nowMs, 'before')?.slice(0, 500) ?? null;
   }
 }

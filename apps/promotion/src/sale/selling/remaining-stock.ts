@@ -11,7 +11,7 @@ import { hasRunningWaitlist } from './selling.js';
 const stillSells = (saleId: string): Why => because('original-still-sells', { saleId });
 const isOver = (sale: Sale, nowMs: number): boolean => ['ENDED', 'WITHDRAWN'].includes(saleStateAt(sale, nowMs));
 
-/** Keeps a copy with the remaining stock from selling the same units as its original. */
+/** Keeps a copy with the remaining stock from selling the same units as its original, and warns about other such copies. */
 @Injectable()
 export class RemainingStock {
   constructor(
@@ -19,11 +19,19 @@ export class RemainingStock {
     private readonly client: RequestClient,
   ) {}
 
-  /** Says so if the copy would have to wait for its original. */
-  async warnings({ remainingStock, copiedFrom }: Sale, nowMs: number): Promise<SaleWarning[]> {
-    const original = remainingStock && copiedFrom ? await this.sales.find(copiedFrom) : null;
+  /**
+   * Warns if another copy offers the same stock, or if this one would have to wait for its original. Copies don't wait for each other,
+   * because a merchant may have split the stock between them.
+   */
+  async warnings({ id, merchantId, remainingStock, copiedFrom }: Sale, nowMs: number): Promise<SaleWarning[]> {
+    if (!remainingStock || !copiedFrom) return [];
+    const copies = await this.sales.copiesWithRemainingStock({ id: copiedFrom, merchantId }, nowMs);
+    const original = remainingStock.length > 0 ? await this.sales.find(copiedFrom) : null;
     const sells = original && (!isOver(original, nowMs) || hasRunningWaitlist(original, nowMs));
-    return sells ? [warningOf('quotas', stillSells(original.id))] : [];
+    const reasons = copies
+      .filter((copy) => copy.id !== id)
+      .map(({ id: saleId, title, opensAt }) => because('stock-in-another-copy', { saleId, title, opensAt }));
+    return [...reasons, ...(sells ? [stillSells(copiedFrom)] : [])].map((why) => warningOf('quotas', why));
   }
 
   /** Stores a version of the copy that has only the units which are still left. Returns why it can't yet, or null. */
@@ -39,7 +47,7 @@ export class RemainingStock {
     const changed = await this.sales.change(copy.id, change, (sale) => {
       const leftThen = new Map(sale.remainingStock?.map(({ skuId, left }) => [skuId, left]));
       const items = sale.items.map((item) => withoutSold(item, leftThen.get(item.skuId), leftNow.get(item.skuId)));
-      return accept(withEdits(sale, { items, remainingStock: null }, nowMs));
+      return accept(withEdits(sale, { items, remainingStock: [] }, nowMs));
     });
     return changed.ok ? null : changed.detail;
   }

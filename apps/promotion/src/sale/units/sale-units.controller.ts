@@ -18,6 +18,8 @@ export class SaleUnitsController {
     const sale = await this.sales.find(path.id);
     if (!sale || !maySee(sale, actor)) return notFound();
     const items = await this.units.of(sale);
-    return items ? accept({ items }) : refuse('NOT_FOUND', 'units-purged');
+    if (!items) return refuse('NOT_FOUND', 'units-purged');
+    const copies = await this.sales.copiesWithRemainingStock(sale, Date.now());
+    return accept({ items, ...(copies.length > 0 && { copies }) });
   }
 }

@@ -175,6 +175,11 @@ export const checkReasons = {
     ({ saleId }) =>
       `Sale ${saleId} or its waitlist can still sell this stock. This copy won't open until that ends, and units sold in the meantime are deducted from it. To end it now, close that sale.`,
   ),
+  'stock-in-another-copy': withParams(
+    { saleId: sampleId, title: 'Autumn drop', opensAt: sampleTime },
+    ({ saleId, title, opensAt }) =>
+      `Sale ${saleId} ("${title}", opening time ${opensAt}) was copied with the same remaining stock, so both copies could sell the same units. Split the stock between them, or copy that sale instead.`,
+  ),
   'no-units': 'There is nothing to sell: every quota is 0.',
   'audience-empty': 'Nobody can buy: the audience has no accounts or codes.',
 } satisfies Catalogue;
