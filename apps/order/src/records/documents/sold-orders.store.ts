@@ -103,12 +103,16 @@ export class SoldOrdersStore {
     return { rids: rows.map(({ rid }) => rid) };
   }
 
-  /** An order in REFUNDING may not have its refund yet. A chargeback can leave a refund of nothing behind. */
+  /**
+   * An order in REFUNDING may not have its refund yet. A chargeback can leave a refund of nothing behind. A sale's refunds are
+   * found through its payments, because `refund` has no index by sale.
+   */
   async refunded(request: RequestOf<'find-refunded-orders'>): Promise<ResponseOf<'find-refunded-orders'>> {
     const { merchantId, saleId, among = null, limit } = request;
     const rows = await this.database.query<{ rid: string }>(
       `SELECT r.rid FROM (
          SELECT sale_id, rid, created_at AS at FROM refund f WHERE NOT is_chargeback
+           ${saleId ? 'AND payment_id IN (SELECT payment_id FROM payment WHERE sale_id = $2)' : ''}
            AND (amount > 0 OR NOT EXISTS (SELECT FROM refund c WHERE c.payment_id = f.payment_id AND c.is_chargeback))
          UNION ALL SELECT sale_id, rid, updated_at FROM orders WHERE state = 'REFUNDING') AS r JOIN sale s USING (sale_id)
        WHERE (s.merchant_id = $1::text OR $1 IS NULL) AND (r.sale_id = $2::text OR $2 IS NULL)

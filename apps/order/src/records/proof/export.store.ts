@@ -175,7 +175,7 @@ export class ExportStore {
 
   async hasReversedChargebacks(tx: Transaction, saleId: string): Promise<boolean> {
     const rows = await tx.queryLong(
-      `SELECT FROM dispute d JOIN refund r USING (payment_id) WHERE r.sale_id = $1 AND r.reinstated > 0 LIMIT 1`,
+      `SELECT FROM payment p JOIN refund r USING (payment_id) WHERE p.sale_id = $1 AND r.reinstated > 0 LIMIT 1`,
       [saleId],
       batchTimeoutMs,
     );
