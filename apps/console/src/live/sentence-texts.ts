@@ -41,7 +41,7 @@ const english = {
   ],
   'waiting line-stopped': (sale) => [
     'The queue is stopped',
-    `${peopleWait(waitingIn(sale))}. Restart the queue to continue selling.`,
+    `${peopleWait(waitingIn(sale))}. Restart all queues to continue selling.`,
   ],
   'waiting sold-out': ({ units }) => [
     'Sold out for now',

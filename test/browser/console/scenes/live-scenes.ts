@@ -144,6 +144,15 @@ export const scenes: Scenes = {
     shows: '.live:has(.live-soon) dd:has-text("53,099.36") .refunded:has-text("59.90")',
   },
   still: follow(still),
+  'stop-all-queues': {
+    ...follow(selling),
+    act: (page) =>
+      page
+        .locator('.live-line')
+        .getByRole('button', { name: /Stop all queues|停止所有队伍/ })
+        .click(),
+    shows: 'dialog button:text-matches("Stop all queues|停止所有队伍")',
+  },
   'pause-dialog': {
     ...follow(selling),
     act: (page) => page.locator('.actions > button').first().click(),
