@@ -19,10 +19,17 @@ interface Props {
   place: AreaPlace;
   /** The list is limited to this sale, so there is no sale to choose. */
   saleId: string | undefined;
+  /** Whether the list can have orders that are paid at pickup. */
+  hasPickup: boolean;
 }
 
 /** The search field, the active filters as chips that remove themselves, and a dialog with all filters. */
-export function FilterBar({ place, saleId, children }: Props & { children: ComponentChildren }): JSX.Element {
+export function FilterBar({
+  place,
+  saleId,
+  hasPickup,
+  children,
+}: Props & { children: ComponentChildren }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
   const [isOpen, setOpen] = useState(false);
@@ -55,7 +62,7 @@ export function FilterBar({ place, saleId, children }: Props & { children: Compo
         );
       })}
       {children}
-      {isOpen && <FilterDialog place={place} saleId={saleId} onClose={() => setOpen(false)} />}
+      {isOpen && <FilterDialog place={place} saleId={saleId} hasPickup={hasPickup} onClose={() => setOpen(false)} />}
     </div>
   );
 }
@@ -82,7 +89,7 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   };
 }
 
-function FilterDialog({ place, saleId, onClose }: Props & { onClose: () => void }): JSX.Element {
+function FilterDialog({ place, saleId, hasPickup, onClose }: Props & { onClose: () => void }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
   const { value: sales } = useQuery('listAdminSales', !saleId && latestSales);
@@ -93,12 +100,13 @@ function FilterDialog({ place, saleId, onClose }: Props & { onClose: () => void 
   const choice = (name: 'saleId' | 'state' | 'delivery', label: string, options: [string, string][]): JSX.Element => (
     <Select name={name} label={label} options={[['', t.anything], ...options]} value={filters[name]} />
   );
+  const states = Object.entries(t.states).filter(([state]) => hasPickup || state !== 'ORDERED');
   const titles = (sales?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
   return (
     <Dialog title={t.filter} onClose={onClose}>
       <Form class="filters-form" onSend={(form) => go(changesIn(form, filters, saleId))}>
         {!saleId && choice('saleId', t.sale, titles)}
-        {choice('state', t.state, Object.entries(t.states))}
+        {choice('state', t.state, states)}
         {choice('delivery', t.delivery, Object.entries(t.deliveries))}
         {(['paidFrom', 'paidUntil'] as const).map((name) => (
           <Input key={name} label={t[name]} type="datetime-local" name={name} defaultValue={minuteOf(filters[name])} />

@@ -1,4 +1,4 @@
-import { formatCount, orderNumber } from '@floodgate/client';
+import { formatCount, orderNumber, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -27,16 +27,20 @@ import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 /** The rows that are loaded at once. */
 const rowsMax = 100;
 
+export type ListedSale = Pick<Schemas['Sale'], 'id' | 'payment'>;
+
 interface Props {
   me: Me;
   place: AreaPlace;
   /** The list is part of this sale's workspace, which has the title. */
-  saleId: string | undefined;
+  sale: ListedSale | undefined;
 }
 
 /** Paid and unpaid orders, newest first, with everything that can be done with many of them. */
-export function OrderList({ me, place, saleId }: Props): JSX.Element {
+export function OrderList({ me, place, sale }: Props): JSX.Element {
   const t = useOrdersTexts();
+  const saleId = sale?.id;
+  const hasPickup = !sale || sale.payment === 'at-pickup';
   const filters = { ...filtersIn(place.query), ...(saleId && { saleId }) };
   const query = { ...filters, unpaid: true, limit: rowsMax };
   const of = JSON.stringify(filters);
@@ -60,8 +64,8 @@ export function OrderList({ me, place, saleId }: Props): JSX.Element {
           <Files me={me} place={place} />
         </div>
       )}
-      <DailyFilters place={place} />
-      <FilterBar place={place} saleId={saleId}>
+      <DailyFilters place={place} hasPickup={hasPickup} />
+      <FilterBar place={place} saleId={saleId} hasPickup={hasPickup}>
         {saleId && <Files me={me} place={place} />}
       </FilterBar>
       <UndoBar />
@@ -95,7 +99,7 @@ export function OrderList({ me, place, saleId }: Props): JSX.Element {
   );
 }
 
-function Files({ me, place }: Omit<Props, 'saleId'>): JSX.Element {
+function Files({ me, place }: Omit<Props, 'sale'>): JSX.Element {
   const t = useOrdersTexts();
   return (
     <>
@@ -137,14 +141,14 @@ function useColumns(): Column<Order>[] {
 }
 
 /** The filters that merchants use every day, and their own. */
-function DailyFilters({ place }: { place: AreaPlace }): JSX.Element {
+function DailyFilters({ place, hasPickup }: { place: AreaPlace; hasPickup: boolean }): JSX.Element {
   const t = useOrdersTexts();
   const given: { name: string; query: Record<string, string> }[] = [
     { name: t.all, query: {} },
     { name: t.toShip, query: { state: 'PAID', delivery: 'open' } },
     { name: t.deliveries.packed, query: { state: 'PAID', delivery: 'packed' } },
     { name: t.deliveries.shipped, query: { delivery: 'shipped' } },
-    { name: t.states.ORDERED, query: { state: 'ORDERED' } },
+    ...(hasPickup ? [{ name: t.states.ORDERED, query: { state: 'ORDERED' } }] : []),
     { name: useBuyerWithdrawalTexts().filter, query: { buyerWithdrawal: 'open' } },
     { name: useRefundTexts().any, query: { refund: 'any' } },
     { name: useHoldTexts().dispute.name, query: { hold: 'dispute' } },

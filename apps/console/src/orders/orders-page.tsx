@@ -5,7 +5,7 @@ import { CourierFile } from './courier-file.js';
 import { Exports } from './exports.js';
 import { HouseholdReview } from './household/household-review.js';
 import { ReviewList } from './household/review-list.js';
-import { OrderList } from './order-list.js';
+import { OrderList, type ListedSale } from './order-list.js';
 import { OrderPanel } from './order-panel.js';
 import './orders.css';
 import './slips.css';
@@ -28,14 +28,14 @@ export default function OrdersPage({ me, place }: PageProps): JSX.Element {
   return <OrdersAndPanel me={me} place={place} />;
 }
 
-/** The list, and the order that the address names. @param saleId limits the list to one sale */
-export function OrdersAndPanel({ me, place, saleId }: PageProps & { saleId?: string }): JSX.Element {
+/** The list, and the order that the address names. @param sale limits the list to one sale */
+export function OrdersAndPanel({ me, place, sale }: PageProps & { sale?: ListedSale }): JSX.Element {
   const [id] = place.parts;
   const isNarrow = useBrowserValue(() => narrow.matches, narrow, 'change');
   // On a phone, the order takes the place of the list. It keeps its place in the tree, so a form survives turning a tablet.
   return (
     <div class={`orders ${id ? 'with-order' : ''}`}>
-      {!(id && isNarrow) && <OrderList me={me} place={place} saleId={saleId} />}
+      {!(id && isNarrow) && <OrderList me={me} place={place} sale={sale} />}
       {id && <OrderPanel key={id} id={id} me={me} place={place} />}
     </div>
   );

@@ -94,6 +94,22 @@ export const scenes: Scenes = {
     },
     shows: '.order-list:has(.opener) a[href="#/orders/exports?saleId=autumn"]',
   },
+  'orders-that-ship': {
+    ...drop,
+    at: '#/sales/autumn/orders',
+    act: (page) => page.locator('.filter-bar > button').first().click(),
+    shows: '.workspace:has(dialog option[value=PAID]):not(:has(option[value=ORDERED], a[href*="state=ORDERED"]))',
+  },
+  'orders-at-pickup': {
+    ...drop,
+    at: '#/sales/autumn/orders',
+    answers: {
+      ...drop.answers,
+      ...ofSale({ state: 'OPEN', payment: 'at-pickup', collectBy: inMinutes(9_000), items }),
+    },
+    act: (page) => page.locator('.filter-bar > button').first().click(),
+    shows: '.workspace:has(dialog option[value=ORDERED]):has(nav.filters a[href*="state=ORDERED"])',
+  },
   products: {
     ...drop,
     act: async (page) => {

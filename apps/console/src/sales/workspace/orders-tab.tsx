@@ -9,7 +9,7 @@ import { isPublished, type SaleProps } from './sale-props.js';
 export function OrdersTab({ sale, me, place }: SaleProps): JSX.Element {
   const t = useOrdersTexts();
   if (!isPublished(sale)) return <Empty next={t.noneHint}>{t.noneYet}</Empty>;
-  return <OrdersAndPanel me={me} place={placeOfOrders(place, sale.id)} saleId={sale.id} />;
+  return <OrdersAndPanel me={me} place={placeOfOrders(place, sale.id)} sale={sale} />;
 }
 
 /** The list and its orders stay in the tab. Whole pages, such as packing slips, open under Orders with the sale as a filter. */
