@@ -1,6 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
+import { groupBy } from '../spreadsheet/products/product-rows.js';
 import type { Names } from './item-names.js';
 import { useResultTexts } from './result-texts.js';
 
@@ -10,7 +11,7 @@ interface Props {
   isRaffle: boolean;
 }
 
-/** What happened in a sale, and what to do about it next time. Obstacles come first, because they have cost sales. */
+/** What happened in a sale, and what to do about it next time. Obstacles come first, because they have cost sales. Findings with the same advice share it. */
 export function NextTime({ result: { advice, obstacles = [] }, names, isRaffle }: Props): JSX.Element | null {
   const t = useResultTexts();
   const raffle = useRaffleTexts();
@@ -30,9 +31,11 @@ export function NextTime({ result: { advice, obstacles = [] }, names, isRaffle }
     <section class="card result-advice">
       <h2>{t.nextTime}</h2>
       <ul>
-        {hints.map(([happened, next], at) => (
-          <li key={at}>
-            <b>{happened}</b>
+        {[...groupBy(hints, ([, next]) => next)].map(([next, group]) => (
+          <li key={next}>
+            {group.map(([happened], at) => (
+              <b key={at}>{happened}</b>
+            ))}
             <span>{next}</span>
           </li>
         ))}

@@ -57,7 +57,7 @@ const adviceChinese: AdviceTexts = {
     waiting > 0
       ? `“${item}”已售罄，仍有 ${n(waiting)} 位买家在等待。`
       : `“${item}”在 ${time}内售罄${count > 0 ? `，之后还有 ${n(count)} 次抢购` : ''}。`,
-    '建议增加该商品的库存。',
+    '建议下次增加库存。',
   ],
   unpaid: ({ count }) => [`${n(count)} 笔订单超时未付款。`, '请检查付款时限，或限制每位买家的未付款订单数。'],
   unsold: ({ count, item }) => [

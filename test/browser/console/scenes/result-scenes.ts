@@ -124,6 +124,12 @@ export const scenes: Scenes = {
     answers: responds(3, { attempts: null, waited: 0, advice: [{ ...result.advice[0], count: 0 }] }),
     shows: '.result-demand dl > div:nth-child(2):last-child',
   },
+  'same-advice-for-two-items': {
+    roles: ['merchant'],
+    at: '#/sales/drop',
+    answers: responds(4, { advice: [{ ...result.advice[0], itemId: 'drop-0' }, ...result.advice] }),
+    shows: '.result-advice li:has-text("Trail runner (41)"):has-text("Trail runner (42)") span',
+  },
   'of-a-queue': {
     roles: ['merchant'],
     at: '#/sales/drop',
