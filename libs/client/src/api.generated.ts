@@ -1181,7 +1181,7 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment. */
             paid: components["schemas"]["Money"];
-            /** @description Oldest first. */
+            /** @description Oldest first. Chargebacks are left out here and in `kept` and `tax`, but count in `money`. */
             refunds: components["schemas"]["ReceiptRefund"][];
             /** @description `paid` minus refunds. */
             kept: components["schemas"]["Money"];

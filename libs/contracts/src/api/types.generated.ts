@@ -1178,7 +1178,7 @@ export interface Schemas {
         amount: Schemas["Money"];
         /** @description What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment. */
         paid: Schemas["Money"];
-        /** @description Oldest first. */
+        /** @description Oldest first. Chargebacks are left out here and in `kept` and `tax`, but count in `money`. */
         refunds: Schemas["ReceiptRefund"][];
         /** @description `paid` minus refunds. */
         kept: Schemas["Money"];

@@ -38,7 +38,12 @@ components:
         paid:
           $ref: 'common.yaml#/components/schemas/Money'
           description: What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment.
-        refunds: { type: array, items: { $ref: '#/components/schemas/ReceiptRefund' }, description: Oldest first. }
+        refunds:
+          {
+            type: array,
+            items: { $ref: '#/components/schemas/ReceiptRefund' },
+            description: 'Oldest first. Chargebacks are left out here and in `kept` and `tax`, but count in `money`.',
+          }
         kept: { $ref: 'common.yaml#/components/schemas/Money', description: '`paid` minus refunds.' }
         tax: { $ref: '#/components/schemas/Tax' }
         chargeTaxRates:

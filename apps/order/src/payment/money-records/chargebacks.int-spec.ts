@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { OrderEvent } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { compareStatement } from '../../records/reconcile/compare-statement.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
@@ -108,6 +108,24 @@ describe('a lost dispute', () => {
     await eventually(() => expect(heard('order.closed', whole)).toMatchObject([{ chargedBack: 250 }]));
     expect(heard('order.part-refunded', part)).toEqual([]);
     for (const order of [part, whole]) expect((await documentOf(order)).refund).toBeUndefined();
+  });
+
+  it("is not a refund on the buyer's receipt", async () => {
+    const saleId = randomUUID().slice(0, 8);
+    const item = { ...(await harness.at.sale()).items[0]!, itemId: `${saleId}-1`, taxRate: 25 };
+    const order = await harness.paid(await harness.at.order(await harness.at.sale({ saleId, items: [item] })));
+    await harness.outcomeOf(stripe.refundByHand(order.session, 50));
+    await harness.outcomeOf(stripe.dispute(order.session, { amount: 100 }));
+    await decide(order, 'lost');
+    expect(await books(order)).toEqual(['PAID', 'dispute', 150, 0, 100]);
+    const { accountId, rid } = order.placed;
+    const call = { actor: { accountId, roles: [] }, path: { id: rid } };
+    expect(accepted(await harness.at.service.client.request('getReceipt', callOf(call)))).toMatchObject({
+      paid: { amount: 250 },
+      refunds: [{ amount: { amount: 50 } }],
+      kept: { amount: 200 },
+      tax: [{ refunded: { gross: 50 }, kept: { gross: 200 } }],
+    });
   });
 
   it('is told apart from a refund, even if the webhook of that refund reveals it', async () => {

@@ -66,8 +66,7 @@ export class DescribeOrdersController {
     const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
     if (order?.accountId !== accountId) return noSuchOrder();
     const receipt = receiptOf(order, await this.documents.seller(order));
-    if (receipt?.tax) return accept({ ...receipt, chargeTaxRates: await this.documents.chargeRates(order) });
-    if (receipt) return accept(receipt);
+    if (receipt) return accept({ ...receipt, ...(order.tax && (await this.documents.receiptTax(order))) });
     return refuse('INVALID_TRANSITION', 'unpaid-order-has-no-receipt', { state: order.state });
   }
 }

@@ -14,7 +14,7 @@ import { readHeldOrders } from '../../payment/money-records/held-orders.js';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { keptUnits } from '../../purchase/order/refunded-units.js';
-import { chargeRatesOf } from '../../purchase/money/order-tax.js';
+import { receiptTaxOf } from '../../purchase/money/order-tax.js';
 import { sellerSql } from '../../stock/offer/offer-sql.js';
 import { readOffers, readSeller, termsOf } from '../../stock/offer/read-offers.js';
 
@@ -63,8 +63,8 @@ export class OrderDocumentStore {
     return new Map(rows.map((sale) => [sale.id, sale]));
   }
 
-  chargeRates({ sale, id, items }: OrderDocumentView): ReturnType<typeof chargeRatesOf> {
-    return chargeRatesOf(this.database, { saleId: sale.id, rid: id, items });
+  receiptTax({ sale, id, items }: OrderDocumentView): ReturnType<typeof receiptTaxOf> {
+    return receiptTaxOf(this.database, { saleId: sale.id, rid: id, items });
   }
 
   held(request: RequestOf<'find-held-orders'>): ReturnType<typeof readHeldOrders> {

@@ -1,12 +1,17 @@
 import type { OrderDocumentView, Seller, View } from '@floodgate/contracts';
 
-/** What the buyer of an order may print. It leaves out what staff have written about refunds. Null: the order was never paid. */
+/**
+ * What the buyer of an order may print, except for its tax. It leaves out chargebacks, and what staff have written about refunds.
+ * Null: the order was never paid.
+ */
 export function receiptOf(order: OrderDocumentView, seller: Seller | null): View.Schema<'Receipt'> | null {
-  const { id, reference = null, sale, paidAt, items, shipping, amount, money, tax } = order;
+  const { id, reference = null, sale, paidAt, items, shipping, amount, money } = order;
   if (paidAt === null) return null;
   const paymentId = order.payments.find(({ pays }) => pays)?.id;
-  const refunds = order.refunds
-    .filter((refund) => refund.paymentId === paymentId && refund.amount.amount > 0)
+  const returned = order.refunds.filter((refund) => refund.paymentId === paymentId && refund.amount.amount > 0);
+  const chargedBack = returned.reduce((sum, refund) => sum + (refund.chargeback ? refund.amount.amount : 0), 0);
+  const refunds = returned
+    .filter(({ chargeback }) => !chargeback)
     .map((refund) => ({
       amount: refund.amount,
       items: refund.items ?? [],
@@ -24,9 +29,8 @@ export function receiptOf(order: OrderDocumentView, seller: Seller | null): View
     money,
     paid: money.taken,
     refunds,
-    kept: money.kept,
+    kept: { ...money.kept, amount: money.kept.amount + chargedBack },
     ...(shipping && { shipping }),
     ...(seller && { seller }),
-    ...(tax && { tax }),
   };
 }
