@@ -110,6 +110,15 @@ export const scenes: Scenes = {
     act: (page) => page.locator('.filter-bar > button').first().click(),
     shows: '.workspace:has(dialog option[value=ORDERED]):has(nav.filters a[href*="state=ORDERED"])',
   },
+  'order-filters': {
+    ...drop,
+    at: '#/sales/autumn/orders',
+    act: async (page) => {
+      await page.locator('.filter-bar > button').first().click();
+      expect((await page.locator('dialog [type=checkbox]').boundingBox())!.width).toBeLessThan(40);
+    },
+    shows: 'dialog .filters-form',
+  },
   products: {
     ...drop,
     act: async (page) => {
