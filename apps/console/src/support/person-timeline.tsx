@@ -217,7 +217,9 @@ export function SaleFacts({ timeline, title }: { timeline: PersonEvents; title: 
       <ul>
         {facts.map(({ at, about, raffleEntry, lastPlace, isExcluded }, index) => (
           <li key={index}>
-            {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
+            {at && <Time iso={at} withSeconds />}
+            {at && ' · '}
+            {about && explained(t.explained, about)}
             {isExcluded && t.excluded}
             {raffleEntry && t.entered(raffleEntry)}
             {lastPlace && t.lastPlace(lastPlace.title, lastPlace.rank ?? lastPlace.number)}

@@ -125,6 +125,15 @@ export const scenes: Scenes = {
   },
   details: { ...newSale, at: '#/sales/new/details', act: next, shows: '[name=title][aria-invalid]' },
   checkout: { ...newSale, at: '#/sales/new/checkout', shows: '.shipping-fields summary >> text=27' },
+  'waitlist-end': {
+    ...newSale,
+    at: '#/sales/new/checkout',
+    act: async (page) => {
+      await page.locator('details:has([name=waitlistEndsAt]) > summary').click();
+      await page.locator('[name=waitlistEndsAt]').fill('2041-03-05T20:00');
+    },
+    shows: '[name=waitlistEndsAt]',
+  },
   pickup: {
     ...newSale,
     act: async (page) => {

@@ -29,7 +29,7 @@ export const useTermTexts = textsOf({
       paymentMinutes: { label: 'Minutes to pay' },
       winnersHours: {
         label: 'Hours to pay after queuing',
-        hint: 'Gives winners time to see their email, and keeps the waitlist going for up to 3 days after the sale.',
+        hint: 'Gives winners time to see their email, and keeps the waitlist going after the sale, for 3 days by default.',
         placeholder: 'no extra time',
       },
       paymentHours: { label: 'Hours to pay', hint: 'Up to 24. Unpaid items then go to a runner-up.' },
@@ -207,7 +207,7 @@ export const useTermTexts = textsOf({
       paymentMinutes: { label: '付款时限（分钟）' },
       winnersHours: {
         label: '排队买家付款时限（小时）',
-        hint: '让排到的买家有时间查看邮件。活动结束后，候补最多再保留 3 天。',
+        hint: '让排到的买家有时间查看邮件。活动结束后，候补默认再保留 3 天。',
         placeholder: '不延长',
       },
       paymentHours: { label: '付款时限（小时）', hint: '最多 24 小时。超时后，商品顺延给下一个号码。' },
