@@ -1623,7 +1623,9 @@ async function main(given) {
   for (const note of notes) print(note);
   if (versions.length > 0) print(versions.join(', '));
   for (const { itemId, stock, free, held, sold, burned } of fates.slice(0, 40))
-    print(`${asId(itemId)}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);
+    print(
+      `${asId(itemId)}: ${counted(stock, 'unit')} put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`,
+    );
   for (const finding of findings) print(`- ${finding}`);
   if (findings.length === findingsMax) print('- and perhaps more');
   const verified = unchecked.length === 0 ? 'verified' : `verified, except for ${unchecked.join(', and ')}`;
