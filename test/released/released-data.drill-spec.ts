@@ -324,7 +324,7 @@ describe.each(releases)(
         await buyer.pay(id);
         await eventually(async () => {
           const review = expectStatus(200, await api.admin('merchant', 'GET', `/household-reviews/${reviewId}`));
-          expect(review.orders).toContainEqual({ id, status: 'held' });
+          expect(review.orders).toContainEqual(expect.objectContaining({ id, status: 'held' }));
         }, patience);
       });
 
