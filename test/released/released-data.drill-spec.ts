@@ -17,6 +17,7 @@ import { exportOf, verdictOn } from './exports.js';
 import { partnerClient } from './partner.client.js';
 import { pageAt, platformData, readRecording, releases, usesWallets, type Recording } from './released-data.js';
 import { read, type ReadResponse } from './reads.js';
+import { continueSalesOf14 } from './since-1-4.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
@@ -354,6 +355,9 @@ describe.each(releases)(
         expect(Date.parse(payBy) - Date.now()).toBeGreaterThan(11 * 3_600_000);
       });
     }
+
+    if ('first-come' in names.sales)
+      continueSalesOf14({ names, api: () => api, postgresUrl: () => platform.run.postgres.url, passOn });
 
     it('accounts for every unit afterwards', async () => {
       await eventually(

@@ -141,14 +141,18 @@ export class Counter {
   }
 
   /** Proposes and approves a new price for the item at this index. */
-  async changePrice(at: number, price: ItemInput['price'], priceRise: 'ask' | 'honour' = 'ask'): Promise<void> {
+  changePrice(at: number, price: ItemInput['price'], priceRise: 'ask' | 'honour' = 'ask'): Promise<void> {
+    return this.changeItem(at, { price }, `?priceRise=${priceRise}`);
+  }
+
+  /** Changes the item at this index, and approves the change if it needs a second person. */
+  async changeItem(at: number, change: Partial<ItemInput>, query = ''): Promise<void> {
     const sale = `/sales/${this.saleId}`;
     const { items } = await this.scene.act('merchant', 'GET', sale);
-    const changed = items.with(at, { ...items[at], price });
-    const { proposal } = await this.scene.act('merchant', 'PATCH', `${sale}?priceRise=${priceRise}`, {
-      items: changed,
-    });
-    await this.scene.act('approver', 'POST', `${sale}/proposal/approve`, { proposedAt: proposal.proposedAt });
+    const changed = items.with(at, { ...items[at], ...change });
+    const { proposal } = await this.scene.act('merchant', 'PATCH', `${sale}${query}`, { items: changed });
+    if (proposal)
+      await this.scene.act('approver', 'POST', `${sale}/proposal/approve`, { proposedAt: proposal.proposedAt });
   }
 
   async close(): Promise<void> {

@@ -68,6 +68,29 @@ export async function disputeSeed(scene: Scene): Promise<void> {
   }
 }
 
+/** Creates a lost dispute at Stripe, and one that the bank has reversed, and keeps the export. */
+export async function chargebackSeed(scene: Scene): Promise<void> {
+  const { stripe } = scene;
+  const shop = await Counter.open(scene, 'chargebacks', [mug]);
+  const lose = async (name: string): Promise<string> => {
+    const order = await shop.order(name);
+    const { redirectUrl } = expectStatus(201, await order.buyer.startPayment(order.id, undefined, 'stripe'));
+    const { paymentId } = stripe.press(redirectUrl, 'capture')!;
+    await shop.untilListed(order);
+    await stripe.dispute(paymentId);
+    await stripe.decideDispute(paymentId, 'lost');
+    await order.buyer.until(order.id, ['RELEASED']);
+    return paymentId;
+  };
+  await lose('charged-back');
+  const paymentId = await lose('chargeback-reversed');
+  await stripe.reverseDispute(paymentId);
+  await scene.untilFound('SELECT FROM orders.refund WHERE payment_id = $1 AND reinstated > 0', [paymentId]);
+  // The first poll may come only after the recording.
+  await scene.sql.query(`INSERT INTO orders.dispute_poll VALUES ('stripe', now()) ON CONFLICT DO NOTHING`);
+  scene.exports['chargebacks'] = await exportOf(scene.api, shop.saleId);
+}
+
 /** Creates refunds of a part of the money, and orders with a voucher and goods. */
 export async function partialRefundSeeds(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'refunds', [mug, teapot, voucher]);

@@ -112,6 +112,9 @@ async function namedQuestions(
     ...(
       await column(`SELECT export_id AS value FROM fulfilment.order_export WHERE state = 'DONE' AND format = 'csv'`)
     ).flatMap((id) => merchant(`/order-exports/${id}/file`)),
+    ...(await column('SELECT DISTINCT sale_id AS value FROM orders.exclusion ORDER BY 1')).flatMap((id) =>
+      merchant(`/exclusions?saleId=${id}`),
+    ),
     ...merchant('/shop', '/partners', '/order-exports', '/exclusions', '/household-reviews'),
     ...(
       await column(

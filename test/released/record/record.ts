@@ -8,6 +8,7 @@ import { MailServer } from '../../../apps/notification/src/support/mail-server.j
 import { Platform } from '../../../tools/local-platform/src/supervisor/platform.js';
 import { quickDraws } from '../../../tools/local-platform/src/supervisor/services.js';
 import { Api } from '../../support/api.js';
+import { StripeAccount } from '../../support/payments/stripe-account.js';
 import { startPlatform } from '../../support/platform.js';
 import {
   platformData,
@@ -20,15 +21,17 @@ import {
 } from '../released-data.js';
 import { announcedSaleSeed, consumerSeeds, hoardingSeed, raffleSeeds } from './consumer-seeds.js';
 import { missingPublicStates, missingStates } from './coverage.js';
+import { deadlineSeed, renamedItemSeed } from './deadline-seeds.js';
 import { dumpPostgres, dumpRedis, dumpSandbox } from './dump.js';
 import { archiveSeeds, closedMailbox, lineSeed, mailSeed } from './ended-seeds.js';
-import { exclusionSeed, householdSeed } from './exclusion-seeds.js';
+import { carriedExclusionSeed, exclusionSeed, householdSeed } from './exclusion-seeds.js';
 import { rankedWaitlistSeed, undrawnLineSeed } from './line-seeds.js';
 import { Listener } from './listener.js';
 import { sessionSeed, shopProfileSeed, waveSeed, waitlistSeed } from './offer-seeds.js';
 import { codeSeeds, latePaymentSeeds, orderSeeds, release } from './order-seeds.js';
 import { orderFileSeed, partnerSeeds, shopMoneySeeds, walletSeeds, webhookSeed } from './outside-seeds.js';
 import {
+  chargebackSeed,
   disputeSeed,
   exportSeed,
   goneGoodsSeeds,
@@ -40,6 +43,7 @@ import {
 import { questions, untilSettled } from './questions.js';
 import { allocatingQueueSeed, endedQueueSeed, loginQueueSeed, openQueueSeed, undrawnQueueSeed } from './queue-seeds.js';
 import { audienceSeed, saleSeeds, stockSeed } from './sale-seeds.js';
+import { extrasSeed, firstComeSeed, handedOverSeed, lastingWaitlistSeed } from './sale-type-seeds.js';
 import { never, Scene } from './scene.js';
 import { deadLetterRunSeed, outsideSeeds, settingSeeds, settlementSeeds } from './staff-seeds.js';
 import { interrupt, stopTimeSql, waitForProvider } from './under-way.js';
@@ -70,6 +74,8 @@ const seeds: (Seed | Seed[])[] = [
   saleSeeds,
   settlementSeeds,
   [openQueueSeed, endedQueueSeed, editedQueueSeed, freeWinSeed, webhookSeed, waveSeed],
+  [deadlineSeed, lastingWaitlistSeed, handedOverSeed, firstComeSeed, extrasSeed, renamedItemSeed],
+  [carriedExclusionSeed, chargebackSeed],
   undrawnQueueSeed,
   allocatingQueueSeed,
   parcelSeeds,
@@ -116,22 +122,24 @@ async function play(seed: Seed, scene: Scene): Promise<void> {
 async function recordData(stateDir: string): Promise<void> {
   const mail = await MailServer.start();
   mail.answers.set(closedMailbox, { code: 550, text: 'no such mailbox' });
+  const stripe = new StripeAccount();
   const servers = new Platform({
     stateDir,
     logDir: path.join(stateDir, 'logs'),
     mode: 'test',
     wallets: true,
     note,
-    overrides: changedSettings(mail.url),
+    overrides: changedSettings(mail.url, await stripe.start()),
   });
   await servers.start();
   const { run } = servers;
+  stripe.sendEventsTo(run.gatewayUrl);
   const secrets = secretsOf(stateDir);
   // The seeds take turns on one connection, which also holds the last one's transaction.
   const sql = new Pool({ connectionString: run.postgres.url, max: 1, idleTimeoutMillis: 0 });
   const key = secrets['sandboxApiKey'] ?? '';
   const listener = await Listener.start();
-  const scene = new Scene(new Api(run), sql, listener, key, run.sandboxPayment.url);
+  const scene = new Scene(new Api(run), sql, listener, mail, stripe, key, run.sandboxPayment.url);
   try {
     for (const group of seeds) await Promise.all([group].flat().map((seed) => play(seed, scene)));
     let redis: RedisKey[] = [];
@@ -152,18 +160,18 @@ async function recordData(stateDir: string): Promise<void> {
     await sql.end();
     servers.killNow();
     listener.stop();
-    await mail.stop();
+    await Promise.all([mail.stop(), stripe.stop()]);
   }
 }
 
 /** Large sales get two lanes, failing messages become dead letters quickly, and buyers get mails. */
-const changedSettings = (mailUrl: string) => async () => {
+const changedSettings = (mailUrl: string, stripe: Record<string, string>) => async () => {
   const all = { RETRY_DELAYS_MS: '50,50' };
   return {
     gateway: { ...all, JWT_MAIL_CLAIM: 'email' },
     promotion: { ...all, SALE_LANES: '2' },
     seckill: all,
-    order: { ...all, ...quickDraws },
+    order: { ...all, ...quickDraws, ...stripe },
     fulfilment: all,
     notification: {
       ...all,

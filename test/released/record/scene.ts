@@ -2,9 +2,11 @@ import { randomUUID } from 'node:crypto';
 
 import type { Pool } from 'pg';
 
+import type { MailServer } from '../../../apps/notification/src/support/mail-server.js';
 import { Api, expectStatus, type Buyer, type ItemInput } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { Sandbox } from '../../support/payments/sandbox.js';
+import type { StripeAccount } from '../../support/payments/stripe-account.js';
 import type { Names, Recording } from '../released-data.js';
 import type { Listener } from './listener.js';
 
@@ -28,6 +30,8 @@ export class Scene {
     readonly api: Api,
     readonly sql: Pool,
     readonly listener: Listener,
+    readonly mail: MailServer,
+    readonly stripe: StripeAccount,
     readonly sandboxKey: string,
     readonly sandboxUrl: string,
   ) {
@@ -52,7 +56,8 @@ export class Scene {
 
   async reserve(saleId: string, name: string, { item = 1, quantity = 1 } = {}): Promise<Ordered> {
     const buyer = this.api.buyer(name);
-    const response = await buyer.reserve(saleId, [{ itemId: `${saleId}-${item}`, quantity }]);
+    // A request gets 503 while its units move between lanes.
+    const response = await buyer.reserveUntilDecided(saleId, [{ itemId: `${saleId}-${item}`, quantity }]);
     return { buyer, id: expectStatus(202, response).reservationId };
   }
 

@@ -79,10 +79,9 @@ export async function settlementSeeds(scene: Scene): Promise<void> {
       ('set-running', 'sandbox', NULL, 'asked', 'running', '${never}'), ('set-daily', 'sandbox', '2026-01-01', 'daily', 'equal', now())`);
 }
 
-/** Creates rows of features that this platform does not use: another payment provider and a warehouse. */
+/** Creates the rows of a warehouse, which this platform does not use. */
 export async function outsideSeeds({ sql }: Scene): Promise<void> {
   await sql.query(`
-    INSERT INTO orders.stripe_session (payment_id, order_id, session_id) VALUES ('pay-by-card', 'card.order', 'cs_test_1');
     INSERT INTO orders.warehouse_block (operation_id, kind, sku_id, units, state, granted, done_at, next_attempt_at) VALUES
       ('take-1', 'take', 'stored', 100, 'DONE', 90, now(), now()),
         ('put-back-1', 'put-back', 'stored', 10, 'WAITING', NULL, NULL, '${never}')`);

@@ -82,12 +82,17 @@ async function holdOutbox({ sql }: Scene, schema: string): Promise<void> {
     CREATE TRIGGER hold BEFORE INSERT ON ${schema}.outbox FOR EACH ROW EXECUTE FUNCTION public.hold_outbox()`);
 }
 
+const neverMs = Date.parse(never);
 const untilNever = `(timestamptz '${never}' - now())`;
 
 /** Moves all deadlines to the far future, and makes messages due at once when a platform starts on the data. */
 export const stopTimeSql = `
   UPDATE orders.orders SET pay_by = '${never}' WHERE state = 'PENDING';
   UPDATE orders.orders SET checkout_until = '${never}' WHERE checkout_until IS NOT NULL;
+  UPDATE orders.payment_reminder SET check_at = '${never}';
+  UPDATE orders.sale SET waitlist_ends_at_ms = ${neverMs} WHERE waitlist_ends_at_ms IS NOT NULL AND selling_ended_at_ms IS NULL;
+  UPDATE promotion.sale SET more_terms = more_terms || '{"waitlistEndsAtMs": ${neverMs}}'
+    WHERE id IN (SELECT sale_id FROM orders.sale WHERE waitlist_ends_at_ms = ${neverMs});
   DELETE FROM orders.heartbeat; -- Otherwise the time since the recording counts as an outage, and moves the deadlines.
   DELETE FROM orders.outage;
   UPDATE orders.payment SET expires_at = '${never}' WHERE state IN ('STARTING', 'OPEN');
