@@ -49,7 +49,9 @@ export async function compareExclusions({ caller, records, saleId }: QueueScene)
     length > 0 ? { total: records.exclusions.length, afterDraw: length, entriesAfterDraw: length } : undefined;
   const { queue } = await caller.read(null, 'getSaleStock', { at: [saleId] });
   const { exclusions } = await caller.read(asAccount(records.buyers.at(-1)!), 'explainPlace', { at: [saleId] });
-  same('exclusions after the draw stay counted', saleId, [queue?.exclusions, exclusions], [expected, expected]);
+  same('exclusions after the draw stay counted', saleId, exclusions, expected);
+  // The stock stops describing the queue once its waitlist has ended.
+  if (queue || !records.hasEnded) same("the sale's page counts the exclusions", saleId, queue?.exclusions, expected);
 }
 
 /** Leaves out old clients, whose prices and ranks the model only learns from their own requests. */
