@@ -41,6 +41,9 @@ const changes: Partial<Record<TermName, (sale: SaleInput, below: Below) => objec
   imageUrls: (_, below) => ({ imageUrls: [picture(below)] }),
   sizeGuideUrl: (_, below) => ({ sizeGuideUrl: `https://shop.example/sizes/${below(1_000)}` }),
   closesAtMs: (_, below) => ({ closesAt: new Date(Date.now() + (10 + below(20)) * minuteMs).toISOString() }),
+  waitlistEndsAtMs: (sale, below) => ({
+    waitlistEndsAt: new Date(Date.parse(sale.closesAt) + (60 + below(60)) * minuteMs).toISOString(),
+  }),
   paymentWindowSeconds: (_, below) => ({ paymentWindowSeconds: 600 + below(600) }),
   'items.title': ofItems((_, below) => ({ title: text(below) })),
   'items.product': ofItems((_, below) => variant(below)),
