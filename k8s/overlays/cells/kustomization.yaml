@@ -4,9 +4,9 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [edge.yaml, north, south]
 images:
-  - { name: floodgate/gateway, newName: registry.example.com/floodgate/gateway, newTag: 1.3.0 }
-  - { name: floodgate/promotion, newName: registry.example.com/floodgate/promotion, newTag: 1.3.0 }
-  - { name: floodgate/seckill, newName: registry.example.com/floodgate/seckill, newTag: 1.3.0 }
-  - { name: floodgate/order, newName: registry.example.com/floodgate/order, newTag: 1.3.0 }
-  - { name: floodgate/fulfilment, newName: registry.example.com/floodgate/fulfilment, newTag: 1.3.0 }
-  - { name: floodgate/notification, newName: registry.example.com/floodgate/notification, newTag: 1.3.0 }
+  - { name: floodgate/gateway, newName: registry.example.com/floodgate/gateway, newTag: 1.4.0 }
+  - { name: floodgate/promotion, newName: registry.example.com/floodgate/promotion, newTag: 1.4.0 }
+  - { name: floodgate/seckill, newName: registry.example.com/floodgate/seckill, newTag: 1.4.0 }
+  - { name: floodgate/order, newName: registry.example.com/floodgate/order, newTag: 1.4.0 }
+  - { name: floodgate/fulfilment, newName: registry.example.com/floodgate/fulfilment, newTag: 1.4.0 }
+  - { name: floodgate/notification, newName: registry.example.com/floodgate/notification, newTag: 1.4.0 }

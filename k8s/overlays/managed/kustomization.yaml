@@ -23,9 +23,9 @@ components:
   - ../../components/private-registry
 transformers: [../../names]
 images:
-  - { name: floodgate/gateway, newName: registry.example.com/floodgate/gateway, newTag: 1.3.0 }
-  - { name: floodgate/promotion, newName: registry.example.com/floodgate/promotion, newTag: 1.3.0 }
-  - { name: floodgate/seckill, newName: registry.example.com/floodgate/seckill, newTag: 1.3.0 }
-  - { name: floodgate/order, newName: registry.example.com/floodgate/order, newTag: 1.3.0 }
-  - { name: floodgate/fulfilment, newName: registry.example.com/floodgate/fulfilment, newTag: 1.3.0 }
-  - { name: floodgate/notification, newName: registry.example.com/floodgate/notification, newTag: 1.3.0 }
+  - { name: floodgate/gateway, newName: registry.example.com/floodgate/gateway, newTag: 1.4.0 }
+  - { name: floodgate/promotion, newName: registry.example.com/floodgate/promotion, newTag: 1.4.0 }
+  - { name: floodgate/seckill, newName: registry.example.com/floodgate/seckill, newTag: 1.4.0 }
+  - { name: floodgate/order, newName: registry.example.com/floodgate/order, newTag: 1.4.0 }
+  - { name: floodgate/fulfilment, newName: registry.example.com/floodgate/fulfilment, newTag: 1.4.0 }
+  - { name: floodgate/notification, newName: registry.example.com/floodgate/notification, newTag: 1.4.0 }
