@@ -45,6 +45,7 @@ const changes: Partial<Record<TermName, (sale: SaleInput, below: Below) => objec
     waitlistEndsAt: new Date(Date.parse(sale.closesAt) + (60 + below(60)) * minuteMs).toISOString(),
   }),
   paymentWindowSeconds: (_, below) => ({ paymentWindowSeconds: 600 + below(600) }),
+  winnersWindowSeconds: (_, below) => ({ winnersWindowSeconds: 1_800 + below(1_800) }),
   'items.title': ofItems((_, below) => ({ title: text(below) })),
   'items.product': ofItems((_, below) => variant(below)),
   'items.options': ofItems((_, below) => variant(below)),
@@ -66,7 +67,8 @@ interface Bought {
 export async function expectChangedTerms(platform: Platform): Promise<void> {
   expect(fields.filter((field) => !changes[field] && sampleInputs(allTerms[field]).length === 0)).toEqual([]);
   const api = new Api(platform.run);
-  const { id: saleId, items } = await api.armedSale([{ quota }, { quota }]);
+  // An open sale can change its winners' window, but not add one.
+  const { id: saleId, items } = await api.armedSale([{ quota }, { quota }], { winnersWindowSeconds: 3_600 });
   const bought: Bought[] = [];
   const done = new AbortController();
   let started = 0;
