@@ -128,6 +128,12 @@ const unusedParts = [
   without('histogram-extras', /hdr-histogram-js\/dist\//, (code) =>
     code.replaceAll(/require\("(?:pako|\.\/generated-wasm)"\)/g, 'null'),
   ),
+  // Programs only send plain requests, without undici's mocks, interceptors, caches, WebSocket or EventSource.
+  without('undici-extras', /node_modules\/undici\/index\.js$/, (code) =>
+    code
+      .replaceAll(/require\('\.\/lib\/(?:mock|interceptor|cache|web\/(?:cache|websocket|eventsource))\/[^']+'\)/g, '{}')
+      .replace('new CacheStorage(kConstruct)', 'undefined'),
+  ),
   without('zod-translations', /zod\/v4\/locales\/index\.js$/, () => "export { default as en } from './en.js';"),
 ];
 

@@ -163,10 +163,7 @@ function serveFolder(server: FastifyInstance, folder: string, base: string): Map
 /** Contents by coding, the smallest first. */
 type Bodies = [coding: string, body: Buffer][];
 
-/**
- * The npm package has no `.gz` files, because gzip is quick enough for the start. Brotli is not, so it has the `.br`
- * files of the first view.
- */
+/** The npm package has no compressed copies. It serves gzip only, because Brotli would take too long at startup. */
 function builtBodies(file: string): Bodies {
   const identity = readFileSync(file);
   const gzip = existsSync(`${file}.gz`) ? readFileSync(`${file}.gz`) : gzipSync(identity, { level: 9 });
