@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from '@jest/globals';
 import { LoadConnection, mapAtOnce, VirtualBuyer } from '@floodgate/platform/load';
 import { addressOf, grabsInTurn, type Grab } from '../../../tools/bench/src/subjects/subject.js';
@@ -9,6 +10,9 @@ import type { AbsentBuyers } from './absent-buyers.js';
 
 /** Each has a connection, and sends its next attempt as soon as it has a response. */
 const directBuyers = 4_000;
+/** A fast machine keeps up with one attempt per buyer, so the buyers pipeline one more at each step until the gateway sheds load. */
+const attemptsAtOnceMax = 8;
+const loadStepMs = 3_000;
 const loginsAtOnce = 64;
 
 /** Floods an open sale with direct reservations, and runs `work` once the gateway sheds load. None of them may get a unit. */
@@ -27,7 +31,10 @@ export async function whileOverloaded(api: Api, sale: AbsentBuyers, work: () => 
       insist(connection);
     });
   try {
-    for (const connection of connections) insist(connection);
+    for (let attempts = 0; attempts < attemptsAtOnceMax && !responses['OVERLOADED']; attempts++) {
+      for (const connection of connections) insist(connection);
+      await pause(loadStepMs);
+    }
     await eventually(() => expect(responses).toHaveProperty('OVERLOADED'), patiently);
     await work();
     expect(responses).not.toHaveProperty('HTTP 202');
