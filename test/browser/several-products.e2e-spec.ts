@@ -86,7 +86,7 @@ describe('promise: a drop of three products is as fair as a drop of one', () => 
     withPicturesOnFailure('three-products', pages, async () => {
       const { id, items } = await api.armedSale([...pairs('Ember', 11_900), ...pairs('Ocean', 14_900), bag]);
       const [, ember42, , ocean42, shoeBag] = items.map((item) => item.id);
-      expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/pause`));
+      await api.pause(id);
       const rival = { token: api.buyer().token, body: { items: [{ itemId: ocean42, quantity: 1 }] } };
       expectStatus(200, await api.call('PUT', `/v1/sales/${id}/queue-entry`, rival));
       const ann = await join(id, 'winner', first);

@@ -55,7 +55,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
 
   it('My orders shows a queue on another device, promises email only if there is any, and lets the buyer leave', async () => {
     const { id } = await api.armedSale([{ title: 'Lamp', quota: 1 }]);
-    expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/pause`));
+    await api.pause(id);
     const buyer = api.buyer(`${randomUUID()}@shop.example`);
     const get = async (path: string): Promise<any> =>
       expectStatus(200, await api.call('GET', path, { token: buyer.token }));
@@ -76,7 +76,7 @@ describe('promise: a buyer joins the queue, closes the page, and nobody behind g
 
   it('the first buyer wins with her page closed, the second cancels, and the third gets the restock', async () => {
     const { id, items } = await api.armedSale([{ title: 'Lamp', quota: 1 }]);
-    expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/pause`));
+    await api.pause(id);
     const join = async (buyer: Buyer, position: string): Promise<Page> => {
       const page = await open(buyer, id);
       await buttonOf(page, 'Join the queue: Lamp').click();

@@ -104,7 +104,7 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     const click = (name: string): Promise<void> => page.getByRole('button', { name }).click();
     const sale = await api.armedSale([{ title: 'Lamp' }, { title: 'Desk' }], consoleDefaults);
     // In a paused sale, buyers join the queue as they do before the opening, and the test decides when it moves.
-    expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/pause`));
+    await api.pause(sale.id);
     await page.goto(`${shopOrigin}/react/?sale=${sale.id}`);
     await page.getByLabel('Desk').click();
     await click('Join the queue');

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { signToken } from '../../tools/scenario/src/buyers/sign-token.js';
+import { eventually } from './eventually.js';
 
 export { signToken };
 
@@ -119,6 +120,15 @@ export class Api {
         throw new Error(`the sale stays ${sale.state}: ${sale.armError}`);
       await nextPoll(startedAtMs);
     }
+  }
+
+  /** Pauses a sale, and waits until the order service knows it. An entry that arrived sooner would still win. */
+  async pause(saleId: string): Promise<void> {
+    expectStatus(200, await this.admin('operator', 'POST', `/sales/${saleId}/pause`));
+    await eventually(async () => {
+      const { status } = expectStatus(200, await this.admin('operator', 'GET', `/sales/${saleId}/overview`));
+      if (status !== 'paused') throw new Error(`the order service still says that the sale is ${status}`);
+    });
   }
 
   /** Resets all switches of the platform to their defaults. */
