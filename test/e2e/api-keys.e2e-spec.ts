@@ -118,9 +118,15 @@ describe("promise: a merchant's machine can do what its key allows, and nothing 
 
   it('no log and no table contains a key, even if it was sent in a URL', async () => {
     const key = await newKey('Careless', 'read-orders');
-    expectStatus(403, await callAs(key.secret, 'DELETE', `/keys/${key.secret}`));
     expectStatus(404, await byPerson('DELETE', `/keys/${key.secret}`));
-    await eventually(async () => expect(await actsOf(key)).toMatchObject([{ action: 'refused' }]));
+    // For a minute after the rights matrix has run on this platform, the gateway counts new refusals under one common name.
+    await eventually(
+      async () => {
+        expectStatus(403, await callAs(key.secret, 'DELETE', `/keys/${key.secret}`));
+        expect(await actsOf(key)).toMatchObject([{ action: 'refused' }]);
+      },
+      { timeoutMs: 90_000 },
+    );
     expectStatus(200, await byPerson('DELETE', `/keys/${key.id}`));
     expectStatus(401, await callAs(key.secret, 'GET', '/events'));
     expect(await placesWith(platform, key.secret.slice('fgk_'.length))).toEqual([]);
