@@ -68,7 +68,10 @@ describe('promise: people run a sale in the browser, and see only what is theirs
     await context.addInitScript((text) => localStorage.setItem('floodgate console login ', text), login);
     const page = await context.newPage();
     const requests: Request[] = [];
-    page.on('requestfinished', (request) => requests.push(request));
+    // The page polls the health verdict until it is known. How often depends on timing, so each URL counts once.
+    page.on('requestfinished', (request) => {
+      if (!requests.some((earlier) => earlier.url() === request.url())) requests.push(request);
+    });
     await page.goto(`${platform.run.gatewayUrl}/console/`, { waitUntil: 'networkidle' });
     await page.getByText('You are all caught up').waitFor({ state: 'attached' });
     const sizes = await Promise.all(requests.map(sizeOf));
