@@ -70,16 +70,15 @@ describe('transitions of a sale', () => {
     },
   );
 
-  it('its merchant is told the state when she ends a waitlist twice', () => {
-    const ended = { ...sale('ENDED'), winnersWindowSeconds: 3_600, endedAtMs: closesAtMs + 1 };
-    const repeated = checkAction(
-      ended,
-      'close',
-      { accountId: ended.merchantId, roles: ['merchant'] },
-      null,
-      closesAtMs + 2,
-    );
-    expect(repeated).toMatchObject({ code: 'INVALID_TRANSITION' });
+  it.each([
+    ['it was ended before', { ...sale('ENDED'), winnersWindowSeconds: 3_600, endedAtMs: closesAtMs + 1 }],
+    ['its arming is unconfirmed', { ...sale('APPROVED'), winnersWindowSeconds: 3_600 }],
+    ['the sale has none', sale('ARMED')],
+    ['the sale is a draft', { ...sale('DRAFT'), winnersWindowSeconds: 3_600 }],
+  ])('its merchant is told the state when she cannot end a waitlist because %s', (_, own) => {
+    const nowMs = closesAtMs + 3_600_000;
+    const outcome = checkAction(own, 'close', { accountId: own.merchantId, roles: ['merchant'] }, null, nowMs);
+    expect(outcome).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: saleStateAt(own, nowMs) } });
   });
 
   it.each(saleActions)('%s needs its role', (action) => {

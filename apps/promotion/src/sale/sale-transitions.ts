@@ -74,9 +74,9 @@ export function checkAction(
 ): Outcome<Changes> {
   const isAsOwner = !hasRight(actor, actionRights[action]);
   const endsWaitlist = action === 'close' && mayHaveWaitlist(sale, nowMs);
-  // A merchant who repeats that after a lost response must learn that it is over, not that she lacks permission.
-  const isRepeated = action === 'close' && sale.state === 'ENDED' && (sale.endedAtMs ?? 0) >= sale.closesAtMs;
-  const forbidden = (endsWaitlist || isRepeated) && isOwner(sale, actor) ? null : refuseActor(sale, action, actor);
+  // After the closing time, only a waitlist is left to end. If there is none, its merchant must be told so, not that she lacks permission.
+  const isAfterClose = action === 'close' && nowMs >= sale.closesAtMs;
+  const forbidden = isAfterClose && isOwner(sale, actor) ? null : refuseActor(sale, action, actor);
   if (forbidden) return forbidden;
   if (decisions.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
     return refuse('FORBIDDEN', because('own-sale', { action }));
