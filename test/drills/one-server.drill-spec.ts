@@ -304,9 +304,8 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   it(
     'development logins and test payments in its files keep it from starting, and the owner gets an alert',
     async () => {
-      const outages = (): string[] =>
-        subjectsTo(owner).filter((subject) => subject.includes('FIRING page: ServiceDown'));
-      const before = outages().length;
+      const before = subjectsTo(owner).length;
+      const newSubjects = (): string => subjectsTo(owner).toReversed().slice(before).join('\n');
       const restartAfter = (edit: string, service: string) =>
         server.shell(`cd /opt/floodgate && cp .env env.before && ${edit} && ./floodgate-server restart ${service}
         code=$?; cp env.before .env; exit $code`);
@@ -314,7 +313,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       expect(login).toEqual({ code: 1, output: expect.stringContaining('DEV_LOGIN: ') });
       const payments = await restartAfter('sed -i s/_live_/_test_/ secrets/payments/STRIPE_SECRET_KEY', 'order');
       expect(payments).toEqual({ code: 1, output: expect.stringContaining('lets buyers pay without money') });
-      await eventually(() => expect(outages().length).toBeGreaterThan(before), untilAlert);
+      await eventually(() => expect(newSubjects()).toContain('FIRING page: ServiceDown'), untilAlert);
     },
     startMs,
   );

@@ -54,13 +54,13 @@ export class WatchedPlatform {
 
   /** The alerts that began, in the order in which the chat got them. */
   heard(): string[] {
-    const titles = this.chat.texts.join('\n').matchAll(/FIRING (?:page|warn|ticket): (\w+)/g);
+    const titles = this.chatLines().matchAll(/^FIRING (?:page|warn|ticket): (\w+)/gm);
     return [...titles].map((match) => match[1]!);
   }
 
   /** Waits until the chat has these lines, one after the other. */
   untilHeard(lines: readonly string[], patience: { timeoutMs: number } = promised): Promise<void> {
-    return eventually(() => expect(this.chat.texts.join('\n')).toContain(lines.join('\n')), patience);
+    return eventually(() => expect(this.chatLines()).toContain(lines.join('\n')), patience);
   }
 
   /** Waits until all services answer, and no alert of an earlier fault is left. */
@@ -69,6 +69,11 @@ export class WatchedPlatform {
       expect(await this.prometheus.query('up{job="floodgate"} == 1')).toHaveLength(this.platform.run.services.length);
       expect(await this.prometheus.query('ALERTS{alertstate="firing", alertname!="Watchdog"}')).toEqual([]);
     }, promised);
+  }
+
+  /** The chat's text, without the bullets and indentation of messages that were combined. */
+  private chatLines(): string {
+    return this.chat.texts.join('\n').replaceAll(/^[- ] /gm, '');
   }
 
   private async environment(urls: TestInfra, manifests: Manifest[], secrets: RenderedSecrets): Promise<AppEnv> {

@@ -115,7 +115,7 @@ describe('an alert', () => {
       ),
     );
     await settled();
-    expect(robot.texts).toEqual([expect.stringMatching(/^400 messages\n- FIRING: A0\n[^]*\nand \d+ more$/)]);
+    expect(robot.texts).toEqual([expect.stringMatching(/^400 messages: .*\n- FIRING: A0\n[^]*\nand \d+ more$/)]);
   });
 
   it.each<[string, unknown, string | undefined, number]>([

@@ -18,8 +18,14 @@ describe('combining the waiting messages of a channel', () => {
 
   it('puts everything into one message, if it fits', () => {
     expect(combine([message('A', ['a'], 'https://x.example/'), message('B')], 2_000)).toEqual(
-      message('2 messages', ['- A', '  a', '  https://x.example/', '- B']),
+      message('2 messages: A; B', ['- A', '  a', '  https://x.example/', '- B']),
     );
+  });
+
+  it('names each kind of message once in the title', () => {
+    const titles = ['FIRING page: ServiceDown', 'resolved: EdgeDown', 'FIRING page: ServiceDown'];
+    const messages = titles.map((title) => message(title));
+    expect(combine(messages, 2_000).title).toBe('3 messages: FIRING page: ServiceDown; resolved: EdgeDown');
   });
 
   it('ends with the number of messages that do not fit', () => {
@@ -32,9 +38,11 @@ describe('combining the waiting messages of a channel', () => {
       '- Alert 1',
       '- Alert 2',
       '- Alert 3',
-      '- Alert 4',
     ]);
-    expect([combined.title, combined.lines.at(-1)]).toEqual(['12 messages', 'and 7 more']);
+    expect([combined.title, combined.lines.at(-1)]).toEqual([
+      expect.stringMatching(/^12 messages: Alert 0; .*…$/),
+      'and 8 more',
+    ]);
   });
 
   it.each([

@@ -5,6 +5,7 @@ const bytesOf = ({ title, lines, link }: TeamMessage): number =>
   [title, ...lines, ...(link === null ? [] : [link])].reduce((sum, part) => sum + bytes(part) + 1, 0);
 /** Space for "and 12345 more". */
 const restBytes = 24;
+const titlesBytesMax = 200;
 
 /**
  * Combines the waiting messages of a channel, in their order, into one message of at most `bytesMax` bytes. So hundreds of alerts count as
@@ -13,7 +14,7 @@ const restBytes = 24;
 export function combine(messages: readonly TeamMessage[], bytesMax: number): TeamMessage {
   const [first] = messages;
   if (first && messages.length === 1) return clipped(first, bytesMax);
-  const combined = { title: `${messages.length} messages`, lines: [] as string[], link: null };
+  const combined = { title: titleOf(messages, bytesMax), lines: [] as string[], link: null };
   let shown = 0;
   for (const { title, lines, link } of messages) {
     const part = [`- ${title}`, ...lines.map((line) => `  ${line}`), ...(link === null ? [] : [`  ${link}`])];
@@ -26,6 +27,12 @@ export function combine(messages: readonly TeamMessage[], bytesMax: number): Tea
   return shown === messages.length
     ? combined
     : { ...combined, lines: [...combined.lines, `and ${messages.length - shown} more`] };
+}
+
+/** An inbox or a phone's lock screen shows only the title, so it names what the messages are about. */
+function titleOf(messages: readonly TeamMessage[], bytesMax: number): string {
+  const titles = [...new Set(messages.map(({ title }) => title))].join('; ');
+  return `${messages.length} messages: ${cut(titles, Math.min(titlesBytesMax, bytesMax / 8))}`;
 }
 
 /** Shortens a message that is too long: keeps the title, and as many lines as fit. */

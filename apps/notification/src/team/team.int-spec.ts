@@ -137,7 +137,7 @@ describe.each(kinds)('a %s channel', (kind) => {
       await send();
       await eventually(async () => expect(await the()).toMatchObject({ waiting: 0 }));
       expect([robot.heard.length, robot.tooMany]).toEqual([1, 0]);
-      expect(robot.texts[0]).toMatch(/^60 messages\n- Alert 0 /);
+      expect(robot.texts[0]).toMatch(/^60 messages: .*\n- Alert 0 /);
       const shown = robot.texts[0]!.match(/^- Alert/gm)!.length;
       expect(robot.texts[0]!.match(/and (\d+) more$/)?.[1]).toBe(shown === 60 ? undefined : String(60 - shown));
     }));
@@ -160,7 +160,9 @@ describe.each(kinds)('a %s channel', (kind) => {
       robot.broken = null;
       await pass(robot, 20 * 60_000);
       await send();
-      await eventually(() => expect(robot.texts).toEqual([`2 messages\n- A ${robot.url}\n- B ${robot.url}`]));
+      await eventually(() =>
+        expect(robot.texts).toEqual([`2 messages: A ${robot.url}; B ${robot.url}\n- A ${robot.url}\n- B ${robot.url}`]),
+      );
       await eventually(async () => expect(await the()).toMatchObject({ waiting: 0, lastError: null }));
     }));
 });
@@ -294,7 +296,7 @@ describe('a channel', () => {
         await notify(update(`A ${robot.url}`), update(`B ${robot.url}`));
         await Promise.all([send(), other.get(Jobs).run('team-messages'), send(), other.get(Jobs).run('team-messages')]);
         await eventually(async () => expect(await the()).toMatchObject({ waiting: 0 }));
-        expect(robot.texts.join('\n').match(/\b[AB] http/g)).toHaveLength(2);
+        expect(robot.texts.join('\n').match(/^(?:- )?[AB] http/gm)).toHaveLength(2);
       } finally {
         await other.stop();
       }
