@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import type { Scenes } from '../scene.js';
 import { scenes as orders } from './orders-scenes.js';
-import { scenes as sales } from './sales-scenes.js';
+import { goToCheck, scenes as sales } from './sales-scenes.js';
 
 const samples = new URL('../../../../apps/console/src/spreadsheet/samples/', import.meta.url);
 const choose = (page: Page, name: string): Promise<void> =>
@@ -16,7 +16,6 @@ const respond = (page: Page, about: string, value: string): Promise<void> =>
   page.locator(`[data-about=${about}] [value="${value}"][type=radio]`).check();
 const confirm = (page: Page): Promise<void> => page.locator('[data-about=unused] input').check();
 const column = (page: Page, at: number) => page.locator(`[data-column="${at}"] > select`);
-const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
 const newSale = { ...sales['new-kind']!, at: '#/sales/new/file' };
 
 /** The body of the request that a click sends. */
@@ -44,7 +43,7 @@ export const scenes: Scenes = {
     ...newSale,
     act: async (page) => {
       await type(page, 'Name;Price;Qty\nMug;€13.9929;10k\nTea;€0;3箱\nCap;€5.50;1万\n');
-      await next(page);
+      await goToCheck(page);
       await page.locator('[data-about=word] input[type=number]').last().fill('24');
       await page.keyboard.press('Tab');
       await page.locator('[data-about=word] >> text=72').waitFor();
@@ -57,7 +56,7 @@ export const scenes: Scenes = {
       await choose(page, 'shopify-export.csv');
       await respond(page, 'currency', 'EUR');
       await confirm(page);
-      await next(page);
+      await goToCheck(page);
     },
     shows: '.sum >> text=/^2 .*69 .*9\\.50 .*21\\.00/',
     // The storefront asks for the pictures, whose addresses are made up.
@@ -143,7 +142,7 @@ Straw hat,Regular,HAT,Clothes,N,24.00,,9.00,\nCoffee,Regular,CUP,Café,N,3.00,,,
     ...newSale,
     act: async (page) => {
       await choose(page, 'size-matrix.xlsx');
-      await next(page);
+      await goToCheck(page);
       await page.frameLocator('.buyers-view iframe').getByText('Court').first().waitFor();
     },
     shows: '.sum >> text=/^2 .*15 .*41 /',

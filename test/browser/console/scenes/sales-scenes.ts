@@ -156,6 +156,12 @@ const choose = (page: Page, name: string, text: string): Promise<void> =>
   page.locator('.drop input[type=file]').setInputFiles({ name, mimeType: 'text/csv', buffer: Buffer.from(text) });
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
 
+/** Leaves a file's columns. Both pages ask about cells, so an early answer would go to the page that is leaving. */
+export async function goToCheck(page: Page): Promise<void> {
+  await next(page);
+  await page.locator('.column-row').first().waitFor({ state: 'detached' });
+}
+
 export const scenes: Scenes = {
   list: { roles: ['merchant'], at: '#/sales', answers: sales, shows: '.list tbody tr:nth-child(4) .amount' },
   calendar: { roles: ['approver'], at: '#/sales?view=calendar', answers: sales, shows: '.event >> nth=1' },
@@ -242,7 +248,7 @@ export const scenes: Scenes = {
     // The keyboard reaches the last of 300 faults, and corrects one.
     act: async (page) => {
       await choose(page, 'herbst.csv', assortment);
-      await next(page);
+      await goToCheck(page);
       await page.locator('[data-about=mark] [value=","]').click();
       await page.locator('h1').click();
       await page.keyboard.press('n');
