@@ -39,8 +39,11 @@ export function ColumnRow<Field extends ColumnName>(props: RowProps<Field>): JSX
   const choose = (value: string): void => {
     const next = withMeaning(layout, file, at, value === 'alias' ? alias!.of : (value as Meaning<Field>));
     onChange(alias && [value, shown].includes('alias') ? alias.set(next, value === 'alias') : next);
-    // The row may move to the other list.
-    requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-column="${at}"] select`)?.focus());
+    // A row that moves to the other list loses the focus. If another field has it by then, somebody is typing there.
+    requestAnimationFrame(() => {
+      if (document.activeElement === document.body)
+        document.querySelector<HTMLElement>(`[data-column="${at}"] select`)?.focus();
+    });
   };
   const names = new Map(Object.entries(t.groups));
   const doubt = warning ? t.warnings[warning].label : mayBe && t.mayBe(t.meanings[mayBe]);
