@@ -12,7 +12,8 @@ export const pagesConfig = (name, mode) => {
     // Relative, so that the files work in any folder of any host.
     base: './',
     resolve: { conditions: ['@floodgate/source', 'module', 'browser', 'import', 'default'] },
-    oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
+    // By default, `NODE_ENV` decides. A build that Jest starts would name the source file in every element, and Nx would cache it.
+    oxc: { jsx: { runtime: 'automatic', importSource: 'preact', development: false } },
     build: {
       outDir,
       emptyOutDir: true,
