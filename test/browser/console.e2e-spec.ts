@@ -3,9 +3,10 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
 import { operationOf } from '../../apps/gateway/src/openapi/openapi-document.js';
+import { sharedSettings } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser/browser.js';
-import { sharedPlatform, type Platform } from '../support/platform.js';
+import { startPlatform, type Platform } from '../support/platform.js';
 import { Stage, type Role } from './console/walk/stage.js';
 import { walkTests } from './console/walk/walk-tests.js';
 
@@ -23,7 +24,11 @@ describe('promise: people run a sale in the browser, and see only what is theirs
   let browser: Browser;
   let stage: Stage;
   beforeAll(async () => {
-    [platform, browser] = await Promise.all([sharedPlatform(), startBrowser()]);
+    // Every page shows the health of the whole platform, and other files leave dead letters on the shared ones.
+    [platform, browser] = await Promise.all([
+      startPlatform({ serviceEnv: (_urls, stateDir) => Promise.resolve(sharedSettings(stateDir)) }),
+      startBrowser(),
+    ]);
     stage = new Stage(platform, new Api(platform.run), browser);
   });
   afterAll(async () => {

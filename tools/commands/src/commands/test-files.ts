@@ -25,7 +25,7 @@ export const coreTests: readonly string[] = [
  * End-to-end tests that start a platform of their own. They run before the shared platforms start: while a platform declares its queues,
  * a busy broker lets the requests of other platforms time out.
  */
-export const withOwnPlatform: readonly string[] = ['walk.e2e-spec.ts', 'counts.e2e-spec.ts'];
+export const withOwnPlatform: readonly string[] = ['walk.e2e-spec.ts', 'counts.e2e-spec.ts', 'console.e2e-spec.ts'];
 
 /** `core` and `rest` have no file in common, and together they are `all`. */
 export type TestSize = 'core' | 'rest' | 'all';
