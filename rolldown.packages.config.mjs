@@ -17,6 +17,7 @@ const isBundled = (name) => !ofFakes.includes(name) || existsSync(path.join('nod
  * beside this one.
  */
 export const packages = [
+  '@exodus/bytes/encoding-lite.js',
   '@nestjs/common',
   '@nestjs/common/constants.js',
   '@nestjs/core',
@@ -33,6 +34,7 @@ export const packages = [
   '@opentelemetry/sdk-trace',
   '@prometheus-io/client',
   '@scalar/fastify-api-reference',
+  '@streamparser/json',
   'ajv-formats',
   'ajv/dist/2020.js',
   'altcha-lib',
@@ -42,13 +44,17 @@ export const packages = [
   'cli-table3',
   'commander',
   'denque',
+  'escape-html',
   'fastify',
   'hdr-histogram-js',
+  'iconv-lite',
   'ioredis',
   'jose',
+  'jschardet',
   'jsonc-parser',
   'libphonenumber-js/max',
   'nodemailer',
+  'papaparse',
   'pg',
   'pino',
   'pkijs',

@@ -39,6 +39,7 @@ x-with-broker: &with-broker
   OTEL_EXPORTER_OTLP_ENDPOINT:
   OTEL_TRACES_SAMPLER:
   OTEL_TRACES_SAMPLER_ARG:
+  OTEL_RESOURCE_ATTRIBUTES:
 
 services:
   gateway:
@@ -170,9 +171,10 @@ services:
     volumes: ['rabbitmq:/var/lib/rabbitmq']
     # The image reads no password from a file, but every file of settings in this folder.
     secrets: [{ source: rabbitmq_conf, target: /etc/rabbitmq/conf.d/20-user.conf }]
+    # RabbitMQ's own check runs as root, and could create the Erlang cookie before the server, which then can't read it.
     healthcheck:
       {
-        test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity],
+        test: [CMD, bash, -c, ': < /dev/tcp/127.0.0.1/5672'],
         interval: 10s,
         timeout: 10s,
         start_period: 60s,

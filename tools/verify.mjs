@@ -342,7 +342,9 @@ function checkMoves({ id, items }, moves, operation, report) {
     const own = moves.filter((move) => move.itemId === itemId);
     const outs = own.filter(({ kind }) => kind === 'out');
     for (const { undoes, quantity } of own.filter(({ kind }) => kind === 'undone')) {
-      const at = outs.findIndex((out) => out.number === undoes && out.quantity === quantity && out.cause === 'parcel');
+      const at = outs.findIndex(
+        (out) => out.number === undoes && out.quantity === quantity && ['parcel', 'shop'].includes(out.cause),
+      );
       if (at < 0) report(`order ${id} takes back a parcel with ${quantity} of ${itemId} that was not on its way`);
       else outs.splice(at, 1);
     }
@@ -388,7 +390,13 @@ function checkMoney(certificate, orders, { payments, moves }, report) {
       // A shop's discount is spread over all units.
       const owed =
         shareOf(worth, Math.min(amount, byItem[0]?.taken ?? amount), amount) + (payment.shippingRefunded ?? 0);
-      if (payment.state === 'CAPTURED' && !payment.underWay && (payment.refunded ?? 0) < owed)
+      // A shop decides for itself what it pays back for returned units.
+      if (
+        payment.provider !== 'outside' &&
+        payment.state === 'CAPTURED' &&
+        !payment.underWay &&
+        (payment.refunded ?? 0) < owed
+      )
         report(`order ${id} has given up units for ${owed}, and only ${payment.refunded ?? 0} went back`);
       if (!paysExactly(payment, amount) || payment.currency !== currency)
         report(

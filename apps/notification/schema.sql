@@ -53,9 +53,14 @@ CASE
     WHEN kind = ANY (ARRAY['moved', 'called-off']) THEN 'bulk'
     ELSE 'transactional'
 END), claimed_until) WHERE state = 'pending';
+CREATE INDEX buyer_message_due_in_sale ON buyer_message ((
+CASE
+    WHEN kind = ANY (ARRAY['moved', 'called-off']) THEN 'bulk'
+    ELSE 'transactional'
+END), split_part(rid, '.', 1), claimed_until) WHERE state = 'pending';
 CREATE INDEX buyer_message_line_news ON buyer_message (account_id) WHERE kind = ANY (ARRAY['moved', 'called-off']);
 CREATE INDEX buyer_message_of_sale ON buyer_message (account_id) WHERE kind = ANY (ARRAY['moved', 'called-off']);
-CREATE INDEX buyer_message_waiting_wins ON buyer_message (created_at) WHERE state = 'pending' AND win IS NOT NULL;
+CREATE INDEX buyer_message_waiting_wins ON buyer_message (created_at) WHERE state = 'pending' AND win IS NOT NULL AND (win ->> 'kind') IS NULL;
 
 -- The team's channels for alerts and summaries.
 CREATE TABLE channel (
@@ -102,6 +107,7 @@ CREATE TABLE digest_sale (
   entries_close_at timestamptz,
   is_reworded boolean NOT NULL DEFAULT false,
   checkout_url text,
+  is_paid_in_shop boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id)
 );
 CREATE INDEX digest_sale_moved ON digest_sale (sale_id) WHERE moved_in IS NOT NULL;

@@ -622,6 +622,7 @@ CREATE TABLE orders (
   checkout_time interval,
   -- The items have the titles, options and images of this time. Null: those of the offer.
   named_at timestamptz,
+  shop_order_number text,
   PRIMARY KEY (sale_id, rid),
   CHECK ((state = ANY (ARRAY['CLOSING', 'REFUNDING', 'CLOSED'])) = (reason IS NOT NULL)),
   CHECK (amount >= 0),
@@ -1246,6 +1247,8 @@ CREATE TABLE refund (
   is_chargeback boolean NOT NULL DEFAULT false,
   replaces bigint NOT NULL DEFAULT 0,
   reinstated bigint NOT NULL DEFAULT 0,
+  -- What the shop paid back, if that was in another currency.
+  paid jsonb,
   PRIMARY KEY (payment_id, number),
   FOREIGN KEY (payment_id) REFERENCES payment(payment_id),
   CHECK (amount >= 0),
@@ -1267,6 +1270,18 @@ CREATE TABLE replaced_payment (
   FOREIGN KEY (payment_id) REFERENCES payment(payment_id)
 );
 CREATE INDEX replaced_payment_due ON replaced_payment (next_attempt_at);
+
+-- Refunds that shops have reported. One that overtakes its payment waits here until the payment is reported.
+CREATE TABLE reported_refund (
+  payment_id text COLLATE "C" NOT NULL,
+  key text COLLATE "C" NOT NULL,
+  sale_id text COLLATE "C" NOT NULL,
+  report jsonb NOT NULL,
+  is_booked boolean NOT NULL DEFAULT false,
+  created_at timestamptz NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (payment_id, key)
+);
+CREATE INDEX reported_refund_of_sale ON reported_refund (sale_id);
 
 -- This service's copy of each approved sale.
 CREATE TABLE sale (
@@ -1297,7 +1312,6 @@ CREATE TABLE sale (
   activity_id text COLLATE "C",
   collect_by_ms bigint,
   withdrawal_told boolean NOT NULL DEFAULT false,
-  needs_all_codes boolean NOT NULL DEFAULT false,
   one_session_per_buyer boolean NOT NULL DEFAULT false,
   shop_name text,
   shipping jsonb,
@@ -1314,6 +1328,9 @@ CREATE TABLE sale (
   selling_ended_at_ms bigint,
   stock_handed_over boolean NOT NULL DEFAULT false,
   has_audience boolean,
+  leftovers_from text COLLATE "C",
+  -- The shop takes the payment, so none can be started here.
+  is_paid_in_shop boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id),
   CHECK (lanes > 0),
   CHECK (payment_window_ms > 0)
@@ -1473,6 +1490,18 @@ CREATE UNLOGGED TABLE settlement_entry (
   refunded bigint NOT NULL,
   PRIMARY KEY (settlement_id, payment_id)
 );
+
+-- Maps a shop's own order number to its order, or records that it was released before it had one.
+CREATE TABLE shop_order (
+  order_number text COLLATE "C" NOT NULL,
+  merchant_id text NOT NULL,
+  sale_id text COLLATE "C",
+  rid text COLLATE "C",
+  released_at timestamptz,
+  PRIMARY KEY (order_number, merchant_id),
+  CHECK (rid IS NOT NULL OR released_at IS NOT NULL)
+);
+CREATE INDEX shop_order_of_sale ON shop_order (sale_id);
 
 -- Requested changes to a sale's stock, recorded before Redis is asked.
 CREATE TABLE stock_change (

@@ -248,7 +248,6 @@ CREATE TABLE sale (
   former_items jsonb NOT NULL DEFAULT '[]'::jsonb,
   rejection_reason text,
   never_opened boolean NOT NULL DEFAULT false,
-  codes text,
   after_decline text NOT NULL DEFAULT 'release',
   archived boolean NOT NULL DEFAULT false,
   purged_at timestamptz,
@@ -270,15 +269,18 @@ CREATE TABLE sale (
   edits jsonb,
   selling_ended_at timestamptz,
   remaining_stock jsonb,
+  stock_of text,
+  taken_stock jsonb,
+  submissions integer NOT NULL DEFAULT 0,
   PRIMARY KEY (id),
   UNIQUE ("position"),
   FOREIGN KEY (activity_id) REFERENCES activity(id),
   CHECK (closes_at > opens_at),
-  CHECK (codes = 'all'),
   CHECK (lanes >= 1),
   CHECK (state = ANY (ARRAY['DRAFT', 'SUBMITTED', 'APPROVED', 'ARMED', 'PAUSED', 'ENDED', 'REJECTED', 'WITHDRAWN'])),
   CHECK (version > 0)
 );
+CREATE INDEX sale_by_stock ON sale (stock_of) WHERE stock_of IS NOT NULL;
 CREATE INDEX sale_of_activity ON sale (activity_id) WHERE activity_id IS NOT NULL;
 CREATE INDEX sale_of_merchant ON sale (merchant_id, "position");
 CREATE INDEX sale_published ON sale (closes_at) WHERE state <> ALL (ARRAY['DRAFT', 'SUBMITTED', 'REJECTED']);

@@ -2,7 +2,7 @@
 # Alertmanager show alerts, too. It batches as well; here the first of a group goes at once, since a robot's limits are kept behind it.
 route:
   receiver: look-later
-  group_by: [alertname, sale, service]
+  group_by: [alertname, cause, sale, service]
   group_wait: 10s
   group_interval: 1m
   repeat_interval: 12h
@@ -23,25 +23,31 @@ route:
           },
         ]
     # Notification needs itself and Postgres to send an alert. So Alertmanager also sends these alerts to the chat.
-    - matchers: ['alertname =~ "PostgresAway|AlertsUndelivered|TestAlert"']
+    - matchers: ['cause =~ "postgres-.*|table-locked"']
       receiver: chat
       group_wait: 0s
       group_interval: 15s
       repeat_interval: 30m
-    - matchers: ['alertname = "ServiceDown"', 'service = "notification"']
+    - matchers: ['alertname =~ "AlertsUndelivered|HealthUnknown|TestAlert"']
+      receiver: chat
+      group_wait: 0s
+      group_interval: 15s
+      repeat_interval: 30m
+    # Without a gateway, nothing would report that Postgres is down too.
+    - matchers: ['alertname = "ServiceDown"', 'service =~ "gateway|notification"']
       receiver: chat
       group_wait: 0s
       group_interval: 15s
       repeat_interval: 30m
 # While a server is away, the team hears only of that, and not of what follows from it.
 inhibit_rules:
-  - { source_matchers: ['role = "cause"'], target_matchers: ['role = "effect"'] }
+  - { source_matchers: ['cause =~ "(broker|postgres|redis)-.*"'], target_matchers: ['role = "effect"'] }
   - { source_matchers: ['alertname = "ServiceDown"'], target_matchers: ['role = "effect"'], equal: [service] }
   # A reboot of the one-server installation sends one alert. Alerts about wrong stock or money are never held back.
-  - { source_matchers: ['alertname = "ServerRebooted"'], target_matchers: ['role =~ "cause|effect"'] }
+  - { source_matchers: ['alertname = "ServerRebooted"'], target_matchers: ['role = "effect"'] }
   - source_matchers: ['alertname = "ServerRebooted"']
     target_matchers:
-      - 'alertname =~ "ServiceDown|EdgeDown|AlertsUndelivered|FallbackFails|MessagesFail|MailServerDown|EventLoopSlow|ClockSkew"'
+      - 'alertname =~ "BuyersFailing|PipelineFault|ServiceDown|EdgeDown|AlertsUndelivered|EventLoopSlow|ClockSkew"'
 receivers:
   - name: wake-somebody
     webhook_configs: &notification

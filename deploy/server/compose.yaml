@@ -94,7 +94,7 @@ services:
       JWT_SECRET_FILE: /run/secrets/JWT_SECRET
       ENTRY_TOKEN_SECRET_FILE: /run/secrets/ENTRY_TOKEN_SECRET
       RECEIPT_SECRET_FILE: /run/secrets/RECEIPT_SECRET
-      MAIL_LOGIN_SECRET_FILE: /run/secrets/MAIL_LOGIN_SECRET
+      MAIL_LOGIN_SECRET_FILE: ${MAIL_FROM:+/run/secrets/MAIL_LOGIN_SECRET}
       SHOP_LOGIN_SECRET_FILE: /run/secrets/SHOP_LOGIN_SECRET
       SHOP_LOGIN_KEYS_FILE: /run/secrets/SHOP_LOGIN_KEYS
     # It is not ready without seckill. And the shop stays closed if the order service refuses the settings of the payments.
@@ -158,7 +158,7 @@ services:
       MAIL_FROM: ${MAIL_FROM}
       DATABASE_URL_FILE: /run/secrets/DATABASE_URL
       ALERTS_SECRET_FILE: /run/secrets/ALERTS_SECRET
-      SMTP_URL_FILE: /run/secrets/SMTP_URL
+      SMTP_URL_FILE: ${MAIL_FROM:+/run/secrets/SMTP_URL}
     depends_on: { rabbitmq: *healthy, postgres: *healthy }
 
   # Runs only if the setup was asked for the provider `sandbox`.

@@ -124,6 +124,13 @@ cache:
     requests: { cpu: 250m, memory: 384Mi }
     limits: { memory: 384Mi }
 
+webhooks:
+  # Internal hosts that a merchant's webhooks may call. By default, only public HTTPS URLs are allowed. For example:
+  #   - { merchant: acme, origin: 'https://orders.corp.example:8443', networks: [10.20.0.0/24] }
+  #   - { merchant: acme, origin: 'http://orders.shop.svc', namespace: shop, podPort: 3000 }
+  # The network policy opens the origin's port to `networks`, or the pods' port in `namespace`. Without either, it uses `serverNetworks`.
+  internalHosts: []
+
 # The policies apply only to the chart's pods, and refuse every connection that is not listed here.
 networkPolicy:
   enabled: true
@@ -133,7 +140,7 @@ networkPolicy:
   # The namespace of Prometheus and Alertmanager.
   monitoringNamespace: monitoring
   # Where Postgres, RabbitMQ, Redis and a private mail server are: their networks, or their namespaces in this cluster.
-  serverNetworks: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]
+  serverNetworks: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 'fc00::/7']
   serverNamespaces: []
   serverPorts:
     postgres: [5432, 6432]
@@ -142,10 +149,8 @@ networkPolicy:
     mail: [465, 587]
   # The networks of an identity provider with a private address.
   oidcNetworks: []
-  # The name servers, as peers of a NetworkPolicy.
-  dns:
-    - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
-      podSelector: { matchLabels: { k8s-app: kube-dns } }
+  # The DNS servers, as peers of a NetworkPolicy. None means any address, on ports 53 and 5353.
+  dns: []
   # More egress rules for all services, such as one for a collector of traces.
   extraEgress: []
   # Where the `preScaling` job reaches the Kubernetes API, behind its Service. No networks means any address.
@@ -190,7 +195,7 @@ monitoring:
   dashboards: false
   # The labels by which your Prometheus and Alertmanager select these objects, such as `release: monitoring`.
   labels: {}
-  # A Secret whose entry URL is an incoming webhook of Slack, for alerts that the platform cannot deliver, such as PostgresAway.
+  # A Secret whose entry URL is an incoming webhook of Slack, for alerts that the platform cannot deliver, such as a Postgres outage.
   chatSecret: ''
   # Another receiver for those alerts, in AlertmanagerConfig's format, such as `emailConfigs: […]`. It replaces `chatSecret`.
   chatReceiver: {}

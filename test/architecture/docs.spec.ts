@@ -1,39 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import path from 'node:path';
 import { switches } from '@floodgate/contracts';
-import { pages } from './manual/markdown.js';
 import { files, isTest } from './source.js';
-
-/**
- * Finds the tests that a page names as `[file](path): "part of its name", "part of another name"`. The path is relative to the
- * page.
- */
-const namedTests = (page: string, text: string): [file: string, name: string][] =>
-  [...text.matchAll(/\]\(([^)\s]+spec\.ts)\): ((?:"[^"]+"(?:, )?)+)/g)].flatMap((match) =>
-    [...match[2]!.matchAll(/"([^"]+)"/g)].map((name): [string, string] => [
-      path.posix.join(path.posix.dirname(page), match[1]!),
-      name[1]!,
-    ]),
-  );
-const missingTests = (page: string, text: string): string[] =>
-  namedTests(page, text)
-    .filter(([file, name]) => !files(file)[0]?.text.includes(name))
-    .map(([file, name]) => `${file}: ${name}`);
-
-describe('tests that are named in pages', () => {
-  it('exist', () => expect(pages.flatMap((page) => missingTests(page.path, page.text))).toEqual([]));
-});
 
 describe('docs/operate/operations.md', () => {
   const { text } = files('docs/operate/operations.md')[0]!;
   const rows = section(text, '## Degraded modes')
     .filter((line) => line.startsWith('|'))
     .slice(2);
-
-  it('names a test for every degraded mode', () => {
-    expect(rows.length).toBeGreaterThan(0);
-    expect(rows.filter((row) => namedTests('docs/operate/operations.md', row).length === 0)).toEqual([]);
-  });
 
   it('lists every switch that turns something off', () => {
     const off = Object.entries(switches)

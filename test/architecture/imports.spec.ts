@@ -19,7 +19,7 @@ const layers: Record<string, string[][]> = {
   gateway: [
     ['warm-up'],
     ['server'],
-    ['queue', 'raffle', 'remind'],
+    ['queue', 'raffle', 'remind', 'shop-order'],
     ['admin', 'doctor', 'order', 'pages', 'partner', 'pictures', 'reservation'],
     ['direct', 'health', 'sale', 'status'],
     ['admission'],
@@ -53,7 +53,7 @@ const layers: Record<string, string[][]> = {
     ['common', 'migrations'],
   ],
   promotion: [
-    ['activity', 'audience', 'doctor', 'person', 'picture', 'rehearsal', 'staff'],
+    ['activity', 'audience', 'doctor', 'new-sale', 'person', 'picture', 'rehearsal', 'staff'],
     ['api-keys', 'block-list', 'shop'],
     ['sale', 'switches'],
     ['audit-log', 'migrations'],

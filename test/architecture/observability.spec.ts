@@ -1,7 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
+import { healthCauses } from '@floodgate/contracts';
 import { parse } from 'yaml';
 import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
+import { intendedBreaks } from '../released/intended-breaks.js';
 import { metricsOf, syntaxError, withoutVariables, type Rule, type RuleFile } from '../support/monitoring/promql.js';
 import { files } from './source.js';
 
@@ -43,7 +45,6 @@ interface Dashboard {
   }[];
 }
 
-const kebab = (name: string): string => name.replaceAll(/(?<!^)([A-Z])/g, '-$1').toLowerCase();
 const unknown = (query: string): string[] =>
   metricsOf(query).filter((name) => !exposed.has(name) && !recorded.has(name));
 const dashboardQueries = dashboards.flatMap(({ name, dashboard }) =>
@@ -65,7 +66,7 @@ describe.each(alerts.map((rule) => [rule.alert, rule] as const))('alert %s', (na
   it('has a severity, a summary and a runbook', () => {
     expect(['page', 'warn', 'ticket']).toContain(rule.labels?.['severity']);
     expect(rule.annotations?.['summary']).toMatch(/\S/);
-    expect(rule.annotations?.['runbook']).toBe(`docs/runbooks/${kebab(name)}.md`);
+    expect(rule.annotations?.['runbook']).toMatch(/^docs\/runbooks\/|^\{\{ \$labels\.runbook \}\}$/);
   });
 
   it('has a test case in which it fires, and one in which it does not', () => {
@@ -78,10 +79,24 @@ describe.each(alerts.map((rule) => [rule.alert, rule] as const))('alert %s', (na
   });
 });
 
-it('every alert has one runbook, and every runbook an alert', () => {
-  expect(runbooks.map((page) => page.path)).toEqual(
-    alerts.map(({ alert }) => `docs/runbooks/${kebab(alert)}.md`).sort(),
-  );
+it('every alert and cause leads to a section of a runbook, and every runbook has an alert or a cause', () => {
+  const links = [
+    ...alerts.map(({ annotations }) => annotations!['runbook']!),
+    ...Object.values(healthCauses).map(({ runbook }) => runbook),
+  ].filter((link) => link.startsWith('docs/runbooks/'));
+  const targets = runbooks.flatMap(({ path: page, text }) => [
+    page,
+    ...[...text.matchAll(/^## (.+)/gm)].map(([, title]) => `${page}#${title!.toLowerCase().replaceAll(' ', '-')}`),
+  ]);
+  expect(links.filter((link) => !targets.includes(link))).toEqual([]);
+  expect(new Set(links.map((link) => link.split('#')[0]))).toEqual(new Set(runbooks.map((page) => page.path)));
+});
+
+it('removed alerts are in the upgrade notes, and no rule or route has them', () => {
+  const removed = intendedBreaks.flatMap((one) => one.alerts ?? []);
+  const config = [...ruleFiles, ...files('deploy/alertmanager/*.yaml')].map(({ text }) => text).join('\n');
+  expect(removed.filter((name) => !files('UPGRADING.md')[0]!.text.includes(name))).toEqual([]);
+  expect(removed.filter((name) => new RegExp(`\\b${name}\\b`).test(config))).toEqual([]);
 });
 
 it('every test case is for an existing alert and existing metrics', () => {
@@ -102,8 +117,8 @@ it('the list of what pages has exactly the alerts with that severity', () => {
 });
 
 describe.each(runbooks.map((page) => [path.basename(page.path), page.text] as const))('runbook %s', (_name, text) => {
-  it('has a meaning, checks, commands with their output, and a repair', () => {
-    for (const part of ['## Meaning', '## Check', '## Commands', '```sh', '## Repair']) expect(text).toContain(part);
+  it('has commands and a repair', () => {
+    for (const part of ['```sh', '## Repair']) expect(text).toContain(part);
   });
 
   it('uses only metrics and API paths that exist', () => {

@@ -62,20 +62,21 @@ const rules: Record<string, (file: SourceFile) => string[]> = {
   'repeated work is declared with @Job': (file) => found(file, /(@(?:Interval|Timeout)\()/g),
   'a @Cron method has a time zone, and only wakes a job': (file) =>
     found(file, /(@Cron\((?!.*, cronOptions\(.*\n.*\n\s*this\.jobs\.wake\(.*\n\s*\}))/g),
+  // Its few libraries only validate, parse and decode.
   'contracts imports no framework': (file) =>
     file.path.startsWith('libs/contracts/src/') && !isTest(file)
       ? imports(file)
-          .filter((target) => !/^(\.{1,2}\/|node:|zod$)/.test(target))
+          .filter((target) => !/^(\.{1,2}\/|node:|@exodus\/bytes\/|(zod|papaparse|jschardet)$)/.test(target))
           .map((target) => `${file.path}: ${target}`)
       : [],
   // Only these entries of its package import a peer, and no other file imports them.
   'the client has no dependencies': (file) => {
-    const entry = /\/(?:react|cryptography|time-stamp)\.[jt]s$/;
+    const entry = /\/(?:react|cryptography|time-stamp|server)\.[jt]s$|\/server\//;
     return file.path.startsWith('libs/client/src/') && !isTest(file)
       ? imports(file)
           .filter((target) =>
             entry.test(file.path)
-              ? !/^(?:\.|react$|pkijs$|@noble\/)/.test(target)
+              ? !/^(?:\.|react$|pkijs$|jose$|standardwebhooks$|@noble\/)/.test(target)
               : !target.startsWith('.') || entry.test(target),
           )
           .map((target) => `${file.path}: ${target}`)

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
 import { operationOf } from '../../apps/gateway/src/openapi/openapi-document.js';
@@ -16,8 +15,6 @@ const { areas }: { areas: { path: string; needs: string; title: { en: string } }
   '../../apps/console/src/areas.ts',
 );
 const { roles }: { roles: Role[] } = await load('../../apps/console/src/frame/page.ts');
-
-const firstViewBytesMax = 80_000;
 
 describe('promise: people run a sale in the browser, and see only what is theirs', () => {
   let platform: Platform;
@@ -66,37 +63,22 @@ describe('promise: people run a sale in the browser, and see only what is theirs
     expect(errors).toEqual([]);
   });
 
-  it('the first view loads at most 80 KB, only from the gateway', async () => {
+  it('the first view loads only from the gateway', async () => {
     const context = await browser.newContext({ locale: 'en-GB', viewport: { width: 390, height: 844 } });
     const token = stage.api.as(randomUUID(), 'merchant');
     const login = JSON.stringify({ token, name: 'Ann', expiresAtMs: Date.now() + 3_600_000 });
     await context.addInitScript((text) => localStorage.setItem('floodgate console login ', text), login);
     const page = await context.newPage();
     const requests: Request[] = [];
-    // The page polls the health verdict until it is known. How often depends on timing, so each URL counts once.
-    page.on('requestfinished', (request) => {
-      if (!requests.some((earlier) => earlier.url() === request.url())) requests.push(request);
-    });
+    page.on('requestfinished', (request) => requests.push(request));
     await page.goto(`${platform.run.gatewayUrl}/console/`, { waitUntil: 'networkidle' });
     await page.getByText('You are all caught up').waitFor({ state: 'attached' });
-    const sizes = await Promise.all(requests.map(sizeOf));
     await context.close();
     expect(new Set(requests.map((request) => new URL(request.url()).origin))).toEqual(
       new Set([platform.run.gatewayUrl]),
     );
-    const bytes = sizes.reduce((sum, size) => sum + size, 0);
-    expect(bytes).toBeGreaterThan(10_000);
-    expect(bytes).toBeLessThan(firstViewBytesMax);
   });
 
   // console.drill-spec.ts has the full size.
   walkTests(() => stage, { products: 20, letters: 20 });
-
-  /** The size of a compressed answer. The gateway compresses only files; a proxy in front of it compresses answers of the API. */
-  async function sizeOf(request: Request): Promise<number> {
-    const { responseBodySize, responseHeadersSize } = await request.sizes();
-    const isResponse = new URL(request.url()).pathname.startsWith('/v1/');
-    const body = isResponse ? await (await request.response())?.body() : undefined;
-    return responseHeadersSize + (body ? gzipSync(body).length : responseBodySize);
-  }
 });

@@ -117,6 +117,11 @@ describe('promise: a sale has a link that can be shared', () => {
     const title = 'Trail Runner (Ember, 38)';
     const reserved = expectStatus(202, await buyer.reserve(saleId, [{ itemId: items[0].id, quantity: 1 }]));
     await buyer.until(reserved.reservationId, ['ORDERED']);
+    const address = {
+      token: buyer.token,
+      body: { name: 'Ann Lee', lines: ['1 Candle Row'], city: 'London', postalCode: 'N1 9GU', country: 'GB' },
+    };
+    expectStatus(200, await api.call('PUT', `/v1/orders/${reserved.reservationId}/recipient`, address));
     const { paymentId } = expectStatus(201, await buyer.startPayment(reserved.reservationId));
     const payment = await api.call('POST', `/v1/payments/${paymentId}/page`, { body: {} });
     expect(payment.body).toMatchObject({ goods: [{ title }] });

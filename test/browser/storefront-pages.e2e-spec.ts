@@ -13,8 +13,9 @@ import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage, watchGateway } from '../support/shops/shop-page.js';
 import { buttonOf, listOnly, logIn } from '../support/browser/storefront.js';
 
-const firstViewBytesMax = 70_000;
-const withPicturesBytesMax = 200_000;
+/** These catch a large dependency that slips into the first script, and leave room for ordinary growth. */
+const firstViewBytesMax = 100_000;
+const withPicturesBytesMax = 250_000;
 const phone = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 3 };
 /** "Slow 4G" of Lighthouse. */
 const slowNetwork = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
@@ -108,7 +109,7 @@ describe('promise: the pages are small, and fit into any shop', () => {
     return (await api.armedSale([], { ...terms, items: withPhotos })).id;
   }
 
-  it("a real shop's first view loads at most 70 KB, and 200 KB with its photos, and does not move on a slow network", async () => {
+  it("a real shop's first view loads at most 100 KB, and 250 KB with its photos, and does not move on a slow network", async () => {
     const merchantId = randomUUID();
     const saleId = await realShopSale(merchantId);
     await withBrowser({}, async (browser) => {

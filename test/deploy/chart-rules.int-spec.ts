@@ -60,7 +60,7 @@ describe("the chart's rules", () => {
 });
 
 it("sends Alertmanager's direct alerts to the runbook's other receiver, instead of Slack", () => {
-  const [, values] = /```yaml\n(.*?)```/s.exec(files('docs/runbooks/alerts-undelivered.md')[0]!.text)!;
+  const [, values] = /```yaml\n(.*?)```/s.exec(files('docs/runbooks/alerting.md')[0]!.text)!;
   const { chatReceiver } = parse(values!).monitoring;
   const manifests = exampleWith('minimal', { monitoring: { alertRoutes: true, chatReceiver } });
   const { receivers } = named(manifests, 'AlertmanagerConfig/floodgate-chat').spec;

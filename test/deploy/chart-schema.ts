@@ -88,6 +88,14 @@ function serviceOf(names: string[]): z.ZodObject {
   });
 }
 
+const internalHost = z.strictObject({
+  merchant: matching(/^[^\s,;]+$/),
+  origin: matching(/^https?:\/\/[^\s,;/?#@=]+$/),
+  networks: networks.optional(),
+  namespace: text.min(1).optional(),
+  podPort: z.int().min(1).max(65_535).optional(),
+});
+
 const networkPolicy = z.strictObject({
   enabled: z.boolean(),
   ingressNamespace: text,
@@ -97,7 +105,7 @@ const networkPolicy = z.strictObject({
   serverNamespaces: z.array(text.min(1)),
   serverPorts: z.strictObject({ postgres: ports, rabbitmq: ports, redis: ports, mail: ports }),
   oidcNetworks: networks,
-  dns: z.array(kubernetesObject).min(1),
+  dns: z.array(kubernetesObject),
   extraEgress: z.array(kubernetesObject),
   apiServerNetworks: networks.optional(),
   apiServerPorts: ports.optional(),
@@ -199,6 +207,7 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
       .partial()
       .optional(),
     cache: z.strictObject({ enabled: z.boolean(), image: text.min(1), resources: kubernetesObject }).optional(),
+    webhooks: z.strictObject({ internalHosts: z.array(internalHost) }).optional(),
     test: z.strictObject({ publicUrl: z.boolean() }).optional(),
     trial: trial.optional(),
     commonLabels: texts.optional(),

@@ -105,7 +105,6 @@ describe('the values of the chart', () => {
     ['operators without mail', 'mail.enabled=false', 'staff.operators needs mail'],
     ['a part of an identity provider', 'oidc.issuer=https://id.example.com', 'need each other'],
     ['no proxies behind an ingress', 'trustedProxies=none', "trustedProxies can't be none"],
-    ['no payment provider', 'stripe.enabled=false', 'no payment provider'],
     ['a setting in extraEnv', 'extraEnv[0].name=JWT_SECRET_FILE', 'extraEnv has JWT_SECRET_FILE'],
     ['a condition that no parent chart reads', 'enabled=false', 'parent chart'],
     ['more replicas than the maximum', 'autoscaling.enabled=true,services.seckill.replicas=9', 'seckill.maxReplicas'],
@@ -122,6 +121,35 @@ describe('the values of the chart', () => {
     const manifests = template(['--values', exampleFile('minimal'), ...options]);
     expect(settingsOf(manifests, 'order')['STRIPE_CALLS_PER_SECOND']).toBe('1000000');
     expect(settingsOf(manifests, 'notification')['MAIL_FROM']).toBe('"A, {B}" <a@b.example>');
+  });
+
+  it('need no payment provider', () => {
+    const settings = Object.keys(settingsOf(minimalWith('stripe.enabled=false'), 'order'));
+    expect(settings.filter((name) => name.startsWith('STRIPE_'))).toEqual([]);
+  });
+
+  it("open a merchant's internal hosts to webhooks, in the settings and in the network policy", () => {
+    const hosts = [
+      { merchant: 'acme', origin: 'https://orders.corp.example:8443', networks: ['10.20.0.0/24'] },
+      { merchant: 'bo', origin: 'http://orders.shop.svc', namespace: 'shop', podPort: 3000 },
+      { merchant: 'bo', origin: 'https://erp.corp.example' },
+    ];
+    const values = ['--set-json', `webhooks.internalHosts=${JSON.stringify(hosts)}`];
+    const manifests = template(['--values', exampleFile('minimal'), ...values]);
+    expect(settingsOf(manifests, 'fulfilment')['WEBHOOK_INTERNAL_HOSTS']).toBe(
+      'acme=https://orders.corp.example:8443,bo=http://orders.shop.svc,bo=https://erp.corp.example',
+    );
+    const egressOf = (all: Manifest[], service: string) => named(all, `NetworkPolicy/${service}`).spec.egress;
+    const before = minimalWith();
+    expect(egressOf(manifests, 'fulfilment').slice(egressOf(before, 'fulfilment').length)).toMatchObject([
+      { to: [{ ipBlock: { cidr: '10.20.0.0/24' } }], ports: [{ port: 8443 }] },
+      {
+        to: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'shop' } } }],
+        ports: [{ port: 3000 }],
+      },
+      { to: expect.arrayContaining([{ ipBlock: { cidr: '10.0.0.0/8' } }]), ports: [{ port: 443 }] },
+    ]);
+    expect(egressOf(manifests, 'order')).toEqual(egressOf(before, 'order'));
   });
 
   it('can say that clients connect without a proxy', () => {

@@ -59,6 +59,8 @@ const stage = (name: string, instance = 'a'): string =>
   `floodgate_health_stage{instance="${instance}",stage="${name}"}`;
 const cause = (code: string, at: string, subject = '', instance = 'a'): string =>
   `floodgate_health_cause{instance="${instance}",cause="${code}",stage="${at}",subject="${subject}"}`;
+const failing = (name: string, code: string, subject = '', instance = 'a'): string =>
+  `floodgate_health_failing{instance="${instance}",step="${name}",cause="${code}",subject="${subject}"}`;
 const state = (name: HealthState): number => healthStates.indexOf(name);
 const verdict = [...buyerSteps.map((name) => step(name)), ...healthStages.map((name) => stage(name))];
 const healthy: Samples = {
@@ -92,7 +94,8 @@ it.each<[string, Samples, Record<string, string>, Record<string, number>]>([
       [step('pay')]: state('down'),
       [stage('provider')]: state('down'),
       [cause('provider-down', 'provider', 'stripe')]: 1,
-      'ALERTS{alertname="ProviderAway",alertstate="firing",severity="page"}': 1,
+      [failing('pay', 'provider-down', 'stripe')]: state('down'),
+      'ALERTS{alertname="BuyersFailing",alertstate="firing",severity="page"}': 1,
       'ALERTS{alertname="PaymentBacklog",alertstate="firing",severity="warn"}': 1,
     },
     { Paying: 'Down', 'Payment provider': 'Down', Alerts: 'Paging' },
@@ -106,6 +109,7 @@ it.each<[string, Samples, Record<string, string>, Record<string, number>]>([
       [stage('postgres')]: state('down'),
       [stage('rabbitmq')]: state('degraded'),
       [cause('table-locked', 'postgres', 'orders.orders')]: 1,
+      [failing('order', 'table-locked', 'orders.orders')]: state('down'),
       [cause('dead-letters', 'rabbitmq', 'order.place-order')]: 1,
       'ALERTS{alertname="TransactionOld",alertstate="firing",severity="warn"}': 1,
     },
@@ -121,6 +125,7 @@ it.each<[string, Samples, Record<string, string>, Record<string, number>]>([
       [step('order', 'b')]: state('down'),
       [stage('redis', 'b')]: state('down'),
       [cause('redis-full', 'redis', '', 'b')]: 1,
+      [failing('order', 'redis-full', '', 'b')]: state('down'),
     },
     { 'Getting an order': 'Down', Redis: 'Down' },
     { '{cause="redis-full"}': state('down') },

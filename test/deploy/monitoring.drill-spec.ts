@@ -81,10 +81,10 @@ it('a reboot raises one alert, without hiding overselling or an outage that outl
   await post(['Oversold', 'Watchdog']);
   await expectUnmuted(['Oversold', 'ServerRebooted', 'Watchdog']);
   await post(
-    duringReboot.filter((name) => name !== 'PostgresAway'),
+    duringReboot.filter((name) => name !== 'BuyersFailing'),
     { endsAt: new Date() },
   );
-  await expectUnmuted(['Oversold', 'PostgresAway', 'Watchdog']);
+  await expectUnmuted(['Oversold', 'BuyersFailing', 'Watchdog']);
 });
 
 /** Two instances in `shop` report the same two sales. The last sale has no namespace. */

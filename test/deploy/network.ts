@@ -1,3 +1,4 @@
+import { BlockList, isIP } from 'node:net';
 import { ofKind, selects, type Manifest, type Selector } from './manifests.js';
 
 /** One end of a connection: pods of this namespace, pods of another one, or an address outside. */
@@ -69,8 +70,10 @@ function isEnd(rule: Manifest, peer: End): boolean {
 const isOurs = (end: End): end is Ours => 'labels' in end && !('namespace' in end);
 
 function inBlock(cidr: string, address: string): boolean {
-  const [base, bits] = cidr.split('/');
-  const number = (text: string): number => text.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-  const size = 2 ** (32 - Number(bits));
-  return Math.floor(number(base!) / size) === Math.floor(number(address) / size);
+  const [base = '', bits] = cidr.split('/');
+  if (isIP(base) !== isIP(address)) return false;
+  const family = isIP(base) === 6 ? 'ipv6' : 'ipv4';
+  const block = new BlockList();
+  block.addSubnet(base, Number(bits), family);
+  return block.check(address, family);
 }

@@ -47,6 +47,7 @@ function configOf(name: string): Record<string, unknown> {
   const given = Object.entries<string>({ ...parseEnv(files.map(read).join('\n')), ...environment });
   const outside = (value: string): string =>
     value
+      .replace(/^\$\{(\w+):\+(.*)\}$/, (_whole, variable: string, ifSet: string) => (settings[variable] ? ifSet : ''))
       .replaceAll(
         /\$\{(\w+)(?::-(\w+))?\}/g,
         (_whole, variable: string, fallback: string) => settings[variable] ?? fallback,
@@ -115,6 +116,29 @@ describe('the setup for one server', () => {
     writeFileSync(inside('data/rabbitmq'), '');
     setUp([]);
     expect(version()).toMatch(expected);
+  });
+
+  it('needs neither a payment provider nor email, and can add email later', () => {
+    const bare = [
+      '--host',
+      'shop.example.com',
+      '--owner',
+      'ann@example.com',
+      '--mail-server',
+      'none',
+      '--payments',
+      'none',
+    ];
+    expect(setUp(bare)).toBe('');
+    for (const app of appNames.filter((name) => name !== 'sandbox-payment'))
+      expect(configOf(app)).toMatchObject({ NODE_ENV: 'production' });
+    expect(configOf('notification')).not.toHaveProperty('SMTP_URL');
+    expect(configOf('gateway')).toMatchObject({ STAFF_MAIL_LOGIN: false });
+    expect(configOf('gateway')).not.toHaveProperty('MAIL_LOGIN_SECRET');
+
+    expect(setUp(responses, secrets)).toBe('');
+    expect(configOf('notification')).toMatchObject({ BUYER_MAIL: '{mail}', SMTP_URL: expect.any(String) });
+    expect(configOf('gateway')).toMatchObject({ STAFF_MAIL_LOGIN: true, MAIL_LOGIN_SECRET: expect.anything() });
   });
 
   it('names all wrong answers, and writes nothing', () => {

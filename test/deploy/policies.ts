@@ -90,7 +90,7 @@ export const policies: Record<string, Policy> = {
       const internal = one.container.ports.find(({ name }: Manifest) => name === 'internal')?.containerPort;
       const paths = { startupProbe: '/livez', readinessProbe: '/readyz', livenessProbe: '/livez' };
       return [
-        ...(internal === port && envOf(one.container)['INTERNAL_HOST'] === '0.0.0.0'
+        ...(internal === port && envOf(one.container)['INTERNAL_HOST'] === '::'
           ? []
           : [`${one.name}: the probes' port is not the one that it listens on`]),
         ...Object.entries(paths)

@@ -25,6 +25,8 @@ const sourcesOf = (manifests: Manifest[]): [name: RegExp, sources: Source[]][] =
   [/^certmanager_/, [{ namespace: 'cert-manager', labels: certManager, port: 'http-metrics' }]],
   // The chart kube-prometheus-stack scrapes kube-state-metrics by itself.
   [/^kube_cronjob_/, []],
+  // Prometheus writes this series itself.
+  [/^ALERTS$/, []],
 ];
 
 const rulesOf = (manifests: Manifest[]): Rule[] =>

@@ -27,7 +27,9 @@ export const upkeepPolicies: Record<string, Policy> = {
           (spec.egress ?? []).flatMap(({ ports = [] }: Manifest) => ports.map(({ port }: Manifest) => port as number)),
         );
         const isOpen = (port: number): boolean => mayReach(manifests, { labels }, { address: '203.0.113.7' }, port);
-        return [...known, ...named].some((port) => isOpen(port) !== known.includes(port));
+        // DNS may be anywhere, but takes no webhooks.
+        const ofWebhooks = named.filter((port) => port !== 53 && port !== 5353);
+        return [...known, ...ofWebhooks].some((port) => isOpen(port) !== known.includes(port));
       })
       .map(({ name }) => `${name}: OUTBOUND_PORTS differs from its network policies`),
   'every node can be drained': (manifests) =>

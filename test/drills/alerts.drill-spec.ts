@@ -63,12 +63,12 @@ describe('promise: the team hears of each fault once, in the chat that the manua
     it('the sale of the demo ends clean', () => expect(demo).resolves.toBeUndefined(), testWithinMs);
 
     it('each of the two faults pages once, and the demo and the unpaid orders raise nothing', async () => {
-      const faults = ['MailServerDown', 'MessagesFail'];
+      const faults = ['email-server-down', 'messages-failing'];
       const paged = await watched.prometheus.query(
-        'count by (alertname) (count_over_time(ALERTS{alertstate="firing", severity="page"}[1h]))',
+        'count by (alertname, cause) (count_over_time(ALERTS{alertstate="firing", severity="page"}[1h]))',
       );
-      expect(paged.map(({ metric }) => metric['alertname']!).toSorted()).toEqual(faults);
-      expect(watched.heard().toSorted()).toEqual([...faults, 'TestAlert', 'TestAlert']);
+      expect(paged.map(({ metric }) => metric['cause'] ?? metric['alertname']!).toSorted()).toEqual(faults);
+      expect(watched.heard().toSorted()).toEqual([...faults.map(() => 'BuyersFailing'), 'TestAlert', 'TestAlert']);
     });
   });
 

@@ -1,19 +1,26 @@
 /**
- * @seconds 300
+ * @seconds 1500
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { healthCauses, type HealthCauseCode } from '@floodgate/contracts';
 import type { Browser, Page } from 'playwright-core';
 import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
+import { Observer } from '../../tools/local-platform/src/observe/observer.js';
 import { floodgateDir } from '../../tools/local-platform/src/supervisor/clone-platform.js';
 import { startBrowser } from '../support/browser/browser.js';
 import { floodgate } from '../support/cli.js';
 import { eventually } from '../support/eventually.js';
+import { PrometheusClient, type Alert } from '../support/monitoring/prometheus.client.js';
 import { incidents } from './incidents/incidents.js';
 import { LiveSale, operator } from './incidents/live-sale.js';
 
 const namedWithinMs = 60_000;
+const pagedWithinMs = 120_000;
+/** How long a fault stays after it is named, to give the screen time to flap. */
+const watchedMs = { steady: 8_000, intermittent: 25_000 };
 const recoveredWithinMs = 120_000;
 const testWithinMs = 360_000;
 const viewport = { width: 1_280, height: 800 };
@@ -22,18 +29,28 @@ const pictures = path.join(floodgateDir(), 'pages');
 const at = new LiveSale();
 let browser: Browser;
 let page: Page;
-/** Every cause that the console has shown since the test began. */
-const blamed = new Set<string>();
+let observer: Observer;
+/** What the Pipeline page has shown as broken since the test began, such as `answer pay`, once for each time that it appeared. */
+const alarms: string[] = [];
 
 beforeAll(async () => {
   mkdirSync(pictures, { recursive: true });
   [browser] = await Promise.all([startBrowser(), at.start()]);
+  const { run, stateDir, logDir } = at.platform;
+  observer = await Observer.start(run, { stateDir, logDir, note: () => undefined });
   page = await openConsole();
   await logInByEmail();
-  await page.exposeFunction('noteCause', (code: string) => void blamed.add(code));
-  await page.evaluate(`new MutationObserver(() => {
-    for (const { dataset } of document.querySelectorAll('[data-cause]')) noteCause(dataset.cause);
-  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-cause'] })`);
+  await page.exposeFunction('noteAlarm', (alarm: string) => void alarms.push(alarm));
+  await page.evaluate(`let shown = [];
+  new MutationObserver(() => {
+    // While it loads a verdict, the page shows no alarms.
+    if (!document.querySelector('.pipeline .is-live')) return;
+    const broken = [...document.querySelectorAll('.pipeline :is([data-state=down], [data-state=degraded])')];
+    const now = broken.flatMap(({ dataset }) =>
+      ['cause', 'answer', 'stage'].filter((kind) => dataset[kind]).map((kind) => kind + ' ' + dataset[kind]));
+    for (const alarm of now) if (!shown.includes(alarm)) noteAlarm(alarm);
+    shown = now;
+  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-cause', 'data-state'] })`);
   await untilHealthy();
   await takePicture(page, 'none');
 }, testWithinMs);
@@ -42,6 +59,7 @@ afterEach(async () => {
 });
 afterAll(async () => {
   await browser?.close();
+  await observer?.stop();
   await at.stop();
 }, testWithinMs);
 
@@ -56,9 +74,7 @@ async function logInByEmail(): Promise<void> {
   await page.getByLabel('Email address').fill(operator);
   await page.keyboard.press('Enter');
   const code = await eventually(async () => {
-    const mails = (await (
-      await fetch(`${at.platform.run.mailbox!.url}/mails?to=${operator}`)
-    ).json()) as ReceivedMail[];
+    const mails = (await (await fetch(`${at.mailbox.url}/mails?to=${operator}`)).json()) as ReceivedMail[];
     return /^\d{6,}/m.exec(mails[0]!.text)![0];
   });
   await page.getByLabel('Login code').fill(code);
@@ -70,6 +86,23 @@ async function untilHealthy(): Promise<void> {
   const { paid } = at;
   await eventually(() => expect(at.paid).toBeGreaterThan(paid), { timeoutMs: recoveredWithinMs });
   await page.locator('.pipeline[data-state=ok]').waitFor({ timeout: recoveredWithinMs });
+}
+
+async function pagesAbout(cause: HealthCauseCode): Promise<Alert[]> {
+  const firing = await new PrometheusClient(observer.url).firing();
+  return firing.filter(({ labels }) => labels['severity'] === 'page' && labels['cause'] === cause);
+}
+
+/** Prometheus has the shipped rules and intervals, so a page takes as long as in production. */
+async function expectPage(cause: HealthCauseCode, injectedAtMs: number): Promise<void> {
+  await eventually(
+    async () => {
+      const runbooks = (await pagesAbout(cause)).map(({ annotations }) => annotations['runbook']);
+      expect(runbooks).toContain(healthCauses[cause].runbook);
+    },
+    { timeoutMs: injectedAtMs + pagedWithinMs - Date.now() },
+  );
+  expect(Date.now() - injectedAtMs).toBeLessThanOrEqual(pagedWithinMs);
 }
 
 const takePicture = (shown: Page, name: string) =>
@@ -95,27 +128,32 @@ async function checkLoggedOut(): Promise<void> {
   expect([exit, out]).toEqual([1, expect.stringContaining('Postgres is down.')]);
 }
 
-describe('promise: the first screen names the cause of an incident within a minute, and blames nothing else', () => {
+describe('promise: the first screen shows the harm and the cause of an incident within a minute, blames nothing else and never flaps, and Prometheus pages within two', () => {
   it.each(Object.entries(incidents))(
     '%s',
-    async (name, { cause, stage, says, inject }) => {
+    async (name, { cause, stage, harms, mayHarm = [], isIntermittent, says, inject }) => {
       await goTo('pipeline');
       await untilHealthy();
-      blamed.clear();
+      // The previous incident may have had the same cause.
+      await eventually(async () => expect(await pagesAbout(cause)).toEqual([]), { timeoutMs: recoveredWithinMs });
+      alarms.length = 0;
       const repair = await inject(at);
       const injectedAtMs = Date.now();
       try {
         const selector = `.pipeline [data-cause=${cause}]`;
-        await page.locator(selector, { hasText: says }).waitFor({ timeout: namedWithinMs });
+        const answers = harms.map((step) => `[data-answer=${step}]:is([data-state=down], [data-state=degraded])`);
+        const expected = [page.locator(selector, { hasText: says }), ...answers.map((one) => page.locator(one))];
+        await Promise.all(expected.map((one) => one.waitFor({ timeout: namedWithinMs })));
         process.stdout.write(`${name}: named after ${Math.round((Date.now() - injectedAtMs) / 1_000)} s\n`);
         await expectOnFirstScreen(selector);
-        const broken = page.locator('.pipeline [data-stage]:is([data-state=down], [data-state=degraded])');
-        expect(await broken.getAttribute('data-stage')).toBe(stage);
+        await sleep(watchedMs[isIntermittent ? 'intermittent' : 'steady']);
+        for (const one of expected) expect(await one.count()).toBe(1);
         await takePicture(page, name);
 
         await goTo(`sales/${at.sale.id}`);
         await expectOnFirstScreen(`.health-banner [data-cause=${cause}]`);
         await goTo('pipeline');
+        await expectPage(cause, injectedAtMs);
         if (cause === 'postgres-down') await checkLoggedOut();
       } catch (error) {
         await takePicture(page, `${name}-failed`);
@@ -124,7 +162,14 @@ describe('promise: the first screen names the cause of an incident within a minu
         await repair();
       }
       await untilHealthy();
-      expect([...blamed]).toEqual([cause]);
+      process.stdout.write(`${name}: cleared, having shown ${alarms.join(', ')}\n`);
+      const required = [
+        `cause ${cause}`,
+        ...(stage ? [`stage ${stage}`] : []),
+        ...harms.map((step) => `answer ${step}`),
+      ];
+      const tolerated = mayHarm.map((step) => `answer ${step}`).filter((alarm) => alarms.includes(alarm));
+      expect(alarms.toSorted()).toEqual([...required, ...tolerated].toSorted());
     },
     testWithinMs,
   );

@@ -92,9 +92,12 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
 
   const request = <T>(what: string, parameters: Record<string, string> = {}): Promise<T> =>
     new PrometheusClient(observer.url).request<T>(what, parameters);
-  const firing = async (): Promise<string[]> => [
-    ...new Set((await new PrometheusClient(observer.url).firing()).map(({ labels }) => labels['alertname']!)),
-  ];
+  /** The names of the firing alerts, and their causes. */
+  const firing = async (): Promise<string[]> =>
+    (await new PrometheusClient(observer.url).firing()).flatMap(({ labels }) => [
+      labels['alertname']!,
+      ...(labels['cause'] ? [labels['cause']] : []),
+    ]);
   const untilFiring = (names: string[]) =>
     eventually(async () => expect(await firing()).toEqual(expect.arrayContaining(names)), patiently);
   const stillFiring = async (names: string[]): Promise<string[]> =>
@@ -118,14 +121,14 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
       'Oversold',
       'StockUnaccounted',
       'RedisOffersTooMuch',
-      'RedisAway',
+      'redis-down',
       'FenceActive',
-      'BrokerAway',
+      'broker-down',
       'ServiceDown',
-      'DeadLetterWaiting',
-      'PostgresAway',
+      'dead-letters',
+      'postgres-down',
       'ConsumerDown',
-      'OutboxStuck',
+      'outbox-stuck',
       'CloseLag',
       'SagaStuck',
       'RedisMayEvict',
@@ -231,10 +234,10 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     const alerts = [
       'Oversold',
       'RedisOffersTooMuch',
-      'OutboxStuck',
+      'outbox-stuck',
       'RedisMayEvict',
       'RedisMemoryHigh',
-      'DeadLetterWaiting',
+      'dead-letters',
       'SagaStuck',
     ];
     await sql.query(`
@@ -273,7 +276,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
   });
 
   it('alerts about unavailable servers and services fire, and resolve afterwards', async () => {
-    const alerts = ['RedisAway', 'FenceActive', 'ServiceDown', 'CloseLag', 'TransactionOld'];
+    const alerts = ['redis-down', 'FenceActive', 'ServiceDown', 'CloseLag', 'TransactionOld'];
     const notification = platform.run.services.find(({ name }) => name === 'notification')!.pid;
     // Causes overdue orders that cannot be closed, and a transaction that stays open.
     await sql.query(`

@@ -170,7 +170,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
     'an alert reaches the owner by mail while Postgres is away, and a failed backup raises another',
     async () => {
       await server.containers.run('podman', ['stop', 'postgres']);
-      await eventually(() => expect(subjectsTo(owner)).toContain('FIRING page: PostgresAway'), untilAlert);
+      await eventually(() => expect(subjectsTo(owner)).toContain('FIRING page: BuyersFailing'), untilAlert);
       expect(await server.shell('/opt/floodgate/floodgate-server backup')).toMatchObject({ code: 1 });
       const query =
         'http://127.0.0.1:9090/api/v1/query?query=ALERTS{alertname="BackupFailed"} and on() up{job="backup"}==1';

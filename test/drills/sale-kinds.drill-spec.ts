@@ -6,7 +6,7 @@ import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scena
 import { play } from '../../tools/scenario/src/play.js';
 import { Api } from '../support/api.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { codeImportTests, codeShortageTests } from './sale-kinds/codes.js';
+import { codeImportTests, codeIssueTests } from './sale-kinds/codes.js';
 import { playFirstSession } from './sale-kinds/sessions.js';
 
 let platform: Platform;
@@ -49,5 +49,5 @@ describe('promise: the sessions of an activity are approved together, and share 
 
 // This part is the last, because it empties Redis.
 describe('promise: buyers who paid but got no code are refunded', () => {
-  codeShortageTests(() => platform);
+  codeIssueTests(() => platform);
 });

@@ -80,7 +80,7 @@ async function openSale(): Promise<Sale> {
   const sale = await asMerchant(
     'POST',
     '/sales',
-    api.saleInput(items, { ...times, merchantId, shipping: { fee: pounds(490) } }),
+    api.saleInput(items, { ...times, merchantId, shipping: { fee: pounds(490) }, recipient: 'none' }),
   );
   const codes = Array.from({ length: 20 }, () => randomUUID());
   await asMerchant('POST', `/sales/${sale.id}/items/${sale.items[2].id}/codes`, ['code', ...codes].join('\n'));

@@ -66,7 +66,7 @@ describe("promise: a merchant's machine can do what its key allows, and nothing 
     const seenByTill = [
       await callAs(till.secret, 'GET', `/sales/${sale.id}/orders?id=${collected.slice(-6)}`),
       await callAs(till.secret, 'GET', `/orders/${collected}`),
-      await callAs(till.secret, 'POST', `/orders/${collected}/handed-over`, {}),
+      await callAs(till.secret, 'POST', `/orders/${collected}/handed-over`, { reference: 'till-1' }),
     ];
     for (const response of seenByTill)
       expect(JSON.stringify(expectStatus(200, response))).not.toContain(recipient.name);

@@ -16,8 +16,8 @@ const text = {
   notFound: "We couldn't find this sale.",
 };
 
-/** What the console sends for a new sale if the merchant changes nothing (apps/console/src/sales/terms/terms.ts). */
-const consoleDefaults = {
+/** The default terms, which the test fixture turns off. */
+const usualTerms = {
   mode: 'race',
   firstCome: false,
   recipient: 'address',
@@ -69,7 +69,8 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     expectStatus(200, await api.call('GET', `/v1/me/reservations?saleId=${saleId}`, { token: buyer.token })).items;
 
   it('sells from another origin: a buyer clicks in two tabs at once, gets and pays one order, and both tabs show it', async () => {
-    const sale = await api.armedSale([{ title: 'Lamp', quota: 10 }], consoleDefaults);
+    // This page has no form for an address.
+    const sale = await api.armedSale([{ title: 'Lamp', quota: 10 }], { ...usualTerms, recipient: 'none' });
     const buyer = api.buyer();
     const { opened, streams } = await visit(buyer, sale.id, 2);
     const [first, second] = opened as [Page, Page];
@@ -102,7 +103,7 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     const errors: Error[] = [];
     page.on('pageerror', (error) => errors.push(error));
     const click = (name: string): Promise<void> => page.getByRole('button', { name }).click();
-    const sale = await api.armedSale([{ title: 'Lamp' }, { title: 'Desk' }], consoleDefaults);
+    const sale = await api.armedSale([{ title: 'Lamp' }, { title: 'Desk' }], usualTerms);
     // In a paused sale, buyers join the queue as they do before the opening, and the test decides when it moves.
     await api.pause(sale.id);
     await page.goto(`${shopOrigin}/react/?sale=${sale.id}`);

@@ -26,8 +26,8 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
       headers: { 'content-type': 'text/csv' },
     });
 
-  async function shortagesOf(sale: { id: string }, query = '', merchant = 'm-test'): Promise<object[]> {
-    const response = await api.call('GET', `/v1/admin/code-shortages${query}`, { token: api.as(merchant, 'merchant') });
+  async function shortagesOf(sale: { id: string }, query = ''): Promise<object[]> {
+    const response = await api.call('GET', `/v1/admin/code-shortages${query}`, { token: api.as('m-test', 'merchant') });
     return expectStatus<{ items: { saleId: string }[] }>(200, response).items.filter(
       ({ saleId }) => saleId === sale.id,
     );
@@ -74,9 +74,7 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
       key: randomUUID(),
       body: { delta: 3, reason: 'more vouchers' },
     });
-    expect(expectStatus(200, stock)).toMatchObject({ quota: 4, codesMissing: 3 });
-    expect(await shortagesOf(sale)).toMatchObject([{ missing: 3, items: [{ itemId: first.id, units: 3, codes: 0 }] }]);
-    expect(await shortagesOf(sale, '', 'm-stranger')).toEqual([]);
+    expect(expectStatus(409, stock)).toMatchObject({ reason: 'codes-short-for-units', params: { missing: 3 } });
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/withdraw`));
     await eventually(async () =>
       expect(expectStatus(200, await api.admin('merchant', 'GET', `/sales/${sale.id}/withdrawal`))).toMatchObject({

@@ -39,7 +39,8 @@ describe('promise: merchants can correct a sale as often as they need, without l
     for (const [index, code] of ['fifty', 'ten'].entries()) await importCode(draft, index, `${code}-${run}`);
     const deleted = await create([{ kind: 'voucher' }]);
     await importCode(deleted, 0, `next-${run}`);
-    expectStatus(204, await merchant('DELETE', `/${deleted.id}`));
+    expectStatus(409, await merchant('DELETE', `/${deleted.id}`));
+    expectStatus(204, await merchant('DELETE', `/${deleted.id}?discardImports=true`));
     expect(await importCode(draft, 0, `next-${run}`)).toMatchObject({ added: 1, duplicates: 0 });
     const without = `/${draft.id}?dryRun=true`;
     expect(expectStatus(200, await merchant('PATCH', without, { items: draft.items.slice(1) })).warnings).toMatchObject(
@@ -96,8 +97,8 @@ describe('promise: merchants can correct a sale as often as they need, without l
     expect(expectStatus(200, await merchant('GET', `/${draft.id}`)).rejectionReason).toBe('no codes yet');
     await sendBack('REJECTED', 200);
     await sendBack('DRAFT', 200);
-    await move('merchant', draft, 'submit');
-    await move('approver', draft, 'approve');
+    const { version } = await move('merchant', draft, 'submit');
+    await move('approver', draft, `approve?version=${version}`);
     await sendBack('APPROVED', 200);
     expectStatus(409, await merchant('DELETE', `/${draft.id}`));
   });

@@ -66,7 +66,7 @@ describe('promise: the team gets each alert and sale summary once, through the c
     const alerts = [
       {
         status: 'firing',
-        labels: { alertname: 'RedisAway', severity: 'page' },
+        labels: { alertname: 'BuyersFailing', severity: 'page' },
         annotations: { summary: 'Redis does not answer' },
         startsAt: '2026-11-28T10:00:00Z',
         fingerprint: randomBytes(16).toString('hex'),
@@ -83,11 +83,11 @@ describe('promise: the team gets each alert and sale summary once, through the c
     await eventually(
       () =>
         expect(dingtalk.texts).toEqual([
-          'FIRING page: RedisAway\nRedis does not answer\nsince 2026-11-28T10:00:00.000Z',
+          'FIRING page: BuyersFailing\nRedis does not answer\nsince 2026-11-28T10:00:00.000Z',
         ]),
       patiently,
     );
-    expect(feishu.texts.join('\n')).not.toContain('RedisAway');
+    expect(feishu.texts.join('\n')).not.toContain('BuyersFailing');
     expect((await fetch(`${platform.run.gatewayUrl}/alerts`, { method: 'POST' })).status).toBe(404);
   });
 });

@@ -155,8 +155,8 @@ describe('promise: the audit log records who changed a sale, and each attempt wi
   // This is the last test, because the old sale needs time to leave Redis.
   it('every admin operation that changes something adds an audit entry with actor, reason, old and new state', async () => {
     const ids = new Set(served.map(({ id }) => id));
-    // The refund of a test payment follows from its start, which is in the log.
-    const unlogged = ['lookUpCode', 'previewExclusion', 'probeUpload', 'settleTestPayment'];
+    // The refund of a test payment follows from its start, which is in the log. A shop's order is a purchase, as a buyer's is.
+    const unlogged = ['lookUpCode', 'placeShopOrder', 'previewExclusion', 'probeUpload', 'settleTestPayment'];
     const changing = served.filter(({ id, method }) => method !== 'GET' && !unlogged.includes(id));
     expect(changing.filter(({ id }) => !(id in adminOperations)).map(({ id }) => id)).toEqual([]);
     const codes = { orderId: '', codes: [] };

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { read, utils } from '@e965/xlsx';
-import { cellText, columnName } from '@floodgate/contracts/tables';
-import { TableReader } from '../../apps/gateway/src/admin/uploads/table-reader.js';
+import { cellText } from '@floodgate/contracts/tables';
+import { parse } from 'csv-parse/sync';
 import { Api, expectStatus } from '../support/api.js';
 import { floodgate } from '../support/cli.js';
 import { eventually } from '../support/eventually.js';
@@ -56,18 +56,9 @@ describe('promise: merchants get their paid orders as files, which say what the 
 
   const cli = (...args: string[]) => floodgate(platform.run, ['orders', 'export', ...args], { roles: ['operator'] });
 
-  /** The rows as objects, read with the reader of uploaded files. */
-  function rowsOf(file: string): Record<string, string>[] {
-    const text = readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
-    const names = text.slice(0, text.indexOf('\r\n')).split(',');
-    const columns = names.map((name) => ({ name: columnName(name), optional: true as const }));
-    const [first, ...others] = columns;
-    const entries = new TableReader([first!, ...others]).push(text.replaceAll('\r\n', '\n'), true);
-    return entries.map((entry) => {
-      if ('error' in entry) throw new Error(entry.error);
-      return Object.fromEntries(entry.cells.map((cell, at) => [names[at]!, cellText(cell)]));
-    });
-  }
+  /** The rows as objects, with the text that an upload would read from each cell. */
+  const rowsOf = (file: string): Record<string, string>[] =>
+    parse(readFileSync(file), { bom: true, columns: true, cast: (cell) => cellText(cell) });
 
   it('as CSV and xlsx, with a row for each item, and later only what is new or has changed', async () => {
     const price = { amount: 1250, currency: 'EUR' };

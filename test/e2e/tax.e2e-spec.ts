@@ -60,7 +60,11 @@ describe('promise: order, mail, receipt, events, export and report have the same
     expectStatus(200, await asMerchant('PUT', '/shop', shop));
     const shoe = { title: undefined, product: 'Runner', options, price: eur(11_900), taxRate: 19 };
     const shipping = { fee: eur(595), taxRate: 19 };
-    sale = await api.armedSale([shoe, { title: 'Book', price: eur(1_070), taxRate: 7 }], { merchantId, shipping });
+    sale = await api.armedSale([shoe, { title: 'Book', price: eur(1_070), taxRate: 7 }], {
+      merchantId,
+      shipping,
+      recipient: 'none',
+    });
     buyer = api.buyer();
     id = await reserve(buyer, [1, 2]);
     await buyer.pay(id);
@@ -169,7 +173,7 @@ describe('promise: order, mail, receipt, events, export and report have the same
     ]);
   });
 
-  it('they follow the country of the address, and a buyer without an address can cancel', async () => {
+  it('they follow the country of the address, without which nobody can pay', async () => {
     const countryTaxRates = [{ country: 'AT', insteadOf: 19, taxRate: 20 }];
     const shipping = { fee: eur(600), countries: ['DE', 'AT'], countryTaxRates };
     sale = await api.armedSale([{ title: 'Mug', price: eur(1_200), taxRate: 19 }], { merchantId, shipping });
@@ -186,7 +190,8 @@ describe('promise: order, mail, receipt, events, export and report have the same
       api.call('POST', `/v1/orders/${orderId}/cancel`, { token, key: randomUUID() });
     expectStatus(200, await setCountry(served, austrian, 'AT'));
     expectStatus(400, await setCountry(unserved, swiss, 'CH'));
-    await Promise.all([austrian.pay(served), swiss.pay(unserved)]);
+    expect(expectStatus(409, await swiss.startPayment(unserved)).reason).toBe('address-needed-to-pay');
+    await austrian.pay(served);
     const tax = [{ rate: 20, country: 'AT', charged: figures(1_500, 300) }];
     expect(await mailOf(served, 'paid')).toContain('Includes VAT at 20% · Austria: €3.00');
     expect(expectStatus(200, await receiptOf(served, austrian))).toMatchObject({
@@ -196,7 +201,5 @@ describe('promise: order, mail, receipt, events, export and report have the same
     });
 
     expectStatus(409, await cancel(served, austrian));
-    expectStatus(202, await cancel(unserved, swiss));
-    expect(await mailOf(unserved, 'closed')).toContain('€18.00');
   });
 });

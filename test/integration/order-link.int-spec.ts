@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { claimsOfOrderLink, endedLoginsKeptDays, personHashOf, type SaleDocument } from '@floodgate/contracts';
+import { RequestError } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { startFulfilment } from '../../apps/fulfilment/src/support/start-fulfilment.js';
@@ -36,7 +37,7 @@ let sale: SaleDocument;
 beforeAll(async () => {
   [at, fulfilment] = [await OrderHarness.start(), await startFulfilment()];
   for (const name of toOrder) client.on(name, (body) => at.service.client.request(name, body));
-  for (const name of ['get-recipient', 'set-recipient', 'add-recipient'] as const)
+  for (const name of ['get-recipient', 'has-recipient', 'set-recipient', 'add-recipient'] as const)
     client.on(name, (body) => fulfilment.client.request(name, body));
   gateway = await startGateway(client);
   sale = await at.sale({ recipient: 'address' }, 100);
@@ -54,6 +55,11 @@ async function place(inSale: SaleDocument, accountId?: string): Promise<Placed> 
   const placed = at.reserved(inSale, accountId);
   await at.database.transaction((tx) => at.purchaseService.place(tx, inSale.saleId, 0, [placed.reservation]));
   return placed;
+}
+
+function payWithoutFulfilment(link: Link) {
+  jest.spyOn(fulfilment.client, 'request').mockRejectedValueOnce(new RequestError('TIMEOUT', 'has-recipient'));
+  return call('startPayment', link);
 }
 
 async function linkTo(order: Placed | Promise<Placed> = at.order(sale)): Promise<Link> {
@@ -156,8 +162,21 @@ describe('an order link', () => {
   it('lasts while the order can be paid, but never outlives the record of ended logins', async () => {
     const link = await linkTo();
     await age(link, '5 days');
+    await call('setRecipient', link);
     expect((await call('startPayment', link)).status).toBe(201);
     expect(expiryOf({ isFree: false, paidAt: null, closedAt: null }, 0)).toBeLessThan(endedLoginsKeptDays * 86_400_000);
+  });
+
+  it('can pay only once the order has the address that its sale asks for', async () => {
+    const link = await linkTo();
+    expect((await call('startPayment', link)).json).toMatchObject({ status: 409, reason: 'address-needed-to-pay' });
+    await call('setRecipient', link);
+    expect((await call('startPayment', link)).status).toBe(201);
+  });
+
+  it('can pay without an address while fulfilment is down', async () => {
+    const link = await linkTo();
+    expect((await payWithoutFulfilment(link)).status).toBe(201);
   });
 
   it('adds a missing address once, and neither reads nor replaces it', async () => {
@@ -230,7 +249,7 @@ describe('an order link', () => {
 
   it("can't refund a paid order", async () => {
     const link = await linkTo();
-    at.provider.settle((await call('startPayment', link)).json.paymentId, 'captured');
+    at.provider.settle((await payWithoutFulfilment(link)).json.paymentId, 'captured');
     expect((await call('checkPayment', link)).json.state).toBe('captured');
     expect((await call('cancelOrder', link)).status).toBe(409);
     expect((await call('cancelOrder', loggedIn(link))).status).toBe(202);

@@ -33,6 +33,19 @@ export function corrected(release: string, recording: Recording, response: ReadR
   if (response.path.endsWith('/wishes')) return asQueueEntry(recording, response);
   if (/\/(?:queue-entry|queue-entries|explain|demand|overview)$/.test(response.path))
     response = forTodaysQueue(recording, response);
+  // A receipt counted money that was charged back as kept.
+  const { money } = (response.body ?? {}) as { money?: { kept?: unknown } };
+  if (response.path.endsWith('/receipt') && money?.kept)
+    response = { ...response, body: { ...(response.body as object), kept: money.kept } };
+  // Every sale now needs all of its codes, so none has that term. The reason why a copy waits has been reworded.
+  if (/^\/v1\/admin\/(?:sales|activities)/.test(response.path)) {
+    const withoutTerm = (name: string, value: unknown): unknown =>
+      (name === 'codes' && (value === null || value === 'all')) ||
+      (name === 'armError' && String(value).includes('can still sell this stock'))
+        ? undefined
+        : value;
+    response = { ...response, body: JSON.parse(JSON.stringify(response.body), withoutTerm) };
+  }
   // The switches' help texts have been reworded.
   if (response.path.startsWith('/v1/admin/switches')) {
     const withoutHelp = (_: string, value: { meaning?: string } | null): unknown => {

@@ -6,6 +6,8 @@ export interface IntendedBreak {
   readonly http?: readonly Pattern[];
   /** Names that no longer exist, as `interface.txt` lists them: `command sale list --limit`. */
   readonly names?: readonly Pattern[];
+  /** Alerts that no longer exist. */
+  readonly alerts?: readonly string[];
 }
 
 /** A string must match exactly. */
@@ -13,6 +15,24 @@ type Pattern = string | RegExp;
 
 /** The only ways in which this version may differ from the last release for a program that follows its docs. */
 export const intendedBreaks: readonly IntendedBreak[] = [
+  {
+    gain: 'An outage pages once, with what buyers cannot do, its cause and the runbook for that cause.',
+    alerts: [
+      'BrokerAway',
+      'CheckoutsRefused',
+      'ClosingStuck',
+      'DeadLetterWaiting',
+      'FallbackFails',
+      'LineStandsStill',
+      'MailServerDown',
+      'MessagesFail',
+      'OutboxStuck',
+      'PostgresAway',
+      'ProviderAway',
+      'RedisAway',
+      'RelayStuck',
+    ],
+  },
   {
     gain: 'Every field states its limit, so clients can check it, and no request can block the gateway.',
     http: [/: (?:body|\w+ parameter|header) .* had (?:maxLength|maxItems|minimum|maximum) none, has -?\d+ now$/],
@@ -31,6 +51,18 @@ export const intendedBreaks: readonly IntendedBreak[] = [
     names: [/^client \S+ (entryToken|lineWatch|nextLineLookMs|placeOf)$/, 'metric floodgate_waiting_line_called'],
   },
   {
+    gain: 'A shop with its own checkout can say so, and its buyers are never offered a second way to pay.',
+    http: [/\/payment may now be "shop"$/],
+  },
+  {
+    gain: "A shop's server can place orders with its key, and a dashboard can read figures without seeing addresses.",
+    http: [/\/rights\/\* may now be "(place-orders|read-figures)"$/],
+  },
+  {
+    gain: 'The health verdict turns bad whenever buyers are harmed, and says so if it knows no cause.',
+    http: [/^GET \/v1\/admin\/health: answer 200: \/causes\/\*\/code may now be "[\w-]+"$/],
+  },
+  {
     gain: 'There is one waitlist with one price rule, so nobody wins at a mistyped price after its correction.',
     http: [
       /^\w+ \/v1\/sales\/\{saleId\}\/wishes: is gone$/,
@@ -39,9 +71,38 @@ export const intendedBreaks: readonly IntendedBreak[] = [
     ],
     names: [/^client \S+ (get|make|remove)Wish$/],
   },
+  {
+    gain: 'A hand-over needs its reference, so two tills can never both be told to hand over one order.',
+    http: [/^POST \/v1\/admin\/orders\/\{id\}\/handed-over: body .*reference/],
+  },
+  {
+    gain: 'Copies with the remaining stock share it, so nobody has to check for other copies and no unit sells twice.',
+    http: ['GET /v1/admin/sales/{id}/units: answer 200: /copies is gone'],
+  },
+  {
+    gain: 'Refunds made outside Floodgate are booked as reported and in any order, and never resell a unit that may have left.',
+    http: [/^POST \/v1\/admin\/orders\/\{id\}\/money: .*UNREPORTED/],
+  },
+  {
+    gain: 'Every voucher on sale has a code, so no buyer is charged and then refunded for lack of one.',
+    http: [
+      /: answer 20\d: \S*\/codesMissing is gone$/,
+      /^\w+ \/v1\/admin\/(sales|activities|rehearsals)\S*: answer 20\d: \S*\/codes is gone$/,
+    ],
+  },
   // The comparison with the last release can't detect the remaining breaks.
+  { gain: 'A copy of an armed sale names its stock and keeps its exclusions, so neither is a surprise.' },
+  { gain: 'The approval of a resubmitted sale names its version, so no unseen price is published.' },
+  { gain: 'Uploads skip used and doubtful rows, refuse rounded codes and import PINs, so every code sold works.' },
+  { gain: 'The gateway guesses no encoding, so a misread header can never hide that a code is redeemed.' },
+  { gain: 'A patch or a deletion loses nothing that it does not name.' },
+  { gain: 'A value that could list several account IDs is refused, so an exclusion never misses them all.' },
+  { gain: 'Held and withdrawn orders are refused in every format, so no goods leave for money that is going back.' },
   { gain: "A person's export leaves out aliases, who may be other people, without being asked to." },
   { gain: "Buyers see a public merchant ID, so they can neither read a merchant's email address nor confirm a guess." },
+  {
+    gain: 'A session sells only its approved quota unless it names its leftovers, so no unit is offered twice or too cheaply.',
+  },
   { gain: 'Removing a staff member requires a decision about their API keys, so none keeps working by accident.' },
   { gain: 'Production requires its public URL, its proxies and consent to test payments, so none can be forgotten.' },
   { gain: "A shop's secret works only for the merchants that it names, so no shop can see another's customers." },

@@ -3,6 +3,7 @@ import * as client from '../../libs/client/src/index.js';
 import * as lean from '../../libs/client/src/lean.js';
 import * as cryptography from '../../libs/client/src/raffle/cryptography.js';
 import * as timeStamp from '../../libs/client/src/raffle/time-stamp/time-stamp.js';
+import * as server from '../../libs/client/src/server.js';
 import * as testing from '../../libs/client/src/testing.js';
 import { files, root } from '../architecture/source.js';
 import { compareWithIntended } from './intended-breaks.js';
@@ -17,6 +18,7 @@ const entries = {
   '.': client,
   './lean': lean,
   './react': react,
+  './server': server,
   './testing': testing,
   './time-stamp': timeStamp,
   './cryptography': cryptography,

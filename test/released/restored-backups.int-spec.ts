@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { Database } from '@floodgate/platform';
-import { createDatabase, eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { createDatabase, startService, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Client, type QueryResult } from 'pg';
 
@@ -56,8 +56,10 @@ describe("a restore of today's data", () => {
 
     expect(await vouchers.import(sale, [...named('a', 3), 'new'])).toMatchObject({ added: 1 });
     expect(await vouchers.fulfilled(await vouchers.paid(sale))).toEqual(['new']);
-    const unlucky = await vouchers.paid(sale);
-    await eventually(async () => expect(await vouchers.seen(unlucky)).toMatchObject({ state: 'RELEASED' }));
+    const { at } = vouchers;
+    const unlucky = at.reserved(sale);
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [unlucky.reservation]));
+    expect(await at.state(unlucky)).toBe('CLOSED out-of-inventory');
     expect(await vouchers.fulfilled(earlier)).toEqual(owned);
   });
 

@@ -71,7 +71,7 @@ export class Api {
     return new Buyer(this, name);
   }
 
-  /** The body of a request that creates a sale. The sale opens now, for ten minutes. */
+  /** The body of a request that creates a sale. The sale opens now, for ten minutes, and has no limits and no winners' window. */
   saleInput(items: Partial<ItemInput>[], changes: Record<string, unknown> = {}): Record<string, unknown> {
     return {
       title: 'Test sale',
@@ -80,6 +80,8 @@ export class Api {
       opensAt: new Date(Date.now() - 1000).toISOString(),
       closesAt: new Date(Date.now() + 600_000).toISOString(),
       paymentWindowSeconds: 600,
+      winnersWindowSeconds: null,
+      afterDecline: 'release',
       limits: {},
       challenge: 'none',
       items: items.map((item, i) => ({
@@ -88,6 +90,7 @@ export class Api {
         kind: 'goods',
         price: { amount: 250, currency: 'GBP' },
         quota: 10,
+        perAccount: null,
         ...item,
       })),
       ...changes,

@@ -62,6 +62,12 @@ export class AppModule {
           url: config.DATABASE_URL,
           ...postgres,
           secrets: { recipient: config.RECIPIENT_KEYS.map(({ secret }) => secret) },
+          keys: {
+            setting: 'RECIPIENT_KEYS',
+            secret: 'recipient',
+            ids: config.RECIPIENT_KEYS.map(({ id }) => id),
+            tables: ['recipient', 'order_export_piece', 'webhook'],
+          },
         }),
         OutboxModule,
       ],

@@ -19,6 +19,8 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'examine-witness': 15_000,
   'examine-notifications': 20_000,
   'start-payment': 10_000,
+  // A payment waits for this, and goes ahead without an answer.
+  'has-recipient': 1_500,
   'change-stock': 10_000,
   'move-sale': 5_000,
   'copy-sale': 10_000,
@@ -42,6 +44,7 @@ const bundled = new Set<RequestName>([
   'get-order',
   'list-reservations',
   'set-recipient',
+  'has-recipient',
   'enter-raffle',
   'get-raffle-entry',
 ]);
@@ -55,6 +58,9 @@ const ofWinners = new Set<RequestName>(['start-payment', 'check-payment', 'list-
 const departureMs = { least: 25, most: 150, steady: 400 };
 /** These wait for no lock and no provider, so their duration shows how busy the machine is. */
 const plainReads = new Set<RequestName>(['get-reservation', 'get-reservations', 'list-reservations']);
+
+/** The error behind a refusal, which the health verdict shows to operators but which buyers must not see. */
+export const errorBehind = new WeakMap<Refusal, string>();
 
 /** Sends requests to the other services. A missing answer becomes a refusal. */
 @Injectable()
@@ -95,9 +101,10 @@ export class Services {
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'FAILED') this.logger.error(error.message);
-      return error.code === 'OVERLOADED'
-        ? refuse('OVERLOADED', 'too-many-requests')
-        : refuse('UNAVAILABLE', 'service-unavailable');
+      if (error.code === 'OVERLOADED') return refuse('OVERLOADED', 'too-many-requests');
+      const refusal = refuse('UNAVAILABLE', 'service-unavailable');
+      errorBehind.set(refusal, error.message);
+      return refusal;
     }
   }
 }

@@ -33,6 +33,12 @@ export class AppModule {
       code: config.CODE_KEYS.map(({ secret }) => secret),
       codeFingerprint: [config.CODE_FINGERPRINT_KEY],
     };
+    const keys = {
+      setting: 'CODE_KEYS',
+      secret: 'code',
+      ids: config.CODE_KEYS.map(({ id }) => id),
+      tables: ['code', 'partner'],
+    };
     const stock = StockModule.with(config);
     const purchase = PurchaseModule.with([stock]);
     const queue = QueueModule.with([stock, purchase]);
@@ -44,7 +50,7 @@ export class AppModule {
       module: AppModule,
       imports: [
         JobsModule,
-        PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres, secrets }),
+        PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres, secrets, keys }),
         OutboxModule,
         DeliveryModule.with([stock, purchase, payment], config),
         RecordsModule.with([stock, purchase, queue, payment], config),

@@ -127,7 +127,7 @@ describe('the configuration of payment providers', () => {
     expect(providerSettings(config).stripe?.publicUrl).toBe('https://shop.example');
   });
 
-  it('is refused without a provider', () => {
-    expect(configSchema.safeParse(base).error?.issues).toHaveLength(1);
+  it('needs no provider, because shops can take the payments', () => {
+    expect(configSchema.safeParse(base).error).toBeUndefined();
   });
 });

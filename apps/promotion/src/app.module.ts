@@ -20,6 +20,7 @@ import { BlockListModule } from './block-list/block-list.module.js';
 import type { Config } from './config.js';
 import { DoctorModule } from './doctor/doctor.module.js';
 import { migrations } from './migrations/migrations.js';
+import { NewSaleModule } from './new-sale/new-sale.module.js';
 import { PersonModule } from './person/person.module.js';
 import { PictureModule } from './picture/picture.module.js';
 import { RehearsalModule } from './rehearsal/rehearsal.module.js';
@@ -61,6 +62,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     AuditLogModule,
     BlockListModule,
     DoctorModule,
+    NewSaleModule,
     PersonModule,
     PictureModule,
     RehearsalModule,

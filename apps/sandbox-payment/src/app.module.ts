@@ -45,7 +45,10 @@ export class AppModule {
         { provide: ApiKey, useFactory: () => new ApiKey(config.SANDBOX_API_KEY) },
         {
           provide: CheckoutUrls,
-          useFactory: () => new CheckoutUrls(config.PUBLIC_URL ?? `http://${config.HOST}:${config.PORT}`),
+          useFactory: () => {
+            const host = config.HOST.includes(':') ? `[${config.HOST}]` : config.HOST;
+            return new CheckoutUrls(config.PUBLIC_URL ?? `http://${host}:${config.PORT}`);
+          },
         },
         {
           provide: CallbackRelay,

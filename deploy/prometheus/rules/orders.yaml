@@ -1,15 +1,7 @@
-# Postgres and the sagas: whether orders come to their end. Each alert has a page in docs/runbooks.
+# Postgres and the sagas: whether orders come to their end.
 groups:
   - name: floodgate-orders
     rules:
-      - alert: PostgresAway
-        expr: |
-          max(floodgate_postgres_up) == 0
-        for: 15s
-        labels: { severity: page, role: cause }
-        annotations:
-          summary: 'order cannot reach Postgres'
-          runbook: docs/runbooks/postgres-away.md
       - alert: TransactionOld
         expr: |
           max(floodgate_postgres_oldest_transaction_seconds) > 60
@@ -23,21 +15,14 @@ groups:
         labels: { severity: page, role: effect }
         annotations:
           summary: 'unpaid orders are closed {{ $value | humanizeDuration }} late'
-          runbook: docs/runbooks/close-lag.md
-      - alert: ClosingStuck
-        expr: |
-          max(floodgate_closing_oldest_seconds) > 600
-        labels: { severity: warn, role: effect }
-        annotations:
-          summary: 'an order has been closing for {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/closing-stuck.md
+          runbook: docs/runbooks/orders.md#unpaid-orders-close-late
       - alert: SagaStuck
         expr: |
           max by (kind) (floodgate_saga_stuck_oldest_seconds) > 300
         labels: { severity: page, role: effect }
         annotations:
           summary: 'a saga has been {{ $labels.kind }} for {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/saga-stuck.md
+          runbook: docs/runbooks/orders.md#an-order-is-stuck
       - alert: CodesWait
         expr: |
           max(floodgate_code_claim_oldest_seconds) > 60
@@ -45,7 +30,7 @@ groups:
         labels: { severity: warn, role: effect }
         annotations:
           summary: 'a paid buyer has waited {{ $value | humanizeDuration }} for a code'
-          runbook: docs/runbooks/codes-wait.md
+          runbook: docs/runbooks/orders.md#a-buyer-is-waiting-for-codes
       - alert: RefundFailed
         expr: |
           max(floodgate_refunds_failed) > 0
@@ -59,7 +44,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: 'the server of a merchant has refused an event for {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/webhook-refuses.md
+          runbook: docs/runbooks/integrations.md#a-webhook-endpoint-rejects-events
       # From the metrics of the Postgres operator (CloudNativePG) and its plugin for backups.
       - alert: BackupFailed
         expr: |
@@ -77,4 +62,4 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: 'a replica of Postgres is {{ $value | humanizeDuration }} behind'
-          runbook: docs/runbooks/replication-lag.md
+          runbook: docs/runbooks/postgres.md#a-replica-is-behind

@@ -1,24 +1,7 @@
-# Payment providers, mail servers, partners and merchants: whether work with other systems progresses. Each alert has a page in docs/runbooks.
+# Payment providers, mail servers, partners and merchants: whether work with other systems progresses.
 groups:
   - name: floodgate-outside
     rules:
-      - alert: ProviderAway
-        expr: |
-          max by (provider) (floodgate:provider_down) == 1
-        for: 15s
-        labels: { severity: page, role: effect }
-        annotations:
-          summary: '{{ $labels.provider }} is down, so buyers cannot pay with it'
-          runbook: docs/runbooks/provider-away.md
-      # A buyer's failed checkout prompts a trial, so a product that the account has never had must not page: our probe must agree.
-      - alert: CheckoutsRefused
-        expr: |
-          sum by (provider) (increase(floodgate_checkouts_total{outcome="trial-refused"}[5m])) > 0
-          unless max by (provider) (floodgate_provider_down) == 0
-        labels: { severity: page }
-        annotations:
-          summary: '{{ $labels.provider }} is refusing checkouts, so buyers cannot pay'
-          runbook: docs/runbooks/checkouts-refused.md
       # Catches what our probe can't, such as one missing product or a sale's currency. Buyers can cause it, so it doesn't page.
       - alert: SomeCheckoutsRefused
         expr: |
@@ -30,7 +13,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.provider }} is refusing some buyers' checkouts"
-          runbook: docs/runbooks/some-checkouts-refused.md
+          runbook: docs/runbooks/payment-provider.md#some-checkouts-fail
       # Calls with the purpose `later` are meant to wait while buyers need the budget.
       - alert: ProviderLimitReached
         expr: |
@@ -40,7 +23,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.purpose }} a payment exceed the provider's limit"
-          runbook: docs/runbooks/provider-limit-reached.md
+          runbook: docs/runbooks/payment-provider.md#the-rate-limit-is-reached
       # Strangers can send wrong webhooks at any time, so the alert also needs payments that wait for theirs.
       - alert: NoticesRefused
         expr: |
@@ -51,16 +34,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: '{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider }} are refused'
-          runbook: docs/runbooks/notices-refused.md
-      # A failure that nothing renews counts as an outage for 45 s, so a single one does not page.
-      - alert: MailServerDown
-        expr: |
-          max by (stream) (floodgate_mail_server_down) == 1
-        for: 1m
-        labels: { severity: page }
-        annotations:
-          summary: 'the mail server is not accepting {{ $labels.stream }} emails'
-          runbook: docs/runbooks/mail-server-down.md
+          runbook: docs/runbooks/payment-provider.md#webhooks-are-missing-or-rejected
       # The delay gives the mails of an outage time to leave.
       - alert: MailsWait
         expr: |
@@ -69,7 +43,7 @@ groups:
         labels: { severity: warn, role: effect }
         annotations:
           summary: 'an order email has waited {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/mails-wait.md
+          runbook: docs/runbooks/email.md#emails-are-waiting
       - alert: RemindersDropped
         expr: |
           max(floodgate_reminders_dropped) > 0
@@ -77,21 +51,21 @@ groups:
         labels: { severity: ticket, role: effect }
         annotations:
           summary: 'reminders not sent before their sale opened: {{ $value }}'
-          runbook: docs/runbooks/reminders-dropped.md
+          runbook: docs/runbooks/email.md#reminders-were-dropped
       - alert: PartnerWaits
         expr: |
           max(floodgate_partner_task_oldest_seconds) > 900
         labels: { severity: warn, role: effect }
         annotations:
           summary: "a partner's order has waited {{ $value | humanizeDuration }} for its codes or its callback"
-          runbook: docs/runbooks/partner-waits.md
+          runbook: docs/runbooks/integrations.md#a-partner-is-waiting
       - alert: ExportStuck
         expr: |
           max(floodgate_order_export_oldest_seconds) > 1800
         labels: { severity: ticket, role: effect }
         annotations:
           summary: 'a file with orders has been incomplete for {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/export-stuck.md
+          runbook: docs/runbooks/integrations.md#an-export-is-stuck
       - alert: RaffleDrawWaits
         expr: |
           max by (sale) (floodgate_raffle_draw_waiting_seconds) > 300

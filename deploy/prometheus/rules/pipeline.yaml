@@ -49,10 +49,6 @@ groups:
         expr: |
           sum by (namespace) (rate(floodgate_refusals_total{code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
             / clamp_min(sum by (namespace) (rate(floodgate_requests_total[6h])), 1e-3)
-      # 1 while a provider is down, and otherwise absent. Only our own probe decides, because buyers can make their own checkouts fail.
-      - record: floodgate:provider_down
-        expr: |
-          max by (namespace, provider) (floodgate_provider_down) == 1
       # 1 while a RabbitMQ node is so low on the resource that the cluster blocks publishers.
       - record: floodgate:broker_alarm
         expr: |

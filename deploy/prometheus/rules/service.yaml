@@ -1,8 +1,8 @@
-# The processes, and how buyers see them. Each alert has a page in docs/runbooks.
+# The processes, and how buyers see them.
 groups:
   - name: floodgate-service
     rules:
-      # Orders whose messages failed are late, too. MessagesFail reports them.
+      # Orders whose messages failed are late, too. BuyersFailing reports them.
       - alert: OrdersSlow
         expr: |
           histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[1m]))) > 5
@@ -11,7 +11,7 @@ groups:
         labels: { severity: page, role: effect }
         annotations:
           summary: 'from 202 to the order it takes {{ $value | humanizeDuration }} (p99)'
-          runbook: docs/runbooks/orders-slow.md
+          runbook: docs/runbooks/orders.md#orders-are-slow
       - alert: UnavailableFast
         expr: |
           max(floodgate:unavailable:ratio_rate5m > 0.0144 and floodgate:unavailable:ratio_rate1h > 0.0144)
@@ -19,7 +19,7 @@ groups:
         labels: { severity: page, role: effect }
         annotations:
           summary: '{{ $value | humanizePercentage }} of requests are answered "not now"'
-          runbook: docs/runbooks/unavailable-fast.md
+          runbook: docs/runbooks/gateway.md#requests-are-failing
       - alert: UnavailableSlow
         expr: |
           max(floodgate:unavailable:ratio_rate30m > 0.006 and floodgate:unavailable:ratio_rate6h > 0.006)
@@ -27,7 +27,7 @@ groups:
         labels: { severity: ticket, role: effect }
         annotations:
           summary: '{{ $value | humanizePercentage }} of requests are answered "not now", for hours'
-          runbook: docs/runbooks/unavailable-slow.md
+          runbook: docs/runbooks/gateway.md#requests-are-failing
       # A pod that is gone has no `up`, so each service needs its own absent(). An alert names an instance only while others still answer.
       - alert: ServiceDown
         expr: |
@@ -42,7 +42,7 @@ groups:
           ) == 0
           or (up{job="floodgate"} == 0 and on (service) up{job="floodgate"} == 1)
         for: 30s
-        labels: { severity: page }
+        labels: { severity: page, cause: service-down }
         annotations:
           summary: >-
             {{ if $labels.instance }}one instance of {{ $labels.service }} does not answer{{ else }}no instance of {{ $labels.service }} answers{{ end }}
@@ -53,7 +53,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: 'always fires, to confirm that alerts are delivered'
-          runbook: docs/runbooks/watchdog.md
+          runbook: docs/runbooks/alerting.md#the-heartbeat-has-stopped
       # Notification counts the watchdog alerts that it could have sent on. Alertmanager sends this alert to the chat itself.
       - alert: AlertsUndelivered
         expr: |
@@ -62,7 +62,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'other alerts reach no channel'
-          runbook: docs/runbooks/alerts-undelivered.md
+          runbook: docs/runbooks/alerting.md#alerts-reach-no-channel
       - alert: EventLoopSlow
         expr: |
           max by (service) (nodejs_eventloop_lag_p99_seconds) > 0.2
@@ -70,7 +70,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: 'the event loop of {{ $labels.service }} is {{ $value | humanizeDuration }} late (p99)'
-          runbook: docs/runbooks/event-loop-slow.md
+          runbook: docs/runbooks/gateway.md#a-process-is-short-of-cpu
       - alert: NearlyFull
         expr: |
           max by (class) (floodgate_in_flight / on (service, instance, class) floodgate_in_flight_limit) > 0.8
@@ -78,18 +78,7 @@ groups:
         labels: { severity: warn, role: effect }
         annotations:
           summary: '{{ $labels.class }} are at {{ $value | humanizePercentage }} of their concurrency limit'
-          runbook: docs/runbooks/nearly-full.md
-      - alert: LineStandsStill
-        expr: |
-          max(floodgate_waiting_line_stalled_seconds) > 30
-        for: 30s
-        labels: { severity: page, role: effect }
-        annotations:
-          summary: >-
-            a buyer queue has served nobody for {{ $value | humanizeDuration }}
-            {{- range query "topk(1, floodgate_dispatcher_lag_seconds > 30)" }}; sale {{ .Labels.sale }} is furthest behind{{ end }}
-            {{- range query "max(floodgate_postgres_oldest_transaction_seconds) > 30" }}; a Postgres transaction has been open for {{ .Value | humanizeDuration }} and may hold a lock{{ end }}
-          runbook: docs/runbooks/line-stands-still.md
+          runbook: docs/runbooks/gateway.md#a-gateway-is-nearly-full
       - alert: BoardStale
         expr: |
           min(floodgate_sale_cache_current) == 0
@@ -97,7 +86,7 @@ groups:
         labels: { severity: warn, role: effect }
         annotations:
           summary: 'a gateway has no current sale status'
-          runbook: docs/runbooks/board-stale.md
+          runbook: docs/runbooks/gateway.md#the-sale-cache-is-stale
       - alert: ClockSkew
         expr: |
           max by (server) (abs(floodgate_clock_skew_seconds)) > 0.5
@@ -113,7 +102,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: '{{ $value }} requests per second are refused because of their sender'
-          runbook: docs/runbooks/bot-wave.md
+          runbook: docs/runbooks/gateway.md#bots
       # From the metrics of cert-manager, which renews a certificate when a third of its time is left.
       - alert: CertificateExpires
         expr: |
@@ -122,7 +111,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: 'the certificate {{ $labels.name }} expires in {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/certificate-expires.md
+          runbook: docs/runbooks/certificates.md#in-kubernetes
       # The job runs every five minutes, so two runs have failed.
       - alert: PreScalingFails
         expr: |
@@ -130,11 +119,11 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: 'the job pre-scale has not succeeded for more than 12 minutes'
-          runbook: docs/runbooks/pre-scaling-fails.md
+          runbook: docs/runbooks/pre-scaling.md#the-job-is-failing
       - alert: PreScalingMissed
         expr: |
           floodgate:pre_scale_age_seconds > 720 and on () min(floodgate_next_sale_seconds) < 1800
         labels: { severity: page }
         annotations:
           summary: 'a sale is near or open, and the job pre-scale has not succeeded for more than 12 minutes'
-          runbook: docs/runbooks/pre-scaling-missed.md
+          runbook: docs/runbooks/pre-scaling.md#a-sale-is-near

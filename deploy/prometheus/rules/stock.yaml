@@ -1,4 +1,4 @@
-# Promises about units and money: a fault here is never noise. Each alert has a page in docs/runbooks.
+# Promises about units and money: a fault here is never noise.
 groups:
   - name: floodgate-stock
     rules:
@@ -8,7 +8,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: '{{ $value }} units of sale {{ $labels.sale }} are promised beyond its quota'
-          runbook: docs/runbooks/oversold.md
+          runbook: docs/runbooks/stock.md#a-sale-is-oversold
       - alert: StockUnaccounted
         expr: |
           floodgate_stock_unaccounted_units != 0
@@ -16,7 +16,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: '{{ $value }} units of sale {{ $labels.sale }} are unaccounted for'
-          runbook: docs/runbooks/stock-unaccounted.md
+          runbook: docs/runbooks/stock.md#units-are-unaccounted-for
       - alert: RedisOffersTooMuch
         expr: |
           -max by (sale) (floodgate:available_difference) > 0
@@ -24,7 +24,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'Redis offers {{ $value }} units of sale {{ $labels.sale }} that Postgres does not have free'
-          runbook: docs/runbooks/redis-offers-too-much.md
+          runbook: docs/runbooks/stock.md#redis-offers-too-much
       - alert: DriftStays
         expr: |
           max by (sale) (floodgate:available_difference) != 0
@@ -35,7 +35,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'Redis and Postgres differ by {{ $value }} units in sale {{ $labels.sale }} though nothing is under way'
-          runbook: docs/runbooks/drift-stays.md
+          runbook: docs/runbooks/stock.md#redis-and-postgres-differ
       # Two comparisons have seen it: a single one may have fallen into the moment in which a message was neither waiting nor taken up.
       - alert: RecordsDiffer
         expr: |
@@ -43,7 +43,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'Redis and Postgres have differed over single reservations or counters for {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/records-differ.md
+          runbook: docs/runbooks/stock.md#redis-and-postgres-differ
       # While a sale is busy it cannot be compared: half an hour is longer than any opening.
       - alert: DriftUnread
         expr: |
@@ -52,7 +52,7 @@ groups:
         labels: { severity: ticket, role: effect }
         annotations:
           summary: '{{ $value }} live sales could not be compared with Redis for half an hour'
-          runbook: docs/runbooks/drift-unread.md
+          runbook: docs/runbooks/stock.md#a-sale-cannot-be-compared
       - alert: ReservationForgotten
         expr: |
           max(floodgate_reservation_unconfirmed_oldest_seconds) > 180
@@ -60,7 +60,7 @@ groups:
         labels: { severity: page, role: effect }
         annotations:
           summary: 'a reservation has waited {{ $value | humanizeDuration }} for its order'
-          runbook: docs/runbooks/reservation-forgotten.md
+          runbook: docs/runbooks/stock.md#a-reservation-has-no-order
       - alert: SettlementDiffers
         # Every instance reports the same count. Looking back keeps the alert firing through a restart.
         expr: |
@@ -75,4 +75,4 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: 'an ended sale has been in Redis {{ $value | humanizeDuration }} too long'
-          runbook: docs/runbooks/sale-not-archived.md
+          runbook: docs/runbooks/redis.md#a-sale-is-not-archived

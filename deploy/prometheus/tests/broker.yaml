@@ -5,74 +5,6 @@ evaluation_interval: 30s
 tests:
   - interval: 30s
     input_series:
-      - series: 'floodgate_publisher_state{state="up",service="order"}'
-        values: '1x40'
-      - series: 'floodgate_broker_away_seconds{service="order"}'
-        values: '30+30x40'
-      - series: 'floodgate_transport{transport="none",service="order"}'
-        values: '0x5 1x34'
-      - series: 'floodgate_outbox_messages{service="order"}'
-        values: '120x40'
-      - series: 'floodgate_fallback_calls_total{to="seckill",outcome="UNROUTABLE"}'
-        values: '0+30x40'
-      - series: 'floodgate_fallback_calls_total{to="promotion",outcome="answered"}'
-        values: '0+30x40'
-    alert_rule_test:
-      - alertname: BrokerAway
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { 'role': 'cause', 'severity': 'page' }
-            exp_annotations:
-              summary: 'order cannot publish, for 2m 30s; the sale goes on by HTTP; 120 messages wait in outboxes'
-              runbook: docs/runbooks/broker-away.md
-      - alertname: BrokerAway
-        eval_time: 4m
-        exp_alerts:
-          - exp_labels: { 'role': 'cause', 'severity': 'page' }
-            exp_annotations:
-              summary: 'order cannot publish, for 4m 30s; the HTTP fallback is off; 120 messages wait in outboxes'
-              runbook: docs/runbooks/broker-away.md
-      - alertname: FallbackFails
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { 'to': 'seckill', 'severity': 'page' }
-            exp_annotations:
-              summary: 'the broker is down, and 100% of the calls to seckill by HTTP fail'
-              runbook: docs/runbooks/fallback-fails.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_broker_away_seconds{service="gateway"}'
-        values: '0x40'
-      - series: 'floodgate_fallback_calls_total{to="seckill",outcome="UNROUTABLE"}'
-        values: '0+30x40'
-    alert_rule_test:
-      - alertname: FallbackFails
-        eval_time: 5m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_publisher_state{state="up",service="order"}'
-        values: '0x40'
-    alert_rule_test:
-      - alertname: BrokerAway
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { 'role': 'cause', 'severity': 'page' }
-            exp_annotations:
-              summary: 'order cannot publish'
-              runbook: docs/runbooks/broker-away.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_publisher_state{state="up",service="order"}'
-        values: '1x40'
-      - series: 'floodgate_publisher_state{state="down",service="order"}'
-        values: '0x40'
-    alert_rule_test:
-      - alertname: BrokerAway
-        eval_time: 2m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
       - series: 'floodgate_confirm_seconds_bucket{le="0.25",service="seckill",instance="i"}'
         values: '0x40'
       - series: 'floodgate_confirm_seconds_bucket{le="0.5",service="seckill",instance="i"}'
@@ -88,7 +20,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'warn', 'service': 'seckill' }
             exp_annotations:
               summary: 'the broker confirms to seckill in 950ms (p99)'
-              runbook: docs/runbooks/confirm-slow.md
+              runbook: docs/runbooks/rabbitmq.md#publisher-confirms-are-slow
+
   - interval: 30s
     input_series:
       - series: 'floodgate_confirm_seconds_bucket{le="0.25",service="seckill",instance="i"}'
@@ -103,6 +36,7 @@ tests:
       - alertname: ConfirmSlow
         eval_time: 5m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_published_total{message="place-order",outcome="UNROUTABLE",service="seckill"}'
@@ -114,7 +48,8 @@ tests:
           - exp_labels: { 'severity': 'page', 'message': 'place-order' }
             exp_annotations:
               summary: 'place-order is not routed to any RabbitMQ queue'
-              runbook: docs/runbooks/unroutable.md
+              runbook: docs/runbooks/rabbitmq.md#a-message-is-unroutable
+
   - interval: 30s
     input_series:
       - series: 'floodgate_published_total{message="place-order",outcome="UNROUTABLE",service="seckill"}'
@@ -123,6 +58,7 @@ tests:
       - alertname: Unroutable
         eval_time: 90s
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_consumer_up{service="order",queue="order.place-order",instance="a"}'
@@ -136,7 +72,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page', 'service': 'order', 'queue': 'order.place-order' }
             exp_annotations:
               summary: 'order is not consuming RabbitMQ queue order.place-order'
-              runbook: docs/runbooks/consumer-down.md
+              runbook: docs/runbooks/messages.md#a-consumer-is-down
+
   - interval: 30s
     input_series:
       - series: 'floodgate_consumer_up{service="order",queue="order.place-order",instance="a"}'
@@ -147,6 +84,7 @@ tests:
       - alertname: ConsumerDown
         eval_time: 3m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_queue_messages{queue="order.place-order",kind="ready",service="order"}'
@@ -164,7 +102,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page', 'queue': 'order.place-order', 'service': 'order' }
             exp_annotations:
               summary: 'RabbitMQ queue order.place-order would need 5m 0s to drain'
-              runbook: docs/runbooks/queue-stands-still.md
+              runbook: docs/runbooks/messages.md#a-rabbitmq-queue-is-backed-up
+
   - interval: 30s
     input_series:
       - series: 'floodgate_queue_messages{queue="order.place-order",kind="ready",service="order"}'
@@ -179,6 +118,7 @@ tests:
       - alertname: QueueStandsStill
         eval_time: 5m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_message_age_seconds_bucket{le="10",queue="order.place-order",service="order"}'
@@ -194,7 +134,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'warn', 'queue': 'order.place-order' }
             exp_annotations:
               summary: 'messages in RabbitMQ queue order.place-order are 59.5s old when consumed (p99)'
-              runbook: docs/runbooks/messages-old.md
+              runbook: docs/runbooks/messages.md#a-rabbitmq-queue-is-backed-up
+
   - interval: 30s
     input_series:
       - series: 'floodgate_message_age_seconds_bucket{le="10",queue="notification.tell-buyer",service="notification"}'
@@ -207,88 +148,7 @@ tests:
       - alertname: MessagesOld
         eval_time: 5m
         exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_dead_letters_waiting{service="order"}'
-        values: '0 0 2x40'
-    alert_rule_test:
-      - alertname: DeadLetterWaiting
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { 'severity': 'page' }
-            exp_annotations:
-              summary: '2 dead letters need a decision'
-              runbook: docs/runbooks/dead-letter-waiting.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_dead_letters_waiting{service="order"}'
-        values: '0x40'
-    alert_rule_test:
-      - alertname: DeadLetterWaiting
-        eval_time: 2m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_outbox_oldest_seconds{service="promotion"}'
-        values: '45x40'
-    alert_rule_test:
-      - alertname: OutboxStuck
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: { 'role': 'effect', 'severity': 'page', 'service': 'promotion' }
-            exp_annotations:
-              summary: 'promotion has had a message in its outbox for 45s'
-              runbook: docs/runbooks/outbox-stuck.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_outbox_oldest_seconds{service="promotion"}'
-        values: '29x40'
-    alert_rule_test:
-      - alertname: OutboxStuck
-        eval_time: 1m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_relay_oldest_seconds{lane="s1:0",service="seckill"}'
-        values: '11x40'
-    alert_rule_test:
-      - alertname: RelayStuck
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: { 'role': 'effect', 'severity': 'warn', 'lane': 's1:0' }
-            exp_annotations:
-              summary: 'lane s1:0 has a reservation without a confirm for 11s'
-              runbook: docs/runbooks/relay-stuck.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_relay_oldest_seconds{lane="s1:0",service="seckill"}'
-        values: '10x40'
-    alert_rule_test:
-      - alertname: RelayStuck
-        eval_time: 1m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_repeated_failures{queue="order.place-order",error="error: not on the list",service="order",instance="a"}'
-        values: '2x40'
-      - series: 'floodgate_repeated_failures{queue="order.place-order",error="error: not on the list",service="order",instance="b"}'
-        values: '1x40'
-    alert_rule_test:
-      - alertname: MessagesFail
-        eval_time: 30s
-        exp_alerts:
-          - exp_labels: { 'severity': 'page', 'queue': 'order.place-order', 'error': 'error: not on the list' }
-            exp_annotations:
-              summary: 'messages in RabbitMQ queue order.place-order keep failing: error: not on the list'
-              runbook: docs/runbooks/messages-fail.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_messages_handled_total{queue="order.place-order",outcome="retried",service="order"}'
-        values: '0+10x40'
-    alert_rule_test:
-      - alertname: MessagesFail
-        eval_time: 5m
-        exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'rabbitmq_disk_space_available_bytes{instance="rabbitmq-0"}'
@@ -306,7 +166,8 @@ tests:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
               summary: "the broker's free disk space is 120% of the limit at which it stops"
-              runbook: docs/runbooks/broker-disk-full.md
+              runbook: docs/runbooks/rabbitmq.md#the-disk-is-filling-up
+
   - interval: 30s
     input_series:
       - series: 'rabbitmq_disk_space_available_bytes{instance="rabbitmq-0"}'

@@ -19,7 +19,7 @@ tests:
           - exp_labels: { severity: warn, role: effect, sale: s1 }
             exp_annotations:
               summary: 'the dispatcher has been behind on sale s1 for 3m 0s'
-              runbook: docs/runbooks/dispatcher-behind.md
+              runbook: docs/runbooks/orders.md#the-dispatcher-is-behind
 
   # Outages have alerts of their own.
   - interval: 30s
@@ -65,14 +65,14 @@ tests:
           - exp_labels: { severity: warn, role: effect }
             exp_annotations:
               summary: 'guests have to wait 10m 0s for a login code'
-              runbook: docs/runbooks/login-backlog.md
+              runbook: docs/runbooks/email.md#login-codes-are-late
       - alertname: PaymentBacklog
         eval_time: 1m
         exp_alerts:
           - exp_labels: { severity: warn, role: effect, provider: stripe }
             exp_annotations:
               summary: 'buyers have to wait 5m 0s to pay with stripe'
-              runbook: docs/runbooks/payment-backlog.md
+              runbook: docs/runbooks/payment-provider.md#buyers-are-waiting-to-pay
 
   # Telling winners when it is their turn to pay is not an outage.
   - interval: 30s

@@ -15,7 +15,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: 'the proxy is not responding, so visitors may be unable to reach the shop'
-              runbook: docs/runbooks/edge-down.md
+              runbook: docs/runbooks/proxy.md#the-proxy-is-down
 
   # The crowd outgrows the proxy.
   - interval: 30s
@@ -32,7 +32,7 @@ tests:
           - exp_labels: { severity: warn }
             exp_annotations:
               summary: 'the proxy is using 93% of its connections'
-              runbook: docs/runbooks/edge-nearly-full.md
+              runbook: docs/runbooks/proxy.md#connections-are-running-out
 
   # Only lasting refusals count: not a burst at the opening, shed streams or a bot.
   - interval: 30s
@@ -53,7 +53,7 @@ tests:
           - exp_labels: { severity: warn, role: effect, service: gateway, class: payments, reason: overloaded }
             exp_annotations:
               summary: 'the proxy refuses 5 requests per second (payments, overloaded)'
-              runbook: docs/runbooks/edge-refuses-requests.md
+              runbook: docs/runbooks/proxy.md#requests-are-refused
 
   # A 90-day certificate with 29 days left is about to be renewed.
   - interval: 1m
@@ -89,7 +89,7 @@ tests:
           - exp_labels: { severity: ticket, name: shop.example }
             exp_annotations:
               summary: 'the certificate for shop.example expires in 14d 0h 0m 0s'
-              runbook: docs/runbooks/edge-certificate-expires.md
+              runbook: docs/runbooks/certificates.md#on-one-server
 
   # The alert continues after the expiry.
   - interval: 1m
@@ -105,4 +105,4 @@ tests:
           - exp_labels: { severity: ticket, name: shop.example }
             exp_annotations:
               summary: 'the certificate for shop.example has expired'
-              runbook: docs/runbooks/edge-certificate-expires.md
+              runbook: docs/runbooks/certificates.md#on-one-server

@@ -22,27 +22,27 @@ tests:
       - alertname: ServiceDown
         eval_time: 90s
         exp_alerts:
-          - exp_labels: { severity: page, service: gateway }
+          - exp_labels: { cause: service-down, severity: page, service: gateway }
             exp_annotations:
               summary: 'no instance of gateway answers'
               runbook: docs/runbooks/service-down.md
-          - exp_labels: { severity: page, service: promotion }
+          - exp_labels: { cause: service-down, severity: page, service: promotion }
             exp_annotations:
               summary: 'no instance of promotion answers'
               runbook: docs/runbooks/service-down.md
-          - exp_labels: { severity: page, service: seckill }
+          - exp_labels: { cause: service-down, severity: page, service: seckill }
             exp_annotations:
               summary: 'no instance of seckill answers'
               runbook: docs/runbooks/service-down.md
-          - exp_labels: { severity: page, service: order }
+          - exp_labels: { cause: service-down, severity: page, service: order }
             exp_annotations:
               summary: 'no instance of order answers'
               runbook: docs/runbooks/service-down.md
-          - exp_labels: { severity: page, service: fulfilment }
+          - exp_labels: { cause: service-down, severity: page, service: fulfilment }
             exp_annotations:
               summary: 'no instance of fulfilment answers'
               runbook: docs/runbooks/service-down.md
-          - exp_labels: { severity: page, service: notification }
+          - exp_labels: { cause: service-down, severity: page, service: notification }
             exp_annotations:
               summary: 'no instance of notification answers'
               runbook: docs/runbooks/service-down.md
@@ -72,11 +72,11 @@ tests:
       - alertname: ServiceDown
         eval_time: 40s
         exp_alerts:
-          - exp_labels: { severity: page, job: floodgate, service: gateway, instance: b }
+          - exp_labels: { cause: service-down, severity: page, job: floodgate, service: gateway, instance: b }
             exp_annotations:
               summary: 'one instance of gateway does not answer'
               runbook: docs/runbooks/service-down.md
-          - exp_labels: { severity: page, service: seckill }
+          - exp_labels: { cause: service-down, severity: page, service: seckill }
             exp_annotations:
               summary: 'no instance of seckill answers'
               runbook: docs/runbooks/service-down.md
@@ -96,7 +96,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: 'other alerts reach no channel'
-              runbook: docs/runbooks/alerts-undelivered.md
+              runbook: docs/runbooks/alerting.md#alerts-reach-no-channel
 
   # The job succeeds for the last time after five minutes, and a sale opens after an hour. The job of another environment works.
   - interval: 1m
@@ -119,7 +119,7 @@ tests:
           - exp_labels: { severity: warn }
             exp_annotations:
               summary: 'the job pre-scale has not succeeded for more than 12 minutes'
-              runbook: docs/runbooks/pre-scaling-fails.md
+              runbook: docs/runbooks/pre-scaling.md#the-job-is-failing
       - { alertname: PreScalingMissed, eval_time: 20m, exp_alerts: [] }
       - alertname: PreScalingMissed
         eval_time: 35m
@@ -127,7 +127,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: 'a sale is near or open, and the job pre-scale has not succeeded for more than 12 minutes'
-              runbook: docs/runbooks/pre-scaling-missed.md
+              runbook: docs/runbooks/pre-scaling.md#a-sale-is-near
 
   # The job has never succeeded.
   - interval: 1m
@@ -143,4 +143,4 @@ tests:
           - exp_labels: { severity: warn }
             exp_annotations:
               summary: 'the job pre-scale has not succeeded for more than 12 minutes'
-              runbook: docs/runbooks/pre-scaling-fails.md
+              runbook: docs/runbooks/pre-scaling.md#the-job-is-failing

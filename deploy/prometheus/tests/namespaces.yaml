@@ -24,7 +24,7 @@ tests:
           - exp_labels: { severity: page, role: effect, queue: order.place-order, service: order }
             exp_annotations:
               summary: 'RabbitMQ queue order.place-order has messages, and none is processed'
-              runbook: docs/runbooks/queue-stands-still.md
+              runbook: docs/runbooks/messages.md#a-rabbitmq-queue-is-backed-up
     promql_expr_test:
       # A busy installation does not hide one that is stuck, and the broker's namespace does not look stuck.
       - expr: floodgate:queue_drain_seconds

@@ -5,30 +5,6 @@ evaluation_interval: 30s
 tests:
   - interval: 30s
     input_series:
-      - series: 'floodgate_postgres_up{service="order",instance="a"}'
-        values: '0x40'
-      - series: 'floodgate_postgres_up{service="order",instance="b"}'
-        values: '0x40'
-    alert_rule_test:
-      - alertname: PostgresAway
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { 'role': 'cause', 'severity': 'page' }
-            exp_annotations:
-              summary: 'order cannot reach Postgres'
-              runbook: docs/runbooks/postgres-away.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_postgres_up{service="order",instance="a"}'
-        values: '0x40'
-      - series: 'floodgate_postgres_up{service="order",instance="b"}'
-        values: '1x40'
-    alert_rule_test:
-      - alertname: PostgresAway
-        eval_time: 2m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
       - series: 'floodgate_postgres_oldest_transaction_seconds{service="order"}'
         values: '61x40'
     alert_rule_test:
@@ -39,6 +15,7 @@ tests:
             exp_annotations:
               summary: 'a transaction has been open for 1m 1s'
               runbook: docs/runbooks/transaction-old.md
+
   - interval: 30s
     input_series:
       - series: 'floodgate_postgres_oldest_transaction_seconds{service="order"}'
@@ -47,6 +24,7 @@ tests:
       - alertname: TransactionOld
         eval_time: 1m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_close_lag_seconds{service="order"}'
@@ -58,7 +36,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
               summary: 'unpaid orders are closed 1m 1s late'
-              runbook: docs/runbooks/close-lag.md
+              runbook: docs/runbooks/orders.md#unpaid-orders-close-late
+
   - interval: 30s
     input_series:
       - series: 'floodgate_close_lag_seconds{service="order"}'
@@ -67,26 +46,7 @@ tests:
       - alertname: CloseLag
         eval_time: 1m
         exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_closing_oldest_seconds{service="order"}'
-        values: '601x40'
-    alert_rule_test:
-      - alertname: ClosingStuck
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: { 'role': 'effect', 'severity': 'warn' }
-            exp_annotations:
-              summary: 'an order has been closing for 10m 1s'
-              runbook: docs/runbooks/closing-stuck.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_closing_oldest_seconds{service="order"}'
-        values: '600x40'
-    alert_rule_test:
-      - alertname: ClosingStuck
-        eval_time: 1m
-        exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_saga_stuck_oldest_seconds{kind="refunding",service="order"}'
@@ -98,7 +58,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page', 'kind': 'refunding' }
             exp_annotations:
               summary: 'a saga has been refunding for 5m 1s'
-              runbook: docs/runbooks/saga-stuck.md
+              runbook: docs/runbooks/orders.md#an-order-is-stuck
+
   - interval: 30s
     input_series:
       - series: 'floodgate_saga_stuck_oldest_seconds{kind="refunding",service="order"}'
@@ -107,6 +68,7 @@ tests:
       - alertname: SagaStuck
         eval_time: 1m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_code_claim_oldest_seconds{service="order"}'
@@ -118,7 +80,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'warn' }
             exp_annotations:
               summary: 'a paid buyer has waited 1m 30s for a code'
-              runbook: docs/runbooks/codes-wait.md
+              runbook: docs/runbooks/orders.md#a-buyer-is-waiting-for-codes
+
   - interval: 30s
     input_series:
       - series: 'floodgate_code_claim_oldest_seconds{service="order"}'
@@ -127,6 +90,7 @@ tests:
       - alertname: CodesWait
         eval_time: 3m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_refunds_failed{service="order",instance="a"}'
@@ -141,6 +105,7 @@ tests:
             exp_annotations:
               summary: '2 refunds did not reach their buyers'
               runbook: docs/runbooks/refund-failed.md
+
   - interval: 30s
     input_series:
       - series: 'floodgate_refunds_failed{service="order",instance="a"}'
@@ -149,6 +114,7 @@ tests:
       - alertname: RefundFailed
         eval_time: 1m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_webhook_refusing_seconds{service="fulfilment"}'
@@ -163,7 +129,8 @@ tests:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
               summary: 'the server of a merchant has refused an event for 1h 0m 50s'
-              runbook: docs/runbooks/webhook-refuses.md
+              runbook: docs/runbooks/integrations.md#a-webhook-endpoint-rejects-events
+
   - interval: 30s
     input_series:
       - series: 'cnpg_pg_replication_lag{pod="postgres-1"}'
@@ -177,7 +144,8 @@ tests:
           - exp_labels: { 'severity': 'warn' }
             exp_annotations:
               summary: 'a replica of Postgres is 31s behind'
-              runbook: docs/runbooks/replication-lag.md
+              runbook: docs/runbooks/postgres.md#a-replica-is-behind
+
   - interval: 30s
     input_series:
       - series: 'cnpg_pg_replication_lag{pod="postgres-2"}'

@@ -19,7 +19,7 @@ tests:
           - exp_labels: { severity: warn, purpose: open }
             exp_annotations:
               summary: "25% of the calls to open a payment exceed the provider's limit"
-              runbook: docs/runbooks/provider-limit-reached.md
+              runbook: docs/runbooks/payment-provider.md#the-rate-limit-is-reached
 
   # The secret of Stripe's webhook is wrong. A stranger sends notices in the name of Alipay, which has no payments.
   - interval: 30s
@@ -40,7 +40,7 @@ tests:
           - exp_labels: { severity: warn, provider: stripe }
             exp_annotations:
               summary: '100% of the webhooks of stripe are refused'
-              runbook: docs/runbooks/notices-refused.md
+              runbook: docs/runbooks/payment-provider.md#webhooks-are-missing-or-rejected
 
   # The quota is used up for twenty minutes, and the mails leave within three more. The second server fails once.
   - interval: 15s
@@ -54,15 +54,6 @@ tests:
       - series: 'floodgate_mail_oldest_seconds'
         values: '0+15x92 0x30'
     alert_rule_test:
-      - { alertname: MailServerDown, eval_time: 1m, exp_alerts: [] }
-      - alertname: MailServerDown
-        eval_time: 1m30s
-        exp_alerts:
-          - exp_labels: { severity: page, stream: transactional }
-            exp_annotations:
-              summary: 'the mail server is not accepting transactional emails'
-              runbook: docs/runbooks/mail-server-down.md
-      - { alertname: MailServerDown, eval_time: 21m, exp_alerts: [] }
       - { alertname: MailsWait, eval_time: 20m30s, exp_alerts: [] }
       - { alertname: MailsWait, eval_time: 23m, exp_alerts: [] }
 
@@ -85,7 +76,7 @@ tests:
           - exp_labels: { severity: warn, role: effect }
             exp_annotations:
               summary: 'an order email has waited 21m 0s'
-              runbook: docs/runbooks/mails-wait.md
+              runbook: docs/runbooks/email.md#emails-are-waiting
       - { alertname: RemindersDropped, eval_time: 9m, exp_alerts: [] }
       - alertname: RemindersDropped
         eval_time: 11m
@@ -93,7 +84,7 @@ tests:
           - exp_labels: { severity: ticket, role: effect }
             exp_annotations:
               summary: 'reminders not sent before their sale opened: 420'
-              runbook: docs/runbooks/reminders-dropped.md
+              runbook: docs/runbooks/email.md#reminders-were-dropped
 
   # A callback and an export do not progress.
   - interval: 1m
@@ -110,7 +101,7 @@ tests:
           - exp_labels: { severity: warn, role: effect }
             exp_annotations:
               summary: "a partner's order has waited 16m 0s for its codes or its callback"
-              runbook: docs/runbooks/partner-waits.md
+              runbook: docs/runbooks/integrations.md#a-partner-is-waiting
       - { alertname: ExportStuck, eval_time: 30m, exp_alerts: [] }
       - alertname: ExportStuck
         eval_time: 31m
@@ -118,7 +109,7 @@ tests:
           - exp_labels: { severity: ticket, role: effect }
             exp_annotations:
               summary: 'a file with orders has been incomplete for 31m 0s'
-              runbook: docs/runbooks/export-stuck.md
+              runbook: docs/runbooks/integrations.md#an-export-is-stuck
 
   # The beacon is away for ten minutes. Two instances report the same raffle, and another raffle still takes entries.
   - interval: 1m

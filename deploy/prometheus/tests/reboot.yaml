@@ -19,20 +19,16 @@ tests:
         values: '0x11 1x80'
       - series: 'up{job="floodgate",service="notification"}'
         values: '0x11 1x80'
-      - series: 'floodgate_postgres_up'
-        values: '_x12 0x17 1x60'
-      - series: 'floodgate_redis_up'
-        values: '_x12 0x17 1x60'
-      - series: 'floodgate_publisher_state{state="up",service="order"}'
-        values: '_x12 0x17 1x60'
+      - series: 'floodgate_health_failing{step="order",cause="postgres-down"}'
+        values: '_x12 4x17 stale'
+      - series: 'floodgate_health_cause{cause="outbox-stuck",subject="promotion"}'
+        values: '_x12 1x17 stale'
       - series: 'floodgate_consumer_up{queue="order.place-order",service="order"}'
         values: '_x12 0x17 1x60'
       - series: 'floodgate_lanes_closed'
         values: '_x12 1x17 0x60'
       - series: 'floodgate_sale_cache_current'
         values: '_x12 0x17 1x60'
-      - series: 'floodgate_outbox_oldest_seconds{service="order"}'
-        values: '_x12 200x17 0x60'
       - series: 'floodgate_clock_skew_seconds{server="postgres"}'
         values: '_x12 1x17 0x60'
       - series: 'floodgate_close_lag_seconds'
@@ -56,14 +52,12 @@ tests:
         eval_time: 7m
         exp_samples:
           - { labels: '{alertname="ServiceDown"}', value: 6 }
-          - { labels: '{alertname="PostgresAway"}', value: 1 }
-          - { labels: '{alertname="RedisAway"}', value: 1 }
-          - { labels: '{alertname="BrokerAway"}', value: 1 }
+          - { labels: '{alertname="BuyersFailing"}', value: 1 }
+          - { labels: '{alertname="PipelineFault"}', value: 1 }
           - { labels: '{alertname="ConsumerDown"}', value: 1 }
           - { labels: '{alertname="FenceActive"}', value: 1 }
           - { labels: '{alertname="BoardStale"}', value: 1 }
           - { labels: '{alertname="CloseLag"}', value: 1 }
-          - { labels: '{alertname="OutboxStuck"}', value: 1 }
           - { labels: '{alertname="ClockSkew"}', value: 1 }
           - { labels: '{alertname="AlertsUndelivered"}', value: 1 }
           - { labels: '{alertname="EdgeRefusesRequests"}', value: 1 }
@@ -78,14 +72,19 @@ tests:
     input_series:
       - series: 'floodgate_edge_boot_timestamp_seconds'
         values: '-30+0x9 stale _x2 -30+0x80'
-      - series: 'floodgate_postgres_up'
-        values: '0x60'
+      - series: 'floodgate_health_failing{step="order",cause="postgres-down",runbook="docs/runbooks/postgres.md#postgres-is-down-or-rejecting-writes"}'
+        values: '4x60'
     alert_rule_test:
       - { alertname: ServerRebooted, eval_time: 4m30s, exp_alerts: [] }
-      - alertname: PostgresAway
+      - alertname: BuyersFailing
         eval_time: 4m30s
         exp_alerts:
-          - exp_labels: { severity: page, role: cause }
+          - exp_labels:
+              {
+                severity: page,
+                cause: postgres-down,
+                runbook: 'docs/runbooks/postgres.md#postgres-is-down-or-rejecting-writes',
+              }
             exp_annotations:
-              summary: 'order cannot reach Postgres'
-              runbook: docs/runbooks/postgres-away.md
+              summary: 'failing for buyers: order; cause: postgres-down'
+              runbook: docs/runbooks/postgres.md#postgres-is-down-or-rejecting-writes

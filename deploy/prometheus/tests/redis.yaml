@@ -5,26 +5,6 @@ evaluation_interval: 30s
 tests:
   - interval: 30s
     input_series:
-      - series: 'floodgate_redis_up{service="seckill"}'
-        values: '0x40'
-    alert_rule_test:
-      - alertname: RedisAway
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: { 'role': 'cause', 'severity': 'page' }
-            exp_annotations:
-              summary: 'Redis does not answer'
-              runbook: docs/runbooks/redis-away.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_redis_up{service="seckill"}'
-        values: '1 0 1x40'
-    alert_rule_test:
-      - alertname: RedisAway
-        eval_time: 2m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
       - series: 'floodgate_lanes_closed{service="seckill"}'
         values: '2x40'
     alert_rule_test:
@@ -34,7 +14,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
               summary: '2 lanes are closed: Redis may have lost data'
-              runbook: docs/runbooks/fence-active.md
+              runbook: docs/runbooks/redis.md#lanes-are-closed
+
   - interval: 30s
     input_series:
       - series: 'floodgate_lanes_closed{service="seckill"}'
@@ -43,6 +24,7 @@ tests:
       - alertname: FenceActive
         eval_time: 2m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_memory_bytes{kind="used",service="seckill"}'
@@ -56,7 +38,8 @@ tests:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
               summary: 'Redis uses 80% of its memory'
-              runbook: docs/runbooks/redis-memory-high.md
+              runbook: docs/runbooks/redis.md#memory-is-running-out
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_memory_bytes{kind="used",service="seckill"}'
@@ -67,6 +50,7 @@ tests:
       - alertname: RedisMemoryHigh
         eval_time: 3m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_may_evict{service="seckill"}'
@@ -80,7 +64,8 @@ tests:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
               summary: 'Redis may evict reservations'
-              runbook: docs/runbooks/redis-may-evict.md
+              runbook: docs/runbooks/redis.md#redis-may-evict-keys
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_may_evict{service="seckill"}'
@@ -94,7 +79,8 @@ tests:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
               summary: 'Redis may evict reservations'
-              runbook: docs/runbooks/redis-may-evict.md
+              runbook: docs/runbooks/redis.md#redis-may-evict-keys
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_may_evict{service="seckill"}'
@@ -105,6 +91,7 @@ tests:
       - alertname: RedisMayEvict
         eval_time: 1m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_log_failed{service="seckill"}'
@@ -116,7 +103,8 @@ tests:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
               summary: 'Redis does not write its append-only file'
-              runbook: docs/runbooks/redis-log-failed.md
+              runbook: docs/runbooks/redis.md#redis-cannot-write
+
   - interval: 30s
     input_series:
       - series: 'floodgate_redis_log_failed{service="seckill"}'

@@ -16,7 +16,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'ticket' }
             exp_annotations:
               summary: '1% of requests are answered "not now", for hours'
-              runbook: docs/runbooks/unavailable-slow.md
+              runbook: docs/runbooks/gateway.md#requests-are-failing
+
   - interval: 1m
     input_series:
       - series: 'floodgate_refusals_total{code="OVERLOADED",scope="",service="gateway"}'
@@ -27,6 +28,7 @@ tests:
       - alertname: UnavailableSlow
         eval_time: 6h30m
         exp_alerts: []
+
   - interval: 5m
     input_series:
       - series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{pod="postgres-1"}'
@@ -44,6 +46,7 @@ tests:
               runbook: docs/runbooks/backup-failed.md
       - { alertname: BackupFailed, eval_time: 40h, exp_alerts: [] }
       - { alertname: BackupFailed, eval_time: 52h, exp_alerts: *backup }
+
   - interval: 5m
     input_series:
       - series: 'certmanager_certificate_expiration_timestamp_seconds{name="edge",namespace="floodgate"}'
@@ -58,4 +61,4 @@ tests:
           - exp_labels: { 'severity': 'ticket', 'name': 'edge' }
             exp_annotations:
               summary: 'the certificate edge expires in 13d 12h 0m 0s'
-              runbook: docs/runbooks/certificate-expires.md
+              runbook: docs/runbooks/certificates.md#in-kubernetes

@@ -20,7 +20,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
               summary: 'from 202 to the order it takes 9.5s (p99)'
-              runbook: docs/runbooks/orders-slow.md
+              runbook: docs/runbooks/orders.md#orders-are-slow
+
   - interval: 30s
     input_series:
       - series: 'floodgate_accepted_to_decided_seconds_bucket{le="2.5",service="order",instance="i"}'
@@ -35,6 +36,7 @@ tests:
       - alertname: OrdersSlow
         eval_time: 10m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_refusals_total{code="UNAVAILABLE",scope="",service="gateway"}'
@@ -48,7 +50,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
               summary: '2% of requests are answered "not now"'
-              runbook: docs/runbooks/unavailable-fast.md
+              runbook: docs/runbooks/gateway.md#requests-are-failing
+
   - interval: 30s
     input_series:
       - series: 'floodgate_refusals_total{code="SOLD_OUT",scope="",service="gateway"}'
@@ -59,6 +62,7 @@ tests:
       - alertname: UnavailableFast
         eval_time: 70m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'up{job="floodgate",service="order",instance="i"}'
@@ -70,7 +74,8 @@ tests:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
               summary: 'always fires, to confirm that alerts are delivered'
-              runbook: docs/runbooks/watchdog.md
+              runbook: docs/runbooks/alerting.md#the-heartbeat-has-stopped
+
   - interval: 30s
     input_series:
       - series: 'up{job="another",instance="i"}'
@@ -79,6 +84,7 @@ tests:
       - alertname: Watchdog
         eval_time: 2m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'nodejs_eventloop_lag_p99_seconds{service="gateway",instance="i"}'
@@ -90,7 +96,8 @@ tests:
           - exp_labels: { 'severity': 'warn', 'service': 'gateway' }
             exp_annotations:
               summary: 'the event loop of gateway is 250ms late (p99)'
-              runbook: docs/runbooks/event-loop-slow.md
+              runbook: docs/runbooks/gateway.md#a-process-is-short-of-cpu
+
   - interval: 30s
     input_series:
       - series: 'nodejs_eventloop_lag_p99_seconds{service="gateway",instance="i"}'
@@ -99,6 +106,7 @@ tests:
       - alertname: EventLoopSlow
         eval_time: 4m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_in_flight{class="reads",service="gateway",instance="i"}'
@@ -112,7 +120,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'warn', 'class': 'reads' }
             exp_annotations:
               summary: 'reads are at 90% of their concurrency limit'
-              runbook: docs/runbooks/nearly-full.md
+              runbook: docs/runbooks/gateway.md#a-gateway-is-nearly-full
+
   - interval: 30s
     input_series:
       - series: 'floodgate_in_flight{class="reads",service="gateway",instance="i"}'
@@ -123,6 +132,7 @@ tests:
       - alertname: NearlyFull
         eval_time: 2m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_sale_cache_current{service="gateway",instance="a"}'
@@ -136,7 +146,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'warn' }
             exp_annotations:
               summary: 'a gateway has no current sale status'
-              runbook: docs/runbooks/board-stale.md
+              runbook: docs/runbooks/gateway.md#the-sale-cache-is-stale
+
   - interval: 30s
     input_series:
       - series: 'floodgate_sale_cache_current{service="gateway",instance="a"}'
@@ -147,6 +158,7 @@ tests:
       - alertname: BoardStale
         eval_time: 2m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_clock_skew_seconds{server="redis",service="seckill"}'
@@ -159,6 +171,7 @@ tests:
             exp_annotations:
               summary: 'the clock of redis is 0.75 s off'
               runbook: docs/runbooks/clock-skew.md
+
   - interval: 30s
     input_series:
       - series: 'floodgate_clock_skew_seconds{server="redis",service="seckill"}'
@@ -167,6 +180,7 @@ tests:
       - alertname: ClockSkew
         eval_time: 3m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_refusals_total{code="RATE_LIMITED",scope="",service="gateway"}'
@@ -180,7 +194,8 @@ tests:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
               summary: '100 requests per second are refused because of their sender'
-              runbook: docs/runbooks/bot-wave.md
+              runbook: docs/runbooks/gateway.md#bots
+
   - interval: 30s
     input_series:
       - series: 'floodgate_refusals_total{code="RATE_LIMITED",scope="",service="gateway"}'
@@ -190,24 +205,4 @@ tests:
     alert_rule_test:
       - alertname: BotWave
         eval_time: 10m
-        exp_alerts: []
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_waiting_line_stalled_seconds{service="order",instance="i"}'
-        values: '0 0 30 60 90 120 150'
-    alert_rule_test:
-      - alertname: LineStandsStill
-        eval_time: 3m
-        exp_alerts:
-          - exp_labels: { 'role': 'effect', 'severity': 'page' }
-            exp_annotations:
-              summary: 'a buyer queue has served nobody for 2m 30s'
-              runbook: docs/runbooks/line-stands-still.md
-  - interval: 30s
-    input_series:
-      - series: 'floodgate_waiting_line_stalled_seconds{service="order",instance="i"}'
-        values: '0 10 20 0 10 20 0'
-    alert_rule_test:
-      - alertname: LineStandsStill
-        eval_time: 3m
         exp_alerts: []

@@ -20,23 +20,6 @@ tests:
       - { alertname: RedisOffersTooMuch, eval_time: 4m, exp_alerts: [] }
       - { alertname: DriftStays, eval_time: 4m, exp_alerts: [] }
 
-  # A rule refuses a part of the orders. Their third attempt fails 11 s after the first.
-  - interval: 5s
-    input_series:
-      - series: 'floodgate_repeated_failures{queue="order.place-order",error="error: account is not on the list",service="order"}'
-        values: '_x3 4+3x40'
-      - series: 'floodgate_dead_letters_waiting{service="order"}'
-        values: '0x40'
-    alert_rule_test:
-      - alertname: MessagesFail
-        eval_time: 20s
-        exp_alerts:
-          - exp_labels:
-              { 'severity': 'page', 'queue': 'order.place-order', 'error': 'error: account is not on the list' }
-            exp_annotations:
-              summary: 'messages in RabbitMQ queue order.place-order keep failing: error: account is not on the list'
-              runbook: docs/runbooks/messages-fail.md
-
   # The rule was removed, and the refused orders were made 30 s late.
   - interval: 5s
     input_series:
@@ -50,7 +33,6 @@ tests:
         values: '0+10x60'
     alert_rule_test:
       - { alertname: OrdersSlow, eval_time: 5m, exp_alerts: [] }
-      - { alertname: MessagesFail, eval_time: 3m, exp_alerts: [] }
 
   # The only consumer hangs. The other services still count its queue.
   - interval: 5s
@@ -74,7 +56,7 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page', 'queue': 'order.place-order', 'service': 'order' }
             exp_annotations:
               summary: 'RabbitMQ queue order.place-order has messages, and none is processed'
-              runbook: docs/runbooks/queue-stands-still.md
+              runbook: docs/runbooks/messages.md#a-rabbitmq-queue-is-backed-up
 
   # The same, counted by the broker: it also knows the messages that the hanging consumer has taken up.
   - interval: 5s
@@ -103,9 +85,8 @@ tests:
         values: '900x60'
     alert_rule_test:
       - { alertname: QueueStandsStill, eval_time: 5m, exp_alerts: [] }
-      - { alertname: MessagesFail, eval_time: 5m, exp_alerts: [] }
 
-  # The broker is away for all services: one alert, before the others.
+  # The broker is down. Its effects wait long enough for the verdict to name it.
   - interval: 5s
     input_series:
       - series: 'floodgate_publisher_state{state="up",service="gateway"}'
@@ -117,13 +98,6 @@ tests:
       - series: 'floodgate_sale_cache_current{service="gateway"}'
         values: '1 0x60'
     alert_rule_test:
-      - alertname: BrokerAway
-        eval_time: 20s
-        exp_alerts:
-          - exp_labels: { 'role': 'cause', 'severity': 'page' }
-            exp_annotations:
-              summary: 'gateway, order cannot publish'
-              runbook: docs/runbooks/broker-away.md
       - { alertname: ConsumerDown, eval_time: 20s, exp_alerts: [] }
       - { alertname: BoardStale, eval_time: 20s, exp_alerts: [] }
 

@@ -14,7 +14,8 @@ tests:
           - exp_labels: { 'severity': 'page', 'sale': 's1', 'service': 'order' }
             exp_annotations:
               summary: '3 units of sale s1 are promised beyond its quota'
-              runbook: docs/runbooks/oversold.md
+              runbook: docs/runbooks/stock.md#a-sale-is-oversold
+
   - interval: 30s
     input_series:
       - series: 'floodgate_oversold_units{sale="s1",service="order"}'
@@ -23,6 +24,7 @@ tests:
       - alertname: Oversold
         eval_time: 2m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_stock_unaccounted_units{sale="s1",service="order"}'
@@ -34,7 +36,8 @@ tests:
           - exp_labels: { 'severity': 'page', 'sale': 's1', 'service': 'order' }
             exp_annotations:
               summary: '-2 units of sale s1 are unaccounted for'
-              runbook: docs/runbooks/stock-unaccounted.md
+              runbook: docs/runbooks/stock.md#units-are-unaccounted-for
+
   - interval: 30s
     input_series:
       - series: 'floodgate_stock_unaccounted_units{sale="s1",service="order"}'
@@ -43,6 +46,7 @@ tests:
       - alertname: StockUnaccounted
         eval_time: 3m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_available_difference{sale="s1",service="order"}'
@@ -54,7 +58,8 @@ tests:
           - exp_labels: { 'severity': 'page', 'sale': 's1' }
             exp_annotations:
               summary: 'Redis offers 2 units of sale s1 that Postgres does not have free'
-              runbook: docs/runbooks/redis-offers-too-much.md
+              runbook: docs/runbooks/stock.md#redis-offers-too-much
+
   - interval: 30s
     input_series:
       - series: 'floodgate_available_difference{sale="s1",service="order"}'
@@ -63,6 +68,7 @@ tests:
       - alertname: RedisOffersTooMuch
         eval_time: 2m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_available_difference{sale="s1",service="order"}'
@@ -82,7 +88,8 @@ tests:
           - exp_labels: { 'severity': 'page', 'sale': 's1' }
             exp_annotations:
               summary: 'Redis and Postgres differ by 2 units in sale s1 though nothing is under way'
-              runbook: docs/runbooks/drift-stays.md
+              runbook: docs/runbooks/stock.md#redis-and-postgres-differ
+
   - interval: 30s
     input_series:
       - series: 'floodgate_available_difference{sale="s1",service="order"}'
@@ -99,6 +106,7 @@ tests:
       - alertname: DriftStays
         eval_time: 4m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_drift_oldest_seconds{service="order",instance="a"}'
@@ -112,7 +120,8 @@ tests:
           - exp_labels: { 'severity': 'page' }
             exp_annotations:
               summary: 'Redis and Postgres have differed over single reservations or counters for 2m 30s'
-              runbook: docs/runbooks/records-differ.md
+              runbook: docs/runbooks/stock.md#redis-and-postgres-differ
+
   - interval: 30s
     input_series:
       - series: 'floodgate_drift_oldest_seconds{service="order",instance="a"}'
@@ -124,6 +133,7 @@ tests:
       - alertname: RecordsDiffer
         eval_time: 3m
         exp_alerts: []
+
   - interval: 60s
     input_series:
       - series: 'floodgate_drift_sales_unread{service="order"}'
@@ -135,7 +145,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'ticket' }
             exp_annotations:
               summary: '2 live sales could not be compared with Redis for half an hour'
-              runbook: docs/runbooks/drift-unread.md
+              runbook: docs/runbooks/stock.md#a-sale-cannot-be-compared
+
   - interval: 60s
     input_series:
       - series: 'floodgate_drift_sales_unread{service="order"}'
@@ -144,6 +155,7 @@ tests:
       - alertname: DriftUnread
         eval_time: 31m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_reservation_unconfirmed_oldest_seconds{service="seckill"}'
@@ -155,7 +167,8 @@ tests:
           - exp_labels: { 'role': 'effect', 'severity': 'page' }
             exp_annotations:
               summary: 'a reservation has waited 3m 20s for its order'
-              runbook: docs/runbooks/reservation-forgotten.md
+              runbook: docs/runbooks/stock.md#a-reservation-has-no-order
+
   - interval: 30s
     input_series:
       - series: 'floodgate_reservation_unconfirmed_oldest_seconds{service="seckill"}'
@@ -164,6 +177,7 @@ tests:
       - alertname: ReservationForgotten
         eval_time: 4m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_settlement_differences{provider="sandbox",kind="not-here",service="order",instance="a"}'
@@ -178,6 +192,7 @@ tests:
             exp_annotations:
               summary: '2 differences (not-here) with sandbox'
               runbook: docs/runbooks/settlement-differs.md
+
   - interval: 30s
     input_series:
       - series: 'floodgate_settlement_differences{provider="sandbox",kind="not-here",service="order"}'
@@ -186,6 +201,7 @@ tests:
       - alertname: SettlementDiffers
         eval_time: 1m
         exp_alerts: []
+
   - interval: 30s
     input_series:
       - series: 'floodgate_archive_overdue_seconds{service="order"}'
@@ -197,7 +213,8 @@ tests:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
               summary: 'an ended sale has been in Redis 1d 1h 0m 0s too long'
-              runbook: docs/runbooks/sale-not-archived.md
+              runbook: docs/runbooks/redis.md#a-sale-is-not-archived
+
   - interval: 30s
     input_series:
       - series: 'floodgate_archive_overdue_seconds{service="order"}'

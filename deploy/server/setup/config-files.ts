@@ -3,7 +3,7 @@ import { totalmem } from 'node:os';
 import path from 'node:path';
 
 import { withProxyMemory } from './proxy-memory.ts';
-import { providersOf, questions, type Answers } from './questions.ts';
+import { hasMailServer, providersOf, questions, type Answers } from './questions.ts';
 
 const deploy = path.resolve(import.meta.dirname, '../..');
 const read = (name: string): string => readFileSync(path.join(deploy, name), 'utf8');
@@ -74,7 +74,8 @@ function paymentSettings(answers: Answers): string {
 }
 
 /** The routes of all installations. The alerts that notification cannot deliver go to the owner's mailbox, instead of a chat. */
-function alertmanagerConfig({ OWNER_MAIL, MAIL_FROM, MAIL_SERVER = '', MAIL_USER, SHOP_HOST }: Answers): string {
+function alertmanagerConfig(answers: Answers): string {
+  const { OWNER_MAIL, MAIL_FROM, MAIL_SERVER = '', MAIL_USER, SHOP_HOST } = answers;
   const [routes = ''] = read('alertmanager/alertmanager.yaml').split(/^(?: {2}#.*\n)* {2}- name: chat$/m);
   const mail = {
     to: OWNER_MAIL,
@@ -93,6 +94,6 @@ function alertmanagerConfig({ OWNER_MAIL, MAIL_FROM, MAIL_SERVER = '', MAIL_USER
   };
   return (
     routes.replaceAll('receiver: chat', 'receiver: owner') +
-    lines('  - name: owner', `    email_configs: [${JSON.stringify(mail)}]`)
+    lines('  - name: owner', `    email_configs: ${JSON.stringify(hasMailServer(answers) ? [mail] : [])}`)
   );
 }

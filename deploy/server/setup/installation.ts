@@ -5,7 +5,7 @@ import { parseEnv } from 'node:util';
 
 import { secretFiles } from '../../make-secrets.mjs';
 import { configFiles, smtpUrl } from './config-files.ts';
-import { questions, type Answers, type Question } from './questions.ts';
+import { hasMailServer, questions, type Answers, type Question } from './questions.ts';
 
 /** An error that the user can correct. It is printed without a stack trace. */
 export class SetupError extends Error {}
@@ -95,7 +95,7 @@ export class Installation {
     }
     // Compose needs the file even if the mail server needs no login.
     if (!this.has('secrets/MAIL_PASSWORD')) this.write('secrets/MAIL_PASSWORD', '');
-    this.write('secrets/SMTP_URL', smtpUrl(answers));
+    Object.assign(plain, this.saveMail(answers));
     for (const [name, text] of Object.entries(configFiles(answers)))
       this.write(name, text, name === 'floodgate-server' ? 0o755 : 0o644);
     this.write('.env', withSettings(this.envText(), plain), 0o600);
@@ -103,6 +103,15 @@ export class Installation {
 
   saveRecoveryKey(key: string): void {
     this.write(recoveryKeyFile, key, 0o600);
+  }
+
+  /** @returns the settings that turn email off, or on again. Without `MAIL_FROM`, Compose gives no service a secret for email */
+  private saveMail(answers: Answers): Answers {
+    const wasOff = this.has('secrets/SMTP_URL') && this.read('secrets/SMTP_URL') === '';
+    const hasMail = hasMailServer(answers);
+    this.write('secrets/SMTP_URL', hasMail ? smtpUrl(answers) : '');
+    if (!hasMail) return { BUYER_MAIL: '', MAIL_FROM: '', STAFF_MAIL_LOGIN: 'false' };
+    return wasOff ? { BUYER_MAIL: firstSettings['BUYER_MAIL']!, STAFF_MAIL_LOGIN: 'true' } : {};
   }
 
   private envText(): string {

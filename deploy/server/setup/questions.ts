@@ -19,6 +19,7 @@ export interface Question {
 
 export const providerNames: readonly string[] = ['stripe', 'alipay', 'wechat-pay', 'sandbox'];
 export const providersOf = (answers: Answers): string[] => answers['PAYMENT_PROVIDERS']?.split(',') ?? [];
+export const hasMailServer = (answers: Answers): boolean => answers['MAIL_SERVER'] !== 'none';
 
 const label = '[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?';
 const domain = `(?:${label}\\.)+[a-z][a-z0-9-]+`;
@@ -31,12 +32,13 @@ const like =
 
 function checkMailServer(value: string): string | null {
   const port = Number(new RegExp(`^${label}(?:\\.${label})*:(\\d{1,5})$`, 'i').exec(value)?.[1]);
-  return port >= 1 && port <= 65_535 ? null : 'must be a host with its port, such as mail.example.com:587';
+  const isValid = value === 'none' || (port >= 1 && port <= 65_535);
+  return isValid ? null : 'must be a host with its port, such as mail.example.com:587, or none';
 }
 
 function checkProviders(value: string): string | null {
-  const isKnown = value.split(',').every((name) => providerNames.includes(name));
-  return isKnown ? null : `must be some of ${providerNames.join(', ')}, with commas between and no blanks`;
+  const isKnown = value === 'none' || value.split(',').every((name) => providerNames.includes(name));
+  return isKnown ? null : `must be some of ${providerNames.join(', ')}, with commas between and no blanks, or none`;
 }
 
 const ofProvider = (provider: string, questions: readonly Question[]): Question[] =>
@@ -63,21 +65,32 @@ export const questions: readonly Question[] = [
   {
     name: 'MAIL_SERVER',
     option: 'mail-server',
-    text: 'Mail server with its port, such as mail.example.com:587',
+    text: 'Mail server with its port, such as mail.example.com:587, or none',
     check: checkMailServer,
   },
-  { name: 'MAIL_USER', option: 'mail-user', text: 'User at the mail server, if it needs one', isOptional: true },
-  { name: 'MAIL_PASSWORD', text: 'Password at the mail server', isNeeded: (answers) => Boolean(answers['MAIL_USER']) },
+  {
+    name: 'MAIL_USER',
+    option: 'mail-user',
+    text: 'User at the mail server, if it needs one',
+    isOptional: true,
+    isNeeded: hasMailServer,
+  },
+  {
+    name: 'MAIL_PASSWORD',
+    text: 'Password at the mail server',
+    isNeeded: (answers) => hasMailServer(answers) && Boolean(answers['MAIL_USER']),
+  },
   {
     name: 'MAIL_FROM',
     option: 'mail-from',
     text: 'Sender of the mails, such as Shop <sales@shop.example.com>',
+    isNeeded: hasMailServer,
     check: like(`${address}|[^<>]*<${address}>`, 'must be an address, or Name <address>'),
   },
   {
     name: 'PAYMENT_PROVIDERS',
     option: 'payments',
-    text: 'Payment providers: stripe, alipay or wechat-pay, with commas between',
+    text: 'Payment providers: stripe, alipay or wechat-pay, with commas between, or none',
     check: checkProviders,
   },
   ...ofProvider('stripe', [

@@ -1,8 +1,7 @@
+import { orderOf, signCustomerToken, verifyWebhook } from '@floodgate/client/server';
 import { Body, Controller, Headers, Param, Post } from '@nestjs/common';
 import { Ctx, CustomerService, OrderService, ProductVariantService, RequestContext } from '@vendure/core';
 import { SessionService, UnauthorizedError, type Customer } from '@vendure/core';
-import { SignJWT } from 'jose';
-import { Webhook } from 'standardwebhooks';
 import { accountOf, options, startCheckout } from './floodgate.js';
 import { OrderSync, orThrow } from './order-sync.js';
 
@@ -20,9 +19,7 @@ export class FloodgateController {
   @Post('token')
   async token(@Ctx() ctx: RequestContext): Promise<object> {
     const customer = await this.customer(ctx);
-    const jwt = new SignJWT({ sub: accountOf(customer), email: customer.emailAddress });
-    jwt.setProtectedHeader({ alg: 'HS256' }).setIssuedAt().setExpirationTime('600s');
-    return { token: await jwt.sign(Buffer.from(options.loginSecret)), expiresInSeconds: 600 };
+    return signCustomerToken(options.loginSecret, { id: accountOf(customer), email: customer.emailAddress });
   }
 
   /** Makes a win the customer's active order. Only its ID comes from the browser. */
@@ -45,12 +42,9 @@ export class FloodgateController {
   /** An event only says which order to look at, so repeated and reordered ones are harmless. */
   @Post('events')
   async event(@Body() body: Buffer, @Headers() headers: Record<string, string>): Promise<void> {
-    try {
-      new Webhook(options.webhookSecret).verify(body, headers);
-    } catch {
-      throw new UnauthorizedError();
-    }
-    await this.sync.schedule(JSON.parse(body.toString()).data?.id);
+    const event = verifyWebhook(options.webhookSecret, body, headers);
+    if (!event) throw new UnauthorizedError();
+    await this.sync.schedule(orderOf(event)?.id);
   }
 
   private async customer(ctx: RequestContext): Promise<Customer> {

@@ -1,8 +1,9 @@
+import type { ShopOrder } from '@floodgate/client/server';
 import { PluginCommonModule, VendurePlugin } from '@vendure/core';
 import type { FulfillmentProcess, OrderItemPriceCalculationStrategy, OrderProcess } from '@vendure/core';
 import { raw } from 'express';
 import { FloodgateController } from './floodgate.controller.js';
-import { floodgate, options, startCheckout, type Drop, type Options } from './floodgate.js';
+import { floodgate, options, startCheckout, type Options } from './floodgate.js';
 import { OrderSync } from './order-sync.js';
 
 /** Before the customer is charged, holds their win and checks that the basket still matches it. */
@@ -18,13 +19,13 @@ const holdBeforePayment: OrderProcess<never> = {
   },
 };
 
-/** A parcel leaves only once Floodgate has recorded it, so no refund can put its units back on sale. */
+/** Reporting parcels is optional, but lets Floodgate stop an order that has ended or is on hold. */
 const reportBeforeShipping: FulfillmentProcess<never> = {
   async onTransitionStart(from, to, { orders, fulfillment }) {
     const ids = orders.flatMap((order) => order.customFields.floodgateId ?? []);
     if (from !== 'Pending' || to === 'Cancelled' || ids.length === 0) return;
     const parcels = ids.map((orderId) => ({ orderId, trackingNumber: fulfillment.trackingCode || undefined }));
-    const { invalid } = await floodgate<{ invalid: number }>('parcels?step=shipped', { parcels });
+    const { invalid } = await floodgate('moveParcels', { query: { step: 'shipped' }, body: { parcels } });
     return invalid === 0 || "Floodgate hasn't cleared this order for shipping";
   },
 };
@@ -32,7 +33,7 @@ const reportBeforeShipping: FulfillmentProcess<never> = {
 const withDropPrices = (regular: OrderItemPriceCalculationStrategy): OrderItemPriceCalculationStrategy => ({
   init: (injector) => regular.init?.(injector),
   calculateUnitPrice(ctx, variant, fields, order, quantity) {
-    const items: Drop['items'] = JSON.parse(order.customFields?.floodgateItems ?? '[]');
+    const items: ShopOrder['items'] = JSON.parse(order.customFields?.floodgateItems ?? '[]');
     const item = items.find(({ skuId }) => skuId === variant.sku);
     if (item) return { price: item.price.amount, priceIncludesTax: true };
     return regular.calculateUnitPrice(ctx, variant, fields, order, quantity);

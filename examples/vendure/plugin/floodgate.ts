@@ -1,3 +1,4 @@
+import { createServerClient, type Answer, type Input, type OperationName } from '@floodgate/client/server';
 import { HttpException } from '@nestjs/common';
 import type { Customer } from '@vendure/core';
 
@@ -6,25 +7,16 @@ export const options = { gatewayUrl: '', apiKey: '', loginSecret: '', webhookSec
 
 export type Options = Omit<typeof options, 'accountPrefix'> & { accountPrefix?: string };
 
-export type Money = { amount: number; currency: string };
-/** An order in Floodgate. */
-export type Drop = { state: string; amount: Money; items: Item[]; lines: { dropped: number }[] };
-type Item = { skuId: string; quantity: number; price: Money };
-
 export const accountOf = (customer: Customer): string => `${options.accountPrefix}${customer.id}`;
 
 /** Throws unless the order is this customer's and can still be paid. */
-export const startCheckout = (id: string, customer: Customer, holdSeconds: number): Promise<Drop> =>
-  floodgate(`orders/${encodeURIComponent(id)}/checkout`, { accountId: accountOf(customer), holdSeconds });
+export const startCheckout = (id: string, customer: Customer, holdSeconds: number) =>
+  floodgate('startShopCheckout', { path: { id }, body: { accountId: accountOf(customer), holdSeconds } });
 
-export async function floodgate<T>(path: string, body?: object): Promise<T> {
-  const response = await fetch(`${options.gatewayUrl}/v1/admin/${path}`, {
-    method: body ? 'POST' : 'GET',
-    headers: { authorization: `Bearer ${options.apiKey}`, 'content-type': 'application/json' },
-    body: JSON.stringify(body),
-    signal: AbortSignal.timeout(10_000),
-  });
-  const answer = await response.json();
-  if (!response.ok) throw new HttpException(answer.detail ?? answer.title, response.status);
-  return answer;
+/** Throws a refusal with its status, which Vendure passes on to the customer's browser. */
+export async function floodgate<Name extends OperationName>(name: Name, input: Input<Name>): Promise<Answer<Name>> {
+  const client = createServerClient({ url: options.gatewayUrl, key: options.apiKey, patienceMs: 5_000 });
+  const result = await client.call(name, input);
+  if (!result.ok) throw new HttpException(result.detail, result.status || 502);
+  return result.value;
 }

@@ -1,8 +1,9 @@
+import type { Schemas } from '@floodgate/client/server';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { EventBus, JobQueueService, Order, OrderService, RequestContextService } from '@vendure/core';
 import { OrderStateTransitionEvent, PaymentStateTransitionEvent, RefundStateTransitionEvent } from '@vendure/core';
 import { TransactionalConnection, type JobQueue, type Payment, type RequestContext } from '@vendure/core';
-import { floodgate, type Drop, type Money } from './floodgate.js';
+import { floodgate } from './floodgate.js';
 
 type Change = OrderStateTransitionEvent | PaymentStateTransitionEvent | RefundStateTransitionEvent;
 
@@ -47,11 +48,11 @@ export class OrderSync implements OnModuleInit {
     if (payment) await this.reportMoney(ctx, order, payment);
     // Cancelling a shipped order would restock it in Vendure.
     if (hasShipped(order) || order.state === 'Cancelled') return;
-    const drop = await floodgate<Drop>(`orders/${id}`);
+    const drop = await floodgate('getStaffOrder', { path: { id } });
     // Units that Floodgate's staff refunded are back on sale, so they must not ship.
     const lines = drop.items.flatMap(({ skuId, quantity }, index) => {
       const line = order.lines.find(({ productVariant }) => productVariant.sku === skuId);
-      const kept = quantity - drop.lines[index].dropped;
+      const kept = quantity - drop.lines![index].dropped;
       return line && line.quantity > kept ? [{ orderLineId: line.id, quantity: line.quantity - kept }] : [];
     });
     // A card form that is still open can be paid at any time, and payment plugins record that only in `ArrangingPayment`. So an
@@ -64,20 +65,28 @@ export class OrderSync implements OnModuleInit {
   }
 
   private async reportMoney(ctx: RequestContext, order: Order, payment: Payment): Promise<void> {
-    const report = (body: object): Promise<{ refunds: { id: string; amount: Money }[] }> =>
-      floodgate(`orders/${order.customFields.floodgateId}/money`, { reference: `vendure-${payment.id}`, ...body });
+    const path = { id: order.customFields.floodgateId! };
+    const report = (body: Omit<Schemas['MoneyReport'], 'reference'>) =>
+      floodgate('reportMoney', { path, body: { reference: `vendure-${payment.id}`, ...body } });
     const owed = await report({ state: 'captured', paid: { amount: payment.amount, currency: order.currencyCode } });
     // Vendure can't refund an underpaid order until it is cancelled, which runs this job again.
     if (order.state === 'ArrangingPayment') return;
     const returned = payment.refunds.reduce((sum, { state, total }) => sum + (state === 'Settled' ? total : 0), 0);
+    const units = hasShipped(order) ? 'missing' : 'sell';
     for (const { id, amount } of owed.refunds) {
       // The reason identifies the refund, so it is paid once. When it settles, this job runs again and reports it.
       const input = { paymentId: payment.id, amount: amount.amount, reason: `Floodgate refund ${id}` };
       const refund = payment.refunds.find(({ reason }) => reason === input.reason);
-      if (refund?.state === 'Settled') await report({ state: 'refunded', refundId: id });
+      if (refund?.state === 'Settled') await report({ state: 'refunded', refundId: id, units });
       else if (!refund && returned < payment.amount) orThrow(await this.orders.refundOrder(ctx, input));
     }
-    if (returned >= payment.amount) await report({ state: 'refunded', ...(hasShipped(order) && { units: 'missing' }) });
+    if (returned >= payment.amount) return void (await report({ state: 'refunded', units }));
+    // Vendure's staff made these partial refunds. Floodgate books each ID once.
+    for (const { id, state, reason, total } of payment.refunds) {
+      const paid = { amount: total, currency: order.currencyCode };
+      if (state === 'Settled' && !reason?.startsWith('Floodgate refund'))
+        await report({ state: 'refunded', refundId: `vendure-${id}`, paid });
+    }
   }
 }
 

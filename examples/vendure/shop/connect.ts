@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { createServerClient, unwrap, type Schemas, type ServerClient } from '@floodgate/client/server';
 import { sizes, skuOf } from './seed.js';
 
 type Setup = Record<'apiKey' | 'webhookSecret' | 'cookieSecret' | 'saleId', string>;
@@ -26,29 +27,23 @@ export async function connect(port: number): Promise<Connection> {
 }
 
 async function setUp(gatewayUrl: string, port: number): Promise<Setup> {
-  const call = async (token: string, method: string, route: string, body?: object) => {
-    const headers = {
-      ...(token && { authorization: `Bearer ${token}` }),
-      ...(body && { 'content-type': 'application/json' }),
-    };
-    const response = await fetch(`${gatewayUrl}/v1/${route}`, { method, headers, body: JSON.stringify(body) });
-    if (!response.ok) throw new Error(`${method} /v1/${route}: ${await response.text()}`);
-    return response.json();
-  };
-  const { token: merchant } = await call('', 'POST', 'dev/login', { accountId: merchantId, roles: ['merchant'] });
-  const { token: approver } = await call('', 'POST', 'dev/login', { accountId: 'approver', roles: ['approver'] });
+  const merchant = await logIn(gatewayUrl, merchantId, 'merchant');
+  const approver = await logIn(gatewayUrl, 'approver', 'approver');
 
   const checkoutUrl = `http://localhost:${port}/checkout?order={orderId}`;
-  await call(merchant, 'PUT', 'admin/shop', { name: 'Corner Shop', checkoutUrl });
-  const key = await call(merchant, 'POST', 'admin/keys', { name: 'Vendure', rights: ['report-money', 'ship'] });
-  const webhook = await call(merchant, 'PUT', 'admin/webhooks/vendure', {
-    url: `http://127.0.0.1:${port}/floodgate/events`,
-    types: ['order.ended-unpaid', 'order.released', 'refund.wanted'],
-  });
+  unwrap(await merchant.call('saveShop', { body: { name: 'Corner Shop', checkoutUrl } }));
+  const key = unwrap(
+    await merchant.call('createApiKey', { body: { name: 'Vendure', rights: ['report-money', 'ship'] } }),
+  );
+  const named = { path: { name: 'vendure' } };
+  const url = `http://127.0.0.1:${port}/floodgate/events`;
+  const types: Schemas['WebhookInput']['types'] = ['order.ended-unpaid', 'order.released', 'refund.wanted'];
+  const webhook = unwrap(await merchant.call('saveWebhook', { ...named, body: { url, types } }));
   // A webhook that already existed doesn't show its secret again.
-  const { secret } = webhook.secret ? webhook : await call(merchant, 'POST', 'admin/webhooks/vendure/secret');
+  const secret = webhook.secret ?? unwrap(await merchant.call('changeWebhookSecret', named)).secret;
 
-  const sale = await call(merchant, 'POST', 'admin/sales', {
+  const body: Schemas['SaleInput'] = {
+    payment: 'shop',
     title: 'Court Classic drop',
     merchantId,
     mode: 'race',
@@ -64,8 +59,18 @@ async function setUp(gatewayUrl: string, port: number): Promise<Setup> {
       price: { amount: 12_000, currency: 'EUR' },
       quota: 1,
     })),
+  };
+  const { id } = unwrap(await merchant.call('createSale', { body }));
+  unwrap(await merchant.call('submitSale', { path: { id } }));
+  unwrap(await approver.call('approveSale', { path: { id } }));
+  return { apiKey: key.secret, webhookSecret: secret, cookieSecret: randomUUID(), saleId: id };
+}
+
+async function logIn(url: string, accountId: string, role: string): Promise<ServerClient> {
+  const response = await fetch(`${url}/v1/dev/login`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ accountId, roles: [role] }),
   });
-  await call(merchant, 'POST', `admin/sales/${sale.id}/submit`);
-  await call(approver, 'POST', `admin/sales/${sale.id}/approve`);
-  return { apiKey: key.secret, webhookSecret: secret, cookieSecret: randomUUID(), saleId: sale.id };
+  return createServerClient({ url, key: (await response.json()).token });
 }

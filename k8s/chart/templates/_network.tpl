@@ -23,9 +23,20 @@
 {{- toJson $ports }}
 {{- end }}
 
+{{/* Clusters run DNS in pods, on the nodes or outside, and OpenShift's pods listen on 5353. */}}
 {{- define "floodgate.dnsRule" -}}
-- to: {{ toJson .Values.networkPolicy.dns }}
-  ports: [{ protocol: UDP, port: 53 }, { protocol: TCP, port: 53 }]
+- ports: [{ protocol: UDP, port: 53 }, { protocol: TCP, port: 53 }, { protocol: UDP, port: 5353 }, { protocol: TCP, port: 5353 }]
+  {{- with .Values.networkPolicy.dns }}
+  to: {{ toJson . }}
+  {{- end }}
+{{- end }}
+
+{{/* The internet as peers of a rule, without private networks and the clouds' metadata services. 64:ff9b:: is IPv4 through NAT64. */}}
+{{- define "floodgate.internet" -}}
+- ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16] }
+- ipBlock:
+    cidr: '::/0'
+    except: ['fc00::/7', 'fe80::/10', '64:ff9b::a00:0/104', '64:ff9b::6440:0/106', '64:ff9b::ac10:0/108', '64:ff9b::c0a8:0/112', '64:ff9b::a9fe:0/112']
 {{- end }}
 
 {{/* The servers that a service connects to, as JSON. Takes `root` and `name`. */}}

@@ -17,9 +17,9 @@ TRUSTED_PROXIES: {{ join "," $proxies | default "none" | quote }}
 MERCHANT_HOST: {{ .Values.host | quote }}
 {{- end }}
 NAMESPACE: floodgate
-INTERNAL_HOST: 0.0.0.0
+INTERNAL_HOST: "::"
 INTERNAL_PORT: 9464
-HOST: 0.0.0.0
+HOST: "::"
 PORT: 8080
 FALLBACK_URLS: promotion=http://promotion:9464,seckill=http://seckill:9464,order=http://order:9464,fulfilment=http://fulfilment:9464,notification=http://notification:9464
 PUBLIC_URL: {{ $url | quote }}
@@ -61,6 +61,13 @@ JWT_AUDIENCE: {{ . | quote }}
 {{- end }}
 JWT_DEFAULT_ROLE: buyer
 {{- end }}
+{{- end }}
+{{- with (.Values.webhooks).internalHosts }}
+{{- $pairs := list }}
+{{- range . }}
+{{- $pairs = append $pairs (printf "%s=%s" .merchant .origin) }}
+{{- end }}
+WEBHOOK_INTERNAL_HOSTS: {{ join "," $pairs | quote }}
 {{- end }}
 {{- with .Values.monitoring.repositoryFiles }}
 RUNBOOK_LINK: {{ printf "%s{page}" . | quote }}

@@ -60,7 +60,11 @@ http {
 - name: cache
   image: {{ quote .Values.cache.image }}
   {{- include "floodgate.securityContext" . | nindent 2 }}
-  command: [nginx, -e, stderr, -c, /etc/cache/nginx.conf]
+  {{- /* nginx refuses to start with an IPv6 listener if the kernel has no IPv6. */}}
+  command:
+    - sh
+    - -c
+    - if [ -e /proc/net/if_inet6 ]; then config=nginx; else config=nginx-ipv4; fi; exec nginx -e stderr -c "/etc/cache/$config.conf"
   {{- /* The Service finds this port by its name, so pods with and without a cache can serve at the same time. */}}
   ports: [{ name: http, containerPort: 8081 }]
   {{- /* A changed configuration replaces the pods. */}}
@@ -84,6 +88,9 @@ kind: ConfigMap
 metadata:
   {{- include "floodgate.metadata" (dict "root" . "name" "cache") | nindent 2 }}
 data:
+  {{- $config := include "floodgate.cacheConfig" . }}
   nginx.conf: |
-    {{- include "floodgate.cacheConfig" . | nindent 4 }}
+    {{- regexReplaceAll "listen ([0-9]+);" $config "listen ${1}; listen [::]:${1};" | nindent 4 }}
+  nginx-ipv4.conf: |
+    {{- $config | nindent 4 }}
 {{- end }}

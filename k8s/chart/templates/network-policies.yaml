@@ -60,19 +60,28 @@ spec:
     {{- with include "floodgate.internetPorts" $component | fromJsonArray }}
     # The internet, without private networks and the metadata service of a cloud.
     - to:
-        - ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16] }
+        {{- include "floodgate.internet" $ | nindent 8 }}
       ports: {{ include "floodgate.ports" . }}
     {{- end }}
     {{- if and (eq $name "order") (contains "http://" (include "floodgate.settings" $component | fromJson | dig "WITNESS_URLS" "" | toString)) }}
     # The witnesses of raffles. Time stamps are signed, so authorities serve them without TLS.
     - to:
-        - ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16] }
+        {{- include "floodgate.internet" $ | nindent 8 }}
       ports: [{ protocol: TCP, port: 80 }]
     {{- end }}
     {{- if and (eq $name "gateway") $policy.oidcNetworks }}
     # An identity provider with a private address.
     - to: {{ include "floodgate.peers" (dict "networks" $policy.oidcNetworks) }}
       ports: [{ protocol: TCP, port: 443 }]
+    {{- end }}
+    {{- if eq $name "fulfilment" }}
+    {{- range ($.Values.webhooks).internalHosts }}
+    {{- $port := .podPort | default (regexFind ":[0-9]+$" .origin | trimPrefix ":") | default (hasPrefix "https:" .origin | ternary 443 80) }}
+    {{- $networks := or .networks .namespace | empty | ternary $policy.serverNetworks .networks }}
+    # A merchant's internal host for webhooks.
+    - to: {{ include "floodgate.peers" (dict "networks" $networks "namespaces" (list .namespace)) }}
+      ports: {{ include "floodgate.ports" (list (int $port)) }}
+    {{- end }}
     {{- end }}
     {{- with $policy.extraEgress }}
     {{- toYaml . | nindent 4 }}
@@ -95,7 +104,9 @@ spec:
       ports: [{ protocol: TCP, port: 8080 }, { protocol: TCP, port: 8081 }, { protocol: TCP, port: 9464 }]
     {{- if (.Values.test).publicUrl }}
     # The shop's public address, which may be in a private network.
-    - to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [169.254.0.0/16] } }]
+    - to:
+        - ipBlock: { cidr: 0.0.0.0/0, except: [169.254.0.0/16] }
+        - ipBlock: { cidr: '::/0', except: ['fe80::/10', 'fd00:ec2::/32'] }
       ports: [{ protocol: TCP, port: 443 }]
     {{- with $policy.ingressNamespace }}
     # A cluster may send that request straight to a pod of the ingress controller. These are the controllers' usual ports.

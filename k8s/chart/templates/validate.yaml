@@ -50,9 +50,10 @@
 {{- if and (or .oidc.issuer .oidc.jwksUrl .oidc.clientId) (not (and .oidc.issuer .oidc.jwksUrl .oidc.clientId)) }}
 {{- $problems = append $problems "oidc.issuer, oidc.jwksUrl and oidc.clientId need each other" }}
 {{- end }}
-{{- $order := include "floodgate.settings" (dict "root" $ "name" "order") | fromJson }}
-{{- if not (or .stripe.enabled $order.ALIPAY_APP_ID $order.WECHAT_PAY_APP_ID $order.SANDBOX_URL) }}
-{{- $problems = append $problems "no payment provider is set: turn on stripe.enabled, or add the settings of Alipay or WeChat Pay" }}
+{{- range (.webhooks).internalHosts }}
+{{- if and $.Values.networkPolicy.enabled (not (or .networks .namespace $.Values.networkPolicy.serverNetworks)) }}
+{{- $problems = append $problems (printf "webhooks.internalHosts needs networks or a namespace for %s, so that the network policy can allow it" .origin) }}
+{{- end }}
 {{- end }}
 {{- if and .ingress.enabled .ingress.clusterIssuer (not .ingress.tlsSecret) }}
 {{- $problems = append $problems "ingress.clusterIssuer needs ingress.tlsSecret" }}
@@ -60,7 +61,7 @@
 {{- range $name, $service := .services }}
 {{- $known := get ($.Files.Get "files/settings.json" | fromJson) $name }}
 {{- range include "floodgate.extras" (dict "root" $ "name" $name "list" "extraEnv") | fromYamlArray }}
-{{- if has (trimSuffix "_FILE" .name) $known }}
+{{- if and (has (trimSuffix "_FILE" .name) $known) (not (hasPrefix "OTEL_" .name)) }}
 {{- $problems = append $problems (printf "extraEnv has %s: Floodgate's own settings belong in settings or secrets" .name) | uniq }}
 {{- end }}
 {{- end }}
@@ -69,6 +70,12 @@
 {{- $problems = append $problems (printf "services.%s.maxReplicas is less than its replicas" $name) }}
 {{- end }}
 {{- $component := dict "root" $ "name" $name }}
+{{- range $setting, $value := include "floodgate.settings" $component | fromJson }}
+{{- /* Helm's numbers are floats, which are exact up to 2^53. */}}
+{{- if and (kindIs "float64" $value) (gt $value 9007199254740991.0) }}
+{{- $problems = append $problems (printf "%s has too many digits for a number, and would be rounded: put it in quotes, or use --set-string" $setting) | uniq }}
+{{- end }}
+{{- end }}
 {{- if include "floodgate.scalesForSales" $component }}
 {{- if include "floodgate.scalesByQueue" $component }}
 {{- $problems = append $problems (printf "services.%s.saleReplicas can't be combined with autoscaling.queueDepth" $name) }}

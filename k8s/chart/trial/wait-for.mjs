@@ -15,7 +15,11 @@ async function accepts(server) {
   try {
     await once(socket, 'connect', { signal: AbortSignal.timeout(2_000) });
     return true;
-  } catch {
+  } catch (error) {
+    const { name, message, code } = /** @type {NodeJS.ErrnoException} */ (error);
+    // A name with several addresses fails with a code, but no message.
+    const reason = name === 'AbortError' ? 'no answer from DNS or the server' : message || code;
+    console.error(`${server}: ${reason}`);
     return false;
   } finally {
     socket.destroy();

@@ -67,6 +67,7 @@ export interface components {
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
             description?: string;
             imageUrls?: string[];
+            leftoversFrom?: components["schemas"]["LeftoversFrom"];
             sizeGuideUrl?: string;
             shop?: components["schemas"]["Shop"];
             state: components["schemas"]["SaleState"];
@@ -105,6 +106,7 @@ export interface components {
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
             description?: string;
             imageUrls?: string[];
+            leftoversFrom?: components["schemas"]["LeftoversFrom"];
             sizeGuideUrl?: string;
             shop?: components["schemas"]["Shop"];
             merchantId: components["schemas"]["PublicMerchantId"];
@@ -215,7 +217,7 @@ export interface components {
             extra?: boolean;
             /** @description Units that can be reserved now. */
             remaining: number;
-            /** @description `remaining` is 0. */
+            /** @description `remaining` is 0, except before the opening of a session with `leftoversFrom`. */
             soldOut: boolean;
             /** @description Units held by unpaid orders, which may become available again. */
             unpaid?: number;
@@ -917,6 +919,8 @@ export interface components {
             codes?: string[];
             /** @description The shop's own reference. */
             reference?: string | null;
+            /** @description The shop's own order number, if it placed the order with `placeShopOrder`. */
+            shopOrderNumber?: string;
             /** @description The fulfilment status of each item, in the same order as `items`. */
             lines?: components["schemas"]["OrderLine"][];
             /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
@@ -1051,7 +1055,7 @@ export interface components {
             amount: components["schemas"]["MoneyInput"];
             occurredAt: components["schemas"]["Timestamp"];
         };
-        CallbackHandled: Record<string, never>;
+        CallbackHandled: Record<string, unknown>;
         /**
          * @description An order's financial breakdown. Only the payment that paid for the order counts, and any others are refunded in
          *     full.
@@ -1059,6 +1063,9 @@ export interface components {
          *     - `price` = `items` + `charges`
          *     - `taken` = `price` − `discount` + `surplus`, once the order is paid
          *     - `kept` = `taken` − `returned` − `waiting`
+         *
+         *     If your own checkout took another currency, the staff's view of the order and its receipt have `taken`, `returned`,
+         *     `waiting` and `kept` in that currency. All other figures, and a sale's totals, value the payment at the order's price.
          */
         OrderMoney: {
             /** @description What the items cost. */
@@ -1080,7 +1087,7 @@ export interface components {
             refunded: components["schemas"]["Money"];
             /** @description What the shop keeps after all refunds, which is also the amount still refundable. */
             kept: components["schemas"]["Money"];
-            /** @description Equals `kept`. */
+            /** @description `kept`, always in the order's currency. */
             left: components["schemas"]["Money"];
             tax?: components["schemas"]["Tax"];
         };
@@ -1106,9 +1113,14 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment. */
             paid: components["schemas"]["Money"];
-            /** @description Oldest first. Chargebacks are left out here and in `kept` and `tax`, but count in `money`. */
+            /** @description Oldest first. */
             refunds: components["schemas"]["ReceiptRefund"][];
-            /** @description `paid` minus refunds. */
+            /** @description What the buyer's bank took back, oldest first. Absent if there is none. In `tax`, chargebacks count as `refunded`. */
+            chargebacks?: {
+                amount: components["schemas"]["Money"];
+                madeAt: components["schemas"]["Timestamp"];
+            }[];
+            /** @description `paid` minus refunds and chargebacks. */
             kept: components["schemas"]["Money"];
             tax?: components["schemas"]["Tax"];
             /** @description The rates of the charges in `money`. A fee that is taxed like the goods can have several. Absent without `tax`. */
@@ -1284,6 +1296,47 @@ export interface components {
                 [key: string]: string;
             };
         };
+        ShopOrderInput: {
+            saleId: components["schemas"]["Id"];
+            customer: components["schemas"]["ShopCustomer"];
+            /** @description Lines with the same SKU are added up, to at most 100 units. */
+            items: {
+                skuId: components["schemas"]["Sku"];
+                quantity: number;
+            }[];
+            maxTotal?: components["schemas"]["MaxTotal"];
+        };
+        ShopCustomer: {
+            /** @description Your ID for the customer, in printable ASCII. If you also sign tokens for your customers, use their `sub`. */
+            id: string;
+            /** @description The IPv4 or IPv6 address from which the customer reached your shop. It is used for limits, and stored only as a hash. */
+            ip: string;
+        };
+        ShopOrderConfirmation: {
+            /** @description What the customer paid, in its real currency. Defaults to the order's `amount`. */
+            paid?: components["schemas"]["MoneyInput"];
+        };
+        ReleasedShopOrder: {
+            orderNumber: string;
+            /** @constant */
+            state: "RELEASED";
+        };
+        ShopOrderRefund: {
+            /** @description Your own ID for this refund, which needs `paid` or `items`, or the ID of a refund that you were asked to make. Without an ID, identical reports count as one refund. */
+            refundId?: string;
+            /** @description The amount of this refund. Defaults to what the customer paid for `items`, or else to all that is left. */
+            paid?: components["schemas"]["MoneyInput"];
+            /** @description The units that the customer no longer gets. Units that aren't in the order are skipped. */
+            items?: {
+                skuId: components["schemas"]["Sku"];
+                quantity: number;
+            }[];
+            /**
+             * @description What happens to `items`, or without them to all of the order's units. `sell` puts them back on sale. Otherwise, they are written off.
+             * @enum {string}
+             */
+            units?: "sell" | "missing";
+        };
         /** @description Each field has the rules of the field with the same name in `SaleInput` or `SaleItemInput`. */
         SaleDefaultsInput: {
             /** @description The currency of prices. Defaults to that of `shipping`, if set. */
@@ -1291,10 +1344,11 @@ export interface components {
             shipping?: components["schemas"]["ShippingInput"] | null;
             /** @description For sales with goods. */
             recipient?: components["schemas"]["RecipientKind"];
+            /** @description Replaces the built-in limits, including the one per product. */
             limits?: components["schemas"]["LimitsInput"];
             /** @description Not for raffles. */
             paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
-            /** @description Null turns it off. If it is absent, the console suggests 12 hours. */
+            /** @description Null turns it off. If it is absent, winners who are notified get 12 hours. */
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1307,14 +1361,14 @@ export interface components {
             productLimit?: number | null;
             deliveryNote?: string | null;
         };
-        /** @description What a merchant's new sales start with. Buyers never see it. Fields that the merchant has not set are absent. */
+        /** @description What a merchant's new sales start with. Buyers never see it. Fields without a value are absent. */
         SaleDefaults: {
             currency?: components["schemas"]["Currency"];
             shipping?: components["schemas"]["Shipping"];
             recipient?: components["schemas"]["RecipientKind"];
             limits?: components["schemas"]["Limits"];
             paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
-            /** @description Null turns it off. If it is absent, the console suggests 12 hours. */
+            /** @description Null if it is turned off. */
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1442,17 +1496,17 @@ export interface components {
          */
         SaleMode: "race" | "lottery";
         /**
-         * @description With `at-pickup`, buyers pay on collection, by `collectBy`. Anyone who reserves after that gets `paymentWindowSeconds`. Defaults to `online`.
+         * @description With `shop`, buyers pay in your own checkout, which confirms each order, and nobody can pay through Floodgate. With `at-pickup`, buyers pay on collection, by `collectBy`. Anyone who reserves after that gets `paymentWindowSeconds`. Defaults to `online`.
          * @enum {string}
          */
-        SalePayment: "online" | "at-pickup";
+        SalePayment: "online" | "at-pickup" | "shop";
         /**
          * @description How to handle a payment that arrives after its order has ended. `refund` (the default) returns it, and `reacquire` places a new order if the units are still available.
          * @enum {string}
          */
         LatePayment: "refund" | "reacquire";
         /**
-         * @description What happens when a payment is declined. `release` (the default) cancels the order, and `retry` lets the buyer try again until `payBy`. Raffles always allow retries.
+         * @description What happens when a payment is declined. `retry` (the default) lets the buyer try again until `payBy`, and `release` cancels the order. Raffles always allow retries.
          * @enum {string}
          */
         AfterDecline: "release" | "retry";
@@ -1462,14 +1516,14 @@ export interface components {
          */
         Returns: "line" | "list";
         /**
-         * @description The details to collect at checkout: `none` (the default), a `contact` (name, plus email or phone number), or a shipping `address`. If omitted, a sale with goods asks for an `address` when its `shipping` has `countries` or `countryTaxRates`.
+         * @description The details to collect at checkout: `none`, a `contact` (name, plus email or phone number), or a shipping `address`. For the default, see `docs/build/sales.md#defaults`. Absent in a response means `none`.
          * @enum {string}
          */
         RecipientKind: "none" | "contact" | "address";
         /** @enum {string} */
         ChallengeKind: "none" | "proof-of-work";
         /**
-         * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
+         * @description Has no effect, because every sale needs a code for each unit of its vouchers.
          * @enum {string|null}
          */
         CodesNeeded: "all" | null;
@@ -1505,7 +1559,7 @@ export interface components {
             /** @description An account can't reserve while it has this many open or abandoned reservations. */
             unpaidReservations?: number | null;
         };
-        /** @description Absent or null means no limit. */
+        /** @description Null means no limit. In a new sale, a limit that you leave out gets its default. */
         LimitsInput: {
             perAccount?: number | null;
             /** @description Can shut out buyers on shared networks. Each IPv6 /64 counts separately, and one home often has many. */
@@ -1517,36 +1571,38 @@ export interface components {
             /** @description An account can't reserve while it has this many open or abandoned reservations. */
             unpaidReservations?: number | null;
         };
+        /** @description Terms that you leave out get your shop's saved defaults, and otherwise the built-in ones. A value that you send always wins, including null. See `docs/build/sales.md#defaults`. */
         SaleInput: {
             title: string;
             description?: string | null;
             imageUrls?: components["schemas"]["PictureInput"][] | null;
             /** @description An `https://` URL, linked next to the sizes. */
             sizeGuideUrl?: string | null;
-            /** @description Must be the caller's `sub`, or the merchant that the token names. */
-            merchantId: components["schemas"]["Account"];
-            mode: components["schemas"]["SaleMode"];
+            /** @description Defaults to the caller's merchant, which is the only value allowed. */
+            merchantId?: components["schemas"]["Account"];
+            mode?: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["TimestampInput"];
             closesAt: components["schemas"]["TimestampInput"];
             /** @description Required for raffles, and only for them. Entries are accepted from `opensAt` until this time, and units go to the drawn numbers until `closesAt`. */
             entriesCloseAt?: components["schemas"]["TimestampInput"];
-            paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
+            paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
             winnersWindowSeconds?: components["schemas"]["WinnersWindowSeconds"] | null;
             /** @description When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default. */
             waitlistEndsAt?: components["schemas"]["TimestampInput"] | null;
             onePerHousehold?: components["schemas"]["OnePerHousehold"] | null;
             firstCome?: components["schemas"]["FirstCome"] | null;
+            leftoversFrom?: components["schemas"]["LeftoversFrom"] | null;
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
             shipping?: components["schemas"]["ShippingInput"] | null;
             payment?: components["schemas"]["SalePayment"];
-            /** @description The pickup deadline for `at-pickup`, at most 90 days after `closesAt`. Uncollected units return to this sale if it is open, and otherwise to the next session or another sale. */
+            /** @description The pickup deadline for `at-pickup`, at most 90 days after `closesAt`. Uncollected units return to this sale if it is open, and otherwise to a session that takes its leftovers, or another sale. */
             collectBy?: components["schemas"]["TimestampInput"];
-            limits: components["schemas"]["LimitsInput"];
+            limits?: components["schemas"]["LimitsInput"];
             audience?: components["schemas"]["AudienceInput"] | null;
-            challenge: components["schemas"]["ChallengeKind"];
+            challenge?: components["schemas"]["ChallengeKind"];
             codes?: components["schemas"]["CodesNeeded"];
             items: components["schemas"]["SaleItemInput"][];
             id?: components["schemas"]["SetByPlatform"];
@@ -1583,13 +1639,13 @@ export interface components {
             /** @description By default, it shifts with the close. */
             waitlistEndsAt?: components["schemas"]["TimestampInput"];
             /**
-             * @description Which `getSaleUnits` figure becomes each item's quota, by default `planned`. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
+             * @description Whether the copy sells what is `left` of the original's stock, or the `planned` quantities again (see `getSaleUnits`). Required once the original has been armed. Until then, the copy gets its stock in the same way as the original. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
              * @enum {string}
              */
             units?: "planned" | "left";
             keepExclusions?: components["schemas"]["KeepExclusions"];
         };
-        /** @description Each given field replaces the old one completely. */
+        /** @description Fields that you leave out keep their values. */
         SalePatch: {
             title?: string;
             description?: string | null;
@@ -1608,6 +1664,7 @@ export interface components {
             waitlistEndsAt?: components["schemas"]["TimestampInput"] | null;
             onePerHousehold?: components["schemas"]["OnePerHousehold"] | null;
             firstCome?: components["schemas"]["FirstCome"] | null;
+            leftoversFrom?: components["schemas"]["LeftoversFrom"] | null;
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1677,13 +1734,13 @@ export interface components {
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["PriceInput"];
             listPrice?: components["schemas"]["PriceInput"] | null;
-            /** @description Omit it to show no tax information. It can't change once the sale is being armed, so orders keep their rates. */
+            /** @description Defaults to your shop's rate. Without one, or with null, no tax information is shown. It can't change once the sale is being armed, so orders keep their rates. */
             taxRate?: components["schemas"]["TaxRate"] | null;
             /** @description The units that the sale offers. It can be left out if there are `waves`; otherwise it must be their sum. */
             quota?: number;
             /** @description Releases the stock in stages, starting as early as the opening. Waves must be at least ten seconds apart, and at least ten seconds before the close. If you change only the opening, they shift with it. */
             waves?: components["schemas"]["WaveInput"][] | null;
-            /** @description The limit per person for this item alone. Absent or null means no limit. */
+            /** @description The limit per person for this item alone. Null means no limit. In a new sale, a product that states neither this nor `productLimit` gets the default limit. */
             perAccount?: number | null;
             /** @description The per-person limit across all variants of the product, which must all have the same value. After approval, a product with this limit can't gain or lose variants. */
             productLimit?: number | null;
@@ -1728,6 +1785,7 @@ export interface components {
             waitlistUntil?: components["schemas"]["RunningWaitlistUntil"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
+            leftoversFrom?: components["schemas"]["LeftoversFrom"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1739,7 +1797,6 @@ export interface components {
             limits: components["schemas"]["Limits"];
             audience?: components["schemas"]["Audience"] | null;
             challenge: components["schemas"]["ChallengeKind"];
-            codes?: components["schemas"]["CodesNeeded"];
             submittedBy: components["schemas"]["Id"] | null;
             approvedBy: components["schemas"]["Id"] | null;
             createdAt: components["schemas"]["Timestamp"];
@@ -1858,6 +1915,7 @@ export interface components {
             waitlistUntil?: components["schemas"]["RunningWaitlistUntil"];
             onePerHousehold?: components["schemas"]["OnePerHousehold"];
             firstCome?: components["schemas"]["FirstCome"];
+            leftoversFrom?: components["schemas"]["LeftoversFrom"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
@@ -1869,7 +1927,6 @@ export interface components {
             limits: components["schemas"]["Limits"];
             audience?: components["schemas"]["Audience"] | null;
             challenge: components["schemas"]["ChallengeKind"];
-            codes?: components["schemas"]["CodesNeeded"];
             submittedBy: components["schemas"]["Id"] | null;
             approvedBy: components["schemas"]["Id"] | null;
             createdAt: components["schemas"]["Timestamp"];
@@ -1935,9 +1992,9 @@ export interface components {
             /** @description The ISO 3166-1 codes of the countries that you ship to. Defaults to all countries. */
             countries?: string[] | null;
             /** @description A fixed rate for the fee. By default, the fee is split among the rates of the goods, in proportion to their prices. */
-            taxRate?: components["schemas"]["TaxRate"];
+            taxRate?: components["schemas"]["TaxRate"] | null;
             /** @description At most one for each country and `insteadOf`. Other deliveries have the rates of the items. */
-            countryTaxRates?: components["schemas"]["CountryTaxRate"][];
+            countryTaxRates?: components["schemas"]["CountryTaxRate"][] | null;
         };
         /** @description What a sale charges for the delivery of an order, and where it delivers. */
         Shipping: {
@@ -1953,6 +2010,21 @@ export interface components {
         };
         /** @description Buyers of one session of the activity cannot buy in another. Defaults to false. */
         OneSessionPerBuyer: boolean;
+        /** @description The earlier session of the same activity whose unsold units this session takes, and sells at its own prices. Its own quotas may then be 0. Only one session can name a given one, and it can't be approved before it. Fixed by the approval, and dropped by copies. */
+        LeftoversFrom: string;
+        /** @description Present if the session has `leftoversFrom`. */
+        Leftovers: {
+            saleId: components["schemas"]["LeftoversFrom"];
+            /** @description The session's items that can get leftovers. */
+            items: {
+                skuId: string;
+                title: string;
+                /** @description The units that would arrive if the earlier sessions sold nothing. */
+                unitsMax: number;
+                earlierPrice: components["schemas"]["Money"];
+                price: components["schemas"]["Money"];
+            }[];
+        };
         ActivityRequest: {
             title: string;
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
@@ -1961,6 +2033,11 @@ export interface components {
             /** @description The sale that is copied for each of the `sessions`, in any state. */
             copyOf?: components["schemas"]["Id"];
             sessions?: components["schemas"]["SaleCopyRequest"][];
+            /**
+             * @description With `left`, the sessions share one stock. Each takes the leftovers of the one before it, and the copies have quotas of 0, except that the earliest gets the remaining stock of a `copyOf` that isn't in `saleIds`. With `planned`, each copy has the full planned quantities. Required with `copyOf`, unless it makes a single session from a sale that was never armed.
+             * @enum {string}
+             */
+            units?: "planned" | "left";
             keepExclusions?: components["schemas"]["KeepExclusions"];
         };
         Activity: {
@@ -1992,6 +2069,7 @@ export interface components {
             itemCount: number;
             /** @description The sum of all quotas. */
             units: number;
+            leftovers?: components["schemas"]["Leftovers"];
             rejectionReason: string | null;
         };
         SaleChanges: {
@@ -2054,16 +2132,9 @@ export interface components {
                 sold: number;
                 /** @description Units held by unpaid orders. */
                 held: number;
-                /** @description Available units, plus those in unreleased waves. */
+                /** @description Available units, plus those in unreleased waves, but no more than its copies have left of the stock. */
                 left: number;
             }[];
-            /** @description The latest five copies that were made with this remaining stock, newest first, except those that were cancelled or ended without opening. Their sales aren't deducted from `left`. Absent if there are none. */
-            copies?: components["schemas"]["SaleCopy"][];
-        };
-        SaleCopy: {
-            id: components["schemas"]["Id"];
-            title: string;
-            opensAt: components["schemas"]["Timestamp"];
         };
         WithdrawalPreview: {
             /** @description Unpaid orders. */
@@ -2143,8 +2214,6 @@ export interface components {
             items: {
                 itemId: components["schemas"]["Id"];
                 quota: number;
-                /** @description Only for vouchers. Units that have no code yet, and whose buyers would be refunded. */
-                codesMissing?: number;
             }[];
             preview?: components["schemas"]["RestockPreview"];
         };
@@ -2220,7 +2289,7 @@ export interface components {
         CancelUnpaid: boolean;
         /** @description Makes the same exclusion in each of the activity's later sessions that hasn't ended. Each needs approval only if its own draw's list has closed. */
         LaterSessions: boolean;
-        /** @description Copies the exclusions too, as `copyExclusions` does. If any are left behind, the response has a warning. */
+        /** @description The original's exclusions are copied unless this is false. If that fails, the request returns 503. */
         KeepExclusions: boolean;
         ExclusionSource: {
             fromSaleId: components["schemas"]["Id"];
@@ -2337,8 +2406,6 @@ export interface components {
             itemId?: components["schemas"]["Id"];
             delta?: number;
             quota?: number;
-            /** @description Only for vouchers. Units for which there is no code yet; their buyers would be refunded. */
-            codesMissing?: number;
             /** @description After a removal, how many queue entries want more units than the item now has, if any. Their buyers get an email. */
             unfillableEntries?: number;
         };
@@ -2461,7 +2528,7 @@ export interface components {
          * @description Each operation lists the rights that permit it in `x-rights`.
          * @enum {string}
          */
-        KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
+        KeyRight: "place-orders" | "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales" | "read-figures";
         ApiKeyInput: {
             /** @description A name for the server or till that uses the key. */
             name: string;
@@ -2838,6 +2905,8 @@ export interface components {
             number: number;
             /** @description Increases with every state change. */
             version: number;
+            /** @description Only in events. Increases with every change, including refunds, addresses and parcels, so keep the document with the highest one. */
+            revision?: number;
             reservedAt: components["schemas"]["Timestamp"];
             /** @description Null if the order was never paid. */
             paidAt: components["schemas"]["Timestamp"] | null;
@@ -2902,6 +2971,7 @@ export interface components {
         Codes: string[];
         CodeRedemptionRequest: {
             codes: components["schemas"]["Codes"];
+            despiteHold?: components["schemas"]["DespiteHold"];
             despiteWithdrawal?: components["schemas"]["DespiteWithdrawal"];
         };
         TillRedemption: {
@@ -2971,13 +3041,14 @@ export interface components {
             quantity: number;
         };
         HandOver: {
+            despiteHold?: components["schemas"]["DespiteHold"];
             /** @description Your own ID for this handover, such as the receipt number. It distinguishes a retry from a request by a second till. */
-            reference?: string;
+            reference: string;
             /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
             missing?: components["schemas"]["ReservationItemInput"][];
         };
         HandedOver: {
-            /** @description Present if the order was on hold, its hold couldn't be checked, or the buyer has an open withdrawal. */
+            /** @description Present if the hand-over is recorded although the order is on hold or its buyer has withdrawn. */
             warning?: string;
             hold?: components["schemas"]["OrderHold"];
             orderId: components["schemas"]["Id"];
@@ -3008,26 +3079,38 @@ export interface components {
             state: "captured" | "refunded";
             /** @description Your own ID for the payment. Use a different one for each payment of an order. */
             reference: string;
-            /** @description What the buyer actually paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
-            paid?: components["schemas"]["MoneyInput"];
-            /** @description With `refunded`, the ID from `refunds` of the refund that you made. Omit it to report a full refund. */
-            refundId?: components["schemas"]["Id"];
             /**
-             * @description With the first report of a full refund: writes off the order's units, for example because the parcel was lost. Otherwise, units
-             *     go back on sale unless Floodgate already knows that they were shipped or handed over.
+             * @description The money that moved, in its real currency. With `captured`, it defaults to the order's price. With `refunded`, it is the amount of this
+             *     refund, and defaults to that of `refundId`, or else to what the buyer paid for `items`, or else to all that is left.
+             */
+            paid?: components["schemas"]["MoneyInput"];
+            /**
+             * @description With `refunded`: the ID from `refunds` of a refund that you were asked to make, or else your own ID, which needs `paid` or `items`.
+             *     Without an ID, reports with the same `paid` and `items` count as one refund.
+             */
+            refundId?: string;
+            /** @description With `refunded`, the units that the buyer no longer gets. Units that aren't in the order are skipped. */
+            items?: {
+                skuId: components["schemas"]["Sku"];
+                quantity: number;
+            }[];
+            /**
+             * @description With `refunded`, what happens to `items`, or without them to all of the order's units. `sell` puts them back on sale, except those
+             *     that Floodgate knows were shipped, handed over or redeemed. Otherwise, refunded units are written off. For a refund that staff
+             *     requested, their choice applies, except that `missing` writes off a full refund's units.
              * @enum {string}
              */
-            units?: "missing";
+            units?: "sell" | "missing";
         };
         ReportedMoney: {
             orderId: components["schemas"]["Id"];
             paymentId: components["schemas"]["Id"];
             state: components["schemas"]["ReservationState"];
             /**
-             * @description The state of this payment.
+             * @description The state of this payment. `UNREPORTED` means that no capture has this `reference` yet. The refund is booked as soon as one does.
              * @enum {string}
              */
-            money: "CAPTURED" | "REFUNDED";
+            money: "CAPTURED" | "REFUNDED" | "UNREPORTED";
             /** @description The order that you reported, if it had ended and the payment went to the replacement in `orderId`. */
             replaces?: components["schemas"]["Id"];
             /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
@@ -3050,13 +3133,13 @@ export interface components {
         };
         CodeLookUp: {
             /**
-             * @description `invalid`: refunded, replaced or withdrawn.
+             * @description `invalid`: refunded, replaced, withdrawn or on hold.
              * @enum {string}
              */
             state: "valid" | "redeemed" | "invalid";
             /** @description The correct spelling, if `fuzzy` found a different one. */
             code?: string;
-            /** @description True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it. */
+            /** @description True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` or `despiteHold` redeems it. */
             withdrawn?: boolean;
             hold?: components["schemas"]["OrderHold"];
             redeemedAt?: components["schemas"]["Timestamp"];
@@ -3070,7 +3153,10 @@ export interface components {
             /** @description The till's own ID for this redemption, unique per scan. It distinguishes a retry from a second use. */
             reference?: string;
             despiteWithdrawal?: components["schemas"]["DespiteWithdrawal"];
+            despiteHold?: components["schemas"]["DespiteHold"];
         };
+        /** @description Records what you have already handed over, although the order has a `hold` or its buyer has withdrawn. Without it, such an order gets 409. */
+        DespiteHold: boolean;
         /** @description Redeems a voucher even if the buyer has withdrawn from its purchase. The withdrawal stays open. Without it, such a code gets 409 with the `state` `WITHDRAWN`. */
         DespiteWithdrawal: boolean;
         BuyerWithdrawalRequest: {
@@ -3297,7 +3383,7 @@ export interface components {
         };
         SaleExport: {
             /** @description Counts, units, policy, the head of the chain, and the size and SHA-256 of each file. Empty while `preparing`, then the same on every page. */
-            certificate: Record<string, never>;
+            certificate: Record<string, unknown>;
             /** @description The file that contains the text. The pages of a file are consecutive. */
             file: string;
             /** @description Complete lines of the file. */
@@ -3369,7 +3455,7 @@ export interface components {
             money?: components["schemas"]["OrderMoney"];
             /** @description The sums of `tax` of all orders that were ever paid. */
             tax?: components["schemas"]["Tax"];
-            percentiles?: Record<string, never>;
+            percentiles?: Record<string, unknown>;
         };
         Withdrawal: {
             saleId: components["schemas"]["Id"];
@@ -3530,6 +3616,9 @@ export interface components {
         /** @description `units` is `sold + held + left + writtenOff + passedOn`. */
         ResultItem: {
             itemId: components["schemas"]["Id"];
+            skuId: string;
+            /** @description The `sold` units at the prices at which they were ordered. Fees, and refunds that name no item, count only in the sale's `money`. */
+            revenue: components["schemas"]["Money"];
             /** @description All units that were offered, without waves that were not released. */
             units: number;
             /** @description Units that buyers keep. A refund by item is deducted immediately, and a full refund once it completes. */
@@ -3631,7 +3720,7 @@ export interface components {
             codes: {
                 code: string;
                 /** @default 1 */
-                uses: number;
+                uses?: number;
             }[];
         };
         AudienceCodesAdded: {
@@ -3720,7 +3809,7 @@ export interface components {
          * @enum {string}
          */
         HealthState: "ok" | "recovering" | "unknown" | "degraded" | "down";
-        /** @description Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails. */
+        /** @description Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails, judged by what happens to them. */
         BuyerHealth: {
             join: components["schemas"]["HealthState"];
             order: components["schemas"]["HealthState"];
@@ -3744,15 +3833,18 @@ export interface components {
              * @description Later versions may add codes, so fall back to `text`.
              * @enum {string}
              */
-            code: "broker-down" | "broker-memory-alarm" | "broker-disk-alarm" | "postgres-down" | "table-locked" | "redis-down" | "redis-full" | "redis-read-only" | "service-down" | "consumer-frozen" | "provider-down" | "email-server-down" | "switched-off" | "dead-letters" | "messages-failing" | "consumer-stuck" | "outbox-stuck" | "stock-not-loaded" | "orders-stalled" | "emails-stalled";
+            code: "broker-down" | "broker-memory-alarm" | "broker-disk-alarm" | "postgres-down" | "postgres-out-of-connections" | "postgres-rejects-writes" | "table-locked" | "redis-down" | "redis-full" | "redis-read-only" | "service-down" | "consumer-frozen" | "provider-down" | "provider-failing" | "webhooks-missing" | "email-server-down" | "switched-off" | "dead-letters" | "messages-failing" | "consumer-stuck" | "outbox-stuck" | "sale-not-armed" | "stock-not-loaded" | "orders-stalled" | "emails-stalled" | "unexplained";
+            /** @description Where it shows. The stage's own `state` says whether the stage is at fault. */
             stage: components["schemas"]["HealthStageName"];
             /** @enum {string} */
             state: "degraded" | "down";
-            /** @description The service, table, RabbitMQ queue, provider, email stream or switch at fault. */
+            /** @description The service, table, RabbitMQ queue, provider, email stream or switch at fault, or the step that is `unexplained`. */
             subject: string | null;
             /** @description How many messages, instances or winners are involved. */
             count: number | null;
-            /** @description Up to ten sales whose orders are held up. */
+            /** @description The most common error of what is failing, if one is known. */
+            error: string | null;
+            /** @description Up to ten sales whose buyers are held up. */
             sales: {
                 id: components["schemas"]["Id"];
                 title: string;
@@ -4121,7 +4213,7 @@ export interface components {
             accountId: components["schemas"]["Account"];
             /** @description The account's rows, keyed by location, such as `orders.orders`. */
             records: {
-                [key: string]: Record<string, never>[];
+                [key: string]: Record<string, unknown>[];
             };
         };
         ErasedPerson: {
@@ -4338,7 +4430,7 @@ export interface components {
             token: string;
             expiresAt: components["schemas"]["Timestamp"];
         };
-        Liveness: Record<string, never>;
+        Liveness: Record<string, unknown>;
         Readiness: {
             /** @description The state of each dependency. */
             dependencies: unknown;
@@ -4439,7 +4531,7 @@ export interface components {
             params?: components["schemas"]["ErrorParams"];
             requestId: string;
         };
-        /** @description JSON may also be in UTF-16, or have a byte-order mark. If a body is not JSON, the error names line, column and cause. */
+        /** @description JSON must be UTF-8. If a body is not JSON, the error names line, column and cause. */
         InvalidRequestProblem: components["schemas"]["Problem"] & {
             /** @constant */
             code: "INVALID_REQUEST";

@@ -1,3 +1,4 @@
+export { backOffMs } from './back-off.js';
 export { createClient, type Client, type ClientOptions, type RequestOptions } from './client.js';
 export type { ServerClock } from './clock.js';
 export { allowanceOf, limitsOf, type PurchaseLimit } from './buyer/allowance.js';
@@ -47,6 +48,7 @@ export { orderTitle } from './order/order-title.js';
 export { withPaymentWait, type PaymentWaitOptions } from './order/payment-wait.js';
 export { describePaymentWait } from './order/payment-wait-texts.js';
 export { refundText } from './order/reservation-texts.js';
+export { shopCheckoutUrl } from './order/shop-checkout.js';
 export { optionsOf, productName, productsOf, variantsWith, type Variants } from './products.js';
 export { describePurchase, type PurchaseDescription } from './purchase/describe-purchase.js';
 export { formInput, type PurchaseField } from './purchase/form.js';

@@ -24,6 +24,7 @@ function idOfHolder(saleId: string, secretHex: string, holder: string, idempoten
   return `${saleId}.${digest.subarray(0, 16).toString('base64url')}`;
 }
 
+/** Not quick-lru, which needs a newer Node than the CLI does. */
 const saleKeys = new Map<string, KeyObject>();
 /** More than the number of sales that run at the same time. A key that is missing in the cache is made again. */
 const saleKeysMax = 1_000;
@@ -48,6 +49,11 @@ export function saleKey(secretHex: string): KeyObject {
  */
 export function reacquiredId(saleId: string, secretHex: string, accountId: string, orderId: string): string {
   return deriveRid(saleId, secretHex, accountId, `\nreacquire\n${orderId}`);
+}
+
+/** The ID of the reservation that a shop's server makes under its own order number. As with {@link reacquiredId}, no buyer can produce it. */
+export function shopOrderId(saleId: string, secretHex: string, accountId: string, orderNumber: string): string {
+  return deriveRid(saleId, secretHex, accountId, `\nshop-order\n${orderNumber}`);
 }
 
 /** The sale in the id of a reservation or order, or null if the id is malformed. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { accountSchema } from './people/account.js';
 import { changedTerms } from './sales/changed-price.js';
-import { idSchema, items, maxTotal, timeMs } from './message-parts/message-fields.js';
+import { idSchema, items, maxTotal, shopOrderNumber, timeMs } from './message-parts/message-fields.js';
 import { offerMessages } from './sales/offer.js';
 import { orderEvents, orderEventSchema, parcelEvents } from './message-parts/order-events.js';
 import { personRules } from './people/person.js';
@@ -22,8 +22,8 @@ const units = z.int().min(0);
 const lane = z.int().min(0);
 const epoch = z.int().min(1);
 
-// Released services know these two terms as `paymentWindowMs` and `needsAllCodes`.
-const { paymentWindowSeconds: _window, codes: _codes, ...sentTerms } = messageShape(saleTerms);
+// Messages have the payment window in milliseconds.
+const { paymentWindowSeconds: _window, ...sentTerms } = messageShape(saleTerms);
 
 /** An approved sale, with everything that order, seckill and the gateways need. Prices are in minor units of `currency`. */
 export const saleDocumentSchema = z.object({
@@ -32,8 +32,6 @@ export const saleDocumentSchema = z.object({
   state: z.enum(storedSaleStates),
   ...sentTerms,
   paymentWindowMs: timeMs,
-  /** True: every unit of a voucher must have a code. */
-  needsAllCodes: z.boolean().optional(),
   ...saleFrame,
   /** What buyers see in place of `merchantId`. Read it through `publicMerchantIdOf`. */
   publicMerchantId: z.string().optional(),
@@ -116,6 +114,7 @@ export const reservationSchema = z.object({
   number: z.int().min(1),
   reservedAtMs: timeMs,
   maxTotal,
+  shopOrderNumber: shopOrderNumber.optional(),
 });
 export type Reservation = z.infer<typeof reservationSchema>;
 
@@ -125,7 +124,7 @@ const syncedItems = z.array(z.object({ itemId: idSchema, quantity: z.int().min(1
  * The decision of Postgres on one reservation: whether it holds its units, and whether that is final (paid or released).
  * An operator who takes units back reserves them too, as `stockAccount` and in any number. So `accountId` is the holder: see `holderOf`.
  */
-export const syncRowSchema = reservationSchema.omit({ maxTotal: true }).extend({
+export const syncRowSchema = reservationSchema.omit({ maxTotal: true, shopOrderNumber: true }).extend({
   accountId: holderSchema,
   items: syncedItems.min(1),
   version: z.int().min(1),

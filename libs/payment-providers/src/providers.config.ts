@@ -89,8 +89,6 @@ export function* providerErrors(
         path: [name],
         message: 'lets anyone buy with test money: replace or remove it, or set TEST_PAYMENTS=true for a trial',
       };
-  if (begun.length === 0)
-    yield { path: [], message: `no payment provider is configured: ${Object.keys(groups).join(' or ')}` };
 }
 
 /** The variables that lead to a provider at which no real money moves. */

@@ -18,7 +18,8 @@ export * from './errors.js';
 export { DatabaseHealth } from './health/database-health.js';
 export { InstanceHealth } from './health/instance-health.js';
 export { Rate } from './health/rate.js';
-export { measured, SharedReading } from './health/readings.js';
+export { failureOf, measured, SharedReading } from './health/readings.js';
+export { Tally } from './health/tally.js';
 export {
   dataFormat,
   newInstance,
@@ -66,6 +67,7 @@ export {
   OutboundRefusedError,
   type OutboundResponse,
 } from './outbound/outbound.client.js';
+export { listedHostProblem } from './outbound/listed-host.js';
 export { outboundConfig } from './outbound/outbound.config.js';
 export { isPublicAddress } from './outbound/public-address.js';
 export { OutboxModule } from './outbox/outbox.module.js';

@@ -22,6 +22,14 @@ export const chargebacksMutants: readonly Mutant[] = [
     test: { path: spec, name: 'is not announced as a refund' },
   },
   {
+    name: 'receipt-hides-chargeback',
+    guard: 'a receipt lists what the bank has taken back',
+    file: 'apps/order/src/records/documents/receipt.ts',
+    find: 'chargebacks.length > 0',
+    replace: 'chargebacks.length < 0',
+    test: { path: spec, name: "lowers what the buyer's receipt keeps" },
+  },
+  {
     name: 'refund-on-top-of-chargeback',
     guard: 'a waiting refund does not return money that the bank has taken back',
     file: `${records}/chargebacks.ts`,

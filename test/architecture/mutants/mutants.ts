@@ -10,7 +10,7 @@ const tables = await Promise.all(
 );
 
 /**
- * The guards whose loss would cost a unit or money, or open somebody's data, each with the test that fails without it.
+ * The guards whose loss would cost a unit, money or fairness, or give away a right or personal data, each with the test that fails without it.
  * Each file of this folder holds the guards of one promise. `npm run mutants` removes one guard at a time.
  */
 export const mutants: readonly Mutant[] = tables.flat();

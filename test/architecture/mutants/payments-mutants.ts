@@ -311,7 +311,7 @@ export const paymentsMutants: readonly Mutant[] = [
     file: 'apps/notification/src/notify-buyer/email-heartbeat.job.ts',
     find: "if (this.intake.isStalled) return 'stalled';",
     replace: '',
-    test: { path: 'apps/notification/src/notify-buyer/winner-mailer.int-spec.ts', name: "can't be written yet" },
+    test: { path: 'apps/notification/src/notify-buyer/deadline-mailer.int-spec.ts', name: "can't be written yet" },
   },
   {
     name: 'unannounced-win-is-no-outage',
@@ -362,15 +362,7 @@ export const paymentsMutants: readonly Mutant[] = [
     file: 'apps/notification/src/notify-buyer/email-heartbeat.job.ts',
     find: ' && previousRid !== oldest.rid',
     replace: '',
-    test: { path: 'apps/notification/src/notify-buyer/winner-mailer.int-spec.ts', name: 'is still held up' },
-  },
-  {
-    name: 'migration-blocks-payments',
-    guard: 'a migration that waits for a lock lets other queries through',
-    file: 'libs/platform/src/postgres/migrations.ts',
-    find: 'lock_timeout = ${lockTimeoutMs}',
-    replace: 'lock_timeout = 0',
-    test: { path: 'libs/platform/src/postgres/database.int-spec.ts', name: 'behind a backup' },
+    test: { path: 'apps/notification/src/notify-buyer/deadline-mailer.int-spec.ts', name: 'is still held up' },
   },
   {
     name: 'checkout-of-any-buyer',
@@ -440,28 +432,6 @@ export const paymentsMutants: readonly Mutant[] = [
     test: {
       path: 'apps/order/src/payment/outside/shop-checkout.int-spec.ts',
       name: 'keeps the buyer from paying twice',
-    },
-  },
-  {
-    name: 'resells-lost-parcel',
-    guard: "a unit that the shop reports as missing isn't sold again",
-    file: 'apps/order/src/payment/outside/shop-money.ts',
-    find: "units === 'missing'",
-    replace: 'units === undefined',
-    test: {
-      path: 'apps/order/src/payment/outside/shop-checkout.int-spec.ts',
-      name: 'whose shipment was never reported',
-    },
-  },
-  {
-    name: 'second-payment-writes-off',
-    guard: 'refunding a second payment leaves the units alone',
-    file: 'apps/order/src/payment/outside/shop-money.ts',
-    find: ' AND pays',
-    replace: '',
-    test: {
-      path: 'apps/order/src/payment/outside/shop-checkout.int-spec.ts',
-      name: 'writes off nothing for a second payment',
     },
   },
 ];

@@ -53,7 +53,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'recipients-of-other-merchants',
     guard: 'a merchant who also approves reads only the recipients of their own orders',
-    file: 'apps/gateway/src/admin/records.controller.ts',
+    file: 'apps/gateway/src/status/order-documents.ts',
     find: "may(actor, 'see-recipients', order.sale)",
     replace: "may(actor, 'see-recipients', { merchantId: actor.accountId })",
     test: {

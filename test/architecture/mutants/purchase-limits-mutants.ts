@@ -3,6 +3,22 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 /** No buyer gets more units or attempts than the limits allow. */
 export const purchaseLimitsMutants: readonly Mutant[] = [
   {
+    name: 'new-sale-has-no-product-limit',
+    guard: 'one buyer cannot take all units of a sale that says nothing about limits',
+    file: 'apps/promotion/src/new-sale/complete-request.ts',
+    find: 'dropsProductLimit ? undefined : defaults.productLimit',
+    replace: 'undefined',
+    test: { path: 'apps/promotion/src/new-sale/complete-request.spec.ts', name: 'a rate limit is no purchase limit' },
+  },
+  {
+    name: 'added-item-has-no-limit',
+    guard: 'one buyer cannot take all units of an item that was added to a draft',
+    file: 'apps/promotion/src/new-sale/complete-additions.ts',
+    find: 'added[at] ?? item',
+    replace: 'item ?? added[at]',
+    test: { path: 'apps/promotion/src/new-sale/complete-additions.int-spec.ts', name: 'gets the default tax rate' },
+  },
+  {
     name: 'left-most-hop',
     guard: 'the client address is the right-most untrusted hop',
     file: 'apps/gateway/src/limits/client-address.ts',

@@ -266,7 +266,7 @@ export const refundsMutants: readonly Mutant[] = [
     replace: 'return;',
     test: {
       path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
-      name: 'ends its order once, and the units are free again',
+      name: 'ends its order once, and writes its units off',
     },
   },
   {

@@ -202,12 +202,12 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'money-of-another-shop',
     guard: 'a merchant reports payments only for own orders',
-    file: 'apps/order/src/payment/outside/report-money.controller.ts',
+    file: 'apps/order/src/payment/outside/money-reports.ts',
     find: 'if (found.sale.merchantId !== merchantOf(actor))',
     replace: 'if (merchantOf(actor) === null)',
     test: {
       path: 'apps/order/src/payment/outside/outside-provider.int-spec.ts',
-      name: 'of another merchant, of an unknown order or of a free one is refused',
+      name: 'of another merchant or of an unknown order is refused',
     },
   },
   {
@@ -255,6 +255,14 @@ export const rightsMutants: readonly Mutant[] = [
       path: 'apps/promotion/src/sale/merchant-steering.int-spec.ts',
       name: 'outdates what the approver has read',
     },
+  },
+  {
+    name: 'figures-key-sees-addresses',
+    guard: 'a key for figures sees no names or addresses',
+    file: 'libs/contracts/src/requests/rights.ts',
+    find: 'seeingRecipients: readonly KeyRight[] = [',
+    replace: "seeingRecipients: readonly KeyRight[] = ['read-figures', ",
+    test: { path: 'apps/gateway/src/openapi/hide-personal-data.spec.ts', name: 'get a mail address from no operation' },
   },
   {
     name: 'key-revoked-by-stranger',

@@ -83,14 +83,6 @@ export const shopsMutants: readonly Mutant[] = [
     test: { path: 'apps/notification/src/contact/contact.int-spec.ts', name: 'search by email address' },
   },
   {
-    name: 'shops-share-rate-limit',
-    guard: "each shop's customer has their own rate limit",
-    file: 'apps/gateway/src/limits/request-limits.ts',
-    find: 'request.actor.shopMerchantIds?.[0]',
-    replace: 'undefined',
-    test: { path: 'apps/gateway/src/identity/shops.spec.ts', name: 'a rate limit of their own' },
-  },
-  {
     name: 'shop-blocks-everywhere',
     guard: 'abuse at a shop blocks the account only there',
     file: 'apps/gateway/src/admission/refusal-report.ts',
@@ -137,22 +129,6 @@ export const shopsMutants: readonly Mutant[] = [
     find: 'shopMerchantIds?.includes(merchantId) ?? true',
     replace: 'true',
     test: { path: 'apps/gateway/src/identity/shops.spec.ts', name: 'own restricted sales' },
-  },
-  {
-    name: 'shops-share-stream-limit',
-    guard: "each shop's customer has their own limit of streams",
-    file: 'apps/gateway/src/status/reservation-streams.ts',
-    find: 'actor.shopMerchantIds?.[0]',
-    replace: 'undefined',
-    test: { path: 'apps/gateway/src/identity/shops.spec.ts', name: 'limit of open streams' },
-  },
-  {
-    name: 'shops-share-puzzle-difficulty',
-    guard: "one shop's customer can't make the puzzles of another's harder",
-    file: 'apps/gateway/src/admission/challenge/solution-check.ts',
-    find: 'this.shops.shopMerchantOf(saleId)',
-    replace: 'undefined',
-    test: { path: 'apps/gateway/src/identity/shops.spec.ts', name: 'no harder puzzle' },
   },
   {
     name: 'export-mixes-shops',

@@ -66,8 +66,8 @@ export const waitlistMutants: readonly Mutant[] = [
     name: 'copy-offers-sold-units',
     guard: 'units that the original has sold since the copy are deducted',
     file: 'apps/promotion/src/sale/selling/remaining-stock.ts',
-    find: '{ items, remainingStock: [] }',
-    replace: '{ remainingStock: [] }',
+    find: '{ ...share, remainingStock: [] }',
+    replace: '{ ...share, items: copy.items, remainingStock: [] }',
     test: { path: 'apps/promotion/src/sale/selling/selling.int-spec.ts', name: 'waits for its original' },
   },
   {
@@ -97,9 +97,9 @@ export const waitlistMutants: readonly Mutant[] = [
   {
     name: 'codes-leave-the-waitlist',
     guard: 'units that the waitlist can sell keep their codes',
-    file: 'apps/order/src/stock/codes/unsold/unsold-codes.ts',
-    find: 'limit: movedMax }, isAwaited)',
-    replace: 'limit: movedMax })',
+    file: 'apps/order/src/stock/codes/pool/missing-codes.store.ts',
+    find: " OR ${keepsWaitlistSql('s')}",
+    replace: '',
     test: {
       path: 'apps/order/src/stock/codes/unsold/unsold-codes.int-spec.ts',
       name: 'while anyone is on the waitlist',

@@ -1,7 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Route } from 'playwright-core';
-import { scopesOf, selfPublishingOperations } from '@floodgate/contracts';
+import {
+  defaultTerms,
+  scopesOf,
+  selfPublishingOperations,
+  type SaleDefaults,
+  type SaleShape,
+} from '@floodgate/contracts';
 import { operations } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
@@ -49,6 +55,11 @@ export function fakeGateway({
     'GET /v1/admin/health': healthOf(),
     'GET /v1/admin/shop': { name: 'Ann’s kitchen' },
     'GET /v1/admin/shop/defaults': {},
+    'GET /v1/admin/shop/default-terms': ({ query }: { query: URLSearchParams }) => {
+      const shape = { type: 'queue', payment: 'online', kind: 'goods', ...Object.fromEntries(query) } as SaleShape;
+      const saved = (answers['GET /v1/admin/shop/defaults'] ?? {}) as SaleDefaults;
+      return defaultTerms(shape, { saved, hasOwnCheckout: false, notifiesWinners: true });
+    },
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
     'GET /v1/admin/code-shortages': { items: [] },
     'GET /v1/admin/approvers': { listed: ['cy@shop.example', 'di@shop.example'], earlier: [] },

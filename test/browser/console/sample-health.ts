@@ -26,6 +26,7 @@ export const causeOf = (cause: Pick<HealthCause, 'code' | 'stage' | 'text'> & Pa
   state: 'down',
   subject: null,
   count: null,
+  error: null,
   sales: [],
   since: inMinutes(-2),
   runbook: 'docs/runbooks/service-down.md',

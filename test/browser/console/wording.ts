@@ -19,8 +19,8 @@ const technical: Readonly<Record<string, RegExp>> = {
 /** What a merchant should not have to read in a text. */
 export function technicalWords(text: string): string[] {
   const found = Object.entries(technical).filter(([, pattern]) => pattern.test(text));
-  // Before a noun, `sold-out` is plain English.
-  const named = (text.replace(/sold-out [a-z]/g, '').match(/[a-z]+(?:-[a-z]+)+/g) ?? []).filter((word) =>
+  // Before a noun, `sold-out` and `first-come` are plain English.
+  const named = (text.replace(/(?:sold-out|first-come) [a-z]/g, '').match(/[a-z]+(?:-[a-z]+)+/g) ?? []).filter((word) =>
     codes.has(word),
   );
   return [...found.map(([kind]) => `${kind} in “${text}”`), ...named.map((code) => `the code ${code} in “${text}”`)];

@@ -152,12 +152,13 @@ describe('a choice from before the opening', () => {
     expect([presses(), await page.locator('.choice').count()]).toEqual([1, 0]);
   });
 
-  it('replaces the first item if the sale allows only one', async () => {
+  it('replaces the first item on request if the sale allows only one', async () => {
     const made = before();
     made.sale.limits = { perAccount: 1 };
     await start(made);
     const page = await open();
     for (const item of [mug, lantern]) await tick(page, item);
+    await button(page, 'Replace').click();
     await shows(page, '1 × Iron lantern');
     await opening(made, page);
     await shows(page, reserved);

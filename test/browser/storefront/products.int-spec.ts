@@ -61,7 +61,7 @@ describe('products in the storefront', () => {
     expect(await button(page, 'Limit reached').getAttribute('aria-disabled')).toBe('true');
   });
 
-  it('replace a selected size if the limit of the product allows only one', async () => {
+  it('replace a selected size on request if the limit of the product allows only one', async () => {
     const made = onePair(manyProducts(scene(), 60));
     const page = await open(made);
     const shoe = page.locator('.item', { hasText: 'Runner One' });
@@ -71,6 +71,7 @@ describe('products in the storefront', () => {
       await radio(page, size).check();
       await shoe.locator('.choose').click();
     }
+    await shoe.getByRole('button', { name: 'Replace' }).click();
     await page.locator('.choice .primary').click();
     await eventually(() => expect(reserved(made).map(({ itemId }) => itemId)).toEqual(['S1-1', 'S1-Ember-41']));
   });

@@ -109,6 +109,24 @@ describe('tax and receipts in the storefront', () => {
   const textsOf = async (page: Page, selector: string): Promise<string[]> =>
     (await page.getByRole('dialog').locator(selector).allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' '));
 
+  it('a receipt deducts a chargeback without calling it a refund', async () => {
+    const chargebacks = [{ amount: mugs.price, madeAt: '2026-11-30T12:00:00.000Z' }];
+    const page = await tabs.open(
+      gatewayOf(paidScene(), { ...receipt, refunds: [], chargebacks }),
+      '/#/sale/S1',
+      looks[0],
+    );
+    await page.getByRole('button', { name: 'View receipt' }).click();
+    await page.getByRole('dialog', { name: 'Receipt' }).waitFor();
+    const rows = await textsOf(page, 'tbody tr');
+    expect(rows.slice(4, 6)).toEqual([
+      'Charged back by your bank on 30 November 2026 −£12.50',
+      'Final amount paid £37.44',
+    ]);
+    expect(rows.join(' ')).not.toMatch(/refund/i);
+    expect(await layoutErrors(page, 'receipt-chargeback')).toEqual([]);
+  });
+
   it('prices say that they include tax, and a receipt opens and closes by keyboard', async () => {
     const page = await tabs.open(gatewayOf(paidScene()), '/#/sale/S1', looks[0]);
     const open = page.getByRole('button', { name: 'View receipt' });

@@ -60,6 +60,22 @@ describe('a buyer who joins for a star and a dearer mug', () => {
     expect(await layoutErrors(page, 'cart-extra')).toEqual([]);
   });
 
+  it('is asked before an extra takes the place of a product, and can keep the entry or agree', async () => {
+    const made = scenes['waiting']!();
+    made.sale.limits = { perAccount: 2 };
+    made.sale.items[2]!.extra = true;
+    const page = await join(made);
+    const entered = () => idsOf(made.queue!.request!.items);
+    await button(page, 'Join the queue: Iron lantern').click();
+    await page.getByText("That's over the purchase limit. Remove Glass star").waitFor();
+    expect(await layoutErrors(page, 'cart-over-limit')).toEqual([]);
+    await button(page, 'Keep').click();
+    expect(entered()).toEqual(['S1-1', 'S1-2']);
+    await button(page, 'Join the queue: Iron lantern').click();
+    await button(page, 'Replace').click();
+    await eventually(() => expect(entered()).toEqual(['S1-2', 'S1-3']));
+  });
+
   it('can insist on everything as a guest, keeps that when adding an item, and can take it back', async () => {
     const made = Object.assign(scenes['waiting']!(), { account: null });
     made.stock.state = 'PAUSED';

@@ -16,7 +16,7 @@ import { connections, startChartProxy, startServerProxy, type RunningProxy } fro
 const paths: Record<ProxyClass, [string, ...string[]]> = {
   streams: ['/v1/reservations/R1/events'],
   browsing: ['/v1/sales/S1/entry-token', '/', '/v1/sales/S1/stock'],
-  reservations: ['/v1/sales/S1/reservations'],
+  reservations: ['/v1/sales/S1/reservations', '/v1/admin/shop-orders/A1'],
   logins: ['/v1/login/code', '/v1/login'],
   orders: ['/v1/reservations/R1', '/v1/orders/O1/recipient', '/v1/sales/S1/payment-providers'],
   staff_streams: ['/v1/admin/live'],

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, get, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import type { ClientHttp2Session } from 'node:http2';
-import { tmpdir } from 'node:os';
+import { networkInterfaces, tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
 
@@ -65,11 +65,13 @@ export const startChartProxy: StartProxy = async (gatewayUrl, changes = {}) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-chart-'));
   chmodSync(folder, 0o755); // The worker may run as another user.
   const [configFile, logFile] = [path.join(folder, 'nginx.conf'), path.join(folder, 'log')];
-  const config = replaced(named(manifests, 'ConfigMap/cache').data['nginx.conf'], {
+  const hasIpv6 = Object.values(networkInterfaces()).some((all) => all?.some(({ address }) => address === '::1'));
+  const config = replaced(named(manifests, 'ConfigMap/cache').data[hasIpv6 ? 'nginx.conf' : 'nginx-ipv4.conf'], {
     '/tmp': folder,
     '127.0.0.1:8080': new URL(gatewayUrl).host,
     'listen 8081;': `listen 127.0.0.1:${port};`,
     [`listen ${probe.port};`]: `listen 127.0.0.1:${probePort};`,
+    ...(hasIpv6 && { '[::]:8081;': `[::1]:${port};`, [`[::]:${probe.port};`]: `[::1]:${probePort};` }),
     ...changes,
   });
   writeFileSync(configFile, config);
@@ -83,7 +85,7 @@ export const startChartProxy: StartProxy = async (gatewayUrl, changes = {}) => {
       const [body] = (await once(request, 'response')) as [IncomingMessage];
       return { status: body.statusCode!, headers: body.headers, body };
     },
-    isReady: async () => (await fetch(`http://127.0.0.1:${probePort}${probe.path}`)).ok,
+    isReady: async () => (await fetch(`http://${hasIpv6 ? '[::1]' : '127.0.0.1'}:${probePort}${probe.path}`)).ok,
     log: () => readFileSync(logFile, 'utf8'),
     async stop() {
       agent.destroy();

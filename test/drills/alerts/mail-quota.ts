@@ -32,10 +32,13 @@ export async function expectPageAboutQuota(watched: WatchedPlatform): Promise<vo
   try {
     const [late] = await Promise.all([
       buy(api, sale),
-      watched.untilHeard(['FIRING page: MailServerDown'], { timeoutMs: alertWithinMs }),
+      watched.untilHeard(['FIRING page: BuyersFailing', 'failing for buyers: email; cause: email-server-down'], {
+        timeoutMs: alertWithinMs,
+      }),
     ]);
     confirmations.push(...late);
-    await watched.untilHeard(['the mail server is not accepting transactional emails']);
+    const transactional = 'floodgate_health_failing{cause="email-server-down", subject="transactional"}';
+    await eventually(async () => expect(await prometheus.query(transactional)).toHaveLength(1), patiently);
     expect((await requestCode()).body).toMatchObject({ code: 'UNAVAILABLE' });
     expect(missing()).toEqual(expect.arrayContaining(late));
     expect(reminded().length).toBeLessThan(reminders);
@@ -49,7 +52,9 @@ export async function expectPageAboutQuota(watched: WatchedPlatform): Promise<vo
   expect([ids.length - new Set(ids).size, reminded().length]).toEqual([0, reminders]);
   expect((await requestCode()).status).toBeLessThan(300);
   await eventually(async () => {
-    expect(await prometheus.query('ALERTS{alertname=~"Mail.*|RemindersDropped"}')).toEqual([]);
+    expect(
+      await prometheus.query('ALERTS{alertname=~"MailsWait|RemindersDropped"} or ALERTS{cause="email-server-down"}'),
+    ).toEqual([]);
     const counted = await prometheus.query('sum(floodgate_mails_total{kind="reminder",outcome="sent"})');
     expect(counted).toMatchObject([{ value: reminders }]);
   }, patiently);

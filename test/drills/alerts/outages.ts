@@ -35,13 +35,16 @@ export function outageTests(watched: WatchedPlatform): void {
       const before = watched.heard().length;
       broker.refuse();
       try {
-        await watched.untilHeard(['FIRING page: BrokerAway'], withinMinute);
+        await watched.untilHeard(
+          ['FIRING page: BuyersFailing', 'failing for buyers: email; cause: broker-down'],
+          withinMinute,
+        );
         await eventually(async () => expect(await monitoring.suppressed()).toContain('ConsumerDown'), {
           timeoutMs: 90_000,
         });
-        expect(watched.heard().slice(before)).toEqual(['BrokerAway']);
-        for (const alert of ['FallbackFails', 'BoardStale']) expect(await monitoring.suppressed()).not.toContain(alert);
-        expect(watched.chat.texts.join('\n')).toMatch(/cannot publish, for \d.*; the sale goes on by HTTP/);
+        expect(watched.heard().slice(before)).toEqual(['BuyersFailing']);
+        expect(await monitoring.suppressed()).not.toContain('BoardStale');
+        await watched.untilHeard([`runbook: ${runbooks}/rabbitmq.md#rabbitmq-is-down-or-blocking-messages`]);
       } finally {
         broker.accept();
       }
@@ -57,7 +60,10 @@ export function outageTests(watched: WatchedPlatform): void {
       await watched.untilHealthy();
       await setLimit('1MB');
       try {
-        await watched.untilHeard(['FIRING page: BrokerAway', "RabbitMQ's memory alarm is on: "]);
+        await watched.untilHeard([
+          'FIRING page: BuyersFailing',
+          'failing for buyers: email; cause: broker-memory-alarm',
+        ]);
         await eventually(async () =>
           expect(await watched.prometheus.query('floodgate:broker_alarm == 1')).toMatchObject([
             { metric: { resource: 'memory' } },
@@ -88,7 +94,9 @@ export function outageTests(watched: WatchedPlatform): void {
         expect(await prometheus.query('floodgate:queue_waiting{queue="order.place-order"}')).toMatchObject([
           { value: 1 },
         ]);
-        expect(watched.heard().slice(before)).toEqual(['order', ...gone].map(() => 'ServiceDown'));
+        // Alertmanager also sends the gateway's alert straight to the chat.
+        const pages = ['order', 'gateway', ...gone].map(() => 'ServiceDown');
+        await eventually(() => expect(watched.heard().slice(before)).toEqual(pages), withinMinute);
       } finally {
         continueAll();
       }
@@ -99,12 +107,8 @@ export function outageTests(watched: WatchedPlatform): void {
   it(
     'without notification, and without Postgres, in which it stores alerts: Alertmanager itself sends a page for each',
     async () => {
-      const pageAboutPostgres = [
-        'FIRING page: PostgresAway',
-        'order cannot reach Postgres',
-        `${runbooks}/postgres-away.md`,
-      ];
-      expect(watched.chat.texts.join('\n')).not.toMatch(/PostgresAway|no instance of notification/);
+      const pageAboutPostgres = [`${runbooks}/postgres.md#postgres-is-down-or-rejecting-writes`];
+      expect(watched.chat.texts.join('\n')).not.toMatch(/postgres-down|no instance of notification/);
       freeze('notification');
       watched.monitoring.discoverAllBut(['notification']);
       watched.postgres.refuse();
@@ -123,7 +127,7 @@ export function outageTests(watched: WatchedPlatform): void {
     'the payment provider hangs: a page names it within two minutes',
     async () => {
       const { api, platform, prometheus } = watched;
-      await eventually(async () => expect(await prometheus.query('ALERTS{role="cause"}')).toEqual([]), promised);
+      await eventually(async () => expect(await prometheus.query('ALERTS{cause!=""}')).toEqual([]), promised);
       const sale = await api.armedSale([{ quota: 1 }]);
       const buyer = api.buyer();
       const reserved = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
@@ -134,7 +138,7 @@ export function outageTests(watched: WatchedPlatform): void {
       try {
         await Promise.all([
           buyer.startPayment(reservationId).then(({ status }) => expect(status).toBe(503)),
-          watched.untilHeard(['FIRING page: ProviderAway', 'sandbox is down, so buyers cannot pay with it']),
+          watched.untilHeard(['FIRING page: BuyersFailing', 'failing for buyers: pay; cause: provider-down (sandbox)']),
         ]);
       } finally {
         continueAll();

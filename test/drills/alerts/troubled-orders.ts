@@ -36,12 +36,9 @@ export function expectPageAboutRefusedOrders(watched: WatchedPlatform): Promise<
          FROM (SELECT rid, row_number() OVER () AS place FROM orders.orders WHERE sale_id = $1) n WHERE o.rid = n.rid AND o.sale_id = $1`,
         [sale.id],
       );
-      await watched.untilHeard(
-        ['messages in RabbitMQ queue order.place-order keep failing: error: account is not on the list'],
-        {
-          timeoutMs: 60_000 - (Date.now() - reservedAtMs),
-        },
-      );
+      await watched.untilHeard(['cause: messages-failing (order.place-order); error: account is not on the list'], {
+        timeoutMs: 60_000 - (Date.now() - reservedAtMs),
+      });
       const waiting = await api.admin('operator', 'GET', '/dead-letters?state=retrying&limit=100');
       expect(expectStatus(200, waiting).items.length).toBeGreaterThan(0);
     } finally {

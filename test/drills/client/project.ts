@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
@@ -8,9 +8,19 @@ import { installClient } from '../../support/shops/shop.js';
 
 export const inRepository = (name: string): string => path.join(repositoryRoot(), name);
 
-/** A front-end team's project outside the repository. */
+/** A front-end team's project, by default outside the repository. */
 export class Project {
-  readonly folder = mkdtempSync(path.join(tmpdir(), 'front-end-'));
+  readonly folder: string;
+
+  constructor(parent = tmpdir()) {
+    mkdirSync(parent, { recursive: true });
+    this.folder = mkdtempSync(path.join(parent, 'front-end-'));
+  }
+
+  /** A project as deep in the repository as the examples are, for those that link to `../../libs/client`. */
+  static besideExamples(): Project {
+    return new Project(inRepository('.floodgate'));
+  }
 
   /** Copies a folder of the repository, and installs its lockfile and the packed client. */
   async install(source: string): Promise<void> {

@@ -49,6 +49,7 @@ export function weekTests(stageOf: () => Stage): void {
     for (const [name, tab] of Object.entries(steps)) {
       await page.getByRole('tab', { name: tab }).click();
       await press(page, name);
+      if (name === 'Repeat this sale') await page.locator('dialog [name=units]').selectOption('planned');
       await confirm(page);
     }
     const approver = await stage.as('approver', `#/sales/${id}`);

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { AppProcess, TcpProxy } from '@floodgate/platform/testing';
+import { Mailbox } from '../../../tools/local-platform/src/mailbox/mailbox.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import { startPlatform, type OwnPlatform } from '../../support/platform.js';
+import { Sandbox } from '../../support/payments/sandbox.js';
+import { secretsOf, startPlatform, type OwnPlatform } from '../../support/platform.js';
 
 export const operator = 'olga@shop.example';
 export const saleTitle = 'Sneaker drop';
@@ -14,6 +16,10 @@ export class LiveSale {
   api!: Api;
   /** The services reach Postgres through it, because the supervisor would restart a stopped server at once. */
   postgres!: TcpProxy;
+  mailbox!: Mailbox;
+  /** Leads to the mailbox, unless an incident points it elsewhere. */
+  smtp!: TcpProxy;
+  provider!: Sandbox;
   sale!: Awaited<ReturnType<Api['armedSale']>>;
   paid = 0;
   /** What to clean up once the current incident is over. */
@@ -23,17 +29,21 @@ export class LiveSale {
   private readonly purchases = new Set<Promise<unknown>>();
 
   async start(): Promise<void> {
+    this.mailbox = await Mailbox.start();
+    this.smtp = new TcpProxy(new URL(this.mailbox.smtpUrl));
     this.platform = await startPlatform({
-      privateServers: ['rabbitmq'],
+      privateServers: ['rabbitmq', 'postgres'],
       mailbox: true,
       serviceEnv: async ({ databaseUrl }) => {
         this.postgres = new TcpProxy(new URL(databaseUrl));
         const database = { DATABASE_URL: await this.postgres.start() };
         const gateway = { STAFF_OPERATORS: operator };
-        return { gateway, promotion: database, order: database, fulfilment: database, notification: database };
+        const notification = { ...database, SMTP_URL: await this.smtp.start() };
+        return { gateway, promotion: database, order: database, fulfilment: database, notification };
       },
     });
     this.api = new Api(this.platform.run);
+    this.provider = new Sandbox(this.platform.run.sandboxPayment.url, secretsOf(this.platform).sandboxApiKey);
     const closesAt = new Date(Date.now() + 3_600_000).toISOString();
     this.sale = await this.api.armedSale([{ quota: 5_000 }], { title: saleTitle, closesAt });
     this.arrivals = setInterval(() => {
@@ -48,7 +58,7 @@ export class LiveSale {
     clearInterval(this.arrivals);
     await Promise.all(this.purchases);
     await this.platform?.stop();
-    await this.postgres?.stop();
+    await Promise.all([this.postgres?.stop(), this.smtp?.stop(), this.mailbox?.stop()]);
   }
 
   service(name: string): { pid: number; internalUrl: string } {

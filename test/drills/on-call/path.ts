@@ -52,10 +52,10 @@ export class Path {
     this.written.push(words);
   }
 
-  /** Waits until the alert fires. */
-  async waitForAlert(name: string): Promise<void> {
+  /** Waits until the alert fires, with this cause if it can have several. */
+  async waitForAlert(name: string, cause?: string): Promise<void> {
     const alert = await eventually(async () => {
-      const [one] = await this.firing(name);
+      const one = (await this.firing(name)).find(({ labels }) => !cause || labels['cause'] === cause);
       expect([name, one?.state]).toEqual([name, 'firing']);
       return one!;
     }, patience);
@@ -117,7 +117,7 @@ export class Path {
     return ran;
   }
 
-  /** Waits until none of these alerts fires. */
+  /** Waits until no alert with one of these names or causes fires. */
   async waitUntilResolved(...names: string[]): Promise<void> {
     await eventually(async () => {
       for (const name of names) expect([name, ...(await this.firing(name))]).toEqual([name]);
@@ -128,7 +128,9 @@ export class Path {
   }
 
   private async firing(name: string): Promise<Alert[]> {
-    return (await this.prometheus.firing()).filter(({ labels }) => labels['alertname'] === name);
+    return (await this.prometheus.firing()).filter(({ labels }) =>
+      [labels['alertname'], labels['cause']].includes(name),
+    );
   }
 
   private block(title: string, lines: readonly string[]): void {

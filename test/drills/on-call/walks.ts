@@ -41,9 +41,9 @@ async function deadLetter(path: Path, scene: Scene): Promise<void> {
       WHEN (NEW.account_id LIKE 'unlisted%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_account();`);
   try {
     const { reservationId, buyer } = await reserved(path, scene, 'unlisted');
-    await path.waitForAlert('DeadLetterWaiting');
+    await path.waitForAlert('BuyersFailing', 'dead-letters');
     await path.checkPanel('queues', 'Dead letters', { waiting: 1 });
-    path.explain('[The page](../runbooks/dead-letter-waiting.md) asks what failed, and what a replay would do:');
+    path.explain('[The page](../runbooks/messages.md#dead-letters) asks what failed, and what a replay would do:');
     await path.runCommand('npx floodgate dead-letters groups', { until: 'would-die-again' });
     path.explain('It would fail again, so repair the cause first. Here it is the rule.');
     await path.runCommand('psql $DATABASE_URL -Atc "DROP TRIGGER refuse_account ON orders.orders"');
@@ -52,7 +52,7 @@ async function deadLetter(path: Path, scene: Scene): Promise<void> {
     path.explain('The buyer has the order now, and no dead letter is waiting:');
     await buyer.until(reservationId, ['ORDERED'], 60_000);
     await path.runCommand('npx floodgate dead-letters groups', { lines: 1 });
-    await path.waitUntilResolved('DeadLetterWaiting');
+    await path.waitUntilResolved('dead-letters');
   } finally {
     await sql.query('DROP FUNCTION public.refuse_account CASCADE');
   }
@@ -65,19 +65,21 @@ async function busyRedis(path: Path, scene: Scene): Promise<void> {
   const { saleId } = await reserved(path, scene);
   const script = endlessScript(new URL(scene.run.redis.url));
   try {
-    await path.waitForAlert('RedisAway');
+    await path.waitForAlert('BuyersFailing', 'redis-down');
     await path.checkPanel('service', 'Servers', { Redis: 0 });
-    path.explain('[The page](../runbooks/redis-away.md) asks whether Redis is running, and whether it is busy:');
+    path.explain(
+      '[The page](../runbooks/redis.md#redis-is-down) asks whether Redis is running, and whether it is busy:',
+    );
     await path.runCommand('redis-cli -u $REDIS_URL ping', { until: 'BUSY' });
     path.explain('Redis can be rebuilt from Postgres, so stopping it is safe. Its supervisor starts it again.');
     await path.runCommand('redis-cli -u $REDIS_URL shutdown nosave', { once: true });
     path.explain(
-      'It answers again, and selling continues when every lane is loaded ([FenceActive](../runbooks/fence-active.md)):',
+      'It answers again, and selling continues when every lane is loaded ([FenceActive](../runbooks/redis.md#lanes-are-closed)):',
     );
     await path.runCommand('redis-cli -u $REDIS_URL ping', { until: 'PONG' });
     await path.runCommand("curl -s -m 5 $INTERNAL_SECKILL/metrics | grep '^floodgate_lanes_closed'", { until: '} 0' });
     await path.checkPanel('stock-and-audit', 'Fence', { 'closed lanes': 0 });
-    await path.waitUntilResolved('RedisAway', 'FenceActive');
+    await path.waitUntilResolved('redis-down', 'FenceActive');
     path.explain('Every buyer still has their unit:');
     await path.runCommand(`npx floodgate audit ${saleId}`, { until: 'clean' });
   } finally {
@@ -134,14 +136,14 @@ async function forgottenTransaction(path: Path, scene: Scene): Promise<void> {
     expectStatus(202, await buyer.reserve(saleId, items));
     await path.waitForAlert('TransactionOld');
     await path.checkPanel('service', 'Servers', { 'oldest transaction': { atLeast: 5 } });
-    path.explain('[The page](../runbooks/transaction-old.md) asks which transaction it is:');
-    const { out } = await path.runCommand(oldestTransactions, { until: 'LOCK TABLE' });
+    path.explain('[The page](../runbooks/transaction-old.md) asks which session holds the lock:');
+    const { out } = await path.runCommand(tableLocks, { until: 'ShareLock' });
     const [pid = ''] = out.split('|');
     path.nameInPage(`${pid}|`, '4711|');
     path.nameInPage(`(${pid})`, '(4711)');
     path.explain('All statements of the platform can be repeated, and this one is not from the platform:');
     await path.runCommand(`psql $DATABASE_URL -Atc "select pg_terminate_backend(${pid})"`, { until: 't' });
-    await path.runCommand(oldestTransactions, { lines: 0 });
+    await path.runCommand(tableLocks, { lines: 0 });
     await path.waitUntilResolved('TransactionOld');
     path.explain('The waiting reservations are orders now:');
     await path.runCommand(`npx floodgate tail ${saleId} --count 1`, {
@@ -153,8 +155,8 @@ async function forgottenTransaction(path: Path, scene: Scene): Promise<void> {
 }
 
 /** The query of docs/runbooks/transaction-old.md. */
-const oldestTransactions =
-  'psql $DATABASE_URL -Atc "select pid, state, now() - xact_start as open, left(query, 60) from pg_stat_activity where datname = current_database() and now() - xact_start > interval \'5 s\' order by xact_start limit 1"';
+const tableLocks =
+  "psql $DATABASE_URL -Atc \"select pid, relation::regclass, mode from pg_locks join pg_database d on d.oid = database where datname = current_database() and locktype = 'relation' and granted and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')\"";
 
 async function countersByHand(path: Path, scene: Scene): Promise<void> {
   path.explain(
@@ -165,7 +167,7 @@ async function countersByHand(path: Path, scene: Scene): Promise<void> {
   await path.waitForAlert('RedisOffersTooMuch');
   await path.checkPanel('stock-and-audit', 'Postgres less Redis', { '{{sale}}': -3 }, { sale: saleId });
   path.explain(
-    '[The page](../runbooks/redis-offers-too-much.md) asks for an audit. It names the item, and finds no reservations for three of its units:',
+    '[The page](../runbooks/stock.md#redis-offers-too-much) asks for an audit. It names the item, and finds no reservations for three of its units:',
   );
   await path.runCommand(`npx floodgate audit ${saleId}`, { exit: 1, until: 'broken' });
   path.explain(

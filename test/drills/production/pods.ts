@@ -114,7 +114,10 @@ export class Pods {
     const { runAsUser, runAsGroup, fsGroup } = template.securityContext;
     const { readOnlyRootFilesystem, allowPrivilegeEscalation, capabilities } = container.securityContext;
     const env: Record<string, string> = Object.fromEntries(
-      (container.env ?? []).map(({ name: key, value }: Manifest) => [key, value === '0.0.0.0' ? address : value]),
+      (container.env ?? []).map(({ name: key, value }: Manifest) => [
+        key,
+        ['0.0.0.0', '::'].includes(value) ? address : value,
+      ]),
     );
     const mounts = (container.volumeMounts ?? []).map(
       ({ name: volume, mountPath, readOnly }: Manifest) =>

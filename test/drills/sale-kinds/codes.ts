@@ -64,27 +64,24 @@ export function codeImportTests(platformOf: () => Platform): void {
   }, 600_000);
 }
 
-export function codeShortageTests(platformOf: () => Platform): void {
-  it('90 codes for 150 paid orders, Redis emptied half-way: each code is issued once, all other orders are refunded once', async () => {
+export function codeIssueTests(platformOf: () => Platform): void {
+  it('150 paid orders, Redis emptied half-way: each code is issued once', async () => {
     const platform = platformOf();
     const result = await new CodeDrill(platform.run, () => undefined).play({
       orders: 150,
-      codes: 90,
       wipeRedis: true,
       prefix: 'CANARY',
     });
     expect(result).toMatchObject({
-      fulfilled: 90,
-      outOfInventory: 60,
-      other: 0,
+      fulfilled: 150,
       twice: 0,
       invented: 0,
-      payments: { captured: 150, refunded: 60 },
+      payments: { captured: 150, refunded: 0 },
       verdict: 'clean',
       findings: [],
     });
     expect(await new Api(platform.run).audit(result.saleId)).toMatchObject({
-      items: [{ quota: 150, sold: 90, burned: 60, held: 0, available: 0, redisAvailable: 0 }],
+      items: [{ quota: 150, sold: 150, burned: 0, held: 0, available: 0, redisAvailable: 0 }],
     });
     expect(await placesWith(platform, 'CANARY')).toEqual([]);
   }, 600_000);

@@ -15,7 +15,7 @@ export async function playFirstSession(api: Api): Promise<() => Promise<void>> {
     expectStatus(201, await api.admin('merchant', 'POST', '/sales', api.saleInput([offer], { opensAt, closesAt }))).id;
   const first = await make(at(-1), at(25));
   const second = await make(at(86), at(900));
-  const body = { title: 'Hours', saleIds: [first, second], oneSessionPerBuyer: true };
+  const body = { title: 'Hours', saleIds: [first, second], units: 'left', oneSessionPerBuyer: true };
   const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/activities', body));
   expectStatus(200, await api.admin('merchant', 'POST', `/activities/${id}/submit`));
   expectStatus(200, await api.admin('approver', 'POST', `/activities/${id}/approve`));

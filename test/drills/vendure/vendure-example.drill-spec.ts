@@ -207,7 +207,7 @@ describe('promise: an existing Vendure shop runs a drop', () => {
     await eventually(() => expect(relay.events.map(({ status }) => status)).toContain(502));
 
     await shop.start(platform.run);
-    await agree(id, { state: 'PaymentSettled' }, { state: 'PAID' });
+    await agree(id, { state: 'PaymentSettled' }, { state: 'FULFILLED' });
     expect(await relay.replay(shop.setup.webhookSecret)).toEqual([201]);
     await agree(delivered, { payments: [{ refunds: [{ total: 1_000 }] }] }, { money: { returned: euros(10) } });
   });
@@ -218,7 +218,7 @@ describe('promise: an existing Vendure shop runs a drop', () => {
       reason: 'Wrong size',
       items: [{ itemId: pairs[41].itemId, quantity: 1 }],
     });
-    await agree(id, { state: 'Cancelled' }, { state: 'PAID', money: { returned: euros(120) } });
+    await agree(id, { state: 'Cancelled' }, { state: 'FULFILLED', money: { returned: euros(120) } });
     await merchant('POST', `/orders/${id}/refund`, { reason: 'The shipping fee', amount: euros(5) });
     await agree(id, { state: 'Cancelled' }, { state: 'RELEASED', money: { returned: euros(125) } });
     await eventually(async () => expect(await unitsOf(pairs[41])).toMatchObject({ left: 1 }));
@@ -331,9 +331,8 @@ async function beginPayment(customer: Session, id: string): Promise<() => Promis
 }
 
 async function ship(id: string, name: string): Promise<void> {
-  await eventually(async () =>
-    expect((await merchant('GET', '/orders?state=PAID')).items).toContainEqual(expect.objectContaining({ id })),
-  );
+  const paid = expect.objectContaining({ id, state: expect.stringMatching(/^(PAID|FULFILLED)$/) });
+  await eventually(async () => expect((await merchant('GET', '/orders')).items).toContainEqual(paid));
   await visit('/staff', async (page) => {
     const row = page.getByRole('listitem').filter({ hasText: name });
     await row.getByRole('button', { name: 'Ship' }).click();

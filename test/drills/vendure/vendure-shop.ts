@@ -6,9 +6,9 @@ import type { TestRun } from '../../support/platform.js';
 import { machineCertificates } from '../../support/servers/machine-certificates.js';
 import { Project } from '../client/project.js';
 
-/** A copy of examples/vendure, outside the repository. */
+/** A copy of examples/vendure. */
 export class VendureShop {
-  readonly project = new Project();
+  readonly project = Project.besideExamples();
   readonly port: number;
   readonly url: string;
   private server: ChildProcess | undefined;

@@ -1,3 +1,4 @@
+import { defaultTerms } from '@floodgate/contracts';
 import { createHmac } from 'node:crypto';
 import type { ItemQuantity } from '@floodgate/contracts';
 import { fewAtOnce } from '../../../libs/platform/src/support/few-at-once.js';
@@ -14,18 +15,11 @@ const pairs = [6, 10, 15, 19, 19, 15, 10, 6];
 const demand = cumulate([5, 8, 12, 20, 22, 17, 10, 6]);
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 
-// Imported by a variable name, so that the console's DOM types stay out of this project.
-const saleForm = '../../../apps/console/src/sales/terms/sale-form.js';
-const { emptyForm, fieldsOf } = await import(saleForm);
-const consoleDefaults = fieldsOf({
-  ...emptyForm,
-  // A thousand puzzles would use up the time that the fans have to join.
-  challenge: false,
-  title: 'Runner',
-  opensAt: '2030-01-01T10:00',
-  closesAt: '2030-01-01T11:00',
-});
-export const winnersWindowMs = compressed(consoleDefaults.winnersWindowSeconds * 1_000);
+const { limits, paymentWindowSeconds, winnersWindowSeconds, afterDecline, recipient } = defaultTerms(
+  { type: 'queue', payment: 'online', kind: 'goods' },
+  { saved: {}, hasOwnCheckout: false, notifiesWinners: true },
+);
+export const winnersWindowMs = compressed(winnersWindowSeconds! * 1_000);
 
 export interface Fan {
   readonly account: string;
@@ -74,10 +68,12 @@ export async function announceDrop(api: Api): Promise<Drop> {
     if (tooLate) expectStatus(200, await api.admin('operator', 'POST', `/sales/${tooLate}/withdraw`));
     const opensAtMs = drawAtMs + drawSeconds * 1_000;
     const { id, items } = await api.armedSale(sizes, {
-      ...consoleDefaults,
+      title: 'Runner',
+      // The defaults, without the bot check: a thousand puzzles would use up the time that the fans have to join.
+      ...{ limits, afterDecline, recipient },
       opensAt: new Date(opensAtMs).toISOString(),
       closesAt: new Date(opensAtMs + hourMs).toISOString(),
-      paymentWindowSeconds: Math.ceil(compressed(consoleDefaults.paymentWindowSeconds)),
+      paymentWindowSeconds: Math.ceil(compressed(paymentWindowSeconds!)),
       winnersWindowSeconds: winnersWindowMs / 1_000,
       shipping: { fee: euros(690), countries: ['DE'] },
     });

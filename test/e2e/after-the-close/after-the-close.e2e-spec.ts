@@ -16,7 +16,7 @@ describe('promise: a sale is not over until its waitlist is', () => {
     const { merchant } = sale.cast;
     const at = [sale.saleId];
     const body = { opensAt: timeOf(Date.now() + hourMs), closesAt: timeOf(Date.now() + 2 * hourMs) };
-    const copy = await caller.must(merchant, 'copySale', { at, body });
+    const copy = await caller.must(merchant, 'copySale', { at, body: { ...body, units: 'planned' } });
     const exclusion = await caller.must(merchant, 'createExclusion', {
       at,
       body: { domain: 'one.example', reason: 'Resellers' },

@@ -20,7 +20,7 @@ export class Belongings {
   readonly mark = unique('private');
   readonly recipientMark = unique('recipient');
   readonly recipient = { name: this.recipientMark, lines: ['1 Mill Lane'], city: 'Leeds', country: 'GB' };
-  /** Of the webhook and of the partner. */
+  /** Of the webhook, of the partner and of the shop's own order. */
   readonly name = unique('link');
   readonly code = `${this.mark}-sold`;
   readonly buyer: Buyer;
@@ -30,6 +30,8 @@ export class Belongings {
   draft!: Sale;
   /** Open, with a group of entrants. */
   raffleId!: string;
+  /** Open, with an unpaid order whose number is {@link name}. */
+  firstCome!: Sale;
   activityId!: string;
   exportId!: string;
   keyId!: string;
@@ -75,6 +77,7 @@ export class Belongings {
         orders: 2,
       }),
     );
+    await this.placeShopOrder();
     this.review = await pendingReview(this.api, this.merchantId);
   }
 
@@ -86,6 +89,7 @@ export class Belongings {
       `/activities/${this.activityId}`,
       ...[this.sale, this.draft].map(({ id, items }) => `/sales/${id}/items/${items[1]!.id}/code-pool`),
       ...Object.values(this.orders).map((id) => `/orders/${id}`),
+      `/shop-orders/${this.name}`,
       '/household-reviews',
       '/order-exports',
       '/exclusions',
@@ -106,6 +110,11 @@ export class Belongings {
   saleInput(): Record<string, unknown> {
     const changes = { merchantId: this.merchantId, title: this.mark, opensAt: inHours(2), closesAt: inHours(3) };
     return this.api.saleInput([{ kind: 'voucher' }, { kind: 'voucher' }], changes);
+  }
+
+  shopOrderInput(): Record<string, unknown> {
+    const { id: saleId, items } = this.firstCome;
+    return { saleId, customer: { id: this.mark, ip: '192.0.2.1' }, items: [{ skuId: items[0]!.skuId, quantity: 1 }] };
   }
 
   async newDraft(): Promise<Sale> {
@@ -181,6 +190,14 @@ export class Belongings {
       const { items } = await this.request(200, 'GET', '/orders');
       expect(items.map(({ state }: { state: string }) => state).toSorted()).toEqual(['FULFILLED', 'PAID']);
     });
+  }
+
+  private async placeShopOrder(): Promise<void> {
+    const input = this.api.saleInput([{}], { merchantId: this.merchantId, firstCome: true });
+    this.firstCome = await this.request(201, 'POST', '/sales', input);
+    await this.request(200, 'POST', `/sales/${this.firstCome.id}/submit`);
+    expectStatus(200, await this.api.admin('approver', 'POST', `/sales/${this.firstCome.id}/approve`));
+    await eventually(() => this.request(200, 'PUT', `/shop-orders/${this.name}`, this.shopOrderInput()));
   }
 
   private async withdraw(): Promise<void> {

@@ -57,6 +57,10 @@ const link = (body?: Body, more?: Omit<AimedRow, 'aim'>): AimedRow => ({
   strangers: 403,
   ...more,
 });
+const shopOrder = (body?: Body, more?: Omit<AimedRow, 'aim'>): AimedRow => ({
+  aim: (theirs) => ({ path: { orderNumber: theirs.name }, body: body?.(theirs) }),
+  ...more,
+});
 const ofMerchant = (strangers: number): AimedRow => ({
   aim: ({ merchantId }) => ({ query: { merchantId } }),
   strangers,
@@ -70,7 +74,7 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation
     explainPlace getMe getHealth listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
-    getSaleDefaults saveSaleDefaults getApprovers listConfiguredProviders
+    getSaleDefaults saveSaleDefaults getDefaultTerms getApprovers listConfiguredProviders
     listEarlierProducts listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere
     putQueueEntry getQueueEntry leaveQueue listMyQueueEntries`,
@@ -101,7 +105,7 @@ const written: Record<string, Row> = {
   updateSale: draft(() => ({ description: reason })),
   copySale: draft(times),
   createActivity: {
-    aim: ({ draft }) => ({ body: { title: reason, copyOf: draft.id, sessions: [times()] } }),
+    aim: ({ draft }) => ({ body: { title: reason, copyOf: draft.id, sessions: [times()], units: 'planned' } }),
     strangers: 400,
   },
   importAudience: draft(() => ({ accounts: ['ann'] })),
@@ -175,11 +179,14 @@ const written: Record<string, Row> = {
   settleBuyerWithdrawal: paid(() => ({ number: 1 })),
   startPayment: paid(() => ({ provider: 'sandbox' })),
   moveParcels: {
-    aim: ({ orders }) => ({ query: { step: 'shipped' }, body: { parcels: [{ orderId: orders.paid }] } }),
+    aim: ({ orders }) => ({
+      query: { step: 'shipped', despiteHold: 'true' },
+      body: { parcels: [{ orderId: orders.paid }] },
+    }),
     strangers: 200,
     success: '"invalid":0',
   },
-  handOverOrder: paid(() => ({})),
+  handOverOrder: paid(() => ({ reference: 'till-1', despiteHold: true })),
   refundOrder: paid(() => ({ reason, amount: { amount: 1, currency: 'GBP' } })),
   startShopCheckout: on(({ orders }) => orders.toPay)(({ buyer }) => ({ accountId: buyer.accountId })),
   extendOrder: on(({ orders }) => orders.toPay)(() => ({ payBy: new Date(Date.now() + 2 * 86_400_000).toISOString() })),
@@ -188,6 +195,12 @@ const written: Record<string, Row> = {
     reference: name,
     paid: { amount: 250, currency: 'GBP' },
   })),
+  getShopOrder: shopOrder(),
+  placeShopOrder: shopOrder((theirs) => theirs.shopOrderInput()),
+  // Strangers release only their own number.
+  releaseShopOrder: shopOrder(undefined, { strangers: 200, success: '"RELEASED"' }),
+  confirmShopOrder: shopOrder(() => ({})),
+  refundShopOrder: shopOrder(() => ({})),
   cancelBuyersOrder: unpaid(() => ({ reason })),
   cancelOrder: unpaid(),
   lookUpCode: { aim: ({ code }) => ({ body: { code } }) },

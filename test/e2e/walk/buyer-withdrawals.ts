@@ -45,8 +45,11 @@ export function creditUnits(order: Order, refunded: Units): void {
   for (const withdrawal of complete) withdrawal.isOpen = false;
 }
 
-/** An amount settles the withdrawals that it covers, oldest first. The rest lowers what the oldest open one asks for. */
-export function creditAmount(order: Order, amount: number): void {
+/**
+ * An amount settles the withdrawals that it covers, oldest first. The rest lowers what the oldest open one asks for.
+ * @param isOutside the money went back without a request to the platform, so the units are written off
+ */
+export function creditAmount(order: Order, amount: number, isOutside = false): void {
   const requesting = openWithdrawals(order).filter(
     (one) => dueForItems(order, one) > 0 || isEverything(order, one.due),
   );
@@ -57,11 +60,12 @@ export function creditAmount(order: Order, amount: number): void {
   }
   const rest = amount - dueForItems(order, covered);
   for (const [item, quantity] of covered.due) {
-    item.freed += Math.min(quantity, owedOf(order, item));
+    if (isOutside) item.writeOffsRequested += quantity;
+    else item.freed += Math.min(quantity, owedOf(order, item));
     item.refunded += quantity;
   }
   covered.isOpen = false;
-  if (rest > 0) creditAmount(order, rest);
+  if (rest > 0) creditAmount(order, rest, isOutside);
 }
 
 function dueForItems(order: Order, { due, credit }: ExpectedBuyerWithdrawal): number {

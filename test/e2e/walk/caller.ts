@@ -18,7 +18,7 @@ export interface Stage {
   readonly stop?: AbortSignal;
 }
 
-export type Actor = { account: string; role: string } | { partnerSecret: string } | null;
+export type Actor = { account: string; role: string } | { apiKey: string } | { partnerSecret: string } | null;
 
 export interface Request {
   /** The values for the path's parameters, in their sequence. */
@@ -26,7 +26,7 @@ export interface Request {
   query?: Record<string, string>;
   /** A string is sent as CSV. */
   body?: unknown;
-  /** The act sends it to be refused, so 400, 403 and 405 are no violations. */
+  /** The act sends it to be refused, so 400, 403, 405 and 422 are no violations. */
   isInvalid?: boolean;
   /** The idempotency key. By default, each call has a new one. */
   key?: string;
@@ -115,7 +115,7 @@ export class Caller {
       demand(
         isAccepted ||
           [404, 409, 412, 425].includes(status) ||
-          ([400, 403, 405].includes(status) && request.isInvalid === true),
+          ([400, 403, 405, 422].includes(status) && request.isInvalid === true),
         rule,
         detail,
       );
@@ -135,6 +135,7 @@ export class Caller {
     if (parameters.some(({ name }) => name.toLowerCase() === 'idempotency-key')) headers['idempotency-key'] = key;
     if (actor && 'role' in actor)
       headers['authorization'] = `Bearer ${signToken(jwtSecret, actor.account, [actor.role])}`;
+    else if (actor && 'apiKey' in actor) headers['authorization'] = `Bearer ${actor.apiKey}`;
     else if (actor)
       headers['x-signature'] = signatureOf(actor.partnerSecret, { method: method as 'PUT', path, body: text! });
     return exchange(gatewayUrl + path, { method, headers, body: text ?? null });

@@ -47,6 +47,10 @@ export async function compareOrders({ caller, cast, records }: Scene): Promise<v
       );
       same('no order names an erased buyer', order.name, names, []);
     }
+    if (order.placement && !order.isErased) {
+      const { id } = await caller.read(cast.shopServer, 'getShopOrder', { at: [order.placement.number] });
+      same("an order keeps its shop's number", order.name, id, order.id);
+    }
     if (isStanding(order) && !order.isErased && order.recipient)
       same('an order keeps its recipient', order.name, shown.recipient?.name, order.recipient);
     if (isStanding(order) && !order.isErased && order.reference)

@@ -1,15 +1,15 @@
 import { openSessions } from './acts/act.js';
-import { cancel, giveRecipient } from './acts/buyer-acts.js';
+import { cancel } from './acts/buyer-acts.js';
 import { codesOf, collectAgain, hasGoodsToShip, redeem, ship } from './acts/delivery-acts.js';
 import { leaveQueue, lookAtEntry } from './acts/entry-acts.js';
-import { returnMoney } from './acts/money-acts.js';
+import { returnMoney, takeMoney } from './acts/money-acts.js';
 import { cancelPreOrder, returnAll } from './acts/partner-acts.js';
 import { takeEntryBack } from './acts/raffle-acts.js';
 import { finishRefusedRefunds } from './acts/refusal-acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale-acts.js';
 import { settle } from './acts/buyer-withdrawal-acts.js';
 import { isOver, takesOwnMoney } from './records.js';
-import type { ExpectedQueueEntry, Product, Session } from './records.js';
+import type { ExpectedQueueEntry, Order, Product, Session } from './records.js';
 import { Caller, type Stage } from './caller.js';
 import {
   compareCodes,
@@ -21,10 +21,10 @@ import {
   compareReport,
 } from './comparisons.js';
 import { freeOf, hasEnded, payerOf, usable } from './fate.js';
-import { productLimitOf } from './features.js';
+import { productLimitOf, type Features } from './features.js';
 import { compareOffers } from './offers.js';
 import { compareAudit, compareProof } from './proofs.js';
-import { handOver, payOnline, reserve, type Scene } from './purchase.js';
+import { giveRecipient, handOver, payOnline, reserve, type Scene } from './purchase.js';
 import { compareEntries, serveEntries, waitingEntries } from './raffle.js';
 import { compareTax } from './tax.js';
 import { compareToDo } from './to-do.js';
@@ -170,6 +170,12 @@ async function sellTheRest(scene: Scene, timeline: string[]): Promise<void> {
   }
 }
 
+const pay: Record<Features['payment'], (scene: Scene, order: Order) => Promise<string>> = {
+  online: (scene, order) => payOnline(scene, order, 'capture'),
+  'at-pickup': (scene, order) => handOver(scene, order, null),
+  shop: takeMoney,
+};
+
 async function buy(scene: Scene, session: Session, product: Product, units: number, timeline: string[]): Promise<void> {
   // An order gets all of its codes or none.
   const most = product.kind === 'voucher' && scene.features.codes !== 'spare' ? 1 : units;
@@ -177,8 +183,7 @@ async function buy(scene: Scene, session: Session, product: Product, units: numb
   for (let left = units; left > 0; left -= quantity) {
     const order = await reserve(scene, session, new Map([[product, Math.min(quantity, left)]]));
     if (typeof order === 'string') return awaited(false, 'each free unit can be bought', `${product.name}: ${order}`);
-    const isOnline = scene.features.payment === 'online';
-    if (order.state === 'unpaid') await (isOnline ? payOnline(scene, order, 'capture') : handOver(scene, order, null));
+    if (order.state === 'unpaid') await pay[scene.features.payment](scene, order);
     timeline.push(
       `at the end a new buyer buys ${quantity} ${product.name} in ${session.name}: ${order.name}, ${order.end ?? order.state}`,
     );
@@ -195,7 +200,7 @@ async function deliverTheRest(scene: Scene): Promise<void> {
     if (order.isHandedOver && !order.isErased) await collectAgain(scene, order);
     if (hasGoodsToShip(order)) {
       if (scene.features.recipient !== 'none' && order.recipient === null) await giveRecipient(scene, order);
-      const outcome = await ship(scene, order, 'shipped');
+      const outcome = await ship(scene, order, 'shipped', order.withdrawals.some(({ isOpen }) => isOpen) || undefined);
       demand(order.parcel === 'shipped', 'goods that are owed can be shipped', `${order.name}: ${outcome}`);
     }
     for (const [item, code] of codesOf(order)) {

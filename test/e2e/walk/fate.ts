@@ -27,14 +27,26 @@ export function payerOf({ state, payments }: Order): Payment | undefined {
  */
 export const paidFor = (order: Order): number => Math.min(payerOf(order)?.taken ?? 0, priceOf(order));
 
-export const haveGoodsLeft = ({ parcel, isHandedOver }: Order): boolean => parcel === 'shipped' || isHandedOver;
+/** Goods count as delivered as soon as their shop is paid, whatever parcels it reports. Only the shop can say that they are back. */
+export const isWithShop = ({ shopDelivery, state, isHandedOver }: Order, item: Item): boolean =>
+  shopDelivery === 'delivers' && state === 'paid' && !isHandedOver && !isVoucher(item) && item.refunded < item.quantity;
+
+export const haveGoodsLeft = (order: Order): boolean =>
+  order.isHandedOver ||
+  (order.shopDelivery ? order.items.some((item) => isWithShop(order, item)) : order.parcel === 'shipped');
+
 export const redeemedOf = ({ codes }: Item): number => codes.filter(({ state }) => state === 'redeemed').length;
+
+/** Whether money that went back without a request to the platform has ended the order. */
+const isRefundedOutside = (order: Order): boolean =>
+  order.refundedAtProvider > 0 &&
+  order.refundedAtProvider + order.refundedByStaff >= paidFor(order) &&
+  !order.goesOnWithoutMoney;
 
 /** Whether a paid order has ended, or will as soon as its money is back. */
 export function hasEnded(order: Order): boolean {
   if (order.end !== null) return true;
-  const isAllBack = order.refundedAtProvider > 0 && order.refundedAtProvider + order.refundedByStaff >= paidFor(order);
-  if (isAllBack && !order.goesOnWithoutMoney) return true;
+  if (isRefundedOutside(order)) return true;
   const hasVoucher = (item: Item): boolean =>
     item.codes.length > 0 && (redeemedOf(item) > 0 || item.refunded < item.quantity);
   const keepsSomething = haveGoodsLeft(order) || order.items.some(hasVoucher);
@@ -93,6 +105,8 @@ export function goneOf(order: Order, item: Item): Range {
   if (!isGivenBack) return [notFreed, notFreed];
   const out = isVoucher(item) ? redeemedOf(item) : haveGoodsLeft(order) || order.isAbandoned ? quantity : 0;
   const gone = notFreed - Math.max(0, quantity - refunded - out);
+  // Nobody has said that these units are in stock, unless the sale's withdrawal has ended the order first.
+  if (order.end === null && isRefundedOutside(order)) return [order.session.isWithdrawn ? gone : notFreed, notFreed];
   // The order may have ended before its parcel was taken back.
   return [gone, order.wasShipped && !isVoucher(item) ? notFreed : gone];
 }

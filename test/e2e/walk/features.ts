@@ -16,12 +16,14 @@ const choices = {
   units: [3, 2, 5],
   /** The second session is open too, or is armed and opens after the walk. */
   sessions: ['one', 'one', 'one', 'two open ones', 'a later one'],
-  payment: ['online', 'online', 'online', 'online', 'at-pickup'],
+  /** The second session takes the first one's leftovers, has no units but those, or sells only its own. */
+  stock: ['own and leftovers', 'shared', 'own'],
+  payment: ['online', 'online', 'online', 'online', 'at-pickup', 'shop'],
   latePayment: ['refund', 'refund', 'reacquire'],
   afterDecline: ['release', 'retry'],
   recipient: ['none', 'contact', 'address', 'address'],
-  /** `spare`: there are always enough codes. `few`: one for each unit. `all`: the same, and the sale has `codes: "all"`. */
-  codes: ['spare', 'spare', 'few', 'all'],
+  /** `spare`: there are always enough codes. `exact`: one for each unit. `few`: the same, but units are added without codes, too. */
+  codes: ['spare', 'spare', 'few', 'exact'],
   pins: [false, true],
   /** The goods are sizes of one product. */
   variants: [false, true],
@@ -49,7 +51,7 @@ const choices = {
   queue: [false, false, true],
   /** One order per household. Only in a single race that ships its first product. */
   household: [false, true, true],
-  /** Only in a race that nobody queues in. */
+  /** Only in a race that nobody queues in. There, a shop that takes the payments always has it, so that its server can order. */
   firstCome: [false, true],
 } as const;
 
@@ -98,7 +100,7 @@ export const anyFeatures = fc
   .map((features): Features => ({
     ...features,
     household: features.household && fitsHouseholds(features),
-    firstCome: features.firstCome && features.mode === 'race' && !features.queue,
+    firstCome: (features.firstCome || features.payment === 'shop') && features.mode === 'race' && !features.queue,
   }));
 
 /** Names the products, and the features that are not the plain ones. */

@@ -112,6 +112,7 @@ export async function receiveOrder(
     parcel: 'none',
     wasShipped: false,
     isHandedOver: false,
+    shopDelivery: scene.features.payment === 'shop' ? 'delivers' : null,
     departures: 0,
     recipient: null,
     country: null,
@@ -152,7 +153,7 @@ export async function receiveSuccessor(scene: Scene, before: Order, id: string):
 
 /** Waits as the buyer does, until the order has ended or is paid, and has its codes. */
 export async function learnOutcome(scene: Scene, order: Order): Promise<string> {
-  const { caller, cast, features } = scene;
+  const { caller, cast } = scene;
   const at = [order.id];
   return caller.until(async () => {
     const { state, paidAt, refunding, reason, cause } = await caller.read(cast.merchant, 'getStaffOrder', { at });
@@ -166,8 +167,11 @@ export async function learnOutcome(scene: Scene, order: Order): Promise<string> 
       awaited(hasCodes || refunding || state === 'RELEASED', 'a paid voucher gets a code', order.name);
       for (const [index, item] of order.items.entries()) receiveCodes(scene, item, items[index].codes ?? []);
       if (!hasCodes) {
-        const isAllowed = features.codes === 'few' || order.session.isWithdrawn;
-        demand(isAllowed, 'no buyer pays for a voucher without a code', `${order.name} has ended (${reason})`);
+        demand(
+          order.session.isWithdrawn,
+          "nobody pays for something that can't be delivered",
+          `${order.name} has ended (${reason})`,
+        );
         order.end = 'no-code';
       }
     }
@@ -199,11 +203,37 @@ export function providerOf({ records, features }: World, order: Order, shift = 0
   return providerNames[(place + shift) % providerNames.length]!;
 }
 
+/** Each order has a home of its own, unless it `livesWith` another. */
+export async function giveRecipient(
+  { caller, records }: Scene,
+  order: Order,
+  country = 'DE',
+  livesWith = order,
+): Promise<string> {
+  const home = 100 + records.orders.indexOf(livesWith);
+  const body = {
+    name: `Buyer of ${order.name}`,
+    phone: `+49 30 1234${home}`,
+    lines: [`Weg ${home}`],
+    city: 'Neustadt',
+    country,
+  };
+  const response = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
+  if (response.isAccepted) Object.assign(order, { recipient: body.name, country });
+  return outcomeOf(response);
+}
+
+/** The buyer gives the address that the sale asks for, and starts a payment. */
+export async function startPayment(scene: Scene, order: Order, provider: ProviderName): Promise<CallResponse> {
+  if (scene.features.recipient === 'address' && order.recipient === null) await giveRecipient(scene, order);
+  return scene.caller.send(asBuyer(order.buyer), 'startPayment', { at: [order.id], body: { provider } });
+}
+
 /** The buyer goes to the provider's page, and presses a button. */
 export async function payOnline(scene: Scene, order: Order, button: Button): Promise<string> {
-  const { caller, features } = scene;
+  const { features } = scene;
   const provider = providerOf(scene, order);
-  const started = await caller.send(asBuyer(order.buyer), 'startPayment', { at: [order.id], body: { provider } });
+  const started = await startPayment(scene, order, provider);
   if (!started.isAccepted) return outcomeOf(started);
   const { paymentId, redirectUrl: url } = started.body;
   const isWallet = provider === 'alipay' || provider === 'wechat-pay';

@@ -22,6 +22,8 @@ export interface Session {
   readonly id: string;
   readonly opensAtMs: number;
   readonly itemIds: ReadonlyMap<Product, string>;
+  /** Its own quota of each product, with the changes that staff have made. */
+  readonly ownUnits: Map<Product, number>;
   /** The units of each product that come in a later wave. */
   readonly waveUnits: number;
   readonly changes: OfferChange[];
@@ -99,6 +101,17 @@ export interface ExpectedBuyerWithdrawal {
   isOpen: boolean;
 }
 
+/** The call with which a shop's server has placed an order. */
+export interface Placement {
+  readonly number: string;
+  readonly body: {
+    saleId: string;
+    customer: { id: string; ip: string };
+    items: readonly { skuId: string; quantity: number }[];
+    maxTotal: object | undefined;
+  };
+}
+
 export interface Order {
   readonly name: string;
   readonly id: string;
@@ -113,7 +126,7 @@ export interface Order {
   /** `released`: it has ended without a payment. A `paid` order stays so after a refund. */
   state: 'unpaid' | 'released' | 'paid';
   readonly payments: Payment[];
-  /** The partial refunds that staff have asked for, and those in the provider's dashboard. */
+  /** The partial refunds that staff have asked for, and those in the provider's dashboard or the shop's own checkout. */
   refundedByStaff: number;
   refundedAtProvider: number;
   /** What a lost dispute took when it ended the order. The merchant has it again once the bank has reversed that. */
@@ -125,6 +138,8 @@ export interface Order {
   parcel: 'none' | 'packed' | 'shipped';
   wasShipped: boolean;
   isHandedOver: boolean;
+  /** Only if the shop takes the payment, and so delivers. `back`: its report of the whole refund has the goods in stock again. */
+  shopDelivery: 'delivers' | 'back' | null;
   /** The requests under way that may take its goods out of the house. */
   departures: number;
   recipient: string | null;
@@ -135,8 +150,9 @@ export interface Order {
   isErased: boolean;
   /** The operator has given up its goods without a refund, to erase the buyer. */
   isAbandoned: boolean;
-  /** A queue or a raffle has placed it, and it costs nothing. */
+  /** A queue, a raffle or a shop's server has placed it, and it costs nothing. */
   isFreeWin?: boolean;
+  placement?: Placement;
 }
 
 export interface ExpectedQueueEntry {
@@ -214,4 +230,10 @@ export function addPayment(order: Order, facts: Pick<Payment, 'takenBy' | 'refer
   if (known) return known;
   order.payments.push({ ...facts, isSpare: false, returns: new Map(), isReturned: false, refusal: 'never' });
   return order.payments.at(-1)!;
+}
+
+/** Records that staff have added units to a session, or removed some. */
+export function addUnits(session: Session, product: Product, delta: number): void {
+  product.units += delta;
+  session.ownUnits.set(product, session.ownUnits.get(product)! + delta);
 }

@@ -1,6 +1,6 @@
 import { isVoucher, unitsIn } from './records.js';
 import type { Order, Units } from './records.js';
-import { haveGoodsLeft, keptOf, payerOf } from './fate.js';
+import { haveGoodsLeft, isWithShop, keptOf, payerOf } from './fate.js';
 import { outcomeOf, type Scene } from './purchase.js';
 import { writeOffRule } from './units.js';
 import { awaited, demand } from './waiting.js';
@@ -57,11 +57,13 @@ export async function refund(
  */
 export function unitsRefund(order: Order, isMissing: boolean): (refunded: Units, writtenOff: Units) => void {
   const hadLeft = haveGoodsLeft(order) || order.isAbandoned;
+  // Only the shop's report of the refund could return these, and the walk's shop doesn't say that they are back.
+  const withShop = order.items.filter((item) => isWithShop(order, item));
   return (refunded, writtenOff) => {
     // The order service learns a moment later that a parcel was taken back.
     const mayHaveLeft = hadLeft || order.departures > 0 || order.wasShipped || order.isHandedOver;
     for (const [item, quantity] of refunded) {
-      const freed = quantity - (writtenOff.get(item) ?? 0);
+      const freed = withShop.includes(item) ? 0 : quantity - (writtenOff.get(item) ?? 0);
       const subject = `${item.product.name} of ${order.name}`;
       item.refunded += quantity;
       item.freed += freed;

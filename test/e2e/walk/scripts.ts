@@ -102,6 +102,53 @@ export const scripts: readonly Script[] = [
     ],
   },
   {
+    name: 'a shop reports its own refunds',
+    features: { units: 5, tax: true },
+    acts: [
+      ['a buyer reserves in %', /2 lamp/, 2],
+      ["the shop's checkout takes the money for %", /paid$/],
+      ['the shop returns an amount of % without being told', /^100 go back$/],
+      ['the shop refunds one unit of % without being told', /comes back$/, 0],
+      ['the shop returns all money of % without being told', /^its units are lost$/, 1],
+    ],
+  },
+  {
+    name: "a shop's server repeats its calls, and they overtake each other",
+    features: { units: 5, payment: 'shop', firstCome: true, latePayment: 'reacquire' },
+    acts: [
+      ['a release overtakes its reservation in %', /refused with 409/],
+      ["the shop's server places an order in %", /1 lamp/],
+      ["the shop's server places % again", /^done$/],
+      ["the shop's server uses the number of % for another customer", /refused with 422/],
+      ["the shop's server releases %", /^done, released/],
+      ["the shop's server confirms %", /^not sold/],
+      ["the shop's server places % again", /refused with 409/],
+      ["the shop's server places an order in %", /1 lamp/],
+      ['the time to pay % is over', /payment-timeout/],
+      ["the shop's server confirms %", /^not sold/],
+      ["the shop's server sells in %", /1 lamp.*paid$/],
+      ["the shop's server releases %", /^refused with 409.*paid$/],
+    ],
+  },
+  {
+    name: "a shop's server refunds, and its sale is withdrawn",
+    features: { units: 5, payment: 'shop', firstCome: true, tax: true, mails: true },
+    acts: [
+      ["the shop's server sells in %", /2 lamp.*paid$/, 2],
+      ['the shop returns an amount of % without being told', /^100 go back$/],
+      ['the shop refunds one unit of % without being told', /comes back$/],
+      ['the shop returns all money of % without being told', /^its units come back$/],
+      ["the shop's server confirms %", /^paid$/],
+      ["the shop's server sells in %", /2 lamp.*paid$/, 2],
+      ['the shop refunds one unit of % without being told', /is lost$/, 1],
+      ["the shop's server sells in %", /1 lamp.*paid$/],
+      ['staff refund all of %', /and the order ends$/],
+      ["the shop's server places an order in %", /1 lamp/],
+      ['an operator withdraws %', /^done$/],
+      ["the shop's server confirms %", /^not sold/],
+    ],
+  },
+  {
     name: 'a wait for the provider extends the time to pay',
     features: { units: 5, provider: 'stripe' },
     acts: [
@@ -128,6 +175,24 @@ export const scripts: readonly Script[] = [
     name: 'units pass to the next session',
     features: { sessions: 'two open ones', alone: true },
     acts: [buy('1 lamp'), buy('1 lamp'), ['an operator closes %, so that the next session gets its units', /^done$/]],
+  },
+  {
+    name: 'sessions share one stock',
+    features: { products: ['lamp', 'ticket'], sessions: 'two open ones', stock: 'shared' },
+    acts: [
+      buy('1 lamp, 1 ticket'),
+      buy('1 lamp', 1),
+      ['an operator closes %, so that the next session gets its units', /^done$/],
+    ],
+  },
+  {
+    name: 'a session keeps to its own stock',
+    features: { sessions: 'two open ones', stock: 'own' },
+    acts: [
+      buy('1 lamp'),
+      buy('1 lamp'),
+      ['an operator closes %, so that the next session gets its units', /takes them$/],
+    ],
   },
   {
     name: 'a withdrawal with goods and vouchers',
@@ -272,7 +337,8 @@ export const scripts: readonly Script[] = [
     name: 'addresses, a surplus and an erasure',
     features: { products: ['lamp', 'mug'], shipping: 'a fee', tax: true, recipient: 'address' },
     acts: [
-      buy('1 lamp, 1 mug'),
+      ['a buyer reserves in %', /1 lamp, 1 mug, for/],
+      ["the shop's checkout takes the money for %", /paid$/],
       ['the buyer cancels the paid %', /^the order ends$/],
       ['a buyer reserves in %', /1 lamp, for/, 1],
       ["the shop's checkout takes too much for %, and staff return the surplus", /^1850, paid$/],

@@ -7,6 +7,7 @@ import type { Scene } from './purchase.js';
 import { awaited, demand, same } from './waiting.js';
 
 export const writeOffRule = 'a unit that never left is not written off, unless staff asked for it';
+const givenRule = 'a session offers only its own units, and the leftovers of the session that it names';
 const sumRule = 'offered = kept by buyers + free + written off + passed on';
 
 /** No order may be unpaid. A voucher for which no code is left may be written off, too. */
@@ -29,10 +30,17 @@ export async function compareWriteOffs(scene: Scene): Promise<void> {
 /** Result, lists and audit must have the same units, and those of the records. No order may be unpaid. */
 export async function compareUnits(scene: Scene): Promise<void> {
   const { products, sessions } = scene.records;
-  const kept = await Promise.all(sessions.map((session) => compareSession(scene, session)));
+  const figures = await Promise.all(sessions.map((session) => compareSession(scene, session)));
   const lostWaves = sum(sessions.filter(isOver).map(({ waveUnits }) => waveUnits));
   for (const product of products) {
-    const offered = sum(kept.map((units) => units.get(product)!));
+    const rows = figures.map((ofSession) => ofSession.get(product)!);
+    for (const [at, { name, ownUnits }] of sessions.entries()) {
+      const leftovers = scene.features.stock === 'own' ? 0 : (rows[at - 1]?.passedOn ?? 0);
+      const given = ownUnits.get(product)! + leftovers;
+      const { units } = rows[at]!;
+      awaited(units <= given, givenRule, `${name} has offered ${units} ${product.name}, and was given ${given}`);
+    }
+    const offered = sum(rows.map(({ units, passedOn }) => units - passedOn));
     const detail = `${offered} ${product.name} were offered, by the books ${product.units}`;
     awaited(offered <= product.units && offered >= product.units - lostWaves, sumRule, detail);
   }
@@ -49,8 +57,13 @@ export async function compareProductLimit({ records, features }: Scene): Promise
   }
 }
 
-/** Returns the units of each product that the session has offered and not passed on. */
-async function compareSession(scene: Scene, session: Session): Promise<Map<Product, number>> {
+interface Offered {
+  units: number;
+  passedOn: number;
+}
+
+/** Returns the units of each product that the session has offered, and how many of them it has passed on. */
+async function compareSession(scene: Scene, session: Session): Promise<Map<Product, Offered>> {
   const { caller, cast } = scene;
   const at = [session.id];
   const [result, audit, list, totals] = await Promise.all([
@@ -60,7 +73,7 @@ async function compareSession(scene: Scene, session: Session): Promise<Map<Produ
     caller.read(cast.merchant, 'listSaleTotals', { query: { saleIds: session.id } }),
   ]);
 
-  const figures = new Map<Product, number>();
+  const figures = new Map<Product, Offered>();
   for (const [product, itemId] of session.itemIds) {
     const subject = `${product.name} in ${session.name}`;
 
@@ -73,7 +86,7 @@ async function compareSession(scene: Scene, session: Session): Promise<Map<Produ
     awaited(units === sold + left + writtenOff + passedOn, sumRule, `the result of ${subject}: ${units} ≠ ${terms}`);
     const isAudited = writtenOff === audited.burned && left === audited.available;
     awaited(isAudited, sumRule, `${subject}: the result has ${terms}, the audit ${JSON.stringify(audited)}`);
-    figures.set(product, units - passedOn);
+    figures.set(product, { units, passedOn });
   }
 
   for (const name of ['units', 'sold', 'left', 'writtenOff', 'passedOn']) {

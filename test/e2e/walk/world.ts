@@ -16,7 +16,7 @@ import type { Reached } from './situations.js';
 import { awaited } from './waiting.js';
 
 const staffRoles = ['merchant', 'operator', 'approver', 'support', 'auditor'] as const;
-export type Cast = Record<(typeof staffRoles)[number] | 'partner', Actor>;
+export type Cast = Record<(typeof staffRoles)[number] | 'partner' | 'shopServer', Actor>;
 
 /** One walk's own merchant with a sale, and the records about it. */
 export interface World {
@@ -87,6 +87,7 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     sessions.push(await draft(caller, world, nowMs + minutes * 60_000));
   await approve(caller, world);
   if (features.partner) await connectPartner(caller, world);
+  if (features.payment === 'shop') await connectShopServer(caller, world);
   await caller.until(async () => {
     for (const { id, opensAtMs } of sessions) {
       const { state, armError } = await caller.read(cast.merchant, 'getAdminSale', { at: [id] });
@@ -127,7 +128,9 @@ export function uploadCodes(
 
 async function draft(caller: Caller, world: World, opensAtMs: number): Promise<Session> {
   const { name, features, cast, records } = world;
-  const { mode, units, payment, latePayment, afterDecline, recipient, codes, unpaidReservations } = features;
+  const previous = records.sessions.at(-1);
+  const units = previous && features.stock === 'shared' ? 0 : features.units;
+  const { mode, payment, latePayment, afterDecline, recipient, codes, unpaidReservations } = features;
   const waveUnits = features.waves && records.sessions.length === 0 ? 1 : 0;
   const waves = [
     { at: timeOf(opensAtMs), units: units - waveUnits },
@@ -155,12 +158,13 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     title: 'Walk',
     merchantId: name,
     mode,
-    limits: { unpaidReservations },
+    limits: { perAccount: null, unpaidReservations },
     challenge: 'none',
     items,
     opensAt: timeOf(opensAtMs),
     closesAt: timeOf(opensAtMs + hourMs),
     paymentWindowSeconds: 1_800,
+    winnersWindowSeconds: null,
     payment,
     latePayment,
     afterDecline,
@@ -169,7 +173,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...((!shipping || recipient !== 'address') && { recipient }),
     ...(payment === 'at-pickup' && { collectBy: timeOf(opensAtMs + 2 * hourMs) }),
     ...(mode === 'lottery' && { entriesCloseAt: timeOf(opensAtMs + hourMs / 2) }),
-    ...(codes === 'all' && { codes }),
+    ...(previous && features.stock !== 'own' && { leftoversFrom: previous.id }),
     ...(features.firstCome && { firstCome: true }),
     ...(features.household && { onePerHousehold: true, recipient }),
   };
@@ -177,7 +181,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
   const itemIds = new Map(records.products.map((product, at) => [product, sale.items[at].id as string]));
   for (const [product, itemId] of itemIds) {
     product.units += units;
-    if (product.kind === 'goods') continue;
+    if (product.kind === 'goods' || units === 0) continue;
     await uploadCodes(
       caller,
       world,
@@ -185,7 +189,8 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
       newCodes(product, units + (codes === 'spare' ? spareCodes : 0)),
     );
   }
-  const facts = { changes: [], isClosed: false, isWithdrawn: false };
+  const ownUnits = new Map(records.products.map((product) => [product, units]));
+  const facts = { ownUnits, changes: [], isClosed: false, isWithdrawn: false };
   return { name: `session ${records.sessions.length + 1}`, id: sale.id, opensAtMs, itemIds, waveUnits, ...facts };
 }
 
@@ -213,6 +218,11 @@ async function approve(caller: Caller, world: World): Promise<void> {
   if (world.features.alone) return withoutSecondPerson(caller, world, publish);
   await caller.must(cast.merchant, isActivity ? 'submitActivity' : 'submitSale', { at });
   await caller.must(cast.approver, isActivity ? 'approveActivity' : 'approveSale', { at });
+}
+
+async function connectShopServer(caller: Caller, { cast }: World): Promise<void> {
+  const body = { name: 'Order system', rights: ['place-orders'] };
+  cast.shopServer = { apiKey: (await caller.must(cast.merchant, 'createApiKey', { body })).secret };
 }
 
 async function connectPartner(caller: Caller, { name, cast, records }: World): Promise<void> {

@@ -9,9 +9,9 @@ const sources = globSync(['apps/cli/src/**/*.ts', 'libs/contracts/src/**/*.ts', 
 }).filter((file) => !file.endsWith('spec.ts'));
 const packages = new Set(
   sources.flatMap((file) =>
-    [...readFileSync(path.join(root, file), 'utf8').matchAll(/ from '(?!node:|\.|@floodgate)([^'/]+)/g)].map(
-      ([, name]) => name!,
-    ),
+    [
+      ...readFileSync(path.join(root, file), 'utf8').matchAll(/ from '(?!node:|\.|@floodgate)((?:@[^/]+\/)?[^'/]+)/g),
+    ].map(([, name]) => name!),
   ),
 );
 
@@ -19,6 +19,6 @@ it.each([...packages])('the package %s supports Node 20.19, because the command 
   const { engines } = JSON.parse(readFileSync(path.join(root, 'node_modules', name, 'package.json'), 'utf8')) as {
     engines?: { node?: string };
   };
-  const least = /^>= ?([\d.]+)$/.exec(engines?.node ?? '>=0')?.[1] ?? engines!.node!;
+  const least = /^(?:>= ?|\^(?=20\.))([\d.]+)(?: \|\||$)/.exec(engines?.node ?? '>=0')?.[1] ?? engines!.node!;
   expect([least, supportsTools('20.19.0', least)]).toEqual([least, true]);
 });

@@ -14,6 +14,7 @@ import { PartnerOrder, type Caller, type PartnerStage } from '../partner/partner
 
 const forwarded = [
   'reserve',
+  'read-shop-orders',
   'put-queue-entries',
   'enter-raffle',
   'list-session-buyers',
@@ -65,6 +66,16 @@ export class GateScene {
     this.showStock();
     const headers = { ...bearer(this.buyer, 'buyer'), 'idempotency-key': 'key' };
     return callOperation(this.gateway.app, operation, { path: { saleId: this.sale.saleId }, headers, body });
+  }
+
+  placeShopOrder(): ReturnType<typeof callOperation> {
+    this.showStock();
+    const { saleId, merchantId, items } = this.sale;
+    return callOperation(this.gateway.app, 'placeShopOrder', {
+      path: { orderNumber: this.buyer },
+      headers: bearer(merchantId, 'merchant'),
+      body: { saleId, customer: { id: this.buyer, ip: '192.0.2.1' }, items: [{ skuId: items[0]!.skuId, quantity: 1 }] },
+    });
   }
 
   partnerOrder({ items }: SaleDocument = this.sale): PartnerOrder {

@@ -20,6 +20,8 @@ type Outcome = 'refused' | 'held' | 'served';
 const promised: Record<SellingWay, Record<GateCheck, [before: Outcome, after?: Outcome]>> = {
   direct:         { stop: ['refused', 'served'], exclusion: ['refused', 'served'], 'block-list': ['refused', 'served'],
                     audience: ['refused'], 'one-session': ['refused'] },
+  shop:           { stop: ['refused', 'served'], exclusion: ['refused', 'served'], 'block-list': ['refused', 'served'],
+                    audience: ['refused'], 'one-session': ['refused'] },
   queue:          { stop: ['held', 'held'], exclusion: ['refused', 'held'], 'block-list': ['refused', 'held'],
                     audience: ['refused'], 'one-session': ['refused', 'held'] },
   raffle:         { stop: ['held', 'held'], exclusion: ['refused', 'held'], 'block-list': ['refused', 'held'],

@@ -33,6 +33,17 @@ export const ways: Record<SellingWay, Way> = {
       return status === 202 ? () => scene.until(orderSql).then(() => true) : null;
     },
   },
+  shop: {
+    terms: () => ({ firstCome: true }),
+    async ask(scene) {
+      const { status } = await eventually(async () => {
+        const response = await scene.placeShopOrder();
+        expect(response.json.reason ?? '').not.toMatch(/^(?:reservation-unavailable|shop-order-not-stored)$/);
+        return response;
+      });
+      return status === 200 ? () => scene.has(orderSql) : null;
+    },
+  },
   queue: {
     ask: (scene) =>
       queueUp(scene, grantSql, async () => (await scene.call('putQueueEntry', { items: scene.items })).status < 300),

@@ -92,7 +92,12 @@ describe("a partner's order", () => {
   it('is sold in the session that has got the units, and only to buyers who have none of another session', async () => {
     const activity = { id: randomUUID(), title: 'Once', oneSessionPerBuyer: true };
     const { order, sale } = await stage.selling({ activity, quota: 2 });
-    const next = await stage.sale({ activity, skuId: sale.skuId, opensAtMs: Date.now() + 400_000 });
+    const next = await stage.sale({
+      activity,
+      leftoversFrom: sale.saleId,
+      skuId: sale.skuId,
+      opensAtMs: Date.now() + 400_000,
+    });
     const won = order(1, { buyer: 'ann' });
     await won.issue();
     await stage.sql(

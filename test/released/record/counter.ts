@@ -111,7 +111,7 @@ export class Counter {
   }
 
   handOver({ id }: Ordered, body: object = {}): Promise<{ orderId: string }> {
-    return this.scene.act('merchant', 'POST', `/orders/${id}/handed-over`, body);
+    return this.scene.act('merchant', 'POST', `/orders/${id}/handed-over`, { reference: 'pickup', ...body });
   }
 
   async requestRefund({ id }: Ordered, what: object): Promise<void> {

@@ -51,7 +51,7 @@ export async function carriedExclusionSeed(scene: Scene): Promise<void> {
   const { id } = await scene.act('merchant', 'POST', `${sale}/exclusions`, body);
   await orderOf(scene, first, 'after-the-excluded');
   await scene.untilFound('SELECT FROM orders.exclusion WHERE leader_id = $1', [id]);
-  const copy = await scene.act('merchant', 'POST', `${sale}/copy`, { ...later, keepExclusions: true }, 201);
+  const copy = await scene.act('merchant', 'POST', `${sale}/copy`, { ...later, units: 'planned' }, 201);
   scene.names.sales['copy-with-exclusions'] = copy.id;
   await scene.act('operator', 'DELETE', '/persons/excluded-and-erased');
   await scene.untilFound('SELECT FROM orders.excluded_account WHERE exclusion_id = $1 AND is_erased', [id]);

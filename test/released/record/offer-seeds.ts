@@ -38,6 +38,6 @@ export async function shopProfileSeed(scene: Scene): Promise<void> {
   await scene.act('merchant', 'PUT', '/shop', { name: 'The test shop', accentColor: '#0a5c36' });
   const opensAt = '2098-01-01T00:00:00.000Z';
   const { saleId } = await Counter.open(scene, 'copied', [{}], { description: 'It comes again in 2098.' });
-  const copy = { opensAt, closesAt: '2098-01-02T00:00:00.000Z' };
+  const copy = { opensAt, closesAt: '2098-01-02T00:00:00.000Z', units: 'planned' };
   scene.names.sales['copy'] = (await scene.act('merchant', 'POST', `/sales/${saleId}/copy`, copy, 201)).id;
 }

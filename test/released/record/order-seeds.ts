@@ -58,11 +58,11 @@ export async function latePaymentSeeds(scene: Scene): Promise<void> {
   await scene.sandbox.misbehave({});
 }
 
-/** Creates redemption codes in every state: free, issued, redeemed, replaced, missing, and owed. */
+/** Creates redemption codes in every state: free, issued, redeemed, replaced, and owed. */
 export async function codeSeeds(scene: Scene): Promise<void> {
   const { api } = scene;
   const vouchers = async (title: string, codes: string[], onRefund = 'burn'): Promise<string> => {
-    const sku = { skuId: skuOf(title), kind: 'voucher', quota: 3 };
+    const sku = { skuId: skuOf(title), kind: 'voucher', quota: Math.min(3, codes.length) };
     const { id } = await scene.act('merchant', 'POST', '/sales', api.saleInput([sku], { title, closesAt: never }), 201);
     const options = { token: api.as('m-test', 'merchant'), headers: { 'content-type': 'text/csv' } };
     const body = ['code', ...codes, ''].join('\n');
@@ -80,11 +80,7 @@ export async function codeSeeds(scene: Scene): Promise<void> {
   await scene.act('merchant', 'POST', `/orders/${owner.id}/codes/redeem`, { codes: [codes[0]] });
   await scene.actOnce(`/orders/${owner.id}/codes/reissue`, { codes: [codes[1]], reason: 'mistyped' });
 
-  const few = await vouchers('Too few vouchers', ['last-9999'], 'return');
-  await scene.buy(few, 'vito');
-  const without = await scene.order(few, 'vlad');
-  await scene.settle(without, 'capture');
-  await without.buyer.until(without.id, ['RELEASED']);
+  await scene.buy(await vouchers('Resold vouchers', ['last-9999'], 'return'), 'vito');
 
   const owed = await vouchers('Owed vouchers', ['owed-1111', 'owed-2222']);
   const taken = await vouchers('Withdrawn vouchers', ['gone-1111', 'gone-2222']);

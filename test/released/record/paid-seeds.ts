@@ -12,7 +12,9 @@ const voucher = { title: 'Voucher', kind: 'voucher', price: gbp(500), quota: 14 
 export async function parcelSeeds(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'parcels', [mug, teapot], { recipient: 'address' });
   await shop.buy('to-ship', [2, 1]);
-  await shop.buy('without-address', [1], null);
+  const withoutAddress = await shop.order('without-address', [1], null);
+  await scene.act('merchant', 'POST', `/orders/${withoutAddress.id}/money`, { state: 'captured', reference: 'till-1' });
+  await shop.untilListed(withoutAddress);
   await shop.parcel(await shop.buy('packed'), 'packed');
   await shop.notify(await shop.parcel(await shop.buy('shipped', [2, 1]), 'shipped', 'T-1'));
   await shop.parcel(await shop.buy('shipped-undoable'), 'shipped', 'T-2');

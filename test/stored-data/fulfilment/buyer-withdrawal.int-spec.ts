@@ -170,7 +170,7 @@ describe("a buyer's withdrawal", () => {
       'purchase of 1 x Mug: Too small',
     );
     const parcels = [{ rid }, { rid: other.rid }];
-    expect(await client().request('move-parcels', { actor, step: 'shipped', parcels })).toEqual({
+    expect(await client().request('move-parcels', { actor, step: 'shipped', parcels, despiteHold: true })).toEqual({
       ok: true,
       value: {
         results: [
@@ -181,7 +181,7 @@ describe("a buyer's withdrawal", () => {
     });
   });
 
-  it("holds its order back from a courier's file, also in the preview", async () => {
+  it('holds its order back from shipping, also in the preview', async () => {
     const sale = await saleWith();
     const order = await bought(sale);
     const other = await bought(sale);
@@ -191,23 +191,32 @@ describe("a buyer's withdrawal", () => {
     const ship = (more: Partial<RequestOf<'move-parcels'>>) =>
       client().request('move-parcels', { actor: order.actor, step: 'shipped', parcels, ...more });
     const text = expect.stringContaining('has an open buyer withdrawal');
-    expect(await ship({ isPreview: true })).toMatchObject({
+    expect(await ship({ isPreview: true, despiteWithdrawal: true })).toMatchObject({
       value: { results: [{ result: 'moved', warning: text }, {}] },
     });
     const results = [{ result: 'refused', message: text, reason: 'parcel-held-back' }, { result: 'moved' }];
-    for (const isPreview of [true, false])
-      expect(await ship({ isPreview, holdsWithdrawn: true })).toEqual({ ok: true, value: { results } });
+    for (const isPreview of [true, false]) expect(await ship({ isPreview })).toEqual({ ok: true, value: { results } });
+    // A withdrawal can arrive after fulfilment has looked for one.
+    const late = await client().request('note-shipments', {
+      rids: [order.rid],
+      isShipped: true,
+      respectsWithdrawals: true,
+    });
+    expect(late).toEqual({ refused: [{ rid: order.rid, state: 'BUYER_WITHDREW' }] });
     expect((await documentOf(order)).lines).toMatchObject([{ out: 0 }, { out: 0 }]);
   });
 
-  it('warns the till that hands its order over', async () => {
+  it('stops a hand-over, unless the goods have already left', async () => {
     const order = await bought(await saleWith());
     await withdraw(order);
-    const handedOver = await client().request(
-      'handOverOrder',
-      callOf({ actor: order.actor, path: { id: order.rid }, body: {} }),
-    );
-    expect(handedOver).toMatchObject({ value: { warning: expect.stringContaining('has withdrawn') } });
+    const handOver = (despiteHold: boolean) =>
+      client().request(
+        'handOverOrder',
+        callOf({ actor: order.actor, path: { id: order.rid }, body: { reference: 'till-1', despiteHold } }),
+      );
+    expect(await handOver(false)).toMatchObject({ code: 'INVALID_TRANSITION', reason: 'order-buyer-withdrew' });
+    expect((await documentOf(order)).lines).toMatchObject([{ out: 0 }, { out: 0 }]);
+    expect(await handOver(true)).toMatchObject({ value: { warning: expect.stringContaining('has withdrawn') } });
   });
 
   it('is refused for other orders and units than those that the buyer has bought under terms', async () => {
@@ -254,7 +263,7 @@ describe("a buyer's withdrawal", () => {
   it('keeps its order from being erased or purged until it is answered, and then loses its reason', async () => {
     const order = await bought(await saleWith());
     const { rid, actor, saleId } = order;
-    await client().request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
+    await client().request('handOverOrder', callOf({ actor, path: { id: rid }, body: { reference: 'till-1' } }));
     await withdraw(order, { reason: 'My husband has one' });
     expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([rid]);
     const respond = (number: number, by = actor) =>

@@ -131,7 +131,10 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
   expect(await page({ saleId, ...toShip, total: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
   await counted({ sold: 2, open: 2, refunded: 1 });
 
-  await orders.service.client.request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
+  await orders.service.client.request(
+    'handOverOrder',
+    callOf({ actor, path: { id: rid }, body: { reference: 'till-1' } }),
+  );
   await eventually(async () => expect(await listed({ saleId, ...toShip })).toEqual([]), patienceMs);
   expect(await documentOf(rid)).toHaveProperty('handedOverAt');
   for (const step of ['packed', 'shipped'] as const)
@@ -154,7 +157,7 @@ it('two requests ship an order at once, each parcel has its event, and none foll
 it('the order service takes back a parcel that was announced before a crash', async () => {
   const rid = await bought(await saleOf());
   const doubts = fulfilment.get(ShipmentDoubts);
-  await doubts.announce(new Map([[rid, 1]]));
+  await doubts.announce(new Map([[rid, 1]]), true);
   expect((await documentOf(rid)).lines).toMatchObject([{ out: 3 }]);
   await doubts.add(database, [rid], 0);
   await eventually(async () => expect((await documentOf(rid)).lines).toMatchObject([{ owed: 3 }]), patienceMs);

@@ -42,13 +42,22 @@ async function disputed(merchantId: string) {
   return { rid, session, list, ship };
 }
 
-it('refuses a disputed order in bulk, and otherwise ships it with a warning', async () => {
+it('refuses a disputed order, unless its parcel has already left', async () => {
   const { ship } = await disputed('ann');
   const reason = 'parcel-order-disputed';
-  for (const more of [{ isPreview: true }, { step: 'packed' }, {}] as const)
-    expect(await ship({ ...more, refusesHeld: true })).toMatchObject({ result: 'refused', reason });
-  expect(await ship({})).toMatchObject({ result: 'moved', reason });
-  expect(await ship({ step: 'delivered', refusesHeld: true })).toEqual({ result: 'moved' });
+  for (const more of [{ isPreview: true }, { step: 'packed' }, { despiteWithdrawal: true }, {}] as const)
+    expect(await ship(more)).toMatchObject({ result: 'refused', reason });
+  expect(await ship({ despiteHold: true })).toMatchObject({ result: 'moved', reason });
+  expect(await ship({ step: 'delivered' })).toEqual({ result: 'moved' });
+});
+
+it('refuses to hand over a disputed order', async () => {
+  const { rid } = await disputed('cat');
+  const call = { actor: { accountId: 'cat', roles: ['merchant'] }, path: { id: rid }, body: { reference: 'till-1' } };
+  expect(await harness.at.service.client.request('handOverOrder', callOf(call))).toMatchObject({
+    reason: 'order-on-hold',
+    extra: { state: 'PAID' },
+  });
 });
 
 it('takes a disputed order off the list to ship until it is won, and tells the shop both times', async () => {
@@ -68,5 +77,5 @@ it('takes a disputed order off the list to ship until it is won, and tells the s
   await eventually(async () => expect(await changes()).toHaveLength(2));
   expect(await list(toShip)).toMatchObject({ total: 1 });
   expect(await list({ hold: 'dispute' })).toMatchObject({ total: 0 });
-  expect(await ship({ refusesHeld: true })).toEqual({ result: 'moved' });
+  expect(await ship({})).toEqual({ result: 'moved' });
 });

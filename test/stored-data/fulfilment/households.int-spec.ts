@@ -120,7 +120,7 @@ it('holds orders that share a home or a phone number, in lists, exports, events 
   const reason = 'parcel-household-review';
   for (const more of [{ isPreview: true }, { step: 'packed' }, { step: 'delivered' }, {}] as const)
     expect(await shop.ship(first, more)).toMatchObject({ result: 'refused', reason });
-  expect(await shop.ship(first, { skipsReview: true })).toMatchObject({ result: 'moved', reason });
+  expect(await shop.ship(first, { despiteHold: true })).toMatchObject({ result: 'moved', reason });
   await shop.ship(first, { step: 'undo' });
   expect(await shop.ship(first)).toMatchObject({ result: 'refused', reason });
 });
@@ -161,18 +161,21 @@ it('keeps orders on hold when their buyers add flat numbers, until staff release
   expect(await held(...rids)).toEqual([false, false, false]);
 });
 
-it('tells a till about the hold, also when it retries the hand-over', async () => {
+it('refuses a hand-over, unless the goods have already left', async () => {
   const shop = await newShop();
   const [rid, other, fan] = [await shop.buy(home(1)), await shop.buy(home(1)), await shop.buy(home(2))];
   expect(await client().request('find-holds', { rids: [rid, other, fan] })).toEqual({
     holds: {},
     inReview: [rid, other],
   });
-  const handOver = async (id: string) =>
-    accepted(
-      await client().request('handOverOrder', callOf({ actor: shop.actor, path: { id }, body: { reference: 'till' } })),
+  const send = (id: string, despiteHold = false) =>
+    client().request(
+      'handOverOrder',
+      callOf({ actor: shop.actor, path: { id }, body: { reference: 'till', despiteHold } }),
     );
-  const first = await handOver(rid);
+  const handOver = async (id: string) => accepted(await send(id));
+  expect(await send(rid)).toMatchObject({ code: 'INVALID_TRANSITION', reason: 'order-on-hold' });
+  const first = accepted(await send(rid, true));
   expect(first).toMatchObject({ hold: 'household', warning: 'This order is on hold (household).' });
   await eventually(async () => expect(await shop.list({ hold: 'household' })).toEqual([other]));
   expect(await handOver(rid)).toEqual(first);

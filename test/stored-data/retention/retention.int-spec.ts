@@ -65,6 +65,7 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     'order_id',
     `INSERT INTO partner_order (partner, order_id, state, quantity, rids, created_at) VALUES ('p', $1, 'CANCELLED', 0, '{}', $2)`,
   ],
+  shop_order: ['order_number', `INSERT INTO shop_order (order_number, merchant_id, released_at) VALUES ($1, 'm', $2)`],
   abuse: ['account_id', `INSERT INTO abuse (account_id, sale_id, attempts, since) VALUES ($1, 's', 1, $2)`],
   refusal_report: ['report_id', 'INSERT INTO refusal_report (report_id, at) VALUES ($1, $2)'],
   block_list: [

@@ -14,6 +14,7 @@ const exceptions = [
   ['apps/notification/src/remind/reminder-queue.ts', 'planSql'],
   ['apps/order/src/records/person/person.store.ts', 'hindranceSql'],
   ['apps/order/src/records/person/person.store.ts', 'before.values'],
+  ['libs/platform/src/health/database-health.ts', 'tables.map'],
   ['libs/platform/src/outbox/outbox.ts', 'VALUES ${rows}'],
   ['libs/platform/src/personal-data/personal-data.ts', 'bindPerson(sql'],
   ['libs/platform/src/personal-data/personal-data.ts', 'bindPerson(statementOf'],

@@ -16,7 +16,9 @@ export function apiKeyCases(stage: () => Pick<RecordsStage, 'ended'>): Record<st
       const { out } = await ended(0, `keys create ${name} --rights read-orders --expires 2090-01-01T00:00:00Z`);
       key = { id: out.split(' ', 1)[0]!, secret: /shown only now: (\S+)/.exec(out)![1]! };
       await ended(0, 'events', withKey());
-      expect((await ended(1, 'sale list', withKey())).err).toMatch(/needs the manage-sales permission\. \(request/);
+      expect((await ended(1, 'sale list', withKey())).err).toMatch(
+        /needs the manage-sales or read-figures permission\. \(request/,
+      );
     },
     'keys list': async () => {
       const { out } = await stage().ended(0, 'keys list');

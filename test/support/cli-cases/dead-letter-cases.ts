@@ -22,7 +22,7 @@ export const deadLetterCases = (stage: () => DeadLetterStage): Record<string, ()
     await stage().fixtures.keptOrder();
     await eventually(async () => {
       const { out } = await stage().ended(1, 'health');
-      expect(out).toMatch(/^RabbitMQ queue \S+ has \d+ dead letters?\.$.*dead-letter-waiting\.md.*^postgres +ok/ms);
+      expect(out).toMatch(/^RabbitMQ queue \S+ has \d+ dead letters?\.$.*messages\.md#dead-letters.*^postgres +ok/ms);
     }, patiently);
   },
   'queues list': async () => {

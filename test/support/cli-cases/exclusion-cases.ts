@@ -60,11 +60,10 @@ export function exclusionCases(stage: () => RaffleStage): { beforeDraw: Cases; a
       expect(await out(`exclusions approve ${saleId} ${exclusionId}`, approver)).toContain('is active'),
     'exclusions copy': async () => {
       const [opens, closes] = [1, 2].map((days) => new Date(Date.now() + days * 86_400_000).toISOString());
-      const copy = `sale copy ${saleId} --opens ${opens} --closes ${closes} --json`;
-      const plain = JSON.parse(await out(copy));
-      expect(plain.warnings).toContainEqual(expect.objectContaining({ reason: 'exclusions-not-copied' }));
+      const copy = `sale copy ${saleId} --opens ${opens} --closes ${closes} --units-planned --json`;
+      const plain = JSON.parse(await out(`${copy} --drop-exclusions`));
       expect(await out(`exclusions copy ${plain.id} ${saleId}`)).toBe('copied 1 exclusion\n');
-      const kept = JSON.parse(await out(`${copy} --keep-exclusions`));
+      const kept = JSON.parse(await out(copy));
       expect(await out(`exclusions list --sale ${kept.id}`)).toMatch(new RegExp(` active +reseller.* ${saleId}`));
     },
     'exclusions undo': async () =>

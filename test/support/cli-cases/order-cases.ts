@@ -147,6 +147,8 @@ export const orderCases = (
   'orders refund': async () => {
     const { api, dir, ended } = stage();
     const { buyer, id } = await ordered(api);
+    expect((await ended(2, `orders refund ${id} --reason broken --yes`)).err).toContain('--restock');
+    await ended(2, `orders refund ${id} --reason broken --restock --missing --yes`);
     const refund = `orders refund ${id} --reason broken --missing --yes`;
     expect((await ended(1, refund)).err).toContain('INVALID_TRANSITION');
     await buyer.pay(id);

@@ -71,7 +71,7 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const { api, fixtures, ended } = stage();
     const id = await fixtures.submittedSale();
     const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
-    const hourly = `activity create ${id} 2090-01-01T11:00:00+01:00 --every 60 --count 3 --minutes 30 --title Hours --one-session-per-buyer`;
+    const hourly = `activity create ${id} 2090-01-01T11:00:00+01:00 --every 60 --count 3 --minutes 30 --units-planned --title Hours --one-session-per-buyer`;
     expect((await ended(0, `${hourly} --json`, asMerchant)).json()).toMatchObject({
       title: 'Hours',
       oneSessionPerBuyer: true,
@@ -81,10 +81,12 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
         closesAt: `2090-01-01T${hour}:30:00.000Z`,
       })),
     });
-    const weekly = `activity create ${id} 2090-01-01T10:00:00Z,2090-01-08T10:00:00Z`;
+    const weekly = `activity create ${id} 2090-01-01T10:00:00Z,2090-01-08T10:00:00Z --units-left`;
     const { out } = await ended(0, weekly, asMerchant);
     expect((await ended(0, weekly, asMerchant)).out).toBe(out);
     expect(out).toMatch(/^\S+ +DRAFT +.* 2090-01-08T10:00:00.000Z /m);
+    expect(out).toMatch(/^SESSION +SKU +LEFTOVERS UP TO +EARLIER PRICE +SOLD AT$/m);
+    expect((await ended(2, `activity create ${id} 2090-01-01T10:00:00Z`, asMerchant)).err).toContain('--units-left');
     await ended(2, `activity create ${id} 2090-01-01T10:00:00`, asMerchant);
     await ended(2, `activity create ${id} 2090-01-01T10:00:00Z --every 60`, asMerchant);
   },
@@ -161,7 +163,13 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const id = await fixtures.submittedSale();
     expect((await ended(1, `sale arm ${id}`, { roles: ['operator'] })).err).toContain('FORBIDDEN');
     expect(await stateOf(api, id)).toBe('SUBMITTED');
-    expect((await ended(0, `sale arm ${id} --wait 120`)).out).toMatch(/ is OPEN\n$/);
+    expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/recall`));
+    const { version } = expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/submit`));
+    expect(await ended(1, `sale arm ${id}`)).toMatchObject({
+      out: expect.stringMatching(new RegExp(`version ${version}:.*Kettle`, 's')),
+      err: expect.stringContaining('submitted more than once'),
+    });
+    expect((await ended(0, `sale arm ${id} --reviewed ${version} --wait 120`)).out).toMatch(/ is OPEN\n$/);
     expect(await stateOf(api, id)).toBe('OPEN');
     const skuId = `sku-short-${id}`;
     expectStatus(200, await api.admin('operator', 'PUT', `/inventory/${skuId}`, { units: 1 }));
@@ -174,6 +182,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     );
     expectStatus(200, await api.admin('merchant', 'POST', `/sales/${short}/submit`));
     expect((await ended(1, `sale arm ${short} --wait 120`)).out).toContain(skuId);
+    // A sale that misses its opening would turn the health verdict bad for other tests.
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${short}/withdraw`));
     expect(
       (
         await ended(

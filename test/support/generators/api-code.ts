@@ -12,10 +12,12 @@ const heading = '// Generated from the OpenAPI document by `npm run docs`.\n';
 /** The source files that follow from the OpenAPI document, by their paths. */
 export async function codeOf(document: OpenApiDocument): Promise<Record<string, string>> {
   const operations = [...operationsIn(document).values()];
+  const { schemas, calls } = await contractTypes(document, operations);
   return {
     // The client is published without dependencies, so it has its own copy of the schemas.
     'libs/client/src/api.generated.ts': heading + (await typesOf(document)),
-    'libs/contracts/src/api/types.generated.ts': heading + (await contractTypes(document, operations)),
+    'libs/client/src/server/operations.generated.ts': heading + (await serverCode(document, operations)),
+    'libs/contracts/src/api/types.generated.ts': heading + schemas + calls,
     'libs/contracts/src/api/operations.generated.ts': heading + tables(operations),
   };
 }
@@ -23,21 +25,41 @@ export async function codeOf(document: OpenApiDocument): Promise<Record<string, 
 async function typesOf({ info, components: { schemas } }: OpenApiDocument, $defs?: object): Promise<string> {
   const source = { openapi: '3.1.0', info, paths: {}, components: { schemas }, $defs } as OpenAPI3;
   // A caller may leave out a field that has a default. An object without listed fields may have any.
-  return astToString(await openapiTypes(source, $defs && { defaultNonNullable: false, emptyObjectsUnknown: true }));
+  return astToString(await openapiTypes(source, { defaultNonNullable: false, emptyObjectsUnknown: true }));
 }
 
 /** The generator's own types for paths are ten times as long, so each operation is given to it as a schema. */
-async function contractTypes(document: OpenApiDocument, operations: readonly Operation[]): Promise<string> {
+async function contractTypes(
+  document: OpenApiDocument,
+  operations: readonly Operation[],
+): Promise<Record<'schemas' | 'calls', string>> {
   const members = operations.map((one) => ({ name: one.id, required: true, schema: schemaOf(one) }));
-  const text = await typesOf(document, objectOf(members));
+  const text = (await typesOf(document, objectOf(members))).replaceAll('components["schemas"]', 'Schemas');
   const [, schemas = ''] = /^ {4}schemas: \{\n(.*?)^ {4}\};/ms.exec(text) ?? [];
   const [, calls = ''] = /^export interface \$defs \{\n(.*?)^\}/ms.exec(text) ?? [];
+  return {
+    schemas: `export interface Schemas {\n${schemas.replaceAll(/^ {4}/gm, '')}}\n`,
+    calls: `export interface Operations {\n${calls.replaceAll('input: Record<string, unknown>', 'input: Record<string, never>')}}\n`,
+  };
+}
+
+/** The operations of `@floodgate/client/server`: those for staff and keys, and public reads, unless they move files or streams. */
+async function serverCode(document: OpenApiDocument, all: readonly Operation[]): Promise<string> {
+  const isForServers = ({ path, rights, method, authentication }: Operation): boolean =>
+    path.startsWith('/v1/admin/') || rights.length > 0 || (method === 'GET' && authentication !== 'required');
+  const speaksJson = ({ path, method, status, body, bodyTypes }: Operation): boolean => {
+    const { content } = document.paths[path]![method.toLowerCase()]!.responses[status]!;
+    return (body !== null || bodyTypes.length === 0) && (!content || 'application/json' in content);
+  };
+  const operations = all.filter((one) => one.path.startsWith('/v1/') && isForServers(one) && speaksJson(one));
+  const routes = operations.map(({ id, method, path }) => `  ${id}: ${JSON.stringify([method, path])},\n`);
+  const keyed = operations.filter(({ parameters }) => parameters.some(({ name }) => name === 'idempotency-key'));
   return [
-    `export interface Schemas {\n${schemas.replaceAll(/^ {4}/gm, '')}}\n`,
-    `export interface Operations {\n${calls.replaceAll('input: Record<string, unknown>', 'input: Record<string, never>')}}\n`,
-  ]
-    .join('')
-    .replaceAll('components["schemas"]', 'Schemas');
+    "import type { Schemas } from '../types.js';\n",
+    (await contractTypes(document, operations)).calls,
+    `export const routes = {\n${routes.join('')}} as const;\n`,
+    `export const idempotencyKeyed: readonly (keyof Operations)[] = ${JSON.stringify(keyed.map(({ id }) => id))};\n`,
+  ].join('\n');
 }
 
 function schemaOf({ parameters, body, answer }: Operation): JsonSchema {

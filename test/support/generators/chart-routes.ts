@@ -73,6 +73,6 @@ const routeOf = (route: Route, receiver: string): object => ({
 });
 
 function matcherOf(text: string): object {
-  const [, name, matchType, value] = /^(\w+) (=~?) "([\w|]+)"$/.exec(text)!;
+  const [, name, matchType, value] = /^(\w+) (=~?) "(.+)"$/.exec(text)!;
   return { name, value, matchType };
 }

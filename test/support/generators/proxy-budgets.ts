@@ -39,7 +39,7 @@ const classByGatewayClass: Record<RequestClass, (operation: Operation) => ProxyC
     return /^\/v1\/(?:reservations|orders|payments|me\/orders)|payment-providers$/.test(path) ? 'orders' : 'browsing';
   },
   // Requests for entry tokens and puzzles must not crowd out buyers whose turn it is.
-  reservations: ({ id }) => (id === 'createReservation' ? 'reservations' : 'browsing'),
+  reservations: ({ id }) => (id === 'createReservation' || id === 'placeShopOrder' ? 'reservations' : 'browsing'),
   logins: ({ path }) => (path.startsWith('/v1/login/staff/') ? 'staff' : 'logins'),
   payments: ({ id }) => (id === 'receivePaymentCallback' ? 'webhooks' : 'payments'),
   staff: ({ id }) => (id === 'streamLiveSale' ? 'staff_streams' : 'staff'),
@@ -63,7 +63,7 @@ function patternsOf(name: ProxyClass): string[] {
     .filter((operation) => classByGatewayClass[limitedRoute(operation).kind](operation) === name)
     .filter(({ path }) => !prefixes.some((prefix) => path.startsWith(prefix)))
     .map(patternOf);
-  return [...new Set(paths), ...prefixes].map((pattern) => `^${pattern}`);
+  return [...new Set(paths)].map((pattern) => `^${pattern}`);
 }
 
 /** nginx does not count a request whose key is empty. */
@@ -86,6 +86,8 @@ const sections: Record<string, string[]> = {
       .filter((name) => name !== 'browsing')
       .toReversed()
       .flatMap((name) => patternsOf(name).map((pattern) => `  "~${pattern}" ${name};`)),
+    // Subtrees come last, because a shop's orders are under /v1/admin/ but must not use up the budget of staff.
+    ...Object.entries(classByPrefix).map(([prefix, name]) => `  "~^${prefix}" ${name};`),
     '}',
     ...classes.flatMap((name) => zone(name, [name])),
     ...zone('crowd', crowd),

@@ -13,7 +13,8 @@ Each service's environment variables, and the [switches](#switches) (feature fla
 - A secret that **supports rotation** can hold two values, as \`first,second\`. Both are accepted, and the first is used for signing. See [Rotate secrets](../runbooks/procedures/rotate-secrets.md).`;
 
 const notes: Readonly<Record<string, string>> = {
-  order: 'Configure at least one payment provider. For each provider, set either all of its required settings or none.',
+  order:
+    'Payment providers are optional if shops take the payments themselves. For each provider, set either all of its required settings or none.',
   'sandbox-payment': 'A fake payment provider, for development and test installations.',
 };
 

@@ -71,6 +71,7 @@ order:
   reacquisition: Late payments for which a job tries to reserve the units again.
   refund: Full and partial refunds of a payment, with their retries.
   replaced_payment: Payments that a newer attempt has replaced, until the provider has closed them.
+  reported_refund: Refunds that shops have reported. One that overtakes its payment waits here until the payment is reported.
   sale: This service's copy of each approved sale.
   sale_archive: Sales that have left Redis, with the result of their last reconciliation.
   sale_draw: The inputs from which a queue's random order was computed.
@@ -85,6 +86,7 @@ order:
   dispute_poll: When any instance last listed each provider's disputes.
   settlement_difference: The payments on which a settlement found a difference, which is open until `settled_at` is set.
   settlement_entry: The provider's records, staged during a settlement.
+  shop_order: Maps a shop's own order number to its order, or records that it was released before it had one.
   stock_change: Requested changes to a sale's stock, recorded before Redis is asked.
   stock_count: A merchant's last count of a SKU. Current stock follows from it and the sales' counters.
   stripe_session: The Stripe Checkout Session of each payment.

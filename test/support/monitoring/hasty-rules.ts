@@ -5,7 +5,7 @@ import { rulesDir } from '../../../tools/local-platform/src/observe/observer.js'
 import type { RuleFile } from './promql.js';
 
 /** Shorter thresholds, in seconds, for alerts about the age of something. The real ones are too long for a test. */
-const ages: Readonly<Record<string, number>> = { OutboxStuck: 3, SagaStuck: 3, CloseLag: 3, TransactionOld: 5 };
+const ages: Readonly<Record<string, number>> = { SagaStuck: 3, CloseLag: 3, TransactionOld: 5 };
 
 /** Copies the Prometheus rules with short times, so that a test can wait for the alerts. @returns the pattern of the new files */
 export function hastyRules(dir: string): string {

@@ -37,7 +37,8 @@ export const adminOperations: Record<string, AdminOperation> = {
   approveSale: {
     role: 'approver',
     act: async ({ api, saleId }) => {
-      expectStatus(200, await api.admin('approver', 'POST', `/sales/${saleId}/approve`));
+      const { version } = expectStatus(200, await api.admin('approver', 'GET', `/sales/${saleId}`));
+      expectStatus(200, await api.admin('approver', 'POST', `/sales/${saleId}/approve?version=${version}`));
       await untilOpen(api, saleId);
       return saleId;
     },

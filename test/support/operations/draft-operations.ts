@@ -110,7 +110,7 @@ export const draftOperations: Record<string, AdminOperation> = {
     act: async (stage) => {
       const { api, saleId } = stage;
       const sessions = [1, 3].map((hour) => ({ opensAt: inHours(hour), closesAt: inHours(hour + 1) }));
-      const body = { title: 'Hours', copyOf: saleId, sessions };
+      const body = { title: 'Hours', copyOf: saleId, sessions, units: 'planned' };
       const activity = expectStatus(201, await api.admin('merchant', 'POST', '/activities', body));
       stage.activity = { id: activity.id, saleId: activity.sessions[1].saleId };
       return stage.activity.saleId;
@@ -127,8 +127,8 @@ export const draftOperations: Record<string, AdminOperation> = {
     ...moveActivity('approver', 'approve', 'SUBMITTED', 'APPROVED'),
     act: async (stage) => {
       const { id, saleId } = stage.activity!;
-      expectStatus(200, await stage.api.admin('merchant', 'POST', `/activities/${id}/submit`));
-      expectStatus(200, await stage.api.admin('approver', 'POST', `/activities/${id}/approve`));
+      const { revision } = expectStatus(200, await stage.api.admin('merchant', 'POST', `/activities/${id}/submit`));
+      expectStatus(200, await stage.api.admin('approver', 'POST', `/activities/${id}/approve?revision=${revision}`));
       return saleId;
     },
   },

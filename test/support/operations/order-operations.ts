@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { expectStatus, nextPoll, type Api, type Buyer } from '../api.js';
+import { eventually } from '../eventually.js';
 import type { AdminOperation } from './draft-operations.js';
 import { pendingReview } from './household-review.js';
 
@@ -21,6 +22,29 @@ export const orderOperations: Record<string, AdminOperation> = {
       reason: 'the buyer called',
       before: { state: 'PAID' },
       after: { state: 'REFUNDING', units: 'sell' },
+    },
+  },
+  confirmShopOrder: {
+    role: 'merchant',
+    act: (stage) => placedByShop(stage.api, 'confirm'),
+    entry: {
+      action: 'report-payment',
+      before: { state: 'PENDING' },
+      after: expect.objectContaining({ payment: expect.stringMatching(/^shop-/) }),
+    },
+  },
+  releaseShopOrder: {
+    role: 'merchant',
+    act: (stage) => placedByShop(stage.api, 'release'),
+    entry: { action: 'cancel-order', before: { state: 'PENDING' }, after: { state: 'CLOSING' } },
+  },
+  refundShopOrder: {
+    role: 'merchant',
+    act: (stage) => placedByShop(stage.api, 'confirm', 'refund'),
+    entry: {
+      action: 'report-refund',
+      before: { state: 'FULFILLED' },
+      after: expect.objectContaining({ returned: 'all' }),
     },
   },
   startShopCheckout: {
@@ -68,7 +92,7 @@ export const orderOperations: Record<string, AdminOperation> = {
     act: async ({ api }) => {
       const { buyer, id } = await ordered(api);
       await buyer.pay(id);
-      expectStatus(200, await api.admin('merchant', 'POST', `/orders/${id}/handed-over`, {}));
+      expectStatus(200, await api.admin('merchant', 'POST', `/orders/${id}/handed-over`, { reference: 'till-1' }));
       return id;
     },
     entry: { action: 'hand-over-order', before: { state: 'PAID' }, after: { state: 'FULFILLED' } },
@@ -190,4 +214,16 @@ export async function ordered(api: Api, changes: Record<string, unknown> = {}): 
   const { reservationId: id } = expectStatus(202, await buyer.reserve(sale.id, items));
   await buyer.until(id, ['ORDERED']);
   return { buyer, id };
+}
+
+/** Places an order as a shop's server does, takes these further steps, and returns the order's ID. */
+async function placedByShop(api: Api, ...steps: ('confirm' | 'release' | 'refund')[]): Promise<string> {
+  const sale = await api.armedSale([{ quota: 1 }], { firstCome: true, payment: 'shop' });
+  const path = `/shop-orders/${randomUUID()}`;
+  const items = [{ skuId: sale.items[0]!.skuId, quantity: 1 }];
+  const body = { saleId: sale.id, customer: { id: randomUUID(), ip: '203.0.113.7' }, items };
+  const { id } = await eventually(async () => expectStatus(200, await api.admin('merchant', 'PUT', path, body)));
+  for (const step of steps)
+    expectStatus(200, await api.admin('merchant', 'POST', `${path}/${step}`, step === 'release' ? undefined : {}));
+  return id;
 }

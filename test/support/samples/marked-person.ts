@@ -109,6 +109,8 @@ export class MarkedPerson {
       if (entry.state !== 'ORDERED') throw new Error(`the entry is ${entry.state}`);
       return entry.reservationId as string;
     });
+    const address = { token: capital.token, body: this.recipient };
+    expectStatus(200, await api.call('PUT', `/v1/orders/${orders.won}/recipient`, address));
     await capital.pay(orders.won);
     await capital.until(orders.voucher, ['FULFILLED']);
     expectStatus(200, await api.call('PUT', '/v1/me/messages', { token: capital.token, body: { language: 'zh-CN' } }));

@@ -2,7 +2,7 @@
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as pause } from 'node:timers/promises';
 
-type Order = { id: string };
+type Order = { id: string; revision?: number };
 type EventPage = { items: { type: string; data: Order | null }[]; after: number };
 
 const [gateway = '', token = '', file = ''] = process.argv.slice(2);
@@ -23,7 +23,8 @@ async function get<T>(path: string): Promise<T | null> {
 function store(orders: Order[], after: number): void {
   database.exec('BEGIN');
   const put = database.prepare('INSERT OR REPLACE INTO orders VALUES (?, ?)');
-  for (const order of orders) put.run(order.id, JSON.stringify(order));
+  // Polled events arrive in order, so their revisions aren't needed.
+  for (const { revision: _revision, ...order } of orders) put.run(order.id, JSON.stringify(order));
   database.exec(`DELETE FROM place; INSERT INTO place VALUES (${after}); COMMIT`);
 }
 

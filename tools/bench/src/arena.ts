@@ -17,6 +17,7 @@ import type { Arena } from './comparisons/comparison.js';
 import { OtherVersion, type NodeOptions } from './other-version.js';
 import { FloodgateSubject } from './subjects/floodgate-subject.js';
 import { FloorSubject } from './subjects/floor-subject.js';
+import { OwnShopSubject } from './subjects/own-shop-subject.js';
 import { PeerSubject } from './subjects/peer-subject.js';
 import type { Subject } from './subjects/subject.js';
 
@@ -92,6 +93,7 @@ export class BenchArena implements Arena {
     await this.database.connect();
     this.floodgate = new FloodgateSubject(this.platform, this.database, path.dirname(this.options.distDir));
     this.subjects.set('floodgate', this.floodgate);
+    this.subjects.set('own-shop', new OwnShopSubject(this.floodgate));
     this.subjects.set('floor', await this.startFloor());
     if (this.other) {
       await this.other.untilReady(this.subject('floor'));
@@ -219,7 +221,8 @@ function productionSettings(
     ...(name === 'gateway' ? { DEV_LOGIN: 'false', CORS_ORIGINS: '' } : {}),
     ...(name === 'order' ? { TEST_PAYMENTS: 'true' } : {}),
     ...(name === 'notification' ? mail : {}),
-    ...(name === 'promotion' ? { SALE_LANES: '8' } : {}),
+    // In production, promotion publishes no queue without email, which most benchmarks leave out.
+    ...(name === 'promotion' ? { SALE_LANES: '8', NODE_ENV: 'development' } : {}),
     ...(name === profile?.service ? { NODE_OPTIONS: `--cpu-prof --cpu-prof-dir=${profile.folder}` } : {}),
   });
   return () => Promise.resolve(Object.fromEntries(serviceNames.map((name) => [name, variables(name)])));

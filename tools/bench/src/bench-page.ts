@@ -1,3 +1,4 @@
+import escapeHtml from 'escape-html';
 import {
   invalidRounds,
   type BenchReport,
@@ -86,6 +87,3 @@ function bars(title: string, all: readonly Bar[]): string {
       : '';
   return `<svg role="img" aria-label="${escapeHtml(title)}" viewBox="0 0 ${width} ${all.length * rowHeight}">${drawn.join('')}</svg>${legend}`;
 }
-
-const escapeHtml = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');

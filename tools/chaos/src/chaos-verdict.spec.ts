@@ -46,6 +46,10 @@ describe('a run', () => {
         w.orders = w.orders.filter((one) => one.id !== 'S.r2');
       }),
     ],
+    [
+      "a difference between a shop's books and ours",
+      facts(undefined, { sales: [{ ...facts().sales[0]!, bookDifferences: ['shop-1 has 2 orders'] }] }),
+    ],
     ['a key with two reservations', facts((w) => addResponses(w, 'k1', accepted('S.r9', 1)))],
     [
       'a broken audit',

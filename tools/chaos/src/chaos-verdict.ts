@@ -18,6 +18,8 @@ export interface SaleFacts {
   readonly records: Records;
   /** Only for a queue or raffle. */
   readonly ranked?: RankedFacts;
+  /** Only if a shop's server has placed the orders. Its books take the place of the buyers' history. */
+  readonly bookDifferences?: readonly string[];
 }
 
 /** The facts that decide the verdict. */
@@ -72,7 +74,11 @@ export function evaluateChaos(facts: RunFacts): ChaosEvaluation {
   };
 }
 
-function classifySale({ history, ranked, records: { orders, audit } }: SaleFacts): Classified {
+function classifySale({ history, ranked, bookDifferences, records: { orders, audit } }: SaleFacts): Classified {
+  if (bookDifferences) {
+    const counts = byClass((name) => (name === 'wrong' ? bookDifferences.length : 0));
+    return { counts, recovered: 0, findings: bookDifferences.map((difference) => `wrong: ${difference}`) };
+  }
   if (orders && audit) return classify({ ...history, orders, audit }, ranked);
   return { counts: byClass(() => 0), recovered: 0, findings: [] };
 }

@@ -22,6 +22,10 @@ export const operationNames = [
   'stock',
   'close',
   'withdraw',
+  'shop-place',
+  'shop-confirm',
+  'shop-release',
+  'shop-refund',
   'other',
 ] as const;
 export type OperationName = (typeof operationNames)[number];
@@ -46,6 +50,10 @@ const routes: readonly [RegExp, OperationName][] = [
   [/^POST \/v1\/admin\/sales\/[^/]+\/close$/, 'close'],
   [/^POST \/v1\/admin\/sales\/[^/]+\/withdraw$/, 'withdraw'],
   [/^POST \/v1\/admin\/sales\/[^/]+\/items\/[^/]+\/stock$/, 'stock'],
+  [/^PUT \/v1\/admin\/shop-orders\/[^/]+$/, 'shop-place'],
+  [/^POST \/v1\/admin\/shop-orders\/[^/]+\/confirm$/, 'shop-confirm'],
+  [/^POST \/v1\/admin\/shop-orders\/[^/]+\/release$/, 'shop-release'],
+  [/^POST \/v1\/admin\/shop-orders\/[^/]+\/refund$/, 'shop-refund'],
   [/^[A-Z]+ \/v1\//, 'other'],
   [/^POST /, 'click'], // All other paths are pages of the payment provider.
 ];

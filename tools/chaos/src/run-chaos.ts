@@ -20,6 +20,7 @@ import { RaffleSale } from './ranked/raffle-sale.js';
 import { RankedSale } from './ranked/ranked-sale.js';
 import { SeenOutages } from './ranked/seen-outages.js';
 import { makeSchedule, quickSteps, type Schedule } from './schedule.js';
+import { ShopSale } from './shop-sale.js';
 import {
   lateTerms,
   mainTerms,
@@ -27,6 +28,7 @@ import {
   paced,
   queueTerms,
   raffleTerms,
+  shopTerms,
   withdrawnTerms,
   type Terms,
 } from './terms.js';
@@ -142,6 +144,7 @@ class Run {
     this.main = await open(mainTerms(options.perSecond));
     const late = await open(paced(lateTerms, options.perSecond));
     const operated = await open(paced(operatedTerms, options.perSecond));
+    await start(new ShopSale(arena.platform.run, paced(shopTerms, options.perSecond), options.seed, record));
     const withdrawals = schedule.steps.filter(
       ({ point }) => point !== undefined && crashCaseOf(point) === 'withdrawal',
     ).length;
@@ -173,6 +176,7 @@ class Run {
         history: { ...market.history, boughtAgain: await boughtAgain(this.arena) },
         records,
         ...(market instanceof RankedSale && { ranked: { ...(await market.facts()), outages: this.outages.all } }),
+        ...(market instanceof ShopSale && { bookDifferences: await market.differences(records) }),
       });
     }
     return sales;

@@ -101,6 +101,15 @@ export const lateTerms: Terms = {
   manners: manners(0.7, [8_000, 12_000]),
 };
 
+/** A shop's server places this sale's orders, and decides their fates. Its customers take two units each. */
+export const shopTerms: Terms = {
+  ...lateTerms,
+  name: 'shop',
+  title: 'Sale of a shop with its own order system',
+  keyAgainShare: 0.3,
+  items: [item('shop-plenty', plenty, 0.7), item('shop-few', few, 0.3)].map((one) => ({ ...one, perAccount: 2 })),
+};
+
 /** An operator withdraws this sale while it runs. */
 export const withdrawnTerms = (nth: number): Terms => ({
   name: `withdrawn-${nth}`,

@@ -112,7 +112,7 @@ const checking = {
       'import SALE_ID ITEM_ID FILE': 'Imports a CSV or NDJSON file, as `floodgate codes import` does.',
       '--url URL --token-file FILE': 'Imports into another platform.',
       'generate COUNT FILE': 'Writes a file of test codes.',
-      'drill ORDERS CODES': 'Sells more vouchers than there are codes, and checks what every buyer got.',
+      'drill ORDERS': 'Sells that many vouchers, and checks that every buyer got a code of their own.',
       '--wipe-redis': 'Wipes Redis in the middle of the drill.',
     },
     exitCodes: '0: all codes are valid, or the drill passed. Otherwise 1.',

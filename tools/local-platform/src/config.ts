@@ -12,6 +12,8 @@ const schema = z.object({
   DATABASE_URL: z.string().startsWith('postgres').optional(),
   /** Passed on to seckill, for a REDIS_URL whose server has no append-only file. */
   REDIS_AOF_REQUIRED: z.string().optional(),
+  /** Passed on to promotion. */
+  SALE_LANES: z.string().optional(),
   /** Passed on to the gateway: the merchants that `shopLoginSecret` in run.json belongs to. */
   SHOP_LOGIN_MERCHANTS: z.string().optional(),
   /** Passed on to the gateway: the login secrets of further shops. */

@@ -18,7 +18,7 @@ export const accounts = {
 /** The terms of a sale; its items are in the plan. */
 export type Offer = Pick<Scenario, 'title'> & {
   sale: Omit<Scenario['sale'], 'afterDecline'> &
-    Partial<Pick<View.SaleView, 'latePayment' | 'afterDecline'>> & { winnersWindowSeconds?: number };
+    Partial<Pick<View.SaleView, 'latePayment' | 'afterDecline'>> & { winnersWindowSeconds?: number; payment?: 'shop' };
 };
 
 /** The terms of a sale that opens at once and stays open, without limits and without a puzzle. */
@@ -70,6 +70,11 @@ export async function makeSale(stage: Stage, scenario: Offer, staff: Staff): Pro
   };
 }
 
+/** Creates an API key with which the merchant's own order system can place orders. */
+export async function shopKeyOf({ merchant }: StagedSale): Promise<string> {
+  return (await merchant.call('createApiKey', { body: { name: 'Order system', rights: ['place-orders'] } })).secret;
+}
+
 type ShoeTerms = Pick<Offer['sale'], 'currency' | 'opensInSeconds' | 'closesAfterSeconds'>;
 
 /** Opens the demo's sale of a product with variants at once. It closes with the scenario's sale. @returns its id */
@@ -118,15 +123,16 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'c
       entriesCloseAt: new Date(opensAtMs + sale.entriesCloseAfterSeconds * 1000).toISOString(),
     }),
     paymentWindowSeconds: sale.paymentWindowSeconds,
-    winnersWindowSeconds: sale.winnersWindowSeconds,
+    winnersWindowSeconds: sale.winnersWindowSeconds ?? null,
     limits: Object.fromEntries(Object.entries(limits).filter(([, limit]) => limit !== null)),
     challenge: sale.challenge,
+    payment: sale.payment,
     ...(sale.collect && {
       payment: 'at-pickup',
       collectBy: new Date(opensAtMs + sale.collect.withinSeconds * 1000).toISOString(),
     }),
     latePayment: sale.latePayment,
-    afterDecline: sale.afterDecline,
+    afterDecline: sale.afterDecline ?? 'release',
     firstCome: sale.type === 'first-come' || undefined,
     // Items that no virtual buyer wants come first, because they are meant for people in the browser.
     items: stage.plan.items
@@ -137,7 +143,7 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'c
         kind: 'goods',
         price: { amount: item.price, currency: sale.currency },
         quota: item.quota,
-        perAccount: item.perAccount,
+        perAccount: item.perAccount ?? null,
       })),
   };
 }

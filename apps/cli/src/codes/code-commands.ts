@@ -19,8 +19,8 @@ export const codeCommands: readonly Command[] = [
     parameters: [saleId, item, { name: 'file', about: 'a CSV file with a "code" column, or one JSON object per line' }],
     options: [
       { flags: '--column <name>', about: 'the name of the code column, if different' },
-      { flags: '--pin <name>', about: 'the name of the PIN column; buyers see the PIN after their code' },
-      { flags: '--charset <name>', about: "the file's encoding if not UTF-8 or UTF-16, such as windows-1252" },
+      { flags: '--pin <name>', about: 'the name of the PIN column, if different; buyers see the PIN after their code' },
+      { flags: '--charset <name>', about: "the file's encoding, such as big5 (default: detected)" },
     ],
     run: importCodes,
   }),

@@ -17,7 +17,7 @@ export async function importCodes({
   screen,
 }: ImportCall): Promise<Result> {
   const startedAt = performance.now();
-  const body = fileBody(file, {
+  const body = await fileBody(file, {
     charset: options.charset,
     ...(json ? {} : { progress: progressLines(startedAt, (line) => screen.print(`${line}\n`)) }),
   });

@@ -36,9 +36,7 @@ async function examineProviders(gateway: Gateway, providers: readonly string[] |
   // The check `services` reports an order service that does not answer.
   if (providers === null) return [];
   if (providers.length === 0)
-    return [
-      payments.warning('No payment provider is set up, so buyers cannot pay online.', 'See docs/build/payments.md.'),
-    ];
+    return [payments.ok('No payment provider is set up, so buyers pay in your own shop or at a pickup.')];
   const checks = providers.map(async (provider) => {
     const check = await gateway.call('checkPaymentProvider', { path: { provider } }).catch(unlessOutage);
     if (!(check instanceof Failure)) return providerFindings(check);

@@ -51,7 +51,7 @@ function connectionFinding({ host }: URL, { code = '', message }: NodeJS.ErrnoEx
   if (code === 'CERT_HAS_EXPIRED')
     return certificate.failed(
       `The certificate for ${host} has expired.`,
-      'Renew it: see docs/runbooks/certificate-expires.md.',
+      'Renew it: see docs/runbooks/certificates.md.',
     );
   if (/CERT|UNABLE_TO_VERIFY/.test(code))
     return certificate.failed(
@@ -75,9 +75,7 @@ export function examineCertificate(url: URL, valid: ProbeResponse['certificate']
   const text = `The certificate is valid until ${new Date(valid.untilMs).toISOString()}.`;
   // Automatic renewal comes when a third of the time is left, and some certificates live only for days.
   const isLate = valid.untilMs - nowMs < Math.min(14 * dayMs, (valid.untilMs - valid.fromMs) / 5);
-  return isLate
-    ? certificate.warning(text, 'Renew it now: see docs/runbooks/certificate-expires.md.')
-    : certificate.ok(text);
+  return isLate ? certificate.warning(text, 'Renew it now: see docs/runbooks/certificates.md.') : certificate.ok(text);
 }
 
 function examineStream({ isBuffered }: ProbeResponse): Finding {

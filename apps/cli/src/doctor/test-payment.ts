@@ -80,6 +80,6 @@ function findingOf(provider: string, { id, amount }: Started, { state, hasNotice
     ? ok(`${what} succeeded, its signed webhook arrived, and it was refunded.`)
     : failed(
         `${what} succeeded and was refunded, but no valid webhook arrived.`,
-        `Check that the provider can reach ${requestOf('receivePaymentCallback', { path: { provider } }).url} and uses the same signing secret as the order service. See docs/runbooks/notices-refused.md.`,
+        `Check that the provider can reach ${requestOf('receivePaymentCallback', { path: { provider } }).url} and uses the same signing secret as the order service. See docs/runbooks/payment-provider.md#webhooks-are-missing-or-rejected.`,
       );
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { eventsIn } from '@floodgate/client';
 import type { Page } from '@floodgate/contracts';
 import {
   requestOf,
@@ -211,13 +212,13 @@ export class Gateway {
 }
 
 async function firstEventIn(body: Body): Promise<string> {
-  let text = '';
-  for await (const chunk of body.pipeThrough(new TextDecoderStream())) {
-    text += chunk;
-    const event = /^data: (.+)\n\n/m.exec(text);
-    if (event) return event[1]!;
+  const reader = body.getReader();
+  for await (const event of eventsIn(reader)) {
+    if (event === '') continue;
+    await reader.cancel();
+    return event;
   }
-  return text;
+  throw new Error('the stream ended before its first event');
 }
 
 async function writeNewFile(file: string, body: Body): Promise<''> {

@@ -2,7 +2,7 @@ import { createReadStream, statSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { Transform, type Readable } from 'node:stream';
-import { text } from 'node:stream/consumers';
+import { buffer, text } from 'node:stream/consumers';
 import { fileFailure, usageFailure } from '../failure.js';
 
 /** Called with the share of the file that was sent, 0 to 1, and its bytes. */
@@ -49,12 +49,16 @@ export function sendFile(
   });
 }
 
-/** @throws Failure usage if the file cannot be read */
-export function fileBody(
+/**
+ * @param charset guessed if absent, as in the console
+ * @throws Failure usage if the file cannot be read
+ */
+export async function fileBody(
   file: string,
   { charset, progress = () => undefined }: { charset?: string | undefined; progress?: Progress } = {},
-): FileBody {
+): Promise<FileBody> {
   const size = sizeOf(file);
+  const encoding = charset ?? (await encodingOf(file));
   let bytes = 0;
   const stream = new Transform({
     transform(chunk: Buffer, _encoding, done) {
@@ -66,8 +70,21 @@ export function fileBody(
   createReadStream(file, { highWaterMark: 64 * 1024 })
     .on('error', (error) => stream.destroy(error))
     .pipe(stream);
-  const type = /\.(?:ndjson|jsonl)$/i.test(file) ? 'application/x-ndjson' : 'text/csv';
-  return { type: charset === undefined ? type : `${type}; charset=${charset}`, stream };
+  const type = /\.(?:ndjson|jsonl?)$/i.test(file) ? 'application/x-ndjson' : 'text/csv';
+  return { type: `${type}; charset=${encoding}`, stream };
+}
+
+/** More than the detector reads, so that it doesn't see a character cut in half. */
+const sampleBytes = 256 * 1024;
+
+async function encodingOf(file: string): Promise<string> {
+  // Loading the detector would slow down every other command.
+  const { guessEncoding } = await import('@floodgate/contracts/guess-encoding');
+  try {
+    return guessEncoding(await buffer(createReadStream(file, { end: sampleBytes })));
+  } catch (error) {
+    throw fileFailure(file, 'read', error);
+  }
 }
 
 function sizeOf(file: string): number {

@@ -61,10 +61,11 @@ async function readInternal(url: URL, stop: AbortSignal): Promise<Health> {
 }
 
 function linesOf({ state, buyers, causes = [], stages }: Health): string[] {
-  const reasons = causes.flatMap(({ text, since, sales, runbook, runbookUrl }) => [
+  const reasons = causes.flatMap(({ text, error, since, sales, runbook, runbookUrl }) => [
     '',
     plainText(text),
     ...pairs([
+      ...(error ? [['  error', error] as const] : []),
       ['  since', since],
       ...sales.map(({ id, title }) => ['  sale', `${id} ${title}`] as const),
       ['  runbook', runbookUrl ?? runbook],

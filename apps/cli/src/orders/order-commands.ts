@@ -44,7 +44,7 @@ export const orderCommands: readonly Command[] = [
             cell: ({ items }) => items.map(({ quantity, title }) => `${quantity} x ${title}`).join(', '),
           },
           { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
-          { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
+          { head: 'reference', cell: (order) => order.shopOrderNumber ?? order.reference, widthMax: 30 },
           { head: 'number', cell: (order) => orderNumber(order.id) },
           {
             head: 'withdrawal',
@@ -65,6 +65,7 @@ export const orderCommands: readonly Command[] = [
       const lines = pairs([
         ['order', order.id],
         ['number', orderNumber(order.id)],
+        ...(order.shopOrderNumber ? [["shop's number", order.shopOrderNumber] as const] : []),
         ['sale', order.saleId],
         ['buyer', order.accountId ?? ''],
         ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],

@@ -32,7 +32,7 @@ export const filterOptions = [
   {
     flags: '--search <text>',
     about:
-      "search by order ID or number, payment or tracking number, voucher code, receipt, shop reference, account, or the recipient's name, email or phone",
+      "search by order ID or number, payment or tracking number, voucher code, receipt, shop's order number or reference, account, or the recipient's name, email or phone",
   },
 ] as const;
 

@@ -7,6 +7,7 @@ export const refundOrderCommand: Command = command({
   name: 'orders refund',
   about: 'refund a paid order and take back its units and codes, or issue a partial refund',
   details: [
+    'A full refund needs --restock or --missing, because only you know whether the goods have left.',
     'With --items, unshipped units go straight back on sale and the rest are written off.',
     'After a timeout, it is safe to rerun the same command: it only refunds once.',
   ],
@@ -14,6 +15,7 @@ export const refundOrderCommand: Command = command({
   parameters: [{ name: 'order-id', about: 'the order ID; find it with `orders list --search NUMBER`' }],
   options: [
     auditReason,
+    { flags: '--restock', about: 'put the units (or just those in --items) back on sale, because they have not left' },
     {
       flags: '--missing',
       about: 'write off the units (or just those in --items) instead of putting them back on sale',
@@ -65,15 +67,27 @@ interface RefundRequest {
 async function requestOf(
   gateway: Call['gateway'],
   id: string,
-  { missing, amount, items, shipping }: { missing?: true; amount?: string; items?: string; shipping?: true },
+  {
+    restock,
+    missing,
+    amount,
+    items,
+    shipping,
+  }: { restock?: true; missing?: true; amount?: string; items?: string; shipping?: true },
 ): Promise<RefundRequest> {
-  if (amount !== undefined && (missing ?? items) !== undefined)
-    throw usageFailure('--amount cannot be combined with --missing or --items');
+  if (restock && missing) throw usageFailure('use either --restock or --missing');
+  const units = restock ? 'sell' : missing && 'missing';
+  if (amount !== undefined && (units ?? items) !== undefined)
+    throw usageFailure('--amount cannot be combined with --restock, --missing or --items');
   if (items !== undefined)
-    return { items: items.split(',').map(itemIn), ...(shipping && { shipping }), ...(missing && { units: 'missing' }) };
-  if (shipping && (missing ?? amount) !== undefined) throw usageFailure('use --shipping alone or with --items');
+    return { items: items.split(',').map(itemIn), ...(shipping && { shipping }), ...(units && { units }) };
+  if (shipping && (units ?? amount) !== undefined) throw usageFailure('use --shipping alone or with --items');
   if (shipping) return { shipping };
-  if (amount === undefined) return { units: missing ? 'missing' : 'sell' };
+  if (units) return { units };
+  if (amount === undefined)
+    throw usageFailure(
+      'choose what happens to the units: --restock puts them back on sale, and --missing writes them off',
+    );
   const { currency } = (await gateway.call('getStaffOrder', { path: { id } })).amount;
   const minor = minorUnits(amount, currency);
   if (minor === null)

@@ -23,9 +23,12 @@ export const shipCommands: readonly Command[] = [
       { flags: '--column <name>', about: 'the name of the order column, if different' },
       { flags: '--tracking <name>', about: 'the name of the tracking number column, if different' },
       { flags: '--untracked', about: 'ship rows with no tracking number, even if other rows have one' },
-      { flags: '--despite-withdrawal', about: 'ship orders in the file even if the buyer has withdrawn' },
-      { flags: '--despite-hold', about: 'ship orders even if they are on hold for a dispute or a household review' },
-      { flags: '--charset <name>', about: "the file's encoding if not UTF-8 or UTF-16, such as windows-1252" },
+      { flags: '--despite-withdrawal', about: 'like --despite-hold, but only for orders whose buyers have withdrawn' },
+      {
+        flags: '--despite-hold',
+        about: 'record parcels that have already left although the order is on hold or withdrawn',
+      },
+      { flags: '--charset <name>', about: "the file's encoding, such as big5 (default: detected)" },
     ],
     async run({ gateway, options }) {
       const { file, order, step, carrier, number, column, charset, preview, further, needsAddress } = options;
@@ -48,7 +51,7 @@ export const shipCommands: readonly Command[] = [
       const moved =
         file === undefined
           ? await gateway.call('moveParcels', { query, body: { parcels } })
-          : await gateway.upload('moveParcels', { query }, fileBody(file, { charset }));
+          : await gateway.upload('moveParcels', { query }, await fileBody(file, { charset }));
       const { added, duplicates, invalid, errors, ignored = [], warnings = [] } = moved;
       return {
         value: moved,

@@ -12,5 +12,5 @@ export function jsonText(value: unknown, indent = 2): string {
   return `${JSON.stringify(value, null, indent).replaceAll(/[\u007f-\u009f]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
 }
 
-/** A number with its noun: `1 line`, `2 lines`. */
+/** A number with its noun: `1 line`, `2000 lines`. Digits aren't grouped, because scripts read the output. */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

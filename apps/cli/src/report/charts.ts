@@ -1,3 +1,5 @@
+import escapeHtml from 'escape-html';
+
 /**
  * Charts as SVG, without scripts, fonts or other files. The page's style sets the colours. Labels are HTML text, so
  * that they stay readable on a phone.
@@ -17,14 +19,6 @@ export interface ChartSeries {
 
 const width = 600;
 const height = 200;
-
-export const escapeHtml = (text: string): string =>
-  text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
-    .replaceAll("'", '&#39;');
 
 /** Horizontal bars with their labels above them, so that long labels fit on a phone. */
 export function bars(title: string, rows: readonly Bar[]): string {

@@ -47,7 +47,18 @@ const result: View.Schema<'SaleResult'> = {
   orders: { reserved: 9, paid: 5, expired: 3, open: 0 },
   waited: 0,
   attempts: null,
-  items: [{ itemId: 's1-2', units: 10, sold: 10, left: 0, soldOutAfterMs: 3_500, missed: 310 }],
+  items: [
+    {
+      itemId: 's1-2',
+      skuId: 'MUG',
+      revenue: { amount: 9_900, currency: 'EUR' },
+      units: 10,
+      sold: 10,
+      left: 0,
+      soldOutAfterMs: 3_500,
+      missed: 310,
+    },
+  ],
   curve: [],
   advice: [{ kind: 'item-sold-out', itemId: 's1-2', afterMs: 3_500, count: 310 }],
 };

@@ -9,10 +9,11 @@ import {
   type View,
   type TaxRow,
 } from '@floodgate/contracts';
+import escapeHtml from 'escape-html';
 import { refundsText } from '../audit/refunds-text.js';
 import { rateText } from '../orders/tax-pairs.js';
 import type { Raffle } from '../raffle/raffle-text.js';
-import { bars, escapeHtml, lines, type Bar, type ChartSeries } from './charts.js';
+import { bars, lines, type Bar, type ChartSeries } from './charts.js';
 import { releaseCounts, stages } from './report-funnel.js';
 import { saleMoneyPairs } from './report-money.js';
 import { style } from './report-style.js';

@@ -3,17 +3,14 @@ import { describe, expect, it } from '@jest/globals';
 import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
 
 const sale = { state: 'ENDED', mode: 'race', items: [{ id: 's1-1', title: 'Lamp' }] } as SaleView;
+const mug = { itemId: 's1-1', skuId: 'MUG', revenue: { amount: 6_930, currency: 'EUR' } };
 const resultWith = (parts: Partial<View.Schema<'SaleResult'>>) =>
   ({ advice: [], attempts: null, ...parts }) as View.Schema<'SaleResult'>;
 
 describe('the result as text', () => {
   it('has a column for each fate of a unit', () => {
     const units = { units: 24, sold: 11, held: 1, left: 7, writtenOff: 2, passedOn: 3 };
-    const [row] = itemRows(
-      sale,
-      resultWith({ items: [{ itemId: 's1-1', ...units, soldOutAfterMs: null, missed: 0 }] }),
-      1,
-    );
+    const [row] = itemRows(sale, resultWith({ items: [{ ...mug, ...units, soldOutAfterMs: null, missed: 0 }] }), 1);
     expect(Object.fromEntries(itemHeads().map((head, at) => [head, row![at]]))).toMatchObject({
       units: 24,
       sold: 11,
@@ -29,7 +26,7 @@ describe('the result as text', () => {
     const overview = { total, items: [{ itemId: 's1-1', ...total }] } as SaleOverview;
     const result = resultWith({
       attempts: { total: 0, refused: 0, reasons: [], sinceOpening: true },
-      items: [{ itemId: 's1-1', units: 7, sold: 7, left: 0, soldOutAfterMs: 1, missed: 0 }],
+      items: [{ ...mug, units: 7, sold: 7, left: 0, soldOutAfterMs: 1, missed: 0 }],
       advice: [{ kind: 'item-sold-out', itemId: 's1-1', count: 0, waiting: 21 }],
     });
     const [row] = itemRows(sale, result, 1, undefined, overview);

@@ -1,4 +1,5 @@
 import { isRaffle, type SaleOverview, type SaleView, type View } from '@floodgate/contracts';
+import { counted } from '../output/plain-text.js';
 import { raffleRows, type Raffle } from '../raffle/raffle-text.js';
 
 type Result = View.Schema<'SaleResult'>;
@@ -6,38 +7,37 @@ type Advice = View.Schema<'ResultAdvice'>;
 type Row = [name: string, value: string | number | undefined];
 
 const seconds = (ms: number): string => `${Math.max(1, Math.ceil(ms / 1_000))} s`;
-const some = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
 const entries = (count: number): string => (count === 1 ? '1 entry' : `${count} entries`);
 
 const sentences: Record<Advice['kind'], (count: number, item: string, time: string, waiting: number) => string> = {
   'all-sold-out': (count, _, time) =>
-    `Everything sold out in ${time}${count > 0 ? `, and ${some(count, 'attempt')} to buy failed for lack of stock` : ''}. Offer more units, or try a smaller discount.`,
+    `Everything sold out in ${time}${count > 0 ? `, and ${counted(count, 'attempt')} to buy failed for lack of stock` : ''}. Offer more units, or try a smaller discount.`,
   'item-sold-out': (count, item, time, waiting) =>
     waiting > 0
-      ? `${item} sold out with ${some(waiting, 'buyer')} still waiting. Stock more next time.`
-      : `${item} sold out in ${time}${count > 0 ? `, with ${some(count, 'more attempt')} to buy it` : ''}. Stock more next time.`,
+      ? `${item} sold out with ${counted(waiting, 'buyer')} still waiting. Stock more next time.`
+      : `${item} sold out in ${time}${count > 0 ? `, with ${counted(count, 'more attempt')} to buy it` : ''}. Stock more next time.`,
   unpaid: (count) =>
-    `${some(count, 'reservation')} expired without payment. Review the payment window, or limit unpaid reservations per buyer.`,
+    `${counted(count, 'reservation')} expired without payment. Review the payment window, or limit unpaid reservations per buyer.`,
   unsold: (count, item) =>
-    `${some(count, 'unit')} did not sell.${item && ` ${item} has the most left.`} Offer fewer units, lower the price, or share the link earlier.`,
-  limit: (count) => `${some(count, 'attempt')} hit a purchase limit. A higher limit could sell the remaining units.`,
+    `${counted(count, 'unit')} did not sell.${item && ` ${item} has the most left.`} Offer fewer units, lower the price, or share the link earlier.`,
+  limit: (count) => `${counted(count, 'attempt')} hit a purchase limit. A higher limit could sell the remaining units.`,
   'not-invited': (count) =>
-    `${some(count, 'attempt')} came from uninvited buyers. Invite more people, or open the sale to everyone.`,
+    `${counted(count, 'attempt')} came from uninvited buyers. Invite more people, or open the sale to everyone.`,
   busy: (count) =>
-    `${some(count, 'attempt')} came while the platform was busy or unavailable. Tell your platform team how many buyers you expect.`,
+    `${counted(count, 'attempt')} came while the platform was busy or unavailable. Tell your platform team how many buyers you expect.`,
 };
 
 const obstacleSentences: Partial<Record<string, (count: number, item: string) => string>> = {
   'winners-did-not-pay': (count, item) =>
-    `Winners of ${item} did not pay, and the sale ended with ${some(count, 'buyer')} still waiting. Run the sale or its waitlist for longer.`,
+    `Winners of ${item} did not pay, and the sale ended with ${counted(count, 'buyer')} still waiting. Run the sale or its waitlist for longer.`,
   'queue-not-served': (count, item) =>
-    `${item} had units left with ${some(count, 'buyer')} still waiting. They were skipped, their carts could not be filled, or selling stopped before their turn.`,
+    `${item} had units left with ${counted(count, 'buyer')} still waiting. They were skipped, their carts could not be filled, or selling stopped before their turn.`,
   'codes-missing': (count, item) =>
-    `${item} ran out of codes, so ${some(count, 'paid order')} had to be refunded. Import a code for every unit before the sale opens.`,
+    `${item} ran out of codes, so ${counted(count, 'paid order')} had to be refunded. Import a code for every unit before the sale opens.`,
   'entries-not-reached': (count, item) =>
     `${item} had units left with ${entries(count)} still waiting. End the raffle later, or give winners less time to pay.`,
   'restock-unsold': (count, item) =>
-    `${item} sold out, but ${some(count, 'unit')} went unsold after the restock. Offer all units from the start, or announce the restock.`,
+    `${item} sold out, but ${counted(count, 'unit')} went unsold after the restock. Offer all units from the start, or announce the restock.`,
 };
 
 const raffleSentences: Partial<typeof sentences> = {

@@ -3,6 +3,9 @@ import { command, type Call, type Command, type OptionsOf, type Parameter, type 
 import { integer, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { table } from '../output/table.js';
+import { leftoversLines } from './leftovers-text.js';
+import { exclusionOptions, keepsExclusions } from './exclusion-options.js';
+import { printOffer } from './print-offer.js';
 
 const activityId: Parameter = { name: 'activity-id', about: 'the activity' };
 const title = { flags: '--title <text>', about: "the title buyers see (default: the sale's title)" } as const;
@@ -17,6 +20,7 @@ export const activityCommands: readonly Command[] = [
     name: 'activity create',
     about: 'create an activity by copying a sale into several sessions',
     details: [
+      'Choose the stock with `--units-left` or `--units-planned`.',
       'Rerunning the same command does not create a duplicate. `--every` uses a fixed interval, so list the opening times yourself if the series spans a daylight saving change.',
     ],
     operation: 'createActivity',
@@ -32,6 +36,8 @@ export const activityCommands: readonly Command[] = [
     options: [
       title,
       oneSession,
+      { flags: '--units-left', about: "share the sale's remaining stock: each session sells what the last one left" },
+      { flags: '--units-planned', about: "give each session the sale's full quantities as its own stock" },
       {
         flags: '--minutes <n>',
         about: 'session length (default: same as the sale)',
@@ -39,17 +45,24 @@ export const activityCommands: readonly Command[] = [
       },
       { flags: '--every <minutes>', about: 'the interval between openings', parse: integer('--every', 1, 525_600) },
       { flags: '--count <n>', about: 'number of sessions, with --every', parse: integer('--count', 2, 100) },
-      { flags: '--keep-exclusions', about: 'keep out the buyers who are excluded from the sale' },
+      ...exclusionOptions,
     ],
     async run({ gateway, options, args: [id, openings] }) {
       const opensAtMs = series(openings.split(',').map(timeOf), options);
+      const units = unitsOf(options);
       const sale = await gateway.call('getAdminSale', { path: { id } });
       const { minutes } = options;
       const lengthMs =
         minutes === undefined ? Date.parse(sale.closesAt) - Date.parse(sale.opensAt) : minutes * minuteMs;
       const iso = (ms: number): string => new Date(ms).toISOString();
       const sessions = opensAtMs.map((ms) => ({ opensAt: iso(ms), closesAt: iso(ms + lengthMs) }));
-      const body = { ...settingsOf(sale, options), copyOf: id, sessions, keepExclusions: options.keepExclusions };
+      const body = {
+        ...settingsOf(sale, options),
+        copyOf: id,
+        sessions,
+        units,
+        keepExclusions: keepsExclusions(options),
+      };
       return shown(gateway, (await gateway.callOnce('createActivity', { body })).value);
     },
   }),
@@ -59,10 +72,11 @@ export const activityCommands: readonly Command[] = [
     operation: 'createActivity',
     asMerchantOfSale: true,
     parameters: [saleId, { name: 'others', about: 'the IDs of the other drafts, comma-separated' }],
-    options: [title, oneSession],
+    options: [title, oneSession, { flags: '--units-left', about: 'let each session also sell what the last one left' }],
     async run({ gateway, options, args: [id, others] }) {
       const sale = await gateway.call('getAdminSale', { path: { id } });
-      const body = { ...settingsOf(sale, options), saleIds: [id, ...others.split(',')] };
+      const units = options.unitsLeft ? ('left' as const) : undefined;
+      const body = { ...settingsOf(sale, options), saleIds: [id, ...others.split(',')], units };
       return shown(gateway, (await gateway.callOnce('createActivity', { body })).value);
     },
   }),
@@ -96,9 +110,18 @@ export const activityCommands: readonly Command[] = [
   command({
     name: 'activity approve',
     about: "approve an activity's submitted sessions (all or nothing)",
+    details: [
+      'Prints the items and prices that it approves. Sessions that were submitted more than once need `--reviewed`.',
+    ],
     operation: 'approveActivity',
     parameters: [activityId],
-    run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('approveActivity', { path: { id } })),
+    options: [{ flags: '--reviewed <revision>', about: 'approve the activity only if it still has this revision' }],
+    async run({ gateway, args: [id], options, screen, json }) {
+      if (!json) await printSubmitted({ gateway, screen }, id);
+      const query = { revision: options.reviewed };
+      const approved = await gateway.call('approveActivity', { path: { id }, query });
+      return shown(gateway, approved, { withLeftovers: false });
+    },
   }),
   command({
     name: 'activity publish',
@@ -113,10 +136,25 @@ export const activityCommands: readonly Command[] = [
   }),
 ];
 
+async function printSubmitted({ gateway, screen }: Pick<Call, 'gateway' | 'screen'>, id: string): Promise<void> {
+  const { revision, sessions } = await gateway.call('getActivity', { path: { id } });
+  screen.print(`activity ${id}, revision ${revision}\n`);
+  for (const { saleId: sessionId } of sessions.filter(({ state }) => state === 'SUBMITTED'))
+    await printOffer({ gateway, screen }, await gateway.call('getAdminSale', { path: { id: sessionId } }));
+}
+
 const settingsOf = (sale: SaleView, options: OptionsOf<[typeof title, typeof oneSession]>) => ({
   title: options.title ?? sale.title,
   oneSessionPerBuyer: options.oneSessionPerBuyer === true,
 });
+
+function unitsOf({ unitsLeft, unitsPlanned }: { unitsLeft?: boolean; unitsPlanned?: boolean }): 'left' | 'planned' {
+  if (!unitsLeft === !unitsPlanned)
+    throw usageFailure(
+      'choose either --units-left to share one stock, or --units-planned to give each session its own',
+    );
+  return unitsLeft ? 'left' : 'planned';
+}
 
 /** The openings of all sessions: as given, or repeated at equal distances from the first. */
 function series(given: number[], { every, count }: { every?: number; count?: number }): number[] {
@@ -133,7 +171,7 @@ function timeOf(text: string): number {
   return ms;
 }
 
-function shown({ url }: Call['gateway'], activity: ActivityView): Result {
+function shown({ url }: Call['gateway'], activity: ActivityView, { withLeftovers = true } = {}): Result {
   const sessions = table(
     [
       { head: 'session', cell: (session) => session.saleId },
@@ -143,12 +181,18 @@ function shown({ url }: Call['gateway'], activity: ActivityView): Result {
       { head: 'closes', cell: (session) => session.closesAt },
       { head: 'items', cell: (session) => session.itemCount },
       { head: 'units', cell: (session) => session.units },
+      { head: 'leftovers from', cell: (session) => session.leftovers?.saleId ?? null },
     ],
     activity.sessions,
   );
   const warnings = (activity.warnings ?? []).map((warning) => `${warning.saleId}: ${warning.detail}`);
   return {
     value: activity,
-    lines: [`activity ${activity.id}, for buyers at ${url.href}#/activity/${activity.id}`, ...sessions, ...warnings],
+    lines: [
+      `activity ${activity.id}, for buyers at ${url.href}#/activity/${activity.id}`,
+      ...sessions,
+      ...(withLeftovers ? leftoversLines(activity.sessions) : []),
+      ...warnings,
+    ],
   };
 }

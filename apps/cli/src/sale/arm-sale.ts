@@ -4,12 +4,19 @@ import { integer } from '../command/options.js';
 import { pause } from '../command/pause.js';
 import type { Ending } from '../exit-codes.js';
 import { checkWarnings } from '../output/warnings.js';
+import { printOffer } from './print-offer.js';
 
 export const armSeconds = {
   flags: '--wait <seconds>',
   about: 'how long to wait for the sale to be armed',
   parse: integer('--wait', 0, 3_600),
   default: 15,
+} as const;
+
+export const reviewedVersion = {
+  flags: '--reviewed <version>',
+  about: 'approve the sale only if it still has this version, which `sale show` prints',
+  parse: integer('--reviewed', 1, 2 ** 31 - 1),
 } as const;
 
 const pollMs = 500;
@@ -23,11 +30,16 @@ export async function armSale({
   args: [id],
   options,
   stop,
-}: Call<readonly [string], { wait: number }>): Promise<Result> {
+  screen,
+  json,
+}: Call<readonly [string], { wait: number; reviewed: number | undefined }>): Promise<Result> {
   const path = { id };
   const deadline = Date.now() + options.wait * 1_000;
   let sale = await gateway.call('getAdminSale', { path });
-  if (sale.state === 'SUBMITTED') sale = await gateway.call('approveSale', { path });
+  if (sale.state === 'SUBMITTED') {
+    if (!json) await printOffer({ gateway, screen }, sale);
+    sale = await gateway.call('approveSale', { path, query: { version: options.reviewed } });
+  }
   while (isWaiting(sale) && !isLater(sale) && Date.now() < deadline) {
     await pause(pollMs, stop, `stopped waiting; the platform will keep trying to arm ${sale.id}`);
     sale = await gateway.call('getAdminSale', { path });

@@ -6,8 +6,10 @@ import { usageFailure } from '../failure.js';
 import { pagedTable } from '../output/list.js';
 import { pairs, table } from '../output/table.js';
 import { checkWarnings } from '../output/warnings.js';
-import { armSale, armSeconds } from './arm-sale.js';
+import { armSale, armSeconds, reviewedVersion } from './arm-sale.js';
+import { exclusionOptions, keepsExclusions } from './exclusion-options.js';
 import { keepsWaitlist } from './keeps-waitlist.js';
+import { leftoversLinesOf } from './leftovers-text.js';
 
 const modeOf = (sale: Pick<SaleView, 'mode' | 'firstCome'>): string =>
   isRaffle(sale) ? 'raffle' : isFirstCome(sale) ? 'first-come' : 'race';
@@ -59,6 +61,7 @@ export const saleCommands: readonly Command[] = [
   command({
     name: 'sale copy',
     about: "copy a sale's items, limits, text and images into a draft with new dates",
+    details: ['Once the original has been armed, you must choose `--units-left` or `--units-planned`.'],
     operation: 'copySale',
     asMerchantOfSale: true,
     parameters: [saleId],
@@ -70,26 +73,27 @@ export const saleCommands: readonly Command[] = [
         about: "a raffle's entry deadline (default: shifted along with the opening time)",
       },
       { flags: '--waitlist-ends <time>', about: "the waitlist's end (default: shifted along with the closing time)" },
-      { flags: '--units-left', about: "use the sale's remaining stock instead of its original quantities" },
+      { flags: '--units-left', about: "sell the original's remaining stock" },
+      { flags: '--units-planned', about: "offer the original's full quantities again" },
       {
         flags: '--end-waitlist',
         about: "first end the sale's waitlist, which a copy with --units-left has to wait for",
       },
-      { flags: '--keep-exclusions', about: 'keep out the buyers who are excluded from the sale' },
+      ...exclusionOptions,
     ],
     async run({ gateway, options, args: [id] }) {
+      if (options.unitsLeft && options.unitsPlanned)
+        throw usageFailure('choose either --units-left or --units-planned');
       const body = {
+        units: options.unitsLeft ? ('left' as const) : options.unitsPlanned && ('planned' as const),
         opensAt: options.opens,
         closesAt: options.closes,
         entriesCloseAt: options.entriesClose,
-        keepExclusions: options.keepExclusions,
+        keepExclusions: keepsExclusions(options),
         waitlistEndsAt: options.waitlistEnds,
       };
       if (options.endWaitlist) await keepsWaitlist(gateway, id, true);
-      const sale = await gateway.call('copySale', {
-        path: { id },
-        body: options.unitsLeft ? { ...body, units: 'left' } : body,
-      });
+      const sale = await gateway.call('copySale', { path: { id }, body });
       const warnings = (sale.warnings ?? []).map(({ detail }) => detail);
       return { value: sale, lines: [`${sale.id} is a draft that opens at ${sale.opensAt}`, ...warnings] };
     },
@@ -122,12 +126,13 @@ export const saleCommands: readonly Command[] = [
     name: 'sale arm',
     about: 'approve a submitted sale if needed, then wait until it is armed (ready to open)',
     details: [
+      'Prints the items and prices that it approves. A sale that was submitted more than once needs `--reviewed`.',
       'Prints the reason and exits with 1 if the sale cannot be armed. Sales are armed ten minutes before they open. If you run this earlier, it reports any checks that would block arming (exit code 1).',
     ],
     operation: 'approveSale',
     roleNote: `If the sale is already approved: ${rolesOf('getPreflight')}.`,
     parameters: [saleId],
-    options: [armSeconds],
+    options: [armSeconds, reviewedVersion],
     run: armSale,
   }),
   command({
@@ -207,6 +212,7 @@ async function show({
         ],
         sale.items,
       ),
+      ...(await leftoversLinesOf(gateway, sale)),
       '',
       ...(sale.items.some(({ waves }) => waves) ? [...waveLines(sale), ''] : []),
       ...(failing.length === 0
@@ -260,8 +266,10 @@ const saleLines = (sale: SaleView): string[] =>
     ['closes', sale.endedAt ?? sale.closesAt],
     ...(sale.waitlistEndsAt ? [['waitlist ends', sale.waitlistEndsAt] as const] : []),
     ...(sale.state === 'ENDED' && sale.canSell !== undefined ? [['can still sell', sellingText(sale)] as const] : []),
+    ...(sale.payment === 'shop' ? [['payment', 'in the shop'] as const] : []),
     ['seconds to pay', sale.paymentWindowSeconds],
     ...(sale.winnersWindowSeconds ? [['after queuing', sale.winnersWindowSeconds] as const] : []),
+    ...(sale.leftoversFrom ? [['leftovers from', sale.leftoversFrom] as const] : []),
     ...(sale.onePerHousehold ? [['per household', 'one order'] as const] : []),
     ...(sale.shipping ? [['shipping', shippingText(sale.shipping)] as const] : []),
     ['per account', sale.limits.perAccount],

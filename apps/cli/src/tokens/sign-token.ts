@@ -1,10 +1,7 @@
-import { createHmac } from 'node:crypto';
+import { signJwt } from '@floodgate/contracts/sign-jwt';
 
 /** An HS256 token with these claims, valid from now on. */
 export function signToken(secret: string, claims: object, lifeSeconds: number): string {
   const iat = Math.floor(Date.now() / 1_000);
-  const unsigned = `${encode({ alg: 'HS256', typ: 'JWT' })}.${encode({ ...claims, iat, exp: iat + lifeSeconds })}`;
-  return `${unsigned}.${createHmac('sha256', secret).update(unsigned).digest('base64url')}`;
+  return signJwt({ ...claims, iat, exp: iat + lifeSeconds }, secret);
 }
-
-const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');

@@ -1,3 +1,4 @@
+import { invitationLayout } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../parts/confirm.js';
@@ -8,7 +9,6 @@ import { keysOf } from '../parts/keys-of.js';
 import { countIn } from '../parts/typed.js';
 import { rowList } from '../spreadsheet/columns/question.js';
 import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js';
-import { invitationLayout } from '../spreadsheet/lists/list-layouts.js';
 import type { AddProps } from './add-accounts.js';
 import { fileCodes, newCodes, typedCodes, usesMax, type Invitation } from './members.js';
 import { useMemberTexts } from './members-texts.js';

@@ -17,8 +17,6 @@ export interface MemberRows<Entry> {
 }
 
 export const usesMax = 1_000_000_000;
-/** So many values show what a column contains. */
-const learned = 500;
 
 const isCode = (text: string): boolean => text.length >= 8 && text.length <= 100 && !/\p{C}/u.test(text);
 
@@ -32,8 +30,7 @@ export function typedCodes(typed: string, uses: number): MemberRows<Invitation> 
 /** A row without a number of uses admits one account. */
 export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): MemberRows<Invitation> {
   const codes = rows.map(({ values }) => cellText(exactText(values.code ?? '')));
-  const column = new ColumnCheck('code');
-  column.learn(codes.slice(0, learned));
+  const column = new ColumnCheck(codes, { holdsCodes: true });
   const entries = new Map<string, Invitation>();
   const refused = new Array<number>();
   for (const [at, { number, values }] of rows.entries()) {

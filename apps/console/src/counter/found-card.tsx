@@ -2,7 +2,7 @@ import { formatMoney, orderNumber } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
 import { useHoldTexts } from '../orders/hold-texts.js';
-import { openWithdrawals, toPack, type Order } from '../orders/order.js';
+import { mustStay, toPack, type Order } from '../orders/order.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useCounterTexts } from './counter-texts.js';
 import { verdictOf, type Found } from './find.js';
@@ -70,7 +70,8 @@ function VoucherCard({ found: { code, voucher }, isDone, isUnsure, isBusy, onUse
   const language = useLanguage();
   const { redeemedAt, title, orderId } = voucher;
   const holds = useHoldTexts();
-  const state = voucher.withdrawn ? 'withdrawn' : voucher.state;
+  const unused = voucher.hold ? 'held' : voucher.withdrawn ? 'withdrawn' : voucher.state;
+  const state = voucher.state === 'redeemed' ? 'redeemed' : unused;
   const headlines = {
     done: { tone: 'done', title: t.redeemed, text: t.redeemedHint },
     unsure: { tone: 'warn', title: t.unsure, text: t.unsureHint },
@@ -81,6 +82,7 @@ function VoucherCard({ found: { code, voucher }, isDone, isUnsure, isBusy, onUse
       text: redeemedAt ? t.usedAt(timeText(redeemedAt, language, { withSeconds: true })) : '',
     },
     invalid: { tone: 'bad', title: t.invalid, text: t.invalidHint },
+    held: { tone: 'bad', title: holds.dispute.name, text: t.heldHint },
     withdrawn: { tone: 'warn', title: t.withdrawn, text: t.withdrawnHint },
   } satisfies Record<string, Headline>;
   return (
@@ -89,7 +91,6 @@ function VoucherCard({ found: { code, voucher }, isDone, isUnsure, isBusy, onUse
         {title}
       </p>
       <code>{code}</code>
-      {voucher.hold && <p class="notice warn">{holds[voucher.hold].warning}</p>}
       {(isUnsure || (state === 'valid' && !isDone)) && (
         <button class="primary use" aria-busy={isBusy} onClick={onUse}>
           {isUnsure ? t.again : t.redeem}
@@ -132,16 +133,16 @@ function OrderCard({ found: { order }, isDone, isUnsure, isBusy, onUse }: Props<
     shipped: t.handOver,
   };
   const state = isDone ? 'done' : isUnsure ? 'unsure' : verdict;
-  const hold = order.hold && (state === 'paid' || state === 'shipped') && holds[order.hold];
-  const headline: Headline = hold ? { tone: 'bad', title: hold.name, text: hold.warning } : headlines[state];
+  const isHeld = state !== 'unsure' && state in actions && mustStay(order);
+  const { name, warning } = order.hold ? holds[order.hold] : { name: t.withdrawn, warning: t.withdrew };
+  const headline: Headline = isHeld ? { tone: 'bad', title: name, text: warning } : headlines[state];
   return (
     <Card {...headline}>
       <Goods order={order} />
       {order.recipient && <p dir="auto">{order.recipient.name}</p>}
-      {actions[state] && openWithdrawals(order).length > 0 && <p class="notice warn">{t.withdrew}</p>}
       {actions[state] && (
-        <button class={hold ? 'use' : 'primary use'} aria-busy={isBusy} onClick={onUse}>
-          {actions[state]}
+        <button class={isHeld ? 'use' : 'primary use'} aria-busy={isBusy} onClick={onUse}>
+          {isHeld ? t.alreadyHandedOver : actions[state]}
         </button>
       )}
       <a href={addressOf('orders', [order.id])}>{t.order(orderNumber(order.id))}</a>

@@ -4,6 +4,7 @@ import { call } from '../frame/api.js';
 import { logInAgain } from '../frame/login.js';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
+import { mustStay } from '../orders/order.js';
 import { find, verdictOf, type Found } from './find.js';
 
 /** A buyer waits, so a request is given up early, and sent again with the same reference. */
@@ -89,7 +90,11 @@ async function send(found: Usable): Promise<Result<unknown>> {
           { body: { codes: [found.code], reference, despiteWithdrawal: found.voucher.withdrawn } },
           { timeoutMs },
         )
-      : call('handOverOrder', { path: { id: found.order.id }, body: { reference } }, { timeoutMs });
+      : call(
+          'handOverOrder',
+          { path: { id: found.order.id }, body: { reference, despiteHold: mustStay(found.order) } },
+          { timeoutMs },
+        );
   let response = await loggedIn(once);
   for (let attempt = 1; attempt < attemptsMax && !isDecided(response); attempt++) {
     await new Promise((resolve) => setTimeout(resolve, againMs));

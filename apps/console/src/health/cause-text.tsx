@@ -12,6 +12,15 @@ export function CauseText({ cause }: Props): JSX.Element {
   return chinese ? <span>{chinese}</span> : <span lang="en">{cause.text}</span>;
 }
 
+export function CauseError({ cause: { error } }: Props): JSX.Element | null {
+  const t = useHealthTexts();
+  return error ? (
+    <p class="finding-facts cause-error">
+      {t.error} <code lang="en">{error}</code>
+    </p>
+  ) : null;
+}
+
 /** A link if the installation knows where its runbooks are, and otherwise the path in the repository. */
 export function Runbook({ cause: { runbook, runbookUrl } }: Props): JSX.Element {
   const path = <code>{runbook}</code>;

@@ -18,6 +18,7 @@ export const useHealthTexts = textsOf({
     },
     open: 'View pipeline',
     runbook: 'Runbook',
+    error: 'Most common error',
   },
   'zh-CN': {
     effects: {
@@ -35,5 +36,6 @@ export const useHealthTexts = textsOf({
     },
     open: '查看链路',
     runbook: '处置手册',
+    error: '最常见的错误',
   },
 });

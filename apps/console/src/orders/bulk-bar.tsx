@@ -6,7 +6,7 @@ import { useAction } from '../parts/action.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { collect } from './collect.js';
-import { openWithdrawals, type Filters, type Order } from './order.js';
+import { type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders-texts.js';
 import { moveParcels, type ParcelRow, type ParcelStep } from './parcels.js';
 import { Results } from './results.js';
@@ -23,22 +23,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** Nobody looks at each of many orders, so those whose buyers have withdrawn stay in the house. */
-function stays(order: Order, step: ParcelStep): boolean {
-  const hasLeft = step === 'delivered' && order.parcel !== undefined && order.parcel.state !== 'packed';
-  return !hasLeft && openWithdrawals(order).length > 0;
-}
-
 const isConfirmed = ({ paidAt, atPickup }: Order): boolean => paidAt !== null || atPickup === true;
-
-const withdrawnRow = ({ id }: Order): ParcelRow => ({
-  line: 0,
-  orderId: id,
-  trackingNumber: null,
-  result: 'refused',
-  reason: 'parcel-held-back',
-  message: 'has an open buyer withdrawal',
-});
 
 /** What can be done with the selected orders. */
 export function BulkBar({ orders, filters, place, mayShip, onClear, children }: Props): JSX.Element {
@@ -53,12 +38,11 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
     const found = filters ? await collect(filters, setCollected) : ({ ok: true, value: orders } as const);
     setCollected(null);
     if (!found.ok) return setReadError(found);
-    const staying = found.value.filter((order) => stays(order, step));
     // Selecting a whole page also selects its unpaid orders.
-    const moving = found.value.filter((order) => isConfirmed(order) && !stays(order, step));
+    const moving = found.value.filter(isConfirmed);
     const parcels = moving.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
-    const { rows, failure } = await moveParcels(run, step, parcels, { despiteHold: false });
-    const held = [...staying.map(withdrawnRow), ...rows.filter(({ result }) => result === 'refused')];
+    const { rows, failure } = await moveParcels(run, step, parcels);
+    const held = rows.filter(({ result }) => result === 'refused');
     setRefused(held);
     // The results are part of this bar, which goes away with the selection.
     if (!failure && held.length === 0) onClear();

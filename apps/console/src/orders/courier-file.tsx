@@ -1,4 +1,5 @@
 import type { Schemas } from '@floodgate/client';
+import { courierLayout } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { AreaPlace } from '../frame/place.js';
@@ -9,8 +10,7 @@ import { ReasonText, uploadWarnings } from '../reasons/reason.js';
 import { Question, rowList } from '../spreadsheet/columns/question.js';
 import { courierRows, type CourierRows } from '../spreadsheet/lists/courier-rows.js';
 import { ListFile, useList } from '../spreadsheet/lists/list-file.js';
-import { courierLayout } from '../spreadsheet/lists/list-layouts.js';
-import { bodyOf, listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
+import { listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
 import { useCourierTexts } from './courier-texts.js';
 import { noteDone, type ParcelRow } from './parcels.js';
 import { ResultTable } from './results.js';
@@ -21,7 +21,6 @@ type Outcomes = Moved & { rows: ParcelRow[]; isPreview: boolean };
 interface Options {
   carrier: string;
   further: boolean;
-  despiteWithdrawal: boolean;
   despiteHold: boolean;
 }
 
@@ -34,7 +33,6 @@ export function CourierFile({ place }: { place: AreaPlace }): JSX.Element {
   const [options, setOptions] = useState<Options>({
     carrier: '',
     further: false,
-    despiteWithdrawal: false,
     despiteHold: false,
   });
   const sorted = useMemo(() => list.file && list.rows && courierRows(list.file, list.rows), [list]);
@@ -96,12 +94,11 @@ function useShipping(table: ListTable | null, options: Options) {
     const chosen = {
       further: options.further,
       carrier: options.carrier.trim() || undefined,
-      despiteWithdrawal: options.despiteWithdrawal || undefined,
       despiteHold: options.despiteHold || undefined,
     };
     // The merchant has answered for the rows without a tracking number.
     const query = { step: 'shipped', rows: true, preview: isPreview, untracked: true, ...chosen } as const;
-    const response = await run('moveParcels', { query, body: bodyOf(table) });
+    const response = await run('moveParcels', { query, body: table.body });
     if (!response.ok) return;
     if (!isPreview) noteDone('shipped', response.value.rows ?? []);
     if (request === requests.current)
@@ -136,14 +133,6 @@ function CourierOptions({
           onChange={({ currentTarget }) => onChange({ further: currentTarget.checked })}
         />{' '}
         {t.further}
-      </label>
-      <label class="order-option">
-        <input
-          type="checkbox"
-          checked={options.despiteWithdrawal}
-          onChange={({ currentTarget }) => onChange({ despiteWithdrawal: currentTarget.checked })}
-        />{' '}
-        {t.despiteWithdrawal}
       </label>
       <label class="order-option">
         <input

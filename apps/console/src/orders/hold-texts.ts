@@ -10,7 +10,7 @@ export const useHoldTexts = textsOf({
     lost: {
       name: 'Charged back',
       warning: 'You lost the dispute, and the buyer’s bank has taken back money for this order.',
-      advice: 'Refund the order to cancel it, or ship it despite the hold.',
+      advice: 'Refund the order to cancel it, or record its parcel if it has already left.',
     },
     reversed: {
       name: 'Chargeback reversed',
@@ -32,7 +32,7 @@ export const useHoldTexts = textsOf({
     lost: {
       name: '已拒付',
       warning: '争议已败诉，买家的银行已撤回此订单的款项。',
-      advice: '请退款以取消订单，或确认后照常发货。',
+      advice: '请退款以取消订单。如包裹已寄出，请记录发货。',
     },
     reversed: {
       name: '拒付已撤销',

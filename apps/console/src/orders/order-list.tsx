@@ -126,8 +126,12 @@ function useColumns(): Column<Order>[] {
         title: t.recipient,
         show: (order) => (
           <>
-            <span dir="auto">{order.recipient?.name ?? order.reference ?? t.order(orderNumber(order.id))}</span>
-            {(order.recipient?.name ?? order.reference) && <small class="id">{orderNumber(order.id)}</small>}
+            <span dir="auto">
+              {order.recipient?.name ?? order.shopOrderNumber ?? order.reference ?? t.order(orderNumber(order.id))}
+            </span>
+            {(order.recipient?.name ?? order.shopOrderNumber ?? order.reference) && (
+              <small class="id">{orderNumber(order.id)}</small>
+            )}
           </>
         ),
       },

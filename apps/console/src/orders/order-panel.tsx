@@ -17,7 +17,7 @@ import { useAddressTexts } from './address/address-texts.js';
 import { AddressDialog, EditAddress, useLacksAddress } from './address/edit-address.js';
 import { BuyerWithdrawals, BuyerWithdrawalWarning } from './buyer-withdrawals.js';
 import { TaxTable } from '../sales/tax-table.js';
-import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
+import { itemsOf, mustStay, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { ChargeRows, PaymentRows } from './money-rows.js';
 import { FailedRefunds, RefundRows } from './order-refunds.js';
 import { ExtendOrder } from './extend-order.js';
@@ -75,6 +75,8 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
   );
 }
 
+type Label = Omit<ParcelInput, 'orderId'>;
+
 function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace }): JSX.Element {
   const t = useOrdersTexts();
   const { run, isBusy, error } = useAction();
@@ -85,8 +87,8 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace 
   const isPaid = order.paidAt !== null && !['refunding', 'refunded'].includes(standing);
   const mayRefund = isPaid && may(me, 'refundOrder', order.sale);
   const isLeft = standing === 'shipped' || standing === 'delivered';
-  const move = async (step: ParcelStep, parcel: Omit<ParcelInput, 'orderId'> = {}): Promise<void> => {
-    const { rows } = await moveParcels(run, step, [{ orderId: order.id, ...parcel }]);
+  const move = async (step: ParcelStep, parcel: Label = {}, despiteHold = false): Promise<void> => {
+    const { rows } = await moveParcels(run, step, [{ orderId: order.id, ...parcel }], { despiteHold });
     setRefused(rows.filter(({ result }) => result === 'refused'));
   };
   const print = (): void => place.go(['slips'], { ids: order.id });
@@ -103,11 +105,11 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace 
       {lacksAddress && <AddressNeeded onAdd={() => setOpen('address')} />}
       <div class="row">
         {toShip && (
-          <button class={order.hold ? '' : 'primary'} aria-busy={isBusy} onClick={() => setOpen('ship')}>
+          <button class={mustStay(order) ? '' : 'primary'} aria-busy={isBusy} onClick={() => setOpen('ship')}>
             {t.ship}
           </button>
         )}
-        {toShip && standing === 'open' && (
+        {toShip && standing === 'open' && !mustStay(order) && (
           <button aria-busy={isBusy} onClick={() => void move('packed')}>
             {t.pack}
           </button>
@@ -129,9 +131,9 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace 
         <ShipDialog
           title={open === 'ship' ? t.shipTitle(1) : t.anotherParcel}
           withNumber
-          warning={<ShipWarnings order={order} />}
-          onShip={(parcel) =>
-            void move('shipped', { ...parcel, ...(open === 'parcel' && { parcel: nextNumber(order) }) })
+          warning={mustStay(order) ? <ShipWarnings order={order} /> : undefined}
+          onShip={(parcel, hasLeft) =>
+            void move('shipped', { ...parcel, ...(open === 'parcel' && { parcel: nextNumber(order) }) }, hasLeft)
           }
           onClose={() => setOpen(null)}
         />
@@ -182,7 +184,7 @@ export function CancelOrder({ order }: { order: Order }): JSX.Element {
 
 function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
   const t = useOrdersTexts();
-  const { recipient, parcels = [], reference, accountId } = order;
+  const { recipient, parcels = [], shopOrderNumber, reference, accountId } = order;
   const mayHelp = may(me, 'tellPerson');
   return (
     <>
@@ -224,6 +226,8 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
         {parcels.map((parcel) => (
           <ParcelFacts key={parcel.number} parcel={parcel} />
         ))}
+        {shopOrderNumber && <dt>{t.shopOrderNumber}</dt>}
+        {shopOrderNumber && <dd>{shopOrderNumber}</dd>}
         {reference && <dt>{t.reference}</dt>}
         {reference && <dd>{reference}</dd>}
         {order.terms && <TermsFacts {...order.terms} />}

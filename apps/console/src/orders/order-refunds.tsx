@@ -38,7 +38,7 @@ export function RefundRows({ order }: { order: Order }): JSX.Element | null {
   const rows = [
     ...deduction(t.refunded, returned - byBank),
     ...deduction(t.chargedBack, byBank),
-    [t.kept, money.left],
+    [t.kept, money.kept],
   ] as const;
   return (
     <>

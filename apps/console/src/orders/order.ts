@@ -27,7 +27,7 @@ export function standingOf(order: Order): Standing {
   if (state !== 'PAID' && state !== 'FULFILLED') return atPickup ? 'waiting' : 'unpaid';
   if (parcel) return parcel.state;
   if (toPack(order).length > 0) return 'open';
-  return state === 'FULFILLED' ? 'codes' : 'kept';
+  return state === 'FULFILLED' && itemsOf(order).some(({ kind }) => kind === 'voucher') ? 'codes' : 'kept';
 }
 
 /** An item of an order, and what became of its units. */
@@ -52,6 +52,13 @@ export function toPack(order: Order): Item[] {
   const { state, refunding, atPickup, handedOverAt } = order;
   const isWanted = state === 'PAID' || state === 'FULFILLED' || (state === 'ORDERED' && atPickup);
   if (!isWanted || refunding || handedOverAt) return [];
+  // Goods that have left without a parcel or a hand-over are delivered by the shop that took the payment.
+  if (
+    state === 'FULFILLED' &&
+    !order.parcel &&
+    itemsOf(order).every(({ kind, owed }) => kind !== 'goods' || owed === 0)
+  )
+    return [];
   return itemsOf(order)
     .filter(({ kind, ordered, dropped }) => kind === 'goods' && ordered > dropped)
     .map((item) => ({ ...item, quantity: item.ordered - item.dropped }));
@@ -110,3 +117,6 @@ export const filterNames = [
 export type Filters = Pick<QueryOf<'listSoldOrders'>, (typeof filterNames)[number]>;
 
 export const filtersIn = (query: AreaPlace['query']): Filters => queryIn<Filters>(query, filterNames);
+
+/** Whether the server refuses to ship or hand over the order. */
+export const mustStay = (order: Order): boolean => Boolean(order.hold) || openWithdrawals(order).length > 0;

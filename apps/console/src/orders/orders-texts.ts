@@ -53,7 +53,7 @@ export const useOrdersTexts = textsOf({
     anything: 'any',
     states: {
       PAID: 'Paid',
-      FULFILLED: 'Codes sent or picked up',
+      FULFILLED: 'Fulfilled',
       REFUNDING: 'Refund pending',
       RELEASED: 'Refunded',
       ORDERED: 'Awaiting pickup',
@@ -78,6 +78,7 @@ export const useOrdersTexts = textsOf({
     trackingNumber: 'Tracking number',
     shipTitle: (count: number) => `Ship ${orders(count)}?`,
     shipAll: 'Ship all matching orders?',
+    hasLeft: 'The parcel has already left.',
     shipHint: 'You have five minutes to undo this before buyers are notified.',
     done: {
       packed: (count: number) => `${orders(count)} packed.`,
@@ -98,6 +99,7 @@ export const useOrdersTexts = textsOf({
     copyLink: 'Copy link',
     copyAddress: 'Copy address',
     copied: 'Copied.',
+    shopOrderNumber: 'Shop’s order number',
     reference: 'Reference',
     account: 'Account',
     parcel: (number: number) => `Parcel ${number}`,
@@ -201,7 +203,7 @@ export const useOrdersTexts = textsOf({
     anything: '不限',
     states: {
       PAID: '已付款',
-      FULFILLED: '已发兑换码或已取货',
+      FULFILLED: '已完成',
       REFUNDING: '退款中',
       RELEASED: '已退款',
       ORDERED: '待取货',
@@ -225,6 +227,7 @@ export const useOrdersTexts = textsOf({
     trackingNumber: '运单号',
     shipTitle: (count) => `将 ${zhOrders(count)}发货？`,
     shipAll: '将全部符合条件的订单发货？',
+    hasLeft: '包裹已经寄出。',
     shipHint: '五分钟后通知买家，在此之前可以撤销。',
     done: {
       packed: (count) => `${zhOrders(count)}已打包。`,
@@ -244,6 +247,7 @@ export const useOrdersTexts = textsOf({
     copyLink: '复制链接',
     copyAddress: '复制地址',
     copied: '已复制。',
+    shopOrderNumber: '店铺订单号',
     reference: '参考号',
     account: '账号',
     parcel: (number) => `包裹 ${number}`,

@@ -74,8 +74,9 @@ function paidForItems(order: Order, chosen: readonly Item[]): number {
   return paidOf(order, before + now) - paidOf(order, before);
 }
 
-const paidOf = ({ amount, money }: Order, price: number): number =>
-  paidFor(price, amount.amount, { taken: money.taken.amount });
+/** A payment in another currency is worth the price. */
+const paidOf = ({ amount, money: { taken } }: Order, price: number): number =>
+  taken.currency === amount.currency ? paidFor(price, amount.amount, { taken: taken.amount }) : price;
 
 const chosenItems = (order: Order, { quantities }: RefundChoice): Item[] =>
   notRefunded(order)

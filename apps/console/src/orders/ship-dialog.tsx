@@ -9,8 +9,9 @@ interface Props {
   title: string;
   /** Only one parcel has a tracking number. */
   withNumber?: boolean;
-  warning?: JSX.Element;
-  onShip: (parcel: { carrier?: string; trackingNumber?: string }) => void;
+  /** Why the order must not leave. Staff can then only record a parcel that has already left. */
+  warning?: JSX.Element | undefined;
+  onShip: (parcel: { carrier?: string; trackingNumber?: string }, hasLeft: boolean) => void;
   onClose: () => void;
 }
 
@@ -22,13 +23,18 @@ export function ShipDialog({ title, withNumber = false, warning, onShip, onClose
     const by = text('carrier').trim();
     const trackingNumber = text('number').trim();
     setCarrier(by);
-    onShip({ ...(by && { carrier: by }), ...(trackingNumber && { trackingNumber }) });
+    onShip({ ...(by && { carrier: by }), ...(trackingNumber && { trackingNumber }) }, text('hasLeft') !== '');
     onClose();
   };
   return (
     <Dialog title={title} onClose={onClose}>
       <Form class="consequence" onSend={ship}>
         {warning}
+        {warning && (
+          <label class="order-option">
+            <input type="checkbox" name="hasLeft" required /> {t.hasLeft}
+          </label>
+        )}
         <p>{t.shipHint}</p>
         {withNumber && <Input label={t.trackingNumber} name="number" maxLength={100} autocomplete="off" />}
         <Input label={t.carrier} name="carrier" defaultValue={carrier} maxLength={100} />

@@ -1,6 +1,7 @@
 import type { Page, Refusal, Result } from '@floodgate/client';
 import { requestOf, type OperationName, type QueryOf, type UrlInputOf } from '@floodgate/contracts/api';
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import QuickLRU from 'quick-lru';
 import { call, type ListName, type Output, type RowOf } from '../frame/api.js';
 import { client, logins } from '../frame/login.js';
 import { Shared } from './shared.js';
@@ -16,8 +17,7 @@ export interface QueryResult<T> {
 /** Rises after each successful action, so that everything on the page loads again. */
 export const actionsDone = new Shared(0);
 /** The last answers by their keys. They are shown at once when somebody comes back to a page, until the new ones arrive. */
-const known = new Map<string, unknown>();
-const knownMax = 60;
+const known = new QuickLRU<string, unknown>({ maxSize: 60 });
 logins.subscribe(() => {
   known.clear();
   actionsDone.value++;
@@ -74,7 +74,7 @@ export function useLoaded<T>(
       setState((last) => ({ ...last, isLoading: true }));
       const response = await read(stop.signal);
       if (stop.signal.aborted) return;
-      if (response.ok) remember(key, response.value);
+      if (response.ok) known.set(key, response.value);
       setState((last) => ({
         key,
         value: response.ok ? response.value : last.key === key ? last.value : ((known.get(key) as T) ?? null),
@@ -106,12 +106,6 @@ export function useReloadWhile(isUnfinished: boolean, { value, reload }: QueryRe
     const timer = isUnfinished ? setTimeout(reload, unfinishedMs) : undefined;
     return () => clearTimeout(timer);
   }, [isUnfinished, value, reload]);
-}
-
-function remember(key: string, value: unknown): void {
-  known.delete(key);
-  known.set(key, value);
-  if (known.size > knownMax) known.delete(known.keys().next().value!);
 }
 
 /** Waits until somebody can see the page. */

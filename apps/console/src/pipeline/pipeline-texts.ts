@@ -27,7 +27,7 @@ export const usePipelineTexts = textsOf({
     backlog: 'Backlog',
     oldest: 'Oldest',
     unmeasured: 'unknown',
-    since: (stage: string, time: string) => `${stage} · since ${time}`,
+    since: (time: string) => `Since ${time}`,
     heldUp: 'Holding up',
     toFailed: 'View failed messages',
     notes: {
@@ -61,7 +61,7 @@ export const usePipelineTexts = textsOf({
     backlog: '积压',
     oldest: '最久',
     unmeasured: '未知',
-    since: (stage, time) => `${stage} · 自 ${time} 起`,
+    since: (time) => `自 ${time} 起`,
     heldUp: '受影响的活动',
     toFailed: '查看处理失败的消息',
     notes: {

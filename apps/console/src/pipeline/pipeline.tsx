@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Icon } from '../frame/icon.js';
 import { addressOf } from '../frame/place.js';
-import { CauseText, Runbook } from '../health/cause-text.js';
+import { CauseError, CauseText, Runbook } from '../health/cause-text.js';
 import { steps, unknownHealth, type Health } from '../health/health.js';
 import { useHealthTexts } from '../health/health-texts.js';
 import { useHealth } from '../health/use-health.js';
@@ -62,8 +62,9 @@ function Cause({ cause }: { cause: Schemas['HealthCause'] }): JSX.Element {
         <h2>
           <CauseText cause={cause} />
         </h2>
+        <CauseError cause={cause} />
         <p class="finding-facts">
-          <span>{t.since(t.stages[cause.stage].name, since)}</span>
+          <span>{t.since(since)}</span>
           <Runbook cause={cause} />
           {cause.code === 'dead-letters' && <a href={addressOf('pipeline', [], { show: 'failed' })}>{t.toFailed}</a>}
         </p>

@@ -35,12 +35,8 @@ const askTeam: Pair = ['Contact your platform team.', '请联系平台团队。'
 export const checkTexts: ReasonTable<typeof checkReasons> = {
   // Dates.
   'original-still-sells': () => [
-    'The original sale or its waitlist can still sell this stock. This copy won’t open until that ends, and units sold in the meantime are deducted from it.',
-    '原活动或其候补仍可能售出这些库存。在其结束前，本活动不会开始；期间售出的数量将从本活动中扣除。',
-  ],
-  'stock-in-another-copy': ({ title, opensAt }, f) => [
-    `“${title}” (${f.time(opensAt)}) was copied with the same remaining stock, so both copies could sell the same units. Split the stock between them, or duplicate that sale instead.`,
-    `“${title}”（${f.time(opensAt)}）也使用了同一批剩余库存，两场活动可能重复售出同一件商品。请在两场活动间分配库存，或改为复制该活动。`,
+    'Another sale or its waitlist can still sell this stock. This copy waits for those units, and gets only what that sale leaves.',
+    '另一场活动或其候补仍可能售出这些库存。本活动会等待这些库存，且只获得该活动未售出的部分。',
   ],
   'window-closed': () => ['The closing time has passed. Choose new dates.', '结束时间已过，请重新设置时间。'],
   'opening-far-ahead': ({ days, opensAt }, f) => [
@@ -122,16 +118,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
       named(items),
     ),
 
-  'decline-ends-win': [
-    'One declined card would cancel a winner’s order, however much time is left. Let buyers try again after a declined payment.',
-    '只要付款被拒一次，即使时间充裕，订单也会被取消。建议允许买家在付款被拒后重试。',
-  ],
-
   // Limits, audience and codes.
-  'no-purchase-limit': [
-    'There is no purchase limit, so one buyer could buy everything.',
-    '未设置限购，一位买家即可买走全部商品。',
-  ],
   'sale-limits-not-enforced': limitsLost,
   'product-limits-not-enforced': limitsLost,
   'item-limits-not-enforced': () => limitsLost,
@@ -139,25 +126,15 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     'No one can buy yet. Add accounts or invitation codes.',
     '目前无人可以购买，请添加受邀账号或邀请码。',
   ],
-  'vouchers-without-codes': (items) =>
-    joined(['These vouchers have no codes yet:', '以下商品还没有兑换码：'], named(items)),
   'codes-missing': (items, f) => {
     const [english, chinese] = named(items, shortage(f));
     return [
-      `${counted(items.missing, 'voucher code is', 'voucher codes are')} missing: ${english}. Add more so every buyer gets one.`,
-      `缺少 ${f.count(items.missing)} 个兑换码：${chinese}。请补充，确保每位买家都能获得。`,
+      `${counted(items.missing, 'voucher code is', 'voucher codes are')} missing: ${english}. The sale can’t open until you add them.`,
+      `缺少 ${f.count(items.missing)} 个兑换码：${chinese}。补齐后活动才能开始。`,
     ];
   },
 
   // Delivery and tax.
-  'household-hold-external': [
-    'Orders that share a household are held for review. If you use an external warehouse, make sure it skips orders marked “hold” in exports and events.',
-    '同一住户的多个订单将暂停发货，等待审核。如使用外部仓库，请确保其跳过导出文件和事件中标有“hold”的订单。',
-  ],
-  'address-not-asked': [
-    'Checkout doesn’t ask for a shipping address. Turn it on unless your shop collects addresses itself.',
-    '此活动需要发货，但不向买家收集地址。请改为收集地址，除非您的店铺会自行收集。',
-  ],
   'tax-rates-doubtful': ({ shared, unused }, f) =>
     joined(
       ...shared.map(({ rate, countries }): Pair => {
@@ -288,7 +265,6 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `${skuId} will be removed with its codes (${f.count(codes)}). Add the same SKU again to restore them.`,
     `${skuId} 及其 ${f.count(codes)} 个兑换码将被删除。重新添加相同 SKU 即可恢复。`,
   ],
-  'removed-codes-uncounted': ['Codes for removed products will also be removed.', '被删除商品的兑换码也将一并删除。'],
   'audience-removed': ({ accounts, codes }, f) => [
     `The invited accounts (${f.count(accounts)}) and invitation codes (${f.count(codes)}) will be removed. Anyone will be able to buy.`,
     `${f.count(accounts)} 个受邀账号和 ${f.count(codes)} 个邀请码将被删除，所有人都可购买。`,
@@ -298,8 +274,8 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     `您在活动 ${saleId} 中排除的买家仍可参与本场活动。如需继续排除，请在“参与者”页复制其 ${f.count(count)} 条排除项。`,
   ],
   'exclusions-copy-failed': ({ saleId }) => [
-    `The exclusions of sale ${saleId} couldn’t be copied. Copy them on the Entrants tab before you publish.`,
-    `未能复制活动 ${saleId} 的排除名单。请在发布前到“参与者”页复制。`,
+    `The exclusions of sale ${saleId} couldn’t be copied. Try again in a moment.`,
+    `未能复制活动 ${saleId} 的排除名单，请稍后重试。`,
   ],
   'audience-not-copied': ({ accounts, codes }, f) => [
     `Uploaded accounts (${f.count(accounts)}) and invitation codes (${f.count(codes)}) were not copied. Add them again.`,

@@ -46,8 +46,8 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
   'space-at-end': ['Remove leading and trailing spaces.', '请删除首尾的空格。'],
   'mail-address-invalid': mailAddress,
   'accounts-unreadable': [
-    'Write each person as ann@shop.example or Ann Lee <ann@shop.example>.',
-    '请将每个人写成 ann@shop.example 或 Ann Lee <ann@shop.example>。',
+    'Write each person as ann@shop.example or Ann Lee <ann@shop.example>, and each account ID on its own line.',
+    '请将每个人写成 ann@shop.example 或 Ann Lee <ann@shop.example>，账号 ID 请每行填写一个。',
   ],
   'one-account-needed': [
     'Enter one account at a time, such as ann@shop.example.',
@@ -177,10 +177,27 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
     '每位买家限一个场次时不支持此设置。',
   ],
   'session-has-errors': ({ opensAt }, f) => [
-    `The session on ${f.time(opensAt)} is too close to another, or has a setting that conflicts with one session per buyer.`,
-    `${f.time(opensAt)} 的场次与其他场次间隔过短，或其设置不支持每位买家限一个场次。`,
+    `The session on ${f.time(opensAt)} is too close to another, or has a setting that conflicts with the series.`,
+    `${f.time(opensAt)} 的场次与其他场次间隔过短，或其设置与此系列冲突。`,
   ],
   'session-not-found': ['This sale no longer exists.', '此活动已不存在。'],
+  'session-units-required': ['Choose whether the sessions share one stock.', '请选择各场次是否共用库存。'],
+  'leftovers-need-earlier-session': [
+    'Leftovers can only come from an earlier session of the same series.',
+    '只能承接同一系列中更早场次的剩余库存。',
+  ],
+  'leftovers-taken': ({ opensAt }, f) => [
+    `These leftovers already go to the session on ${f.time(opensAt)}.`,
+    `这些剩余库存已由 ${f.time(opensAt)} 的场次承接。`,
+  ],
+  'leftovers-source-unapproved': [
+    'The session that the leftovers come from must be approved first.',
+    '须先批准提供剩余库存的场次。',
+  ],
+  'opens-after-leftovers-taker': ({ opensAt }, f) => [
+    `Open before ${f.time(opensAt)}, when the session that takes the leftovers starts.`,
+    `须早于承接剩余库存的场次（${f.time(opensAt)}）开始。`,
+  ],
   'session-repeated': repeated,
   'session-in-other-activity': () => ['This sale already belongs to another series.', '此活动已是其他系列的场次。'],
   'session-not-a-draft': () => [

@@ -112,6 +112,15 @@ export const orderTexts: ReasonTable<typeof orderReasons> = {
     'The buyer withdrew from this purchase and is waiting for a refund.',
     '买家已撤销购买，正在等待退款。',
   ],
+  'order-on-hold': ['This order is on hold. Don’t hand anything over.', '此订单已暂停交付，请勿交货。'],
+  'order-buyer-withdrew': [
+    'The buyer withdrew from this purchase. Don’t hand anything over.',
+    '买家已撤销购买，请勿交货。',
+  ],
+  'order-hold-unknown': [
+    'We couldn’t check whether this order is on hold. Try again in a moment.',
+    '暂时无法确认此订单是否已暂停交付，请稍后重试。',
+  ],
   'order-has-no-codes': ['This order has no valid codes.', '此订单没有可用的兑换码。'],
   'order-codes-refunded': [
     'This order was refunded, so its codes are no longer valid.',

@@ -5,17 +5,13 @@ import type { ReasonTable } from './reason-table.js';
 export const rowTexts: ReasonTable<typeof rowReasons> = {
   // Any file.
   'row-unreadable': () => ['This row could not be read.', '无法读取此行。'],
-  'values-unlike-others': ({ lines }) => [
-    `These rows look different from the rest: ${lines}`,
-    `以下各行与其他行格式不同，请核对：${lines}`,
+  'row-marked-unusable': ({ column }) => [
+    `Skipped, because “${column}” marks it as used, expired, voided or returned.`,
+    `已跳过：“${column}”列显示其已使用、已过期、已作废或已退回。`,
   ],
-  'values-have-lookalikes': ({ lines }) => [
-    `These rows have characters that are hard to type, such as a long dash: ${lines}`,
-    `以下各行含有不易输入的字符（如长破折号）：${lines}`,
-  ],
-  'values-rounded': ({ digits }) => [
-    `All long numbers end in zeros after ${digits} digits. If your spreadsheet rounded them, format the column as text and enter them again.`,
-    `所有长数字在第 ${digits} 位之后都是 0。如被表格软件取整，请将该列设为文本后重新输入。`,
+  'row-status-unknown': ({ column }) => [
+    `Skipped, because its value in “${column}” isn’t a known status, and may mean used or voided.`,
+    `已跳过：无法识别“${column}”列中的状态，该行可能已使用或已作废。`,
   ],
   'flag-column-ignored': ({ column }) => [
     `“${column}” was ignored, but it differs between rows. Check that you meant to include every row.`,
@@ -29,10 +25,6 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
   // Codes and audiences.
   'code-invalid': ['Codes must be 1 to 200 characters long.', '兑换码须为 1 至 200 个字符。'],
   'pin-invalid': ['The PIN is missing, invalid or too long.', '密码缺失、无效或过长。'],
-  'pin-column-ignored': ({ column }) => [
-    `The column “${column}” was not imported, so buyers will not see it.`,
-    `“${column}”列未导入，买家不会看到。`,
-  ],
   'account-invalid': ['This is not a valid account.', '不是有效账号。'],
   'invitation-code-invalid': ['Invitation codes must be 8 to 100 characters long.', '邀请码须为 8 至 100 个字符。'],
   'uses-out-of-range': ({ max }, f) => [
@@ -74,13 +66,13 @@ export const rowTexts: ReasonTable<typeof rowReasons> = {
   ],
 
   // Warnings about a courier's file.
-  'tracking-column-ignored': ({ column }) => [
-    `No tracking numbers were found. If they are in “${column}”, choose that column.`,
-    `未找到运单号。如果在“${column}”列中，请选择该列。`,
-  ],
   'moved-without-address': ({ orderId }) => [
     `Order ${orderNumber(orderId)} has no shipping address.`,
     `订单 ${orderNumber(orderId)} 尚无收货地址。`,
+  ],
+  'moved-despite-hold': ({ orderId }) => [
+    `Order ${orderNumber(orderId)} is on hold.`,
+    `订单 ${orderNumber(orderId)} 已暂停发货。`,
   ],
   'moved-despite-withdrawal': ({ orderId }) => [
     `The buyer withdrew from order ${orderNumber(orderId)}.`,

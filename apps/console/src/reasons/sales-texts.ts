@@ -29,6 +29,16 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
   'rejection-needs-reason': ['Enter a reason for the rejection.', '请填写驳回原因。'],
   'state-forbids-edit': () => otherStatus,
   'state-forbids-action': () => otherStatus,
+  'sale-resubmitted': ['This sale was submitted again. Review it again.', '此活动已重新提交，请重新核对。'],
+  'session-resubmitted': ['A session was submitted again. Review it again.', '有场次已重新提交，请重新核对。'],
+  'other-change-waits': [
+    'A colleague’s change is waiting for approval. Have it approved or discard it before you propose another.',
+    '同事提交的修改正在等待审批。请在该修改获批或被放弃后再提交新的修改。',
+  ],
+  'draft-has-imports': ({ codes, accounts }, f) => [
+    `This draft has codes (${f.count(codes)}) or uploaded accounts (${f.count(accounts)}) that can’t be recovered. Move its voucher codes to another sale, or tick the box to delete them.`,
+    `此草稿有 ${f.count(codes)} 个兑换码或邀请码及 ${f.count(accounts)} 个已上传的账号，删除后无法恢复。请先将兑换码转移到其他活动，或勾选以一并删除。`,
+  ],
   'sale-changed': () => [
     'This sale has changed since you opened it. Review it again.',
     '您打开此活动后有人做了修改，请重新核对。',

@@ -1,4 +1,5 @@
 import { formatCount as n, type Schemas } from '@floodgate/client';
+import { counted } from '@floodgate/contracts/counted';
 import { textsOf } from '@floodgate/pages';
 
 type Reason = Schemas['ResultAttempts']['reasons'][number]['reason'];
@@ -14,37 +15,35 @@ interface Facts {
 /** What happened, and what to do next time. */
 type AdviceTexts = Record<Schemas['ResultAdvice']['kind'], (facts: Facts) => [string, string]>;
 
-const some = (count: number, thing: string): string => `${n(count)} ${thing}${count === 1 ? '' : 's'}`;
-
 const adviceEnglish: AdviceTexts = {
   'all-sold-out': ({ time, count }) => [
-    `Everything sold out in ${time}${count > 0 ? `, and ${some(count, 'purchase attempt')} missed out` : ''}.`,
+    `Everything sold out in ${time}${count > 0 ? `, and ${counted(count, 'purchase attempt')} missed out` : ''}.`,
     'Add more stock or try a smaller discount.',
   ],
   'item-sold-out': ({ item, time, count, waiting }) => [
     waiting > 0
-      ? `${item} sold out with ${some(waiting, 'buyer')} still waiting.`
-      : `${item} sold out in ${time}${count > 0 ? `, with ${some(count, 'more attempt')} to buy it` : ''}.`,
+      ? `${item} sold out with ${counted(waiting, 'buyer')} still waiting.`
+      : `${item} sold out in ${time}${count > 0 ? `, with ${counted(count, 'more attempt')} to buy it` : ''}.`,
     'Stock more next time.',
   ],
   unpaid: ({ count }) => [
-    `${some(count, 'reservation')} expired without payment.`,
+    `${counted(count, 'reservation')} expired without payment.`,
     'Review the time to pay, or limit unpaid reservations per buyer.',
   ],
   unsold: ({ count, item }) => [
-    `${some(count, 'unit')} did not sell.${item && ` ${item} has the most left.`}`,
+    `${counted(count, 'unit')} did not sell.${item && ` ${item} has the most left.`}`,
     'Offer fewer units, lower the price, or share the link earlier.',
   ],
   limit: ({ count }) => [
-    `${some(count, 'attempt')} hit a purchase limit.`,
+    `${counted(count, 'attempt')} hit a purchase limit.`,
     'A higher limit could help sell the remaining stock.',
   ],
   'not-invited': ({ count }) => [
-    `${some(count, 'attempt')} came from uninvited buyers.`,
+    `${counted(count, 'attempt')} came from uninvited buyers.`,
     'Invite more buyers, or open the sale to everyone.',
   ],
   busy: ({ count }) => [
-    `${some(count, 'attempt')} came while the platform was busy or unavailable.`,
+    `${counted(count, 'attempt')} came while the platform was busy or unavailable.`,
     'Let your platform team know how many buyers to expect.',
   ],
 };
@@ -73,15 +72,15 @@ type ObstacleTexts = Partial<Record<string, (facts: Pick<Facts, 'count' | 'item'
 
 const obstaclesEnglish: ObstacleTexts = {
   'winners-did-not-pay': ({ item, count }) => [
-    `Winners of ${item} didn’t pay, and the sale ended with ${some(count, 'buyer')} still waiting.`,
+    `Winners of ${item} didn’t pay, and the sale ended with ${counted(count, 'buyer')} still waiting.`,
     'Run the sale or its waitlist for longer, so unpaid units reach the next in line.',
   ],
   'queue-not-served': ({ item, count }) => [
-    `${item} had stock left with ${some(count, 'buyer')} still waiting.`,
+    `${item} had stock left with ${counted(count, 'buyer')} still waiting.`,
     'They were skipped, their carts couldn’t be filled, or selling stopped before their turn.',
   ],
   'codes-missing': ({ item, count }) => [
-    `${item} ran out of codes, so ${some(count, 'paid order')} had to be refunded.`,
+    `${item} ran out of codes, so ${counted(count, 'paid order')} had to be refunded.`,
     'Import a code for every unit before the sale opens.',
   ],
   'entries-not-reached': ({ item, count }) => [
@@ -89,7 +88,7 @@ const obstaclesEnglish: ObstacleTexts = {
     'End the raffle later, or give winners less time to pay.',
   ],
   'restock-unsold': ({ item, count }) => [
-    `${item} sold out, but ${some(count, 'unit')} went unsold after the restock.`,
+    `${item} sold out, but ${counted(count, 'unit')} went unsold after the restock.`,
     'Offer all your stock from the start, or announce restocks.',
   ],
 };
@@ -193,14 +192,14 @@ export const useResultTexts = textsOf({
     partlyCounted: 'Tracking started after this sale opened, so some attempts are missing.',
     curve: 'First few minutes',
     curveText: (reserved: number, paid: number, time: string) =>
-      `${some(reserved, 'reservation')} and ${some(paid, 'paid order')} within ${time} of the first reservation.`,
+      `${counted(reserved, 'reservation')} and ${counted(paid, 'paid order')} within ${time} of the first reservation.`,
     firstReservation: 'First reservation',
     withFate: {
       held: (units: number) => `${n(units)} reserved`,
       writtenOff: (units: number) => `${n(units)} written off`,
       passedOn: (units: number) => `${n(units)} carried over`,
     },
-    attemptCount: (count: number) => some(count, 'purchase attempt'),
+    attemptCount: (count: number) => counted(count, 'purchase attempt'),
     soldOutIn: (time: string) => `sold out in ${time}`,
     soldOutAfter: 'Sold out after',
     missed: 'Missed attempts',

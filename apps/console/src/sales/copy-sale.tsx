@@ -2,14 +2,12 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
-import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Select } from '../parts/field.js';
 import { Submit } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { useFreshQuery, type QueryResult } from '../parts/use-query.js';
-import { timeText, useLanguage } from '../parts/values.js';
 import { useConsequenceTexts } from './consequences/consequences-texts.js';
 import { Counting } from './consequences/counting.js';
 import { totalOf } from './consequences/units-left.js';
@@ -17,7 +15,7 @@ import { useKeptExclusions } from './entrants/exclusion-choices.js';
 import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales-texts.js';
 import { Times } from './terms/sale-fields.js';
-import { emptyForm, fieldsOf, formErrors } from './terms/sale-form.js';
+import { emptyForm, errorsIn, fieldsOf, formErrors } from './terms/sale-form.js';
 import { paymentHoursOf, type FormValues } from './terms/terms.js';
 import { withUsualTimes } from './terms/usual-times.js';
 
@@ -46,6 +44,7 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
   const { unknownLeft, stillRuns, waitlistRuns, endWaitlistFirst } = useConsequenceTexts();
   const counted = useFreshQuery('getSaleUnits', { path: { id: sale.id } });
   const isPurged = counted.error?.reason === 'units-purged';
+  const hasStock = !['DRAFT', 'SUBMITTED', 'REJECTED'].includes(sale.state);
   const [choice, setChoice] = useState<Choice>('left');
   const [times, setTimes] = useState<FormValues>({
     ...emptyForm,
@@ -56,12 +55,13 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
   const [endsWaitlist, setEndsWaitlist] = useState(false);
   const exclusions = useKeptExclusions(sale.id);
   const [wasTried, setTried] = useState(false);
-  const errors = formErrors(times, Date.now());
+  const errors = errorsIn('details', formErrors(times, Date.now()));
   const copy = async (): Promise<void> => {
     setTried(true);
     if (Object.keys(errors).length > 0) return;
     const { opensAt, entriesCloseAt, closesAt } = fieldsOf(times);
-    const body = { opensAt, closesAt, units: isPurged ? 'planned' : choice, ...(entriesCloseAt && { entriesCloseAt }) };
+    const units: Choice = isPurged ? 'planned' : choice;
+    const body = { opensAt, closesAt, ...(hasStock && { units }), ...(entriesCloseAt && { entriesCloseAt }) };
     if (endsWaitlist && sale.waitlistUntil && !(await run('closeSale', { path: { id: sale.id } })).ok) return;
     setEndsWaitlist(false);
     const response = keepWarnings(
@@ -83,10 +83,11 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
       {isPurged ? (
         <p class="notice warn">{unknownLeft}</p>
       ) : (
-        <UnitsChoice counted={counted} choice={choice} onChoose={setChoice} />
+        hasStock && <UnitsChoice counted={counted} choice={choice} onChoose={setChoice} />
       )}
-      {choice === 'left' && counted.value?.copies && <OtherCopies copies={counted.value.copies} onLeave={onClose} />}
-      {['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(sale.state) && <p class="notice warn">{stillRuns}</p>}
+      {choice === 'left' && ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(sale.state) && (
+        <p class="notice warn">{stillRuns}</p>
+      )}
       {sale.waitlistUntil && (
         <>
           <p class="notice warn">{waitlistRuns}</p>
@@ -102,26 +103,6 @@ function CopyDialog({ sale, place, onClose }: Props & { onClose: () => void }): 
   );
 }
 
-function OtherCopies({ copies, onLeave }: { copies: Schemas['SaleCopy'][]; onLeave: () => void }): JSX.Element {
-  const t = useConsequenceTexts();
-  const language = useLanguage();
-  return (
-    <div class="notice warn">
-      <div>
-        {t.copiedBefore}
-        {copies.map(({ id, title, opensAt }) => (
-          <div key={id}>
-            <a href={addressOf('sales', [id])} onClick={onLeave}>
-              <bdi>{title}</bdi>
-            </a>{' '}
-            · {timeText(opensAt, language)}
-          </div>
-        ))}
-      </div>
-    </div>
-  );
-}
-
 interface ChoiceProps {
   counted: QueryResult<Schemas['SaleUnits']>;
   choice: Choice;
@@ -131,7 +112,6 @@ interface ChoiceProps {
 function UnitsChoice({ counted: { value, ...query }, choice, onChoose }: ChoiceProps): JSX.Element | null {
   const t = useConsequenceTexts();
   if (!value) return <Counting {...query} />;
-  if (value.items.every(({ left, planned }) => left === planned)) return null;
   return (
     <Select
       label={t.copyUnits}

@@ -6,7 +6,7 @@ import { counted } from '../parts/words.js';
 export const useOutlookTexts = textsOf({
   en: {
     missing: (count: number) => `${counted(count, 'code')} missing`,
-    consequence: 'If codes run out, buyers are refunded.',
+    consequence: 'Vouchers without a code can’t be sold.',
     supply: (codes: number, units: number) => `${counted(codes, 'code')} for ${counted(units, 'unit')}`,
     moreVouchers: (count: number) => `Plus ${counted(count, 'more voucher')} in the product list.`,
     enough: 'A code for every unit',
@@ -26,7 +26,7 @@ export const useOutlookTexts = textsOf({
     details: 'Details',
     allSettings: 'All settings',
     payment: 'Payment',
-    payments: { online: 'online', 'at-pickup': 'at pickup' },
+    payments: { online: 'online', 'at-pickup': 'at pickup', shop: 'in your own checkout' },
     yes: 'yes',
     no: 'no',
     later: (length: string) => `${length} later`,
@@ -37,7 +37,7 @@ export const useOutlookTexts = textsOf({
   },
   'zh-CN': {
     missing: (count) => `缺少 ${formatCount(count)} 个兑换码`,
-    consequence: '付款后拿不到兑换码的买家会被退款。',
+    consequence: '没有兑换码的券无法售出。',
     supply: (codes, units) => `${formatCount(units)} 件，只有 ${formatCount(codes)} 个兑换码`,
     moreVouchers: (count) => `商品列表中还有 ${formatCount(count)} 种。`,
     enough: '每件都有兑换码',
@@ -56,7 +56,7 @@ export const useOutlookTexts = textsOf({
     details: '详情',
     allSettings: '全部设置',
     payment: '付款方式',
-    payments: { online: '在线付款', 'at-pickup': '取货时付款' },
+    payments: { online: '在线付款', 'at-pickup': '取货时付款', shop: '在自有商城付款' },
     yes: '是',
     no: '否',
     later: (length) => `推迟 ${length}`,

@@ -13,6 +13,7 @@ import { copiesMax, joins, membersOf, openingErrors, openingsOf, type Rhythm } f
 import { useSessionTexts } from './sessions-texts.js';
 
 type Sale = Schemas['Sale'];
+type Units = NonNullable<Schemas['ActivityRequest']['units']>;
 
 /** Makes an activity whose sessions are copies of a sale. */
 export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void }): JSX.Element {
@@ -24,13 +25,14 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
   const [openings, setOpenings] = useState(() => openingsOf(sale, rhythm, Math.min(2, copiesMax(sale)), Date.now()));
   const [title, setTitle] = useState(sale.title);
   const [isOneEach, setOneEach] = useState(false);
+  const [units, setUnits] = useState<Units | ''>('');
   const exclusions = useKeptExclusions(sale.id);
   const [wasTried, setTried] = useState(false);
   const errors = openingErrors(sale, openings, isOneEach, Date.now());
   const create = async (): Promise<void> => {
     setTried(true);
-    if (title.trim() === '' || errors.some(Boolean)) return;
-    const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, ...membersOf(sale, openings) };
+    if (title.trim() === '' || units === '' || errors.some(Boolean)) return;
+    const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, units, ...membersOf(sale, openings) };
     const response = await run('createActivity', { body: { ...body, ...exclusions.fields } });
     if (!response.ok) return;
     onClose();
@@ -62,6 +64,7 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
         error={wasTried && title.trim() === '' ? t.noName : null}
         onText={setTitle}
       />
+      <StockChoice sale={sale} units={units} isMissing={wasTried && units === ''} onChoose={setUnits} />
       <div class="pair">
         <Select label={t.rhythm} options={rhythms} value={rhythm} onChoose={(one) => repeat(one, openings.length)} />
         <Select label={t.title} options={counts} value={openings.length} onChoose={(count) => repeat(rhythm, count)} />
@@ -77,27 +80,42 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
           onText={(text) => setOpenings(openings.map((other, at) => (at === index ? text : other)))}
         />
       ))}
-      <OneEach sale={sale} isOn={isOneEach} onChange={setOneEach} />
+      <OneEach isChecked={isOneEach} onChange={setOneEach} />
       {exclusions.boxes}
     </DialogForm>
   );
 }
 
-function OneEach({
-  sale,
-  isOn,
-  onChange,
-}: {
-  sale: Sale;
-  isOn: boolean;
-  onChange: (isOn: boolean) => void;
-}): JSX.Element {
+function OneEach({ isChecked, onChange }: { isChecked: boolean; onChange: (isChecked: boolean) => void }): JSX.Element {
   const t = useSessionTexts();
-  if (sale.latePayment === 'reacquire') return <small>{t.noOneEach}</small>;
   return (
     <label class="tick">
-      <input type="checkbox" name="oneEach" checked={isOn} onChange={() => onChange(!isOn)} />
+      <input type="checkbox" name="oneEach" checked={isChecked} onChange={() => onChange(!isChecked)} />
       {t.oneEach}
     </label>
+  );
+}
+
+interface StockChoiceProps {
+  sale: Sale;
+  units: Units | '';
+  isMissing: boolean;
+  onChoose: (units: Units | '') => void;
+}
+
+/** Nothing is preselected, because only the merchant knows how many units exist. */
+function StockChoice({ sale, units, isMissing, onChoose }: StockChoiceProps): JSX.Element {
+  const t = useSessionTexts();
+  const hints = { '': null, left: joins(sale) ? t.stockHints.draft : t.stockHints.left, planned: t.stockHints.planned };
+  return (
+    <Select<Units | ''>
+      label={t.stock}
+      name="units"
+      options={(['', 'left', 'planned'] as const).map((one) => [one, t.stocks[one]] as const)}
+      value={units}
+      hint={hints[units]}
+      error={isMissing ? t.noStock : null}
+      onChoose={onChoose}
+    />
   );
 }

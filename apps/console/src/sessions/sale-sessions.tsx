@@ -10,8 +10,9 @@ import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { StateChip } from '../sales/state-chip.js';
 import { NewSessions } from './new-sessions.js';
-import { copiesMax } from './series.js';
+import { copiesMax, joins } from './series.js';
 import { SessionDecisions } from './session-decisions.js';
+import { ChooseLeftovers, repricesLeftovers, SessionLeftovers } from './session-leftovers.js';
 import { useSessionTexts } from './sessions-texts.js';
 
 interface Props {
@@ -55,10 +56,20 @@ function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
         columns={[
           { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
           { title: t.closes, show: ({ endedAt, closesAt }) => <Time iso={endedAt ?? closesAt} /> },
-          { title: t.units, isNumber: true, show: ({ units }) => formatCount(units) },
+          {
+            title: t.units,
+            isNumber: true,
+            show: ({ units, leftovers }) => (leftovers ? t.plusLeftovers(units) : formatCount(units)),
+          },
           { title: t.state, show: ({ state }) => <StateChip state={state} /> },
         ]}
       />
+      {activity.sessions
+        .filter((session) => session.saleId === sale.id || repricesLeftovers(session))
+        .map((session) => (
+          <SessionLeftovers key={session.saleId} activity={activity} session={session} />
+        ))}
+      {joins(sale) && may(me, 'updateSale', sale) && <ChooseLeftovers activity={activity} sale={sale} />}
       <SessionDecisions activity={activity} me={me} isSubmitter={sale.submittedBy === me.accountId} />
     </section>
   );

@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import { expect, it } from '@jest/globals';
 import type { Sale } from '../sales/terms/form-field.js';
-import { defaultsOf, typedOf, withSuggestedLimit, type TypedDefaults } from './defaults-form.js';
+import { defaultsOf, typedOf, type TypedDefaults } from './defaults-form.js';
 import { withSettingsOf } from './defaults-of-sale.js';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
@@ -27,16 +27,12 @@ it('defaults that are saved unchanged keep all their fields', () => {
   expect(defaultsOf(typedOf(defaults))).toEqual(defaults);
 });
 
-it("a shop can turn off the winners' window, which is otherwise 12 hours", () => {
-  expect(defaultsOf(typedOf({}))).toMatchObject({ winnersWindowSeconds: 43_200 });
-  expect(defaultsOf(typedOf({ winnersWindowSeconds: null }))).toMatchObject({ winnersWindowSeconds: null });
-});
-
-it('a shop starts with one per buyer and the bot check, and keeps whatever it saves instead', () => {
-  const startOf = (saved: Schemas['SaleDefaults']) => defaultsOf(typedOf(withSuggestedLimit(saved)));
-  expect(startOf({})).toMatchObject({ productLimit: 1, challenge: 'proof-of-work' });
-  expect(startOf({ productLimit: 3 })).toMatchObject({ productLimit: 3 });
-  expect(startOf({ limits: {}, challenge: 'none' })).toMatchObject({ productLimit: null, challenge: 'none' });
+it("a shop can turn off the winners' window, the bot check and the product limit", () => {
+  const off = { winnersWindowSeconds: null, challenge: 'none' } as const;
+  expect(defaultsOf(typedOf({ ...defaults, ...off, productLimit: undefined }))).toMatchObject({
+    ...off,
+    productLimit: null,
+  });
 });
 
 it.each<Partial<TypedDefaults>>([

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { keysOf } from '../parts/keys-of.js';
 import { wholeNumber, type Sale } from '../sales/terms/form-field.js';
 import { emptyForm, fieldsOf, formErrors, type FormErrors } from '../sales/terms/sale-form.js';
-import { formFields, type FieldName, type FormValues } from '../sales/terms/terms.js';
+import { formFields, paymentHoursOf, type FieldName, type FormValues } from '../sales/terms/terms.js';
 import { readTaxRate, taxRateText } from '../spreadsheet/tax-rate.js';
 
 type SaleDefaults = Schemas['SaleDefaults'];
@@ -28,12 +28,17 @@ const termOfField = {
 
 export const defaultFields = keysOf(termOfField);
 
-/** One of each product per buyer, until the shop saves limits of its own. From then on, a missing `productLimit` means no limit. */
-export const withSuggestedLimit = (saved: SaleDefaults): SaleDefaults =>
-  saved.limits ? saved : { productLimit: 1, ...saved };
+/** The server's terms for a new sale. A first-come sale has those of a queue, except for the fields that it lacks. */
+export type DefaultTerms = Record<'queue' | 'raffle', SaleDefaults>;
 
-/** The form of a new sale. A field without a default has its usual value. */
-export function formOfDefaults(defaults: SaleDefaults): FormValues {
+/** The form of a new sale of any type. */
+export const formOfTerms = ({ queue, raffle: { paymentWindowSeconds } }: DefaultTerms): FormValues => ({
+  ...formOfDefaults(queue),
+  paymentHours: paymentWindowSeconds ? paymentHoursOf({ paymentWindowSeconds }) : '',
+});
+
+/** A field without a default is empty. */
+function formOfDefaults(defaults: SaleDefaults): FormValues {
   // Each of these fields reads only its own term, from the sale or from its items.
   const item = { deliveryNote: defaults.deliveryNote, price: { currency: defaults.currency } };
   const sale = { ...defaults, items: [item] } as unknown as Sale;

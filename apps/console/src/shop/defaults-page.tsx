@@ -23,16 +23,18 @@ import type { DefaultsErrors, TypedDefaults } from './defaults-form.js';
 import { withSettingsOf } from './defaults-of-sale.js';
 import { useDefaultsTexts } from './defaults-texts.js';
 import { useShopTexts } from './shop-texts.js';
-import { useSaleDefaults } from './use-sale-defaults.js';
 
 /** What new sales start with. With `?from=SALE`, the form has the settings of that sale. */
 export function DefaultsPage({ me, place }: PageProps): JSX.Element {
   const t = useDefaultsTexts();
   const from = place.query['from'];
-  const defaults = useSaleDefaults(me);
+  const saved = useQuery('getSaleDefaults', {});
+  const terms = useQuery('getDefaultTerms', { query: {} });
+  const defaults = saved.value && terms.value && { ...terms.value, ...saved.value };
   const source = useQuery('getAdminSale', from !== undefined && { path: { id: from } });
-  const start =
-    defaults.value && (from ? source.value && withSettingsOf(source.value, defaults.value) : defaults.value);
+  const start = defaults && (from ? source.value && withSettingsOf(source.value, defaults) : defaults);
+  // The built-in window starts to apply once winners are notified, so saving other defaults must not turn it off for good.
+  const isWindowUnset = saved.value?.winnersWindowSeconds === undefined && terms.value?.winnersWindowSeconds === null;
   return (
     <>
       <div class="head">
@@ -41,14 +43,15 @@ export function DefaultsPage({ me, place }: PageProps): JSX.Element {
       <div class="shop-form">
         <p>{t.hint}</p>
         <SaleChoice me={me} place={place} />
-        <ErrorMessage error={defaults.error} onRetry={defaults.reload} />
+        <ErrorMessage error={saved.error} onRetry={saved.reload} />
+        {!saved.error && <ErrorMessage error={terms.error} onRetry={terms.reload} />}
         <ErrorMessage error={source.error} onRetry={source.reload} />
         {source.value && (
           <p class="notice" role="status">
             {t.copied(source.value.title)}
           </p>
         )}
-        {start && <DefaultsForm key={from} me={me} place={place} start={start} />}
+        {start && <DefaultsForm key={from} me={me} place={place} start={start} isWindowUnset={isWindowUnset} />}
       </div>
     </>
   );
@@ -71,8 +74,14 @@ function SaleChoice({ me, place }: PageProps): JSX.Element | null {
   );
 }
 
+interface FormProps extends PageProps {
+  start: Schemas['SaleDefaults'];
+  /** An empty winners' window is then not saved. */
+  isWindowUnset: boolean;
+}
+
 /** What was typed survives a reload. */
-function DefaultsForm({ me, place, start }: PageProps & { start: Schemas['SaleDefaults'] }): JSX.Element {
+function DefaultsForm({ me, place, start, isWindowUnset }: FormProps): JSX.Element {
   const t = useDefaultsTexts();
   const { run, isBusy, error } = useAction();
   const name = `console defaults ${me.accountId} ${place.query['from'] ?? ''}`;
@@ -83,6 +92,7 @@ function DefaultsForm({ me, place, start }: PageProps & { start: Schemas['SaleDe
   const save = async (): Promise<void> => {
     const body = defaultsOf(typed);
     if (!body) return setTries(tries + 1);
+    if (isWindowUnset && body.winnersWindowSeconds === null) delete body.winnersWindowSeconds;
     if (!(await run('saveSaleDefaults', { body })).ok) return;
     setEdited(null);
     say(t.saved);

@@ -91,7 +91,6 @@ describe('a text file', () => {
 
   it.each([
     ['shift_jis', '8fa4956996bc2c89bf8a690a837d834f834a83628376', '商品名,価格'],
-    ['big5', 'b0d3ab7ea657bad92cbbf9aee6', '商品名稱,價格'],
     ['windows-1251', 'cde0e7e2e0ede8e52cd6e5ede0', 'Название,Цена'],
     ['windows-1252', '4772f6df652cc4726d656c', 'Größe,Ärmel'],
   ])('is told from Chinese if it is in %s', (encoding, hex, text) => {
@@ -115,6 +114,8 @@ describe('a file is refused', () => {
     new DataView(bytes.buffer).setUint32(at + offset, value, true);
     return bytes;
   }
+  /** The flag is in the header of the first file. */
+  const encrypted = (): Uint8Array => xlsx.with(6, 1);
   const locked = (): Uint8Array => {
     const container = CFB.utils.cfb_new();
     const info = [4, 0, 4, 0, 0x40, 0, 0, 0, ...textBytes('<encryption></encryption>')];
@@ -127,7 +128,7 @@ describe('a file is refused', () => {
     ['too-large', 'above 20 MiB', () => new Uint8Array(fileBytesMax + 1)],
     ['too-large-unpacked', 'above 200 MiB unpacked', () => changed(24, unpackedBytesMax)],
     ['password', 'with a password', locked],
-    ['password', 'in an encrypted archive', () => changed(8, 1)],
+    ['password', 'in an encrypted archive', encrypted],
     ['empty', 'without bytes', () => new Uint8Array()],
     ['empty', 'with blank lines only', () => textBytes(' \n;;\n')],
     ['empty', 'with an empty sheet', () => bytesOf(utils.book_new(utils.aoa_to_sheet([]), 'A'), 'xlsx')],

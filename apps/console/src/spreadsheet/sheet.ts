@@ -1,5 +1,4 @@
-/** The text that a cell shows. A number is a number only if it has no form of its own: `00010001` is text. */
-export type Cell = string | number;
+import type { Cell, Headings } from '@floodgate/contracts/tables';
 
 export interface SheetRow {
   /** As spreadsheets count, from 1. Rows that were split, or joined from several sheets, are counted anew. */
@@ -56,6 +55,8 @@ export interface Workbook {
 export interface ReadOptions {
   /** Of a text file, if its bytes do not show the right one. */
   encoding?: Encoding | undefined;
+  /** The headings to expect, which show the separator of a text file. */
+  headings?: Headings<string> | undefined;
   /** The most rows of a sheet. Absent: as many as a list of products needs. */
   rowsMax?: number | undefined;
 }

@@ -1,4 +1,4 @@
-import type { Cell } from './sheet.js';
+import type { Cell } from '@floodgate/contracts/tables';
 
 /**
  * The percentage in a cell such as `19`, `7,7` or `8.875 %`. Null: the cell is empty. A spreadsheet stores `19 %` as 0.19, so a number

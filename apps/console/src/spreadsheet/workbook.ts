@@ -1,5 +1,6 @@
 import { read, SSF, type CellObject, type Range, type WorkSheet } from '@e965/xlsx';
-import type { Cell, Sheet, SheetRow } from './sheet.js';
+import type { Cell } from '@floodgate/contracts/tables';
+import type { Sheet, SheetRow } from './sheet.js';
 import { isFilled } from './text-file.js';
 
 /** Columns behind this one are no part of an assortment. */

@@ -15,6 +15,7 @@ export const useStartTexts = textsOf({
     nextOpening: (sale: string, time: string) => `Your next sale, ${sale}, opens on ${time}.`,
     since: (time: string) => `Waiting since ${time}`,
     opens: (time: string) => `Opens ${time}`,
+    overdue: (time: string) => `Should have opened ${time}`,
     ended: (time: string) => `Closed ${time}`,
     sentences: {
       rejected: (sale: string) => `${sale} was rejected`,
@@ -51,6 +52,7 @@ export const useStartTexts = textsOf({
     nextOpening: (sale, time) => `下一场活动是“${sale}”，${time} 开始。`,
     since: (time) => `最早自 ${time}`,
     opens: (time) => `${time} 开始`,
+    overdue: (time) => `本应于 ${time} 开始`,
     ended: (time) => `${time} 结束`,
     sentences: {
       rejected: (sale) => `“${sale}”被退回`,

@@ -94,7 +94,8 @@ function useDetail(task: Task): string {
   if (task.kind === 'draw-waits') return noRandomness;
   const { opensAt, closesAt, endedAt, rejectionReason, proposal } = task.sale;
   if (task.kind === 'ended') return t.ended(timeText(endedAt ?? closesAt, language));
-  const opens = t.opens(timeText(opensAt, language));
+  const isOverdue = task.kind === 'not-ready' && Date.parse(opensAt) <= Date.now();
+  const opens = t[isOverdue ? 'overdue' : 'opens'](timeText(opensAt, language));
   if (task.kind === 'change-to-approve') {
     const moved = proposal?.changes.find(({ field }) => field === 'opensAt')?.to;
     return typeof moved === 'string' ? `${opens} · ${newOpening(timeText(moved, language))}` : opens;

@@ -112,6 +112,11 @@ describe('the work that waits', () => {
     expect(work.next?.id).toBe('next');
   });
 
+  it('for merchants: a sale that is still not armed after its opening time', async () => {
+    const work = await workOf(['merchant'], { ...responses, listAdminSales: page(sale('next', 'APPROVED', -1)) });
+    expect([kinds(work).includes('not-ready next'), work.next]).toEqual([true, null]);
+  });
+
   it('for merchants: a sale whose winners do not pay, also after its close', async () => {
     const work = await workOf(['merchant'], {
       ...responses,

@@ -72,7 +72,9 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
   const raffles = byOpening(sales, 'OPEN', 'PAUSED')
     .filter((sale) => isWatched(sale) && Date.parse(sale.entriesCloseAt ?? '') <= nowMs && !drawn.has(sale.id))
     .slice(0, Math.min(rafflesMax, checks));
-  const checked = upcoming.filter(isWatched).slice(0, checks - raffles.length);
+  // A sale that is still only approved after its opening time has failed to arm, and its buyers are being turned away.
+  const overdue = byOpening(sales, 'APPROVED').filter((sale) => !upcoming.includes(sale));
+  const checked = [...overdue, ...upcoming].filter(isWatched).slice(0, checks - raffles.length);
   const draws = await lateDraws(call, raffles, nowMs);
   const tasks: Task[] = [
     ...draws.tasks,

@@ -163,7 +163,8 @@ const isWhole = ({ refunding, state }: Order): boolean => refunding || state ===
 
 /** What the shop has refunded or is refunding, in minor units. Chargebacks don't count. */
 function refundedOf(order: Order): number {
-  const { taken, refunded } = order.money;
+  const { taken, refunded, kept } = order.money;
+  if (taken.currency !== refunded.currency) return taken.amount - kept.amount;
   if (chargebacksOf(order).length > 0) return Math.max(0, refunded.amount - chargedBack(order));
   return (isWhole(order) ? taken : refunded).amount;
 }

@@ -8,8 +8,10 @@ export interface Person {
   name: string | null;
 }
 
+const phoneNumber = /^\+?[\d -]+$/;
+
 /** Only orders can be searched for several people at once, so an empty result would not mean that nobody has entered. */
-const isList = (text: string): boolean => accountsInValue(text)?.length !== 1;
+const isList = (text: string): boolean => !phoneNumber.test(text) && accountsInValue(text)?.length !== 1;
 
 /** Finds buyers by anything that they can quote, and entrants without an order by their account or email address. */
 export async function findPersons(call: Call, text: string): Promise<Result<Person[]>> {

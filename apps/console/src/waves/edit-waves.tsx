@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { DialogForm } from '../parts/dialog-form.js';
 import { Input, Select } from '../parts/field.js';
+import { withRemovals } from '../sales/editor/with-removals.js';
 import { say } from '../parts/toast.js';
 import { itemsWith, planErrors, planOf, restOf, wavesMax, withWave, type WavePlan, type WaveRow } from './wave-plan.js';
 import { useWaveTexts } from './waves-texts.js';
@@ -28,7 +29,7 @@ export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
   const save = async (): Promise<void> => {
     setTried(true);
     if (planErrors(sale, plan).some(({ at, share }) => at ?? share)) return;
-    const body = { items: itemsWith(sale, plan) };
+    const body = withRemovals({ items: itemsWith(sale, plan) }, sale);
     const response = await run('updateSale', { path: { id: sale.id }, query: { version: sale.version }, body });
     if (!response.ok) return;
     say(response.value.proposal ? t.proposed : t.saved);

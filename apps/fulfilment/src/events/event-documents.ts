@@ -12,7 +12,7 @@ import {
 import { isoTime, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
-import type { StoredEvent } from './event.store.js';
+import { EventStore, type MerchantKey, type StoredEvent } from './event.store.js';
 
 const reader = serviceActor('fulfilment');
 
@@ -22,15 +22,19 @@ export class EventDocuments {
   constructor(
     private readonly client: RequestClient,
     private readonly orders: OrderDocuments,
+    private readonly store: EventStore,
   ) {}
 
-  async of(feed: EventFeed, events: readonly StoredEvent[]): Promise<EventView[]> {
+  async of(merchant: MerchantKey, feed: EventFeed, events: readonly StoredEvent[]): Promise<EventView[]> {
     const about = (kind: string): string[] => [
       ...new Set(events.filter(({ type }) => type.startsWith(kind)).map(({ subject }) => subject)),
     ];
     const rids = [...about('order.'), ...about('refund.')];
     const saleIds = about('sale.');
     const itemIds = about('item.');
+    // Two services change an order, but every change leads to an event. Counting the events before reading the orders ensures that a
+    // document has all changes up to its revision, and that a later change is sent with a higher one.
+    const revision = rids.length > 0 ? await this.store.count(merchant) : 0;
     const [orders, sales] = await Promise.all([
       this.orders.of([...new Set(rids)]),
       this.sales([...new Set([...saleIds, ...itemIds.map(saleOfItem)])]),
@@ -38,7 +42,7 @@ export class EventDocuments {
     // Promotion may not have heard of the end yet.
     const over = new Set(about('sale.selling-ended'));
     const documents = new Map<string, OrderDocumentView | EventSaleView | EventItemView>([
-      ...orders.map((order) => [order.id, order] as const),
+      ...orders.map((order) => [order.id, { ...order, revision }] as const),
       ...sales.flatMap((sale) => [[sale.id, saleOf(sale, over.has(sale.id))] as const, ...itemsOf(sale, itemIds)]),
     ]);
     return events.map(({ number, type, at, subject, accountId }) => ({

@@ -13,6 +13,8 @@ export interface StoredEvent {
   accountId: string;
 }
 
+export type MerchantKey = { merchantId: string } | { merchantNo: number };
+
 /** The most events that get their numbers in one statement. */
 const numberedMax = 2_000;
 
@@ -46,6 +48,17 @@ export class EventStore {
     });
     if (!taken) return 'none';
     return taken.count < numberedMax ? 'all' : 'more';
+  }
+
+  /** How many events a merchant has had, in all feeds. */
+  async count(merchant: MerchantKey): Promise<number> {
+    const [row] = await this.database.query<{ count: number }>({
+      name: 'event-count',
+      text: `SELECT coalesce(sum(last_event), 0)::bigint AS count FROM ${allFeedsSql} AS f
+        WHERE f.merchant_no = coalesce($1, (SELECT merchant_no FROM merchant WHERE merchant_id = $2))`,
+      values: 'merchantNo' in merchant ? [merchant.merchantNo, null] : [null, merchant.merchantId],
+    });
+    return row!.count;
   }
 
   /** The next events of a merchant, and the number of the last one. Both are read at the same moment. */

@@ -23,6 +23,9 @@ export class EventsController {
     if (after > last) return refuse('NOT_FOUND', because('event-not-found', { after, last }));
     if (after < last && events[0]?.number !== after + 1)
       return refuse('NOT_FOUND', because('events-deleted', { after }));
-    return accept({ items: await this.documents.of(feed, events), after: events.at(-1)?.number ?? after });
+    return accept({
+      items: await this.documents.of({ merchantId: owner }, feed, events),
+      after: events.at(-1)?.number ?? after,
+    });
   }
 }

@@ -74,6 +74,26 @@ describe('an order', () => {
     });
   });
 
+  it('gets a higher revision with each refund, address and parcel, which leave its version alone', async () => {
+    const { after } = await page(null);
+    const rid = ridOf('Revised');
+    const part = { part: { id: 'r', amount: 1, items: null }, returned: 1, returnedAtMs: 1 };
+    const changes = [
+      () => publish('order.paid', orderEventOf(rid)),
+      () => publish('order.part-refunded', orderEventOf(rid, part)),
+      () => at.client.request('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false }),
+      () => at.client.request('move-parcels', { actor: merchant, step: 'packed', parcels: [{ rid }] }),
+    ];
+    let before = 0;
+    for (const [index, change] of changes.entries()) {
+      await change();
+      await eventually(async () => expect((await page(after)).items).toHaveLength(index + 1));
+      const { revision } = (await page(after)).items[0]!.data as { revision: number };
+      expect(revision).toBeGreaterThan(before);
+      before = revision;
+    }
+  });
+
   it('is announced as paid, also if it is known only in a later state', async () => {
     const { after } = await page(null);
     await publish('order.fulfilled', orderEventOf(ridOf('Late'), { version: 3, state: 'FULFILLED' }));

@@ -18,7 +18,7 @@ const optIn = {
   eventColumns: 'e.number, e.type, e.at, e.subject, e.account_id AS "accountId"',
 } as const;
 
-/** Where each feed is stored (ADR 0115). The column `key` identifies one merchant's feed in all four tables. */
+/** Where each feed is stored. The column `key` identifies one merchant's feed in all four tables. */
 export const feedTables = { main, wins: optIn, losses: optIn } as const satisfies Record<EventFeed, object>;
 
 /** Every merchant's feeds, with `feed_no` as their `key`. */

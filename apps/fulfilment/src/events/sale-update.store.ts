@@ -44,7 +44,7 @@ export class SaleUpdateStore {
   }
 
   /** Stores an approved sale. @param toldState the state that is no news; empty: each is */
-  async note(sale: SaleDocument, notifiedState = ''): Promise<void> {
+  async note(sale: SaleDocument, toldState = ''): Promise<void> {
     const { saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs } = sale;
     await this.database.query('INSERT INTO merchant (merchant_id) VALUES ($1) ON CONFLICT DO NOTHING', [merchantId]);
     await this.database.query(
@@ -57,7 +57,7 @@ export class SaleUpdateStore {
            state = CASE WHEN s.version < excluded.version THEN excluded.state ELSE s.state END,
          opens_at = CASE WHEN s.version < excluded.version THEN excluded.opens_at ELSE coalesce(s.opens_at, excluded.opens_at) END,
          closes_at = CASE WHEN s.version < excluded.version THEN excluded.closes_at ELSE coalesce(s.closes_at, excluded.closes_at) END`,
-      [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, notifiedState, sale.mode],
+      [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, toldState, sale.mode],
     );
   }
 
@@ -98,7 +98,11 @@ export class SaleUpdateStore {
   }
 
   /** Writes an event, unless another instance has written it. */
-  async notify({ saleId, version, toldVersion, toldState }: LiveSale, state: string, type: EventType): Promise<void> {
+  async publishChange(
+    { saleId, version, toldVersion, toldState }: LiveSale,
+    state: string,
+    type: EventType,
+  ): Promise<void> {
     await this.database.query(
       `WITH told AS (
          UPDATE sale_news SET told_version = $2, told_state = $3 WHERE sale_id = $1 AND told_version = $4

@@ -44,7 +44,7 @@ export class WatchSalesJob {
     for (const sale of live) {
       const state = saleStateAt(sale, nowMs);
       if (state !== sale.toldState || sale.version > sale.toldVersion)
-        await this.sales.notify(sale, state, (state !== sale.toldState && types[state]) || 'sale.changed');
+        await this.sales.publishChange(sale, state, (state !== sale.toldState && types[state]) || 'sale.changed');
       // It always follows `sale.ended`, whichever message came first.
       if (sale.isSellingEndDue && types[state] === 'sale.ended') await this.sales.publishSellingEnd(sale.saleId);
     }
@@ -76,8 +76,8 @@ export class WatchSalesJob {
       // While a lane is loaded, nothing is known of its units.
       if (lanes.length < sale.lanes || lanes.some(({ selling }) => !selling)) continue;
       const soldOut = soldOutIn(lanes);
-      const notified = new Set(sale.soldOut);
-      if (soldOut.length !== notified.size || soldOut.some((itemId) => !notified.has(itemId)))
+      const published = new Set(sale.soldOut);
+      if (soldOut.length !== published.size || soldOut.some((itemId) => !published.has(itemId)))
         await this.sales.publishStock(sale.saleId, soldOut, Math.min(...lanes.map(({ atMs }) => atMs)));
     }
   }

@@ -3,6 +3,7 @@ import {
   chargeKinds,
   chargeName,
   decimalsOf,
+  moneyText,
   type ChargeKind,
   type Money,
   type OrderDocumentView,
@@ -18,7 +19,9 @@ const sumColumn =
   (sumOf: (money: OrderDocumentView['money']) => Money | undefined): Column =>
   ({ order, isFirst }) => {
     const sum = isFirst ? sumOf(order.money) : undefined;
-    return sum ? moneyCell(sum) : null;
+    if (!sum) return null;
+    // As text, an amount in another currency can't be added to the others by mistake.
+    return sum.currency === order.amount.currency ? moneyCell(sum) : moneyText(sum);
   };
 
 export const figureColumn = (figure: Exclude<keyof OrderDocumentView['money'], 'charges' | 'tax'>): Column =>

@@ -25,7 +25,7 @@ interface Row {
  */
 const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   order: ({ order }) => order.id,
-  reference: ({ order }) => order.reference ?? null,
+  reference: ({ order }) => order.shopOrderNumber ?? order.reference ?? null,
   sale: ({ order }) => order.sale.title,
   sku: ({ item }) => item.skuId,
   item: ({ item }) => item.title,

@@ -16,6 +16,7 @@ export const eventOf = (order: OrderDocumentView): OrderEvent => ({
   items: order.items.map(({ itemId, quantity }) => ({ itemId, quantity })),
   number: order.number,
   reference: order.reference,
+  shopOrderNumber: order.shopOrderNumber,
 });
 
 const chargesOf = ({ charges }: OrderDocumentView['money']): Pick<OrderEvent, 'charges'> =>

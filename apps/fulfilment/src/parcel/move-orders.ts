@@ -1,5 +1,6 @@
 import {
   keyOf,
+  respectsWithdrawals,
   whyOf,
   type RequestOf,
   type Cause,
@@ -9,7 +10,7 @@ import {
 } from '@floodgate/contracts';
 import type { Holds } from '../common/find-holds.js';
 import type { Parcels } from './parcel.js';
-import { advanced, firstLeaving, isShipped, moveAll } from './parcel-steps.js';
+import { advanced, firstLeaving, moveAll } from './parcel-steps.js';
 import type { DeliveredOrder } from './parcel.store.js';
 
 export interface MovedOrders {
@@ -28,6 +29,7 @@ const stateReasons: Readonly<Record<string, PlainReason>> = {
   WITHDRAWN: 'parcel-sale-withdrawn',
   HANDED_OVER: 'parcel-handed-over',
   NOTHING_OWED: 'parcel-has-no-goods',
+  BUYER_WITHDREW: 'parcel-held-back',
 };
 
 const holdReasons = {
@@ -35,7 +37,7 @@ const holdReasons = {
   household: 'parcel-household-review',
 } as const satisfies Record<View.OrderHold, PlainReason>;
 
-/** The orders that staff should look at first. Depending on the request, they are refused or get a warning. */
+/** The orders that must not leave. A request can still record parcels that have already left, which get a warning. */
 export interface Concerns {
   withdrawn: readonly string[];
   holds: Holds;
@@ -44,22 +46,19 @@ export interface Concerns {
 /**
  * Does the step in memory.
  * @param withheld the orders of which nothing more may be packed or leave, with their states
- * @param withdrawnLate withdrawn orders whose parcels the order service has recorded already: they only get the warning
  */
 export function moveOrders(
   {
     step,
     needsAddress,
     needsNumber,
-    holdsWithdrawn,
-    refusesHeld,
-    skipsReview,
+    despiteHold,
+    despiteWithdrawal,
     parcels: requests,
   }: Omit<RequestOf<'move-parcels'>, 'actor'>,
   orders: readonly DeliveredOrder[],
   withheld: ReadonlyMap<string, string | null> = new Map(),
   { withdrawn, holds }: Concerns = { withdrawn: [], holds: new Map() },
-  withdrawnLate: readonly string[] = [],
 ): MovedOrders {
   const found = new Map(orders.map((order) => [order.rid, order]));
   const changed = new Map<string, Parcels>();
@@ -79,21 +78,20 @@ export function moveOrders(
     if (isSending && withheld.has(order.rid))
       return refused(stateReasons[withheld.get(order.rid) ?? ''] ?? 'parcel-order-unpaid');
     const hold = isSending && (order.awaitsReview ? 'household' : holds.get(order.rid));
-    if (hold === 'household' && !skipsReview) return refused(holdReasons[hold]);
-    if (hold && refusesHeld) return refused(holdReasons[hold]);
-    const isWithdrawn = withdrawn.includes(order.rid);
-    if (holdsWithdrawn && isWithdrawn && isSending && !isShipped(parcels)) return refused('parcel-held-back');
+    if (hold && !despiteHold) return refused(holdReasons[hold]);
+    const isWithdrawn = isSending && withdrawn.includes(order.rid);
+    if (isWithdrawn && respectsWithdrawals({ despiteHold, despiteWithdrawal })) return refused('parcel-held-back');
     if (needsNumber && number !== undefined && !moved.parcels.get(number)?.trackingNumber)
       return refused('tracking-number-missing');
     const lacksAddress = isSending && order.awaitsAddress;
     // Without an address, nobody can tell whose household it is.
-    if (lacksAddress && (needsAddress || (order.isOnePerHousehold && !skipsReview)))
+    if (lacksAddress && (needsAddress || (order.isOnePerHousehold && !despiteHold)))
       return refused('parcel-has-no-address');
     changed.set(order.rid, moved.parcels);
     if (isSending) sending.add(order);
     if (number !== undefined && !leaving.has(order.rid)) leaving.set(order.rid, number);
     if (hold) return warned(holdReasons[hold]);
-    if (isWithdrawn || withdrawnLate.includes(order.rid)) return warned('parcel-buyer-withdrew');
+    if (isWithdrawn) return warned('parcel-buyer-withdrew');
     return lacksAddress ? warned('parcel-has-no-address') : { result: 'moved' };
   };
   const results = requests.map(resultOf);

@@ -1,6 +1,7 @@
 import {
   accept,
   maySeeSale,
+  respectsWithdrawals,
   saleOfReservation,
   type ResponseOf,
   type RequestOf,
@@ -45,8 +46,7 @@ export class ParcelController {
       const found = await this.parcels.read([...new Set(request.parcels.map(({ rid }) => rid))]);
       const own = found.filter((order) => maySeeSale(request.actor, order));
       const { sending } = moveOrders(request, own);
-      const withdrawn =
-        request.isPreview || request.holdsWithdrawn ? await this.doubts.withBuyerWithdrawal(sending) : [];
+      const withdrawn = await this.doubts.withBuyerWithdrawal(sending);
       const concerns = { withdrawn, holds: await findHolds(this.client, { rids: sending.map(({ rid }) => rid) }) };
       if (request.isPreview)
         return accept({ results: moveOrders(request, own, await this.doubts.foresee(sending), concerns).results });
@@ -70,11 +70,11 @@ export class ParcelController {
     const orders = await this.parcels.lock(tx, rids);
     const wanted = moveOrders(request, orders, new Map(), concerns);
     if (!(await this.doubts.hasAll(tx, firstShipped(orders, wanted)))) return null;
-    const { withheld, withBuyerWithdrawal } =
+    const withheld =
       request.step === 'packed'
-        ? { withheld: await this.doubts.foresee(wanted.sending), withBuyerWithdrawal: [] }
-        : await this.doubts.announce(wanted.leaving);
-    const { results, changed, leaving } = moveOrders(request, orders, withheld, concerns, withBuyerWithdrawal);
+        ? await this.doubts.foresee(wanted.sending)
+        : await this.doubts.announce(wanted.leaving, respectsWithdrawals(request));
+    const { results, changed, leaving } = moveOrders(request, orders, withheld, concerns);
     await this.doubts.remove(tx, [...leaving.keys()]);
     if (changed.size > 0) await this.store(tx, request, orders, changed);
     return results;

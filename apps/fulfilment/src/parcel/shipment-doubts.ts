@@ -2,12 +2,6 @@ import { Database, Job, RequestClient, texts, type Transaction } from '@floodgat
 import { Injectable } from '@nestjs/common';
 import type { DeliveredOrder } from './parcel.store.js';
 
-/** What the order service says about the parcels of some orders. */
-interface Verdict {
-  withheld: Map<string, string | null>;
-  withBuyerWithdrawal?: string[] | undefined;
-}
-
 const ordersMax = 200;
 /** Longer than a request to the order service and the transaction after it take. */
 const doubtSeconds = 30;
@@ -50,13 +44,17 @@ export class ShipmentDoubts {
   /**
    * Tells the order service that parcels of locked orders leave.
    * @param parcels the number of the first parcel that leaves, by order
-   * @returns the states of the orders that it refuses, and the orders whose buyers have withdrawn
+   * @param respectsWithdrawals whether it also refuses orders whose buyers have withdrawn by now
+   * @returns the states of the orders that it refuses
    */
-  async announce(parcels: ReadonlyMap<string, number>): Promise<Verdict> {
-    if (parcels.size === 0) return { withheld: new Map() };
+  async announce(
+    parcels: ReadonlyMap<string, number>,
+    respectsWithdrawals: boolean,
+  ): Promise<Map<string, string | null>> {
+    if (parcels.size === 0) return new Map();
     const request = { rids: [...parcels.keys()], isShipped: true, parcels: Object.fromEntries(parcels) };
-    const { refused, withBuyerWithdrawal } = await this.client.request('note-shipments', request);
-    return { withheld: new Map(refused.map(({ rid, state }) => [rid, state])), withBuyerWithdrawal };
+    const { refused } = await this.client.request('note-shipments', { ...request, respectsWithdrawals });
+    return new Map(refused.map(({ rid, state }) => [rid, state]));
   }
 
   /** The states of the orders whose parcels the order service would refuse, for steps that it is not told of. Changes nothing. */

@@ -16,6 +16,11 @@ export class RecipientController {
     batchesInFlightMax: 4,
     gathers: true,
   });
+  private readonly checks = new Batcher((rids: string[]) => this.recipients.presenceOf(rids), {
+    sizeMax: 128,
+    batchesInFlightMax: 4,
+    gathers: true,
+  });
 
   constructor(
     private readonly database: Database,
@@ -39,6 +44,11 @@ export class RecipientController {
       ...(known?.linkSavedAt && { savedThroughLinkAtMs: known.linkSavedAt.getTime() }),
       ...(requested !== null && { asked: requested }),
     };
+  }
+
+  @Answers('has-recipient')
+  has({ rid }: RequestOf<'has-recipient'>): Promise<ResponseOf<'has-recipient'>> {
+    return this.checks.request(rid);
   }
 
   @Answers('find-holds')

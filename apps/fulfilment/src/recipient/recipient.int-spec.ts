@@ -147,6 +147,21 @@ it('is kept for 180 days from the end of a paid order, and no longer than the re
   await eventually(async () => expect((await recipients.recipientOf(rids)).size).toBe(0));
 });
 
+it('of an order that its shop delivers expires without a parcel, also if it is given after the payment', async () => {
+  const [early, late, owing] = ['a', 'b', 'c'].map((name) => `Shop.${name.repeat(22)}`) as [string, string, string];
+  await set(early);
+  const lines = [{ itemId: 'S-1', kind: 'goods', ordered: 1, out: 1, dropped: 0, owed: 0 }];
+  await publish('order.fulfilled', event(early, { state: 'FULFILLED', paidAtMs: 1, lines, byShop: true }));
+  for (const rid of [late, owing]) {
+    await sold(rid);
+    const fulfil = "UPDATE sold_order SET state = 'FULFILLED', owes_goods = $2 WHERE rid = $1";
+    await database.query(fulfil, [rid, rid === owing]);
+    await set(rid);
+  }
+  const expiring = "SELECT rid FROM recipient WHERE rid LIKE 'Shop.%' AND settled_at IS NOT NULL ORDER BY rid";
+  await eventually(async () => expect(await database.query(expiring)).toEqual([{ rid: early }, { rid: late }]));
+});
+
 it('is missing in paid orders of sales that ask for it, until the buyer gives it', async () => {
   await publish('sale.changed', { saleId: 'E', version: 2, state: 'ARMED', recipient: 'address' });
   await publish('sale.changed', { saleId: 'E', version: 1, state: 'APPROVED', recipient: 'none' });

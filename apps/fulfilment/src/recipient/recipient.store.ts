@@ -1,4 +1,4 @@
-import type { Recipient, RecipientKind } from '@floodgate/contracts';
+import type { Recipient, RecipientKind, ResponseOf } from '@floodgate/contracts';
 import { Database, texts, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { isHeldSql } from './household/household-sql.js';
@@ -48,6 +48,11 @@ const lastShippedAtSql = (rid: string): string =>
   `(SELECT max(coalesce(p.parcel->>'shippedAt', p.parcel->>'deliveredAt')::timestamptz) FROM parcel p WHERE p.rid = ${rid}
     HAVING bool_and(p.parcel->>'state' <> 'packed'))`;
 
+/** The present time if an order counts as delivered without a parcel, such as one that was paid in its shop. Otherwise null. */
+const nowIfFulfilledSql = (rid: string): string =>
+  `(SELECT clock_timestamp() FROM sold_order o
+    WHERE o.rid = ${rid} AND o.state = 'FULFILLED' AND NOT o.owes_goods AND o.delivery = 'open')`;
+
 /** Who gets the orders. Texts are stored encrypted. */
 @Injectable()
 export class RecipientStore {
@@ -75,6 +80,17 @@ export class RecipientStore {
         { recipient: this.cipher.open(rid, sealed), isHeld, isFlagged, linkSavedAt },
       ]),
     );
+  }
+
+  /** For each of these orders in turn: whether it has a recipient, and what its sale asks for. Nothing is decrypted or locked. */
+  presenceOf(rids: readonly string[]): Promise<ResponseOf<'has-recipient'>[]> {
+    return this.database.query({
+      name: 'recipient-presence',
+      text: `SELECT EXISTS (SELECT FROM recipient r WHERE r.rid = o.rid AND r.sealed IS NOT NULL OFFSET 0) AS "hasRecipient",
+          (SELECT asked FROM sale_recipient s WHERE s.sale_id = split_part(o.rid, '.', 1)) AS asked
+        FROM unnest($1::text[]) WITH ORDINALITY AS o (rid, position) ORDER BY position`,
+      values: [texts(rids)],
+    });
   }
 
   /** What a sale asks of its buyers. Null: the sale is not known here. */
@@ -114,7 +130,8 @@ export class RecipientStore {
     const stored = await tx.query<{ rid: string }>({
       name: 'recipient-put',
       text: `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable, link_saved_at, settled_at)
-        SELECT rid, key_id, sealed, hashes::bigint[], is_replaceable, link_saved_at, ${lastShippedAtSql('n.rid')}
+        SELECT rid, key_id, sealed, hashes::bigint[], is_replaceable, link_saved_at,
+          coalesce(${lastShippedAtSql('n.rid')}, ${nowIfFulfilledSql('n.rid')})
         FROM unnest($1::text[], $2::text[], $3::bytea[], $4::text[], $5::boolean[], $7::timestamptz[])
           AS n (rid, key_id, sealed, hashes, is_replaceable, link_saved_at)
         ORDER BY rid

@@ -48,6 +48,11 @@ class FakeOthers {
     return { orders: [] };
   }
 
+  @Answers('find-buyer-withdrawals')
+  withdrawals(): ResponseOf<'find-buyer-withdrawals'> {
+    return { rids: [] };
+  }
+
   @Answers('list-published')
   published(): ResponseOf<'list-published'> {
     return { sales: [], next: null };

@@ -58,7 +58,7 @@ export class SendWebhooksJob {
 
   private async sendAll(webhook: DueWebhook, events: readonly DueEvent[]): Promise<Sent[]> {
     const { feed, merchantNo } = webhook;
-    const views = await this.documents.of(feed, events);
+    const views = await this.documents.of({ merchantNo }, feed, events);
     const prefix = feed === 'main' ? `evt_${merchantNo}` : `evt_${merchantNo}_${feed}`;
     return mapAtOnce(views, eventsAtOnce, (view) => this.sender.send(webhook, `${prefix}_${view.number}`, view));
   }

@@ -3,6 +3,7 @@ import { BacklogGauges, backOffDelay, Database, leaseSql, numbers, texts } from 
 import { Injectable } from '@nestjs/common';
 import type { StoredEvent } from '../events/event.store.js';
 import { allFailuresSql, feedTables } from '../events/feed-tables.js';
+import { merchantSql } from './webhook.entity.js';
 import type { Sealed } from './webhook-secrets.js';
 import type { Sent } from './webhook-sender.js';
 
@@ -10,6 +11,7 @@ import type { Sent } from './webhook-sender.js';
 export interface DueWebhook extends Sealed {
   feed: EventFeed;
   feedNo: number;
+  merchantId: string;
   url: string;
   types: string[] | null;
   position: number;
@@ -64,7 +66,8 @@ export class WebhookQueue {
     return this.database.query<DueWebhook>({
       name: 'webhook-take-due',
       text: `WITH main AS (${leaseMainSql}), wins AS (${leaseOptInSql('wins', '$2')}), losses AS (${leaseOptInSql('losses', '$3')})
-        SELECT feed, feed_no AS "feedNo", merchant_no AS "merchantNo", name, url, types, key_id AS "keyId", sealed, c.position, c.failures
+        SELECT feed, feed_no AS "feedNo", merchant_no AS "merchantNo", (${merchantSql('c')}) AS "merchantId",
+          name, url, types, key_id AS "keyId", sealed, c.position, c.failures
         FROM (TABLE main UNION ALL TABLE wins UNION ALL TABLE losses) AS c JOIN webhook USING (merchant_no, name)`,
       values: [limits.main, limits.wins, limits.losses],
     });

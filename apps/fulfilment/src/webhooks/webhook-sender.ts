@@ -1,5 +1,6 @@
-import { errorText, OutboundClient, OutboundFailedError, OutboundRefusedError } from '@floodgate/platform';
+import { errorText, OutboundFailedError, OutboundRefusedError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { WebhookClients } from './webhook-clients.js';
 import { WebhookSecrets, type Sealed } from './webhook-secrets.js';
 
 /** The response of a server. `status`: null if there was none. */
@@ -18,16 +19,16 @@ const responseMax = 200;
 @Injectable()
 export class WebhookSender {
   constructor(
-    private readonly outbound: OutboundClient,
+    private readonly clients: WebhookClients,
     private readonly secrets: WebhookSecrets,
   ) {}
 
   /** @param id the same for each attempt, so that the server can recognize a repetition */
-  async send(webhook: Sealed & { url: string }, id: string, message: object): Promise<Sent> {
+  async send(webhook: Sealed & { merchantId: string; url: string }, id: string, message: object): Promise<Sent> {
     const body = JSON.stringify(message);
     const headers = { 'content-type': 'application/json', 'user-agent': 'Floodgate' };
     try {
-      const { status, ...response } = await this.outbound.request(webhook.url, {
+      const { status, ...response } = await this.clients.of(webhook.merchantId).request(webhook.url, {
         method: 'POST',
         headers: { ...headers, ...this.secrets.headers(webhook, id, body, Date.now()) },
         body,

@@ -12,9 +12,10 @@ import {
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
-import { Answers, Database, isoTime, OutboundClient, Outbox, parseTime, type Transaction } from '@floodgate/platform';
+import { Answers, Database, isoTime, Outbox, parseTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { adminAct, type Change } from '../audit-log/admin-act.js';
+import { WebhookClients } from './webhook-clients.js';
 import type { WebhookEntity } from './webhook.entity.js';
 import { WebhookSender } from './webhook-sender.js';
 import { WebhookStore, viewOf } from './webhook.store.js';
@@ -31,7 +32,7 @@ export class WebhookController {
     private readonly database: Database,
     private readonly webhooks: WebhookStore,
     private readonly sender: WebhookSender,
-    private readonly outbound: OutboundClient,
+    private readonly clients: WebhookClients,
     private readonly outbox: Outbox,
   ) {}
 
@@ -50,7 +51,8 @@ export class WebhookController {
     const { url, types = null } = body;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
-    const refusal = await this.outbound.refusalOf(url, '/url');
+    const client = this.clients.of(owner);
+    const refusal = await client.refusalOf(url, '/url');
     if (refusal) return refusal;
     const wanted = { name, url, types, savedBy: actor.accountId };
     return this.database.transaction(async (tx) => {
@@ -63,7 +65,7 @@ export class WebhookController {
         after: { url },
       });
       const saved = (await this.webhooks.find(owner, name, tx))!;
-      return accept({ ...viewOf(saved, secret), ...this.outbound.warningsAbout(url) });
+      return accept({ ...viewOf(saved, secret), ...client.warningsAbout(url) });
     });
   }
 

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { ResponseOf, RequestOf, EventView } from '@floodgate/contracts';
-import { Database, OutboundClient, SeparateObjects } from '@floodgate/platform';
+import { Database, SeparateObjects } from '@floodgate/platform';
 import {
   CallbackReceiver,
   callOf,
@@ -13,6 +13,7 @@ import { Webhook } from 'standardwebhooks';
 import { AppModule } from '../app.module.js';
 import { merchant, orderEventOf, startBesideOthers } from '../support/fake-others.js';
 import { recipientKeys } from '../support/start-fulfilment.js';
+import { WebhookClients } from './webhook-clients.js';
 import { WebhookEntity } from './webhook.entity.js';
 import { WebhookSecrets } from './webhook-secrets.js';
 import { WebhookStore } from './webhook.store.js';
@@ -302,7 +303,7 @@ describe('a webhook', () => {
       RECIPIENT_KEYS: recipientKeys,
       NODE_ENV: 'production',
     });
-    const client = new SeparateObjects(module, []).get(OutboundClient);
+    const client = new SeparateObjects(module, []).get(WebhookClients).of(merchant.accountId);
     // The address is this test's own server, which must not be called.
     const secure = url.replace('http:', 'https:');
     expect(await client.refusalOf(secure, '/url')).toMatchObject({

@@ -1,9 +1,10 @@
-import { configToken, OutboundClient } from '@floodgate/platform';
+import { configToken } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import type { Config } from '../config.js';
 import { EventsModule } from '../events/events.module.js';
 import { SendWebhooksJob } from './send-webhooks.job.js';
+import { WebhookClients } from './webhook-clients.js';
 import { WebhookController } from './webhook.controller.js';
 import { WebhookEntity } from './webhook.entity.js';
 import { WebhookQueue } from './webhook-queue.js';
@@ -25,17 +26,7 @@ import { WebhookStore } from './webhook.store.js';
       useFactory: (config: Config) => new WebhookSecrets(config.RECIPIENT_KEYS),
       inject: [configToken],
     },
-    // In production, the URLs that merchants save must be public. In development, they may be on this machine.
-    {
-      provide: OutboundClient,
-      useFactory: (config: Partial<Config>) =>
-        new OutboundClient({
-          reach: config.NODE_ENV === 'production' ? 'public' : 'any',
-          timeoutMs: 10_000,
-          openPorts: config.OUTBOUND_PORTS,
-        }),
-      inject: [configToken],
-    },
+    { provide: WebhookClients, useFactory: (config: Config) => new WebhookClients(config), inject: [configToken] },
   ],
 })
 export class WebhooksModule {}

@@ -1,9 +1,9 @@
-import { accept, may, refuse, saleOfReservation, withHouseholdHold } from '@floodgate/contracts';
+import { accept, withHouseholdHold } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
-import { Parcels } from '../status/parcels.js';
+import { OrderDocuments } from '../status/order-documents.js';
 import { isRefusal, Services } from '../services.js';
 
 /** Orders, reports and comparisons of the order service, for staff. */
@@ -12,28 +12,12 @@ export class RecordsController {
   constructor(
     private readonly services: Services,
     private readonly clock: PlatformClock,
-    private readonly parcels: Parcels,
+    private readonly documents: OrderDocuments,
   ) {}
 
   @Operation('getStaffOrder')
-  async getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<OperationResult> {
-    const unknown = refuse('NOT_FOUND', 'order-not-found');
-    if (saleOfReservation(path.id) === null) return unknown;
-    const found = await this.services.request('describe-orders', { actor, rids: [path.id] });
-    if (isRefusal(found)) return found;
-    if (found.purged.length > 0) return refuse('NOT_FOUND', 'records-deleted');
-    const [order] = found.orders;
-    if (!order) return unknown;
-    const [[shown], stored] = await Promise.all([
-      this.parcels.addTo([order]),
-      this.services.request('get-recipient', { rid: path.id }),
-    ]);
-    if (isRefusal(stored)) return accept(shown);
-    return accept({
-      ...shown,
-      hold: withHouseholdHold(order, stored.isHeld).hold,
-      ...(may(actor, 'see-recipients', order.sale) && { recipient: stored.recipient }),
-    });
+  getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<OperationResult> {
+    return this.documents.read(actor, path.id);
   }
 
   @Operation('listSaleOrders')

@@ -44,7 +44,9 @@ export class SaleAdminController {
       ...seenIn(query),
     };
     if (query.dryRun) return this.services.request('preview-sale-update', request);
-    return this.afterChange(await this.services.request('update-sale', request));
+    return this.afterChange(
+      await this.services.request('update-sale', { ...request, discardImports: query.discardImports }),
+    );
   }
 
   @Operation('approveProposal')

@@ -59,6 +59,22 @@ export class EarlyRefusal {
    * @returns null if the request must be read
    */
   refusalFor(saleId: string, authorization: string | undefined, otherwise: Refusal | null = null): Refusal | null {
+    const refusal = this.refusalForAll(saleId) ?? otherwise;
+    return refusal && !this.wasAdmitted(saleId, authorization) ? refusal : null;
+  }
+
+  /** As {@link refusalFor}, for the customer that a shop's server names. */
+  refusalForCustomer(saleId: string, accountId: string, otherwise: Refusal | null): Refusal | null {
+    const refusal = this.refusalForAll(saleId) ?? otherwise;
+    return refusal && !this.sales.saleCache.isAdmitted(saleId, hash32(accountId)) ? refusal : null;
+  }
+
+  /** Whether the account that the request claims was admitted in its sale. Only such an account can get a replay. */
+  mayHold({ params, headers }: Incoming): boolean {
+    return this.wasAdmitted((params as { saleId: string }).saleId, headers.authorization);
+  }
+
+  private refusalForAll(saleId: string): Refusal | null {
     const nowMs = performance.now();
     if (nowMs - this.refusalsSinceMs > refusalLifeMs) this.refusals.clear();
     let refusal = this.refusals.get(saleId);
@@ -69,13 +85,7 @@ export class EarlyRefusal {
       }
       this.refusals.set(saleId, (refusal = this.sales.refusalForAll(saleId)));
     }
-    refusal ??= otherwise;
-    return refusal && !this.wasAdmitted(saleId, authorization) ? refusal : null;
-  }
-
-  /** Whether the account that the request claims was admitted in its sale. Only such an account can get a replay. */
-  mayHold({ params, headers }: Incoming): boolean {
-    return this.wasAdmitted((params as { saleId: string }).saleId, headers.authorization);
+    return refusal;
   }
 
   private wasAdmitted(saleId: string, authorization: string | undefined): boolean {

@@ -61,7 +61,8 @@ export class Eligibility {
       'one-session': (document, accountId) => {
         const result = this.sessionBuyers.check(document, accountId);
         // Buyers may queue while earlier sessions are still running, because they are checked again before they get a unit.
-        return result === 'clear' || (result === 'not-settled' && way !== 'direct') ? null : result;
+        const isCheckedAgain = result === 'not-settled' && checkApplies(way, 'one-session', 'allocation');
+        return result === 'clear' || isCheckedAgain ? null : result;
       },
     } satisfies Record<string, Check>);
   }

@@ -50,9 +50,12 @@ export interface GateVerdict {
   refusal: Refusal;
 }
 
+/** A buyer needs an entry token. A shop's server needs none, because it keeps bots out itself. */
+export type Entrance = { way: 'direct'; entryToken: string } | { way: 'shop' };
+
 export interface GateInput {
   accountId: string;
-  entryToken: string;
+  entrance: Entrance;
   /** The rate limit that the request exceeded, if any. */
   limited: Limited | null;
 }
@@ -77,10 +80,12 @@ export class Gates {
   }
 
   /** Checks in the contract's order. An attempt that passes the first checks counts for the rate limits. */
-  check(document: SaleDocument, { accountId, entryToken, limited }: GateInput): GateVerdict {
-    const token = this.entryTokens.check(entryToken, document.saleId, accountId, this.clock.nowOrLocalMs());
-    if (token !== 'valid') return named(gateOf[token]);
-    const ineligible = this.eligibility.check('direct', document, accountId);
+  check(document: SaleDocument, { accountId, entrance, limited }: GateInput): GateVerdict {
+    if (entrance.way === 'direct') {
+      const token = this.entryTokens.check(entrance.entryToken, document.saleId, accountId, this.clock.nowOrLocalMs());
+      if (token !== 'valid') return named(gateOf[token]);
+    }
+    const ineligible = this.eligibility.check(entrance.way, document, accountId);
     if (ineligible) return named(ineligible);
     const exceeded = limited ?? this.limits.count(document, accountId);
     return exceeded ? overLimit(exceeded) : clear;

@@ -45,12 +45,12 @@ export class RefusalReport implements OnApplicationBootstrap {
     });
   }
 
-  /** Records each 403 of an admin route. */
+  /** Records each call to an admin route that the caller had no right to make. */
   apply(route: RouteOptions): void {
     const operation = route.config?.route?.operation;
     if (!operation?.path.startsWith('/v1/admin/')) return;
-    route.onResponse = (request: FastifyRequest, reply: FastifyReply, done: () => void): void => {
-      if (reply.statusCode === 403)
+    route.onResponse = (request: FastifyRequest, _reply: FastifyReply, done: () => void): void => {
+      if (request.refusal?.code === 'FORBIDDEN')
         this.noteForbidden(request.actor.accountId, operation.id, request.url.split('?', 1)[0] ?? '', Date.now());
       done();
     };

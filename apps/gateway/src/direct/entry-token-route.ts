@@ -23,7 +23,7 @@ export class EntryTokenRoute implements RushRoute {
     this.enter = endpoints.of(entryTokens, (call) => issueEntryToken.issue(call));
   }
 
-  saleIdOf(raw: IncomingMessage): string | null {
+  idOf(raw: IncomingMessage): string | null {
     return entryTokens.saleIdOf(raw);
   }
 
@@ -31,7 +31,7 @@ export class EntryTokenRoute implements RushRoute {
     return 'newcomers';
   }
 
-  serve({ raw, response, saleId }: Arrival): Served {
+  serve({ raw, response, id: saleId }: Arrival): Served {
     if (!this.switches.values['entry-tokens.enabled'] || unreadableStatus(raw) !== null) return 'unusual';
     if (!entryTokens.hasPlainBody(raw)) return 'unusual';
     this.enter(new DirectRequest(raw, { saleId }, 0), response);

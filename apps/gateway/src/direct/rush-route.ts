@@ -13,15 +13,16 @@ export type Served = 'read' | 'refused' | 'unusual';
 export interface Arrival {
   readonly raw: IncomingMessage;
   readonly response: ServerResponse;
-  readonly saleId: string;
+  /** What the path names: a sale, or a shop's order number. */
+  readonly id: string;
   /** By `performance.now()`. */
   readonly atMs: number;
 }
 
 /** A route whose requests are served before Fastify sees them. */
 export interface RushRoute {
-  /** The sale in the path of a request. Null for requests to other routes. */
-  saleIdOf(raw: IncomingMessage): string | null;
+  /** The ID in the path of a request. Null for requests to other routes. */
+  idOf(raw: IncomingMessage): string | null;
   /** The kind of a request that can give way to others, or null if it should be served soon. */
   lowPriorityOf(arrival: Arrival): LowPriority | null;
   /** @param waitedMs Infinity if the request is late, or too many others wait */

@@ -11,8 +11,11 @@ export function withVerdict(
   skipped: readonly string[],
   health: Health | null,
 ): Finding[] {
-  const causes = (health?.causes ?? []).map(({ code, state, text, runbook }) =>
-    findingsOf(healthCauses[code].check)[state === 'down' ? 'failed' : 'warning'](text, `See ${runbook}.`),
+  const causes = (health?.causes ?? []).map(({ code, state, text, error, runbook }) =>
+    findingsOf(healthCauses[code].check)[state === 'down' ? 'failed' : 'warning'](
+      error ? `${text} Most common error: ${error}` : text,
+      `See ${runbook}.`,
+    ),
   );
   const contradicted = new Set(causes.map(({ check }) => check));
   const rest = [servicesFinding(skipped, health), ...findings];

@@ -1,5 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { buyerSteps, healthStages, healthStates, type HealthState, type SaleHealth } from '@floodgate/contracts';
+import {
+  buyerSteps,
+  healthCauses,
+  healthStages,
+  healthStates,
+  type HealthState,
+  type SaleHealth,
+} from '@floodgate/contracts';
 import { aside, createLogger, errorText, gaugeFrom, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
@@ -21,7 +28,22 @@ const stepGauge = gaugeFrom(
   'step',
 );
 const stageGauge = gaugeFrom('floodgate_health_stage', `The state of each stage of the pipeline: ${legend}.`, 'stage');
-const causeGauge = gaugeFrom('floodgate_health_cause', '1 for each current root cause.', 'cause', 'stage', 'subject');
+const causeGauge = gaugeFrom(
+  'floodgate_health_cause',
+  '1 for each current root cause.',
+  'cause',
+  'stage',
+  'subject',
+  'runbook',
+);
+const failingGauge = gaugeFrom(
+  'floodgate_health_failing',
+  'Each step that is degraded (3) or down (4) for buyers, once for every cause that explains it.',
+  'step',
+  'cause',
+  'subject',
+  'runbook',
+);
 
 const unknownSale: SaleHealth = {
   state: 'unknown',
@@ -31,7 +53,7 @@ const unknownSale: SaleHealth = {
 
 /**
  * The only owner of the health verdict. It takes readings at its own pace for as long as someone keeps asking, so more consoles cost
- * nothing extra, and an unwatched platform costs nothing at all (docs/adr/0138).
+ * nothing extra, and an unwatched platform costs nothing at all.
  */
 @Injectable()
 export class HealthMonitor {
@@ -51,9 +73,16 @@ export class HealthMonitor {
     const valueOf = (state: HealthState = 'unknown'): number => healthStates.indexOf(state);
     stepGauge.read = () => buyerSteps.map((step) => [{ step }, valueOf(this.latest()?.forOperators().buyers[step])]);
     stageGauge.read = () => healthStages.map((stage, at) => [{ stage }, valueOf(this.latest()?.stages[at]?.state)]);
+    failingGauge.read = () =>
+      this.latest()?.failures.map(({ state, ...labels }) => [
+        { ...labels, runbook: healthCauses[labels.cause].runbook },
+        valueOf(state),
+      ]) ?? [];
     causeGauge.read = () =>
-      this.latest()?.causes.map(({ code, stage, subject }) => [{ cause: code, stage, subject: subject ?? '' }, 1]) ??
-      [];
+      this.latest()?.causes.map(({ code, stage, subject, runbook }) => [
+        { cause: code, stage, subject: subject ?? '', runbook },
+        1,
+      ]) ?? [];
   }
 
   /** Null until the first readings have arrived. */
@@ -91,7 +120,7 @@ export class HealthMonitor {
       const verdict = await this.judgeOnce(judge);
       this.announce(verdict);
       // Rates need a second reading.
-      const isChanging = isFirst || !verdict?.isSettled || verdict.stages.some(({ state }) => state === 'recovering');
+      const isChanging = isFirst || !verdict?.isSettled || verdict.forOperators().state === 'recovering';
       const pauseMs = startedAtMs + everyMs[isChanging ? 'changing' : 'calm'] - performance.now();
       await wait(Math.max(0, pauseMs), null, { signal, ref: false }).catch(() => undefined); // The gateway is stopping.
     }
@@ -110,8 +139,8 @@ export class HealthMonitor {
 
   private announce(verdict: Verdict | null): void {
     const known = new Set(this.verdict?.value.causes.map(({ code, subject }) => `${code} ${subject}`));
-    for (const { code, subject, text } of verdict?.causes ?? [])
-      if (!known.has(`${code} ${subject}`)) this.log.warn({ cause: code, subject }, text);
+    for (const { code, subject, error, text } of verdict?.causes ?? [])
+      if (!known.has(`${code} ${subject}`)) this.log.warn({ cause: code, subject, problem: error }, text);
     this.verdict = verdict && { value: verdict, atMs: performance.now() };
     this.next.resolve(verdict);
     this.next = Promise.withResolvers();

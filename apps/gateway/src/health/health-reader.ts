@@ -1,13 +1,15 @@
 import { isRaffle, type SwitchName } from '@floodgate/contracts';
 import { measured, QueueInspector, Rate, RequestClient, type Replies } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { BuyerRequests } from '../http/buyer-requests.js';
 import { requestsCounter } from '../limits/in-flight.js';
 import { secondsToNextSale } from '../sale-cache/opening-times.js';
 import { publicState } from '../sale-cache/sale-window.js';
 import { Sales } from '../sale-cache/sales.js';
 import { Switches } from '../switches/switches.js';
+import { stepOfSwitch } from './failed-probes.js';
 import { mainQueues, type OpenSale, type Readings, type Service, type ServiceReplies } from './readings.js';
-import { switchEffects, type ExpectedInstances } from './server-faults.js';
+import type { ExpectedInstances } from './server-faults.js';
 
 const lookWithinMs = 1_000;
 /** Early enough to fix a payment provider before its buyers arrive. */
@@ -24,6 +26,7 @@ export class HealthReader {
     private readonly inspector: QueueInspector,
     private readonly sales: Sales,
     private readonly switches: Switches,
+    private readonly buyerRequests: BuyerRequests,
   ) {}
 
   /** Takes up to four seconds if something doesn't respond. */
@@ -45,7 +48,8 @@ export class HealthReader {
       hasFallback: client.fallback.isOn,
       requestsPerSecond: await this.requests.ofCounter(requestsCounter),
       backlog,
-      switchedOff: (Object.keys(switchEffects) as SwitchName[]).filter((name) => this.switches.values[name] === false),
+      requests: this.buyerRequests.read(),
+      switchedOff: (Object.keys(stepOfSwitch) as SwitchName[]).filter((name) => this.switches.values[name] === false),
       isSelling,
       openSales: this.openSales(),
     };
@@ -74,13 +78,16 @@ export class HealthReader {
     const { catalogue, saleCache, clock } = this.sales;
     const nowMs = clock.nowOrLocalMs();
     return [...catalogue.all()].flatMap((sale) => {
-      // A raffle places its orders without Redis.
-      if (sale.archived || isRaffle(sale)) return [];
+      if (sale.archived) return [];
       const lanes = saleCache.lanesOf(sale.saleId);
-      if (publicState(sale, lanes, nowMs) !== 'OPEN') return [];
+      const state = publicState(sale, lanes, nowMs);
+      if (state === 'APPROVED' && nowMs >= sale.opensAtMs)
+        return { saleId: sale.saleId, isArmed: false, isLoaded: false, undecidedSeconds: 0 };
+      // A raffle places its orders without Redis.
+      if (state !== 'OPEN' || isRaffle(sale)) return [];
       const undecidedMs = Math.max(0, ...lanes.map(({ undecidedSinceMs }) => nowMs - (undecidedSinceMs ?? nowMs)));
       const isLoaded = lanes.length >= sale.lanes && lanes.every(({ selling }) => selling);
-      return { saleId: sale.saleId, isLoaded, undecidedSeconds: undecidedMs / 1_000 };
+      return { saleId: sale.saleId, isArmed: true, isLoaded, undecidedSeconds: undecidedMs / 1_000 };
     });
   }
 }

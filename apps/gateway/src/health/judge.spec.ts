@@ -1,12 +1,34 @@
 import { describe, expect, it } from '@jest/globals';
-import type { BuyerHealth, ConsumerReading, Health, HealthCauseCode, QueueName } from '@floodgate/contracts';
+import { buyerSteps, type BuyerHealth, type Health } from '@floodgate/contracts';
+import {
+  allDown,
+  allWritesFail,
+  bothReply,
+  brokerFails,
+  consumer,
+  email,
+  incidents,
+  locked,
+  notArmed,
+  oneOfTwoFrozen,
+  order,
+  outOfConnections,
+  payments,
+  postgresStops,
+  providerDown,
+  readOnly,
+  redis,
+  saleId,
+  silent,
+  tally,
+  winnersWait,
+  type Damage,
+} from '../testing/sample-incidents.js';
 import { healthyReadings } from '../testing/sample-readings.js';
 import { Judge } from './judge.js';
-import { databaseServices, services, type Readings, type Service } from './readings.js';
+import { services } from './readings.js';
 import type { Verdict } from './verdict.js';
 
-type Damage = (readings: Readings) => unknown;
-const saleId = 'Sale000001';
 const fine: BuyerHealth = { join: 'ok', order: 'ok', pay: 'ok', email: 'ok' };
 
 /** A judge that gets new readings every two seconds. */
@@ -30,134 +52,94 @@ function aWatch() {
 
 const named = ({ causes = [] }: Health): string[] =>
   causes.map(({ code, subject }) => `${code} ${subject ?? ''}`.trim());
-const order = (readings: Readings) => readings.order.responses[0]!;
-const email = (readings: Readings) => readings.notification.responses[0]!.email!;
-const silent =
-  (service: Service): Damage =>
-  (readings) =>
-    (readings[service].responses = []);
-const redis =
-  (fault: 'redis-down' | 'redis-full' | 'redis-read-only'): Damage =>
-  (readings) =>
-    (readings.seckill.responses[0]!.redis.fault = fault);
-const locked =
-  (table: string): Damage =>
-  (readings) =>
-    order(readings).postgres!.lockedTables.push(table);
-const outboxFills: Damage = (readings) => (order(readings).outbox = { count: 900, ageSeconds: 60 });
+const badSteps = (buyers: Partial<BuyerHealth>): string[] =>
+  buyerSteps.filter((step) => buyers[step] === 'degraded' || buyers[step] === 'down');
 
-const winnersWait: Damage = (readings) => {
-  order(readings).winners = [{ saleId, count: 32, ageSeconds: 40 }];
-  order(readings).stalledQueues = [{ saleId, seconds: 40 }];
-};
-const consumer =
-  (queue: QueueName, changes: Partial<ConsumerReading>): Damage =>
-  (readings) =>
-    readings[queue.split('.')[0] as Service].responses[0]!.consumers.push({
-      queue,
-      ready: 0,
-      unsettled: 0,
-      ageSeconds: 0,
-      stuckSeconds: 0,
-      failedSecondsAgo: null,
-      ...changes,
+describe.each(Object.entries(incidents))(
+  'in an incident of %s',
+  (code, { subject = '', stage, buyers, signs, harm }) => {
+    it('the verdict names the cause, blames nothing else, and recovers', () => {
+      const watch = aWatch();
+      const all = watch.during(8, ...harm, ...signs);
+      const health = all.at(-1)!.forOperators();
+      expect([...new Set(all.flatMap((one) => named(one.forOperators())))]).toEqual([`${code} ${subject}`.trim()]);
+      expect(health.buyers).toEqual({ ...fine, ...buyers });
+      expect([...new Set(all.at(-1)!.failures.map(({ cause }) => cause))]).toEqual([code]);
+      const broken = health.stages!.filter(({ state }) => state === 'down' || state === 'degraded');
+      expect(broken.map(({ name }) => name)).toEqual(stage ? [stage] : []);
+      expect(watch.after(6, bothReply)).toMatchObject({ state: 'recovering', causes: [] });
+      expect(watch.after(6, bothReply)).toMatchObject({ state: 'ok', buyers: fine });
     });
-const ordersStuck = consumer('order.place-order', { unsettled: 7, ageSeconds: 40, stuckSeconds: 40 });
 
-const brokerFails =
-  (fault: 'broker-down' | 'broker-memory-alarm' | 'broker-disk-alarm'): Damage =>
-  (readings) => {
-    readings.gateway.brokerFault = fault;
-    for (const service of services) {
-      Object.assign(readings[service], { isByHttp: true }, fault === 'broker-down' && { queue: null });
-      for (const response of readings[service].responses) response.brokerFault = fault;
-    }
-  };
-const postgresStops: Damage = (readings) => {
-  for (const service of databaseServices)
-    Object.assign(readings[service].responses[0]!, { postgres: null, outbox: null });
-  order(readings).winners = null;
-  readings.notification.responses[0]!.email = null;
-};
-const oneOfTwoFrozen: Damage = (readings) => (readings.notification.queue!.consumers = 2);
-const bothReply: Damage = ({ notification }) => notification.responses.push(notification.responses[0]!);
-const providerDown: Damage = (readings) => (order(readings).providers[0]!.downSeconds = 12);
-const emailsWait: Damage = (readings) =>
-  Object.assign(email(readings), { backlog: { count: 9, ageSeconds: 50 }, stuckSeconds: 50 });
-const poison: Damage = (readings) =>
-  (order(readings).deadLetters = [{ queue: 'order.place-order', count: 1, ageSeconds: 1, saleIds: [saleId] }]);
-const stockMissing: Damage = (readings) => (readings.gateway.openSales[0]!.isLoaded = false);
-
-/** Each incident comes with the consequences that it has on a real platform. The compiler demands one for each cause. */
-const incidents: Record<HealthCauseCode, [subject: string, buyers: Partial<BuyerHealth>, ...Damage[]]> = {
-  'broker-down': ['', { email: 'down' }, brokerFails('broker-down'), outboxFills, silent('fulfilment')],
-  'broker-memory-alarm': ['', { email: 'down' }, brokerFails('broker-memory-alarm'), outboxFills],
-  'broker-disk-alarm': ['', { email: 'down' }, brokerFails('broker-disk-alarm'), outboxFills],
-  'postgres-down': [
-    '',
-    { join: 'down', order: 'down', pay: 'down', email: 'down' },
-    winnersWait,
-    ordersStuck,
-    postgresStops,
-  ],
-  'table-locked': [
-    'orders.orders',
-    { join: 'degraded', order: 'down', pay: 'down' },
-    locked('orders.orders'),
-    winnersWait,
-    ordersStuck,
-  ],
-  'redis-down': ['', { join: 'degraded', order: 'down' }, redis('redis-down'), winnersWait, stockMissing],
-  'redis-full': ['', { join: 'degraded', order: 'down' }, redis('redis-full'), winnersWait],
-  'redis-read-only': ['', { join: 'degraded', order: 'down' }, redis('redis-read-only'), winnersWait],
-  'service-down': ['seckill', { join: 'degraded', order: 'down' }, silent('seckill'), winnersWait],
-  'consumer-frozen': ['notification', { email: 'degraded' }, oneOfTwoFrozen],
-  'provider-down': ['stripe', { pay: 'down' }, providerDown],
-  'email-server-down': [
-    'transactional',
-    { email: 'down' },
-    emailsWait,
-    (all) => email(all).outages.push({ stream: 'transactional', seconds: 9 }),
-  ],
-  'switched-off': [
-    'reservations.enabled',
-    { order: 'down' },
-    (all) => all.gateway.switchedOff.push('reservations.enabled'),
-    winnersWait,
-  ],
-  'dead-letters': [
-    'order.place-order',
-    { order: 'degraded' },
-    poison,
-    consumer('order.place-order', { failedSecondsAgo: 1 }),
-  ],
-  'messages-failing': [
-    'notification.tell-buyer',
-    { email: 'degraded' },
-    consumer('notification.tell-buyer', { failedSecondsAgo: 3 }),
-  ],
-  'consumer-stuck': ['order.place-order', { order: 'down' }, ordersStuck, winnersWait],
-  'outbox-stuck': ['order', { email: 'degraded' }, outboxFills],
-  'stock-not-loaded': ['', { order: 'down' }, stockMissing, winnersWait],
-  'orders-stalled': ['', { order: 'down' }, winnersWait],
-  'emails-stalled': ['', { email: 'down' }, emailsWait],
-};
+    it('the same answers are bad without any sign of the cause', () => {
+      expect(badSteps(aWatch().after(8, ...harm).buyers)).toEqual(badSteps(buyers));
+    });
+  },
+);
 
 describe('the health verdict', () => {
-  it.each(Object.entries(incidents))(
-    'names %s, blames nothing else, and recovers',
-    (code, [subject, buyers, ...damages]) => {
-      const watch = aWatch();
-      const all = watch.during(8, ...damages).map((verdict) => verdict.forOperators());
-      const health = all.at(-1)!;
-      expect([...new Set(all.flatMap(named))]).toEqual([`${code} ${subject}`.trim()]);
-      expect(health.buyers).toEqual({ ...fine, ...buyers });
-      const broken = health.stages!.filter(({ state }) => state === 'down' || state === 'degraded');
-      expect(broken.map(({ name }) => name)).toEqual([health.causes![0]!.stage]);
-      expect(watch.after(2, bothReply)).toMatchObject({ state: 'recovering', causes: [] });
-      expect(watch.after(6, bothReply)).toMatchObject({ state: 'ok', buyers: fine });
-    },
-  );
+  it('says that it knows no cause, and shows the commonest error', () => {
+    const health = aWatch().after(2, ({ gateway }) => (gateway.requests.join = tally(9, 9, 'a trigger said no')));
+    expect(health).toMatchObject({
+      buyers: { ...fine, join: 'degraded' },
+      causes: [{ text: 'Buyers are failing to join, and the cause is unknown.', error: 'a trigger said no' }],
+    });
+  });
+
+  it('finds a read-only Postgres by its probes while nobody is buying', () => {
+    const health = aWatch().after(8, allWritesFail(readOnly));
+    expect(health).toMatchObject({ buyers: allDown, causes: [{ code: 'postgres-rejects-writes', error: readOnly }] });
+  });
+
+  it.each<[string, Damage]>([
+    ['service-down fulfilment', silent('fulfilment')],
+    ['table-locked orders.partner', locked('orders.partner')],
+    ['postgres-out-of-connections', outOfConnections],
+    ['webhooks-missing stripe', payments('returns', tally(20, 0))],
+  ])('only names %s if no buyer is harmed', (cause, damage) => {
+    const health = aWatch().after(8, damage);
+    expect([named(health), health.buyers, health.state === 'ok']).toEqual([[cause], fine, false]);
+  });
+
+  it.each<[string, Damage]>([
+    ['a few accounts that keep failing', payments('checkouts', tally(5, 0))],
+    ['a small share of many buyers', payments('checkouts', tally(20, 500))],
+    ['buyers who return before their webhook', payments('returns', tally(20, 20))],
+    ['a moment of failures', payments('checkouts', { served: 0, failures: { ...tally(20, 0).failures!, seconds: 9 } })],
+  ])('raises no alarm for %s', (_what, damage) => {
+    expect(aWatch().after(20, damage)).toMatchObject({ state: 'ok', causes: [] });
+  });
+
+  it('counts an account once, however many instances it reaches', () => {
+    const twice: Damage = (readings) => readings.order.responses.push(order(readings));
+    expect(aWatch().after(20, payments('checkouts', tally(5, 0)), twice).state).toBe('ok');
+  });
+
+  it('does not flap while failures hover around the bar, or a probe fails on and off', () => {
+    const watch = aWatch();
+    const verdicts = [1, 2, 3].flatMap(() => [
+      ...watch.during(10, payments('checkouts', tally(6, 6)), providerDown),
+      ...watch.during(10, payments('checkouts', tally(4, 8))),
+      ...watch.during(2),
+    ]);
+    const shown = verdicts.map((one) => one.forOperators()).map((one) => `${one.buyers.pay} ${named(one).join()}`);
+    expect([...new Set(shown)]).toEqual(['degraded provider-failing stripe']);
+  });
+
+  it('holds on to a fault that has come back', () => {
+    const watch = aWatch();
+    watch.after(2, providerDown);
+    watch.after(20);
+    watch.after(2, providerDown);
+    expect([watch.after(20).buyers.pay, watch.after(20).buyers.pay]).toEqual(['down', 'ok']);
+  });
+
+  it('says that only some buyers are affected while other sales are selling', () => {
+    const another: Damage = ({ gateway }) => gateway.openSales.push({ ...gateway.openSales[0]!, saleId: 'Sale000002' });
+    const verdict = aWatch().during(8, another, notArmed).at(-1)!;
+    const views = [verdict.forOperators(), verdict.forSale(saleId), verdict.forSale('Sale000002')];
+    expect(views.map(({ buyers }) => buyers.order)).toEqual(['degraded', 'down', 'ok']);
+  });
 
   it('raises no alarm for large backlogs that are moving', () => {
     const rush: Damage = (readings) => {
@@ -241,6 +223,11 @@ describe('the health verdict', () => {
     ]);
   });
 
+  it('names the session that has locked a table', () => {
+    const byPid: Damage = (readings) => readings.order.responses[0]!.postgres!.lockingPids.push(4711);
+    expect(aWatch().after(8, locked('orders.orders'), byPid).causes).toMatchObject([{ error: 'locked by pid 4711' }]);
+  });
+
   it('keeps naming a frozen instance after RabbitMQ has dropped it, until it is back or ten minutes have passed', () => {
     const [thawed, removed] = [aWatch(), aWatch()];
     for (const watch of [thawed, removed]) {
@@ -251,8 +238,8 @@ describe('the health verdict', () => {
         causes: [{ code: 'consumer-frozen', count: 1 }],
       });
     }
-    expect(thawed.after(8, oneOfTwoFrozen, bothReply).state).toBe('ok');
-    expect(removed.after(560).state).toBe('ok');
+    expect(thawed.after(12, oneOfTwoFrozen, bothReply).state).toBe('ok');
+    expect(removed.after(570).state).toBe('ok');
   });
 
   it('says recovering until the backlog has drained', () => {

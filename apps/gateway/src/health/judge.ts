@@ -6,17 +6,19 @@ import {
   type HealthStage,
   type HealthStageName,
   type HealthState,
+  type HealthStep,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { eased, namesOf, type Fault, type Step } from './fault.js';
-import { flowFaults } from './flow-faults.js';
+import { failedAttempts } from './failed-attempts.js';
+import { failedProbes } from './failed-probes.js';
+import { explains, type Fault, type Observation, type Symptom } from './fault.js';
 import { repliesOf, saleDelays, services, shared, type Readings } from './readings.js';
 import { serverFaults, type ExpectedInstances } from './server-faults.js';
 import { stageFigures, type StageFigures, type TitleOf } from './stage-figures.js';
+import { unfinishedWork } from './unfinished-work.js';
 import { Verdict, type Impact } from './verdict.js';
+import { Watch, type Watched } from './watch.js';
 
-/** Three readings in a row, so that neither a restart nor a busy moment raises an alarm. */
-const confirmMs = 6_000;
 /** After a repair, consumers and jobs need this long to resume, so their silence and delays still count as its consequence. */
 const aftermathMs = 30_000;
 /** Failures are remembered for two minutes, and their cause must not be forgotten before them. */
@@ -30,7 +32,7 @@ const frozenKeptMs = 600_000;
 const salesMax = 10;
 
 /** Without a measurement of these stages, nobody knows whether a step works. */
-const stagesOfStep: Record<Step, readonly HealthStageName[]> = {
+const stagesOfStep: Record<HealthStep, readonly HealthStageName[]> = {
   join: ['order', 'postgres'],
   order: ['redis', 'order', 'postgres'],
   pay: ['postgres', 'provider'],
@@ -38,34 +40,42 @@ const stagesOfStep: Record<Step, readonly HealthStageName[]> = {
   login: ['postgres', 'email'],
 };
 /** Where a step's work piles up during a fault. */
-const backlogsOfStep: Record<Step, readonly HealthStageName[]> = {
+const backlogsOfStep: Record<HealthStep, readonly HealthStageName[]> = {
   join: [],
   order: ['redis', 'order'],
   pay: ['provider'],
   email: ['rabbitmq', 'email'],
   login: [],
 };
+/** Where a symptom without a cause is filed. */
+const stageOfStep: Record<HealthStep, HealthStageName> = {
+  join: 'gateway',
+  order: 'order',
+  pay: 'provider',
+  email: 'email',
+  login: 'email',
+};
 
-interface Tracked {
+/** A fault that the verdict names as a root cause. */
+interface Cause {
   fault: Fault;
   sinceMs: number;
-  isConfirmed: boolean;
-  /** Whether the last verdict named it as a cause. */
-  isNamed: boolean;
-  /** Every step that it has affected. */
-  steps: Set<Step>;
+  /** Every step whose symptoms it has explained. */
+  steps: Set<HealthStep>;
 }
 
-interface Ended extends Tracked {
+interface Ended extends Cause {
   endedAtMs: number;
   isRecovering: boolean;
 }
 
 type Figures = Record<HealthStageName, StageFigures>;
 
-/** Turns a series of readings into verdicts: it confirms faults, picks out the root causes, and follows the recovery. */
+/** Turns a series of readings into verdicts. Symptoms decide the answers, and the root causes among the faults explain them. */
 export class Judge {
-  private current = new Map<string, Tracked>();
+  private readonly symptoms = new Watch<Symptom>(({ step, source }) => `${step} ${source}`);
+  private readonly faults = new Watch<Fault>(keyOf);
+  private causes = new Map<string, Cause>();
   private ended: Ended[] = [];
   private readonly frozen = new Map<string, { instances: number; untilMs: number }>();
   private runbookLink: string | null = null;
@@ -81,55 +91,68 @@ export class Judge {
     const { atMs } = readings;
     const figures = stageFigures(readings, this.titleOf);
     this.runbookLink = shared(readings.notification, ({ runbookLink }) => runbookLink) ?? this.runbookLink;
-    this.track([...serverFaults(readings, this.expectedInstances), ...flowFaults(readings)], atMs);
-    this.followRecovery(figures, atMs);
+    const [attempts, work] = [failedAttempts(readings), unfinishedWork(readings)];
+    const allSymptoms = this.symptoms.update([...attempts.symptoms, ...work.symptoms, ...failedProbes(readings)], atMs);
+    const found = [...serverFaults(readings, this.expectedInstances), ...attempts.faults, ...work.faults];
+    const allFaults = this.faults.update(found, atMs);
+    this.noteEnded(allFaults, allSymptoms, atMs);
 
-    const present = [...this.current.values()].filter(
-      ({ fault }) => !this.ended.some((one) => isAftermathOf(one, fault, atMs)),
-    );
-    const roots = present.filter(({ fault }) => !present.some((other) => explains(other.fault, fault)));
-    for (const one of this.current.values()) one.isNamed = one.isConfirmed && roots.includes(one);
+    const isAftermath = ({ seen }: Watched<Observation>): boolean =>
+      this.ended.some((one) => isAftermathOf(one, seen, atMs));
+    const faults = allFaults.filter((one) => !isAftermath(one));
+    const rootsOf = (seen: Observation): Watched<Fault>[] =>
+      faults.filter((one) => explains(one.seen, seen)).flatMap((one) => orElse(rootsOf(one.seen), one));
+    const symptoms = allSymptoms.filter((one) => !isAftermath(one) || rootsOf(one.seen).length > 0);
+    const lingering = allSymptoms.filter((one) => !symptoms.includes(one)).map(({ seen }) => seen);
+    const harms = symptoms
+      .filter(({ isConfirmed }) => isConfirmed)
+      .map((one) => ({ ...one.seen, roots: orElse(rootsOf(one.seen), unexplained(one)) }));
+    const roots = faults.filter(({ seen }) => rootsOf(seen).length === 0);
+    this.name([...roots, ...harms.flatMap((harm) => harm.roots)], harms);
     this.rememberFrozen(readings);
+    this.followRecovery(figures, lingering, atMs);
 
-    const causes = roots
-      .filter(({ isNamed }) => isNamed)
-      .map((one) => this.causeOf(one, readings))
-      .toSorted((a, b) => Number(b.state === 'down') - Number(a.state === 'down'));
-    const isSettled = roots.every(({ isConfirmed }) => isConfirmed);
-    const stages = healthStages.map((name) => this.stageOf(name, figures[name], roots));
-    const impacts = [...present.map(impactOf), ...this.recoveries(figures, atMs), gapsIn(figures, readings)];
     const winners = shared(readings.order, (reading) => reading.winners);
-    const counts = winners && new Map(winners.map(({ saleId, count }) => [saleId, count]));
-    return new Verdict(atMs, causes, stages, isSettled, impacts, counts);
+    return new Verdict({
+      atMs,
+      causes: [...this.causes.values()]
+        .map((one) => this.describe(one, readings))
+        .toSorted((a, b) => Number(b.state === 'down') - Number(a.state === 'down')),
+      stages: healthStages.map((name) => this.stageOf(name, figures[name], roots)),
+      isSettled: [...roots, ...symptoms].every(({ isConfirmed }) => isConfirmed),
+      explanations: harms.flatMap(({ step, roots: all }) =>
+        all.map(({ seen: { code, subject = '' } }) => ({ step, cause: code, subject })),
+      ),
+      impacts: [...symptoms.map(impactOf), ...this.recoveries(figures, lingering, atMs), gapsIn(figures, readings)],
+      openSaleIds: readings.gateway.openSales.map(({ saleId }) => saleId),
+      winners: winners && new Map(winners.map(({ saleId, count }) => [saleId, count])),
+    });
   }
 
-  private track(faults: readonly Fault[], atMs: number): void {
-    const before = this.current;
-    this.current = new Map();
-    for (const fault of faults) {
-      const key = keyOf(fault);
-      const { sinceMs, steps, isConfirmed } = before.get(key) ?? {
-        sinceMs: atMs - (fault.seconds ?? 0) * 1_000,
-        steps: new Set<Step>(),
-        isConfirmed: fault.seconds !== undefined,
-      };
-      for (const step of Object.keys(fault.effects)) steps.add(step as Step);
-      const hasLasted = isConfirmed || atMs - sinceMs >= confirmMs;
-      this.current.set(key, { fault, sinceMs, steps, isConfirmed: hasLasted, isNamed: false });
+  /** A cause that is only superseded by a deeper one hasn't ended. */
+  private noteEnded(faults: readonly Watched<Fault>[], symptoms: readonly Watched<Symptom>[], atMs: number): void {
+    const keys = new Set([...faults, ...symptoms.map(unexplained)].map(({ seen }) => keyOf(seen)));
+    for (const [key, cause] of this.causes)
+      if (!keys.has(key)) this.ended.push({ ...cause, endedAtMs: atMs, isRecovering: true });
+  }
+
+  private name(roots: readonly Watched<Fault>[], harms: readonly (Symptom & { roots: Watched<Fault>[] })[]): void {
+    const before = this.causes;
+    this.causes = new Map();
+    for (const root of roots.filter(({ isConfirmed }) => isConfirmed)) {
+      const key = keyOf(root.seen);
+      const steps = harms.filter((harm) => harm.roots.includes(root)).map(({ step }) => step);
+      const all = new Set([...(before.get(key)?.steps ?? []), ...steps]);
+      if (!this.causes.has(key)) this.causes.set(key, { fault: root.seen, sinceMs: root.sinceMs, steps: all });
     }
-    for (const [key, one] of before)
-      if (one.isNamed && !this.current.has(key)) this.ended.push({ ...one, endedAtMs: atMs, isRecovering: true });
   }
 
-  private followRecovery(figures: Figures, atMs: number): void {
+  private followRecovery(figures: Figures, lingering: readonly Symptom[], atMs: number): void {
     for (const one of this.ended) {
-      const sinceEndMs = atMs - one.endedAtMs;
       const isBehind =
         [...one.steps].some((step) => isBacklogged(step, figures)) ||
-        [...this.current.values()].some(
-          ({ fault }) => fault.secondsAgo === undefined && isAftermathOf(one, fault, atMs),
-        );
-      one.isRecovering &&= sinceEndMs < (isBehind ? recoveringMs.most : recoveringMs.least);
+        lingering.some((symptom) => isFresh(symptom) && isAftermathOf(one, symptom, atMs));
+      one.isRecovering &&= atMs - one.endedAtMs < (isBehind ? recoveringMs.most : recoveringMs.least);
     }
     this.ended = this.ended.filter(({ isRecovering, endedAtMs }) => isRecovering || atMs - endedAtMs < endedKeptMs);
   }
@@ -137,47 +160,48 @@ export class Judge {
   private rememberFrozen(readings: Readings): void {
     const { atMs } = readings;
     for (const service of services) {
-      const one = this.current.get(`consumer-frozen ${service}`);
+      const cause = this.causes.get(`consumer-frozen ${service}`);
       const known = this.frozen.get(service);
-      if (!one?.isNamed || (known && atMs >= known.untilMs)) this.frozen.delete(service);
-      else if (!known)
-        this.frozen.set(service, {
-          instances: repliesOf(readings[service]) + one.fault.count!,
-          untilMs: atMs + frozenKeptMs,
-        });
+      if (!cause) this.frozen.delete(service);
+      else if (!known) {
+        const instances = repliesOf(readings[service]) + cause.fault.count!;
+        this.frozen.set(service, { instances, untilMs: atMs + frozenKeptMs });
+      } else if (atMs >= known.untilMs) known.instances = 0;
     }
   }
 
-  private recoveries(figures: Figures, atMs: number): Impact[] {
-    return this.ended
+  private recoveries(figures: Figures, lingering: readonly Symptom[], atMs: number): Impact[] {
+    const draining = this.ended
       .filter(({ isRecovering }) => isRecovering)
-      .map(({ steps, endedAtMs, fault }) => {
-        const behind = [...steps].filter(
-          (step) => atMs - endedAtMs < recoveringMs.least || isBacklogged(step, figures),
-        );
-        return { steps: Object.fromEntries(behind.map((step) => [step, 'recovering'])), saleIds: fault.saleIds };
-      });
+      .flatMap(({ steps, endedAtMs, fault: { saleIds } }) =>
+        [...steps]
+          .filter((step) => atMs - endedAtMs < recoveringMs.least || isBacklogged(step, figures))
+          .map((step) => ({ step, saleIds })),
+      );
+    return [...draining, ...lingering.filter(isFresh)].map(({ step, saleIds }) => ({
+      steps: { [step]: 'recovering' },
+      saleIds,
+    }));
   }
 
   private stageOf(
     name: HealthStageName,
     { isMeasured, ...figures }: StageFigures,
-    roots: readonly Tracked[],
+    roots: readonly Watched<Fault>[],
   ): HealthStage {
+    const isHere = ({ stage, sparesStage }: Fault): boolean => stage === name && !sparesStage;
     const states: HealthState[] = [
       isMeasured ? 'ok' : 'unknown',
-      ...roots
-        .filter(({ fault }) => fault.stage === name)
-        .map((one) => (one.isConfirmed ? one.fault.state : 'unknown')),
-      ...this.ended.filter((one) => one.isRecovering && one.fault.stage === name).map(() => 'recovering' as const),
+      ...roots.filter(({ seen }) => isHere(seen)).map((one) => (one.isConfirmed ? one.seen.state : 'unknown')),
+      ...this.ended.filter((one) => one.isRecovering && isHere(one.fault)).map(() => 'recovering' as const),
     ];
     return { name, state: worstState(states), ...figures };
   }
 
-  private causeOf({ fault, sinceMs }: Tracked, readings: Readings): HealthCause {
-    const { code, stage, state, subject = null, count = null } = fault;
+  private describe({ fault, sinceMs, steps }: Cause, readings: Readings): HealthCause {
+    const { code, stage, state, subject = null, count = null, error = null } = fault;
     const { runbook, text } = healthCauses[code];
-    const delayed = fault.effects.order ? saleDelays(readings).filter(({ seconds }) => seconds >= delayedSeconds) : [];
+    const delayed = steps.has('order') ? saleDelays(readings).filter(({ seconds }) => seconds >= delayedSeconds) : [];
     const saleIds = fault.saleIds ?? delayed.map(({ saleId }) => saleId);
     return {
       code,
@@ -185,6 +209,7 @@ export class Judge {
       state,
       subject,
       count,
+      error,
       sales: saleIds.slice(0, salesMax).map((id) => ({ id, title: this.titleOf(id) })),
       since: isoTime(Math.round(sinceMs)),
       text: text(subject, count),
@@ -198,23 +223,30 @@ export class Judge {
 const keyOf = ({ code, subject }: Fault): string =>
   code === 'broker-down' || code === 'postgres-down' ? code : `${code} ${subject}`;
 
-const explains = (cause: Fault, { explainedBy = [] }: Fault): boolean =>
-  namesOf(cause).some((name) => explainedBy.includes(name));
+const orElse = <T>(all: T[], one: T): T[] => (all.length > 0 ? all : [one]);
 
-const isAftermathOf = (ended: Ended, fault: Fault, atMs: number): boolean =>
-  explains(ended.fault, fault) && atMs - (fault.secondsAgo ?? 0) * 1_000 < ended.endedAtMs + aftermathMs;
+/** Stands in for the cause of a symptom that no fault explains. */
+function unexplained({ seen: { step, state, error = null, saleIds }, ...watched }: Watched<Symptom>): Watched<Fault> {
+  const stage = stageOfStep[step];
+  return { ...watched, seen: { code: 'unexplained', stage, sparesStage: true, subject: step, state, error, saleIds } };
+}
 
-const impactOf = ({ fault: { effects, saleIds }, isConfirmed }: Tracked): Impact => ({
-  steps: isConfirmed ? effects : eased(effects, 'unknown'),
+const isAftermathOf = (ended: Ended, seen: Observation, atMs: number): boolean =>
+  explains(ended.fault, seen) && atMs - (seen.secondsAgo ?? 0) * 1_000 < ended.endedAtMs + aftermathMs;
+
+const isFresh = ({ secondsAgo = 0 }: Observation): boolean => secondsAgo < delayedSeconds;
+
+const impactOf = ({ seen: { step, state, saleIds }, isConfirmed }: Watched<Symptom>): Impact => ({
+  steps: { [step]: isConfirmed ? state : 'unknown' },
   saleIds,
 });
 
 /** A backlog that can't be measured hasn't been seen to drain. */
-const isBacklogged = (step: Step, figures: Figures): boolean =>
+const isBacklogged = (step: HealthStep, figures: Figures): boolean =>
   backlogsOfStep[step].some((stage) => (figures[stage].ageSeconds ?? Infinity) >= delayedSeconds);
 
 function gapsIn(figures: Figures, { promotion }: Readings): Impact {
-  const steps = (Object.keys(stagesOfStep) as Step[]).filter(
+  const steps = (Object.keys(stagesOfStep) as HealthStep[]).filter(
     (step) =>
       stagesOfStep[step].some((stage) => !figures[stage].isMeasured) || (step === 'login' && !promotion.responses[0]),
   );

@@ -7,8 +7,10 @@ import type {
   QueueName,
   SeckillReading,
   SwitchName,
+  TallyReading,
 } from '@floodgate/contracts';
 import type { Replies } from '@floodgate/platform';
+import type { RequestKind } from '../http/buyer-requests.js';
 
 /** Every instance of a service consumes its main queue, so RabbitMQ's count of consumers says how many should reply. */
 export const mainQueues = {
@@ -27,9 +29,10 @@ export interface ServiceReplies<Reading> extends Replies<Reading> {
   queue: { ready: number; readySeconds: number; consumers: number } | null;
 }
 
-/** A sale that is open, as this gateway's cache has it. */
+/** A sale whose opening time has come, as this gateway's cache has it. */
 export interface OpenSale {
   saleId: string;
+  isArmed: boolean;
   isLoaded: boolean;
   /** How long its oldest reservation has waited for an order. */
   undecidedSeconds: number;
@@ -43,6 +46,7 @@ export interface Readings {
     hasFallback: boolean;
     requestsPerSecond: number | null;
     backlog: Backlog | null;
+    requests: Record<RequestKind, TallyReading>;
     switchedOff: SwitchName[];
     /** Whether a sale is open or about to open. */
     isSelling: boolean;
@@ -56,6 +60,11 @@ export interface Readings {
 }
 
 export const repliesOf = ({ responses, errors }: Replies<unknown>): number => responses.length + errors;
+
+/** Whether this gateway has lost RabbitMQ. Without the fallback nothing watches for silence, so unanswered looks count too. */
+export const isBrokerLost = (readings: Readings): boolean =>
+  readings.gateway.brokerFault !== null ||
+  services.every((service) => readings[service].queue === null && repliesOf(readings[service]) === 0);
 
 /** For facts that all instances share: the first instance's measurement that succeeded. */
 export function shared<Reading, T>({ responses }: Replies<Reading>, of: (reading: Reading) => T | null): T | null {

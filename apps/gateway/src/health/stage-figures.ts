@@ -1,6 +1,15 @@
 import type { Backlog, HealthStage, HealthStageName, InstanceReading } from '@floodgate/contracts';
-import { databaseServices, most, queueBacklogs, services, shared, sum, summed, type Readings } from './readings.js';
-import { isBrokerLost } from './server-faults.js';
+import {
+  databaseServices,
+  isBrokerLost,
+  most,
+  queueBacklogs,
+  services,
+  shared,
+  sum,
+  summed,
+  type Readings,
+} from './readings.js';
 
 export type TitleOf = (saleId: string) => string;
 type Part = HealthStage['parts'][number];

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Health } from '@floodgate/contracts';
 import { InternalRoutes, metrics } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
 import { FakeClient } from '../testing/fake.client.js';
 import { aSale, bearer, startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 
@@ -41,9 +42,12 @@ describe('serving the health verdict', () => {
     });
     const text = await metrics.metrics();
     expect(text).toContain('floodgate_health{step="email"} 4');
+    expect(text).toContain(
+      'floodgate_health_failing{step="email",cause="email-server-down",subject="transactional",runbook="docs/runbooks/email.md#the-email-server-is-down"} 4',
+    );
     expect(text).toContain('floodgate_health_stage{stage="rabbitmq"} 3');
     expect(text).toContain(
-      'floodgate_health_cause{cause="dead-letters",stage="rabbitmq",subject="order.place-order"} 1',
+      'floodgate_health_cause{cause="dead-letters",stage="rabbitmq",subject="order.place-order",runbook="docs/runbooks/messages.md#dead-letters"} 1',
     );
   });
 
@@ -67,9 +71,18 @@ describe('serving the health verdict', () => {
       await gateway.app.inject({ url: '/v1/admin/doctor/checks', headers: bearer('olga', 'operator') })
     ).json();
     expect(findings.slice(0, 3)).toMatchObject([
-      { check: 'mail-server', result: 'failed', advice: 'See docs/runbooks/mail-server-down.md.' },
+      { check: 'mail-server', result: 'failed', advice: 'See docs/runbooks/email.md#the-email-server-is-down.' },
       { check: 'broker', result: 'warning', text: 'RabbitMQ queue order.place-order has 2 dead letters.' },
       { check: 'services', result: 'warning' },
     ]);
   });
+
+  it('names a sale that is still not armed after its opening time, and tells its merchant', async () => {
+    const late = aSale({ saleId: 'Late000001', merchantId: 'bob', state: 'APPROVED', opensAtMs: Date.now() - 1_000 });
+    gateway.catalogue.approved(late);
+    await eventually(async () => expect((await healthOf('bob', 'merchant')).buyers.order).toBe('down'), 25_000);
+    expect((await healthOf('olga', 'operator')).causes).toContainEqual(
+      expect.objectContaining({ code: 'sale-not-armed', sales: [{ id: late.saleId, title: late.title }] }),
+    );
+  }, 30_000);
 });

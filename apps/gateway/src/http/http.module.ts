@@ -1,10 +1,12 @@
 import { Module } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { BuyerRequests } from './buyer-requests.js';
 import { BrowserHeaders } from './server-headers.js';
 
-/** The headers that browsers get with every response. */
+/** The headers that browsers get with every response, and the count of how buyers' requests end. */
 @Module({
   providers: [
+    BuyerRequests,
     {
       provide: BrowserHeaders,
       useFactory: (config: GatewayConfig) =>
@@ -12,6 +14,6 @@ import { BrowserHeaders } from './server-headers.js';
       inject: [gatewayConfigToken],
     },
   ],
-  exports: [BrowserHeaders],
+  exports: [BrowserHeaders, BuyerRequests],
 })
 export class HttpModule {}

@@ -51,11 +51,8 @@ describe('a JSON body', () => {
     expect(messageOf(Buffer.from('\xEF\xBB\xBF{\n\n"a": "K\xE4se"}', 'latin1'))).toBe('is not valid UTF-8 in line 3');
   });
 
-  it.each([
-    ['with a byte-order mark', Buffer.from('\uFEFF{"a":"é"}')],
-    ['in UTF-16 with a mark', Buffer.from('\uFEFF{"a":"é"}', 'utf16le')],
-    ['in big-endian UTF-16 without a mark', Buffer.from('{"a":"é"}', 'utf16le').swap16()],
-  ])('%s is read', (_, body) => {
-    expect(readJsonBody(body)).toMatchObject({ value: { a: 'é' }, errors: [] });
+  it('may have a byte-order mark, but must be UTF-8', () => {
+    expect(readJsonBody(Buffer.from('\uFEFF{"a":"é"}'))).toMatchObject({ value: { a: 'é' }, errors: [] });
+    expect(messageOf(Buffer.from('\uFEFF{"a":"é"}', 'utf16le'))).toBe('is not valid UTF-8 in line 1');
   });
 });

@@ -2,7 +2,6 @@ import { isUtf8 } from 'node:buffer';
 import { because, errorsMax, fieldError, type FieldError } from '@floodgate/contracts';
 import { exceededLimit } from './json-limits.js';
 import { syntaxError } from './json-syntax.js';
-import { encodingOf, lineAt, replacement } from './text-encoding.js';
 
 /**
  * A body as received, and parsed. `errors` are errors that no schema can express; `value` is undefined if it is not
@@ -19,17 +18,16 @@ export interface JsonBody {
 const forbiddenKeys = new Set(['__proto__', 'constructor', 'prototype']);
 
 /**
- * Parses a JSON body, also one that Notepad or PowerShell saved with a byte-order mark or in UTF-16. Errors are returned,
- * so that they are reported together with those of headers and path. Of duplicate keys the last one counts, as in
- * JSON.parse.
+ * Parses a JSON body, which must be UTF-8. Errors are returned, so that they are reported together with those of headers
+ * and path. Of duplicate keys the last one counts, as in JSON.parse.
  */
 export function readJsonBody(raw: Buffer): JsonBody {
   if (raw.length === 0) return { raw, value: undefined, errors: [] };
-  const encoding = encodingOf(raw);
-  // TextDecoder removes a byte-order mark, but is five times slower.
-  const text = encoding ? new TextDecoder(encoding).decode(raw) : raw.toString('utf8');
-  if (!encoding?.startsWith('utf-16') && !isUtf8(raw)) {
-    const line = lineAt(text, text.indexOf(replacement));
+  const decoded = raw.toString('utf8');
+  // Notepad and PowerShell begin a file with a byte-order mark.
+  const text = decoded.startsWith('\uFEFF') ? decoded.slice(1) : decoded;
+  if (!isUtf8(raw)) {
+    const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length;
     return { raw, value: undefined, errors: [fieldError('', because('body-not-utf8', { line }))] };
   }
   const limit = exceededLimit(text);

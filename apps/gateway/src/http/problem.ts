@@ -2,6 +2,13 @@ import { problems, type ProblemCode, type Refusal } from '@floodgate/contracts';
 import type { FastifyReply } from 'fastify';
 import { countRefusal } from '../metrics.js';
 
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** What the request was refused with, for the hooks that run after its response. */
+    refusal: Refusal | null;
+  }
+}
+
 /** How long a client should wait, before jitter: long enough to drain a queue, short enough not to miss a sale. */
 const retryAfterMs: Partial<Record<ProblemCode, number>> = {
   RATE_LIMITED: 1_000,
@@ -21,6 +28,7 @@ export function sendProblem(
   status: number = problems[refusal.code].status,
 ): void {
   countRefusal(refusal);
+  reply.request.refusal = refusal;
   const body = { ...problemBody(refusal, reply.request.id), status };
   for (const [name, value] of Object.entries(problemHeaders(body))) reply.header(name, value);
   // Uses a serializer: Fastify would add a charset to a string, which this media type does not have, and would send a

@@ -40,7 +40,7 @@ export class Callers {
   of(request: Incoming, operation?: Operation): Identity | Promise<Identity> {
     const token = bearerToken(request.headers.authorization);
     if (token === null) return null;
-    if (token.startsWith(apiKeyPrefix)) return this.keys.verify(token);
+    if (token.startsWith(apiKeyPrefix)) return this.keys.verify(token, operation?.rights);
     if (token.startsWith(orderLinkPrefix)) return operation?.allowsOrderLink ? this.links.verify(token, request) : null;
     const identity = token.startsWith(staffTokenPrefix)
       ? this.staff.verify(token)

@@ -31,10 +31,15 @@ export class StaffHosts {
 
   /** Refuses a request for the console or for an operation of staff that came to the wrong host, or from the wrong network. */
   refusalOf(request: FastifyRequest): Refusal | null {
-    const { CONSOLE_HOST } = this.config;
     // The route and not the address, which can spell the same path in several ways. Unknown paths have no route.
-    if (CONSOLE_HOST === undefined || !isForStaff(request.routeOptions.url ?? request.url)) return null;
-    if (this.isMerchantHost(request)) return null;
+    if (this.config.CONSOLE_HOST === undefined || !isForStaff(request.routeOptions.url ?? request.url)) return null;
+    return this.refusalForStaffPath(request);
+  }
+
+  /** As {@link refusalOf}, for a request whose path is known to be for staff. */
+  refusalForStaffPath(request: Incoming): Refusal | null {
+    const { CONSOLE_HOST } = this.config;
+    if (CONSOLE_HOST === undefined || this.isMerchantHost(request)) return null;
     if (nameOf(request.headers.host) !== CONSOLE_HOST) return refuse('NOT_FOUND', 'path-not-found');
     const address = this.addresses.of(request);
     if (!this.isInNetworks || this.isInNetworks(address)) return null;

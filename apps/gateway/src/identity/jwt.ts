@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { isBuyer, isStaffOrMerchant, type Actor } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
+import { signJwt } from '@floodgate/contracts/sign-jwt';
 import QuickLRU from 'quick-lru';
 import {
   accountOfSubject,
@@ -14,7 +15,7 @@ import {
 import type { KeySet } from './key-set.js';
 import type { EndedLogins, Login } from './logout/ended-logins.js';
 import { mailLoginType, type MailLoginTokens } from './mail-login-tokens.js';
-import { isSignedBy, readPart, sign, signingKey, writePart } from './signature.js';
+import { isSignedBy, readPart, signingKey } from './signature.js';
 import type { ShopLogin } from './shop-logins.js';
 
 /** Clocks of issuer and gateway may differ by this much. */
@@ -230,8 +231,7 @@ export function issueJwt(
     iat: (nowMs + 0.5) / 1_000,
     exp: Math.floor(expiresMs / 1_000),
   };
-  const text = `${writePart({ alg: 'HS256', typ: type })}.${writePart(claims)}`;
-  return `${text}.${sign(text, signingKey(secret))}`;
+  return signJwt(claims, secret, { typ: type });
 }
 
 /** The account that a token claims, unverified. Use it only to exempt admitted accounts from early refusals. */

@@ -1,4 +1,5 @@
 import { createHmac, createSecretKey, type KeyObject } from 'node:crypto';
+import { signJwt } from '@floodgate/contracts/sign-jwt';
 import { isSignedBy, sign } from './signature.js';
 
 interface NamedKey {
@@ -31,6 +32,11 @@ export class Keyring {
   /** Signs with the current key. */
   sign(text: string): string {
     return sign(text, this.keys[0].key);
+  }
+
+  /** A token that is signed with the current key, and names it in its header. */
+  signJwt(claims: object, typ: string): string {
+    return signJwt(claims, this.keys[0].key, { typ, kid: this.currentId });
   }
 
   has(id: string): boolean {

@@ -1,7 +1,7 @@
 import { isRecord, type Verified } from './jwt-claims.js';
 import { Keyring } from './keyring.js';
 import type { EndedLogins } from './logout/ended-logins.js';
-import { readPart, writePart } from './signature.js';
+import { readPart } from './signature.js';
 
 /** The `typ` in the header. It tells these tokens from those of a shop or an identity provider. */
 export const mailLoginType = 'floodgate-mail-login+jwt';
@@ -27,8 +27,7 @@ export class MailLoginTokens {
     // With milliseconds, so that a login is not taken for one of those that were ended in the same second.
     const iat = (this.endedLogins?.issueTimeFor(mail, nowMs) ?? nowMs) / 1_000;
     const exp = Math.floor(iat) + lifeSeconds;
-    const text = `${writePart({ alg: 'HS256', typ: mailLoginType, kid: this.keys.currentId })}.${writePart({ sub: mail, iat, exp })}`;
-    return { token: `${text}.${this.keys.sign(text)}`, expiresMs: exp * 1_000 };
+    return { token: this.keys.signJwt({ sub: mail, iat, exp }, mailLoginType), expiresMs: exp * 1_000 };
   }
 
   /** Null if the token is not signed with one of the keys. The caller checks the time. */

@@ -10,11 +10,11 @@ import { trustedProxies, type Trusts } from '../http/trusted-proxies.js';
  * the package proxy-addr: it takes 2.2 µs instead of 0.2, and returns hops that are not addresses.
  */
 export function clientAddress(peer: string, forwardedFor: string | undefined, trusts: Trusts): string {
-  let address = plain(peer);
+  let address = plainAddress(peer);
   // From the right, one hop at a time: splitting a header of 16 KB would be expensive.
   for (let end = forwardedFor?.length ?? 0; end > 0 && trusts(address);) {
     const comma = forwardedFor?.lastIndexOf(',', end - 1) ?? -1;
-    const hop = plain(forwardedFor?.slice(comma + 1, end).trim() ?? '');
+    const hop = plainAddress(forwardedFor?.slice(comma + 1, end).trim() ?? '');
     if (isIP(hop) === 0) break;
     address = hop;
     end = comma;
@@ -46,10 +46,10 @@ export function networkHash(address: string, secretHex: string): string | undefi
  * The address by which limits count requests. For IPv6 the /64 network, because one subscriber usually has all its
  * addresses.
  */
-const countedAddress = (address: string): string => (isIPv6(address) ? network64(address) : address);
+export const countedAddress = (address: string): string => (isIPv6(address) ? network64(address) : address);
 
 /** Removes the IPv6 prefix of an IPv4 address (`::ffff:`) and the zone of an IPv6 address. */
-function plain(address: string): string {
+export function plainAddress(address: string): string {
   if (!address.includes(':')) return address;
   const bare = address.split('%', 1)[0] ?? '';
   const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(bare)?.[1];
@@ -74,11 +74,6 @@ export class ClientAddresses {
 
   constructor(proxies: readonly string[]) {
     this.trusts = trustedProxies(proxies);
-  }
-
-  /** For the limits of a sale; see {@link addressHash}. */
-  hashOf(request: Incoming, secretHex: string): string {
-    return addressHash(this.of(request), secretHex);
   }
 
   /** What a queue or raffle entry records about where it came from. */

@@ -18,6 +18,10 @@ export interface LimitedRoute {
 
 const classes: Record<string, RequestClass> = {
   createReservation: 'reservations',
+  placeShopOrder: 'reservations',
+  confirmShopOrder: 'payments',
+  releaseShopOrder: 'payments',
+  refundShopOrder: 'payments',
   createEntryToken: 'reservations',
   createChallenge: 'reservations',
   putQueueEntry: 'reservations',
@@ -43,19 +47,20 @@ const classes: Record<string, RequestClass> = {
   getReadiness: 'probes',
 } satisfies Partial<Record<OperationName, RequestClass>>;
 
-const uncounted = new Set<RequestClass>(['staff', 'probes', 'logins']);
+const uncounted = new Set<RequestClass>(['probes', 'logins']);
 
 /**
  * Rate limits do not apply to staff, who must be able to undo them, to payment callbacks and sales partners, which share
  * an address, nor to probes, because a refused probe would restart the gateway. Logins have limits of their own, which a neighbour
- * behind the same address cannot use up.
+ * behind the same address cannot use up. A shop's server isn't limited either, but the customers for whom it places orders are.
  */
 export function limitedRoute({ id, path }: Pick<Operation, 'id' | 'path'>): LimitedRoute {
   const isPartner = path.startsWith('/v1/partners/');
-  const kind = path.startsWith('/v1/admin/') ? 'staff' : isPartner ? 'payments' : (classes[id] ?? 'reads');
+  const isAdmin = path.startsWith('/v1/admin/');
+  const kind = classes[id] ?? (isAdmin ? 'staff' : isPartner ? 'payments' : 'reads');
   return {
     kind,
-    counted: !uncounted.has(kind) && id !== 'receivePaymentCallback' && !isPartner,
+    counted: !uncounted.has(kind) && id !== 'receivePaymentCallback' && !isPartner && !isAdmin,
     defers: id === 'createReservation',
   };
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { accountKeyOf, isStaffOrMerchant, personKey, type Refusal } from '@floodgate/contracts';
-import { ClientAddresses } from './client-address.js';
+import { ClientAddresses, countedAddress } from './client-address.js';
 import type { Incoming } from '../http/incoming.js';
 import { Switches } from '../switches/switches.js';
 import { rateLimited, type Limited } from '../http/rate-limited.js';
@@ -54,19 +54,40 @@ export class RequestLimits {
     return this.check('account', key, perMinute, { route, request, mayHold });
   }
 
+  /**
+   * Counts a request from a shop's server against the customer that it names. Each shop has its own buckets, because it could name
+   * anybody.
+   * @returns the exceeded limit, if any
+   */
+  countCustomer(merchantId: string, accountId: string, address: string): Limited | null {
+    return (
+      this.count('ip', accountKeyOf(countedAddress(address), merchantId)) ??
+      this.count('account', accountKeyOf(personKey(accountId), merchantId))
+    );
+  }
+
+  private count(scope: 'ip' | 'account', key: string): Limited | null {
+    const perMinute = this.switches.values[`limits.${scope}.requests-per-minute`];
+    if (perMinute === 0) return null;
+    const waitMs = this.buckets[scope].served.take(
+      key,
+      perMinute,
+      this.switches.values[`limits.${scope}.burst`],
+      this.now(),
+    );
+    return waitMs === 0 ? null : { scope, waitMs };
+  }
+
   private check(
     scope: 'ip' | 'account',
     key: string,
     perMinute: number,
     { route, request, mayHold }: { route: LimitedRoute; request: Incoming; mayHold: MayHold },
   ): Refusal | null {
+    const limited = this.count(scope, key);
+    if (!limited) return null;
     const burst = this.switches.values[`limits.${scope}.burst`];
-    const { served, marked } = this.buckets[scope];
-    const nowMs = this.now();
-    const waitMs = served.take(key, perMinute, burst, nowMs);
-    if (waitMs === 0) return null;
-    const limited = { scope, waitMs };
-    const isFlood = !route.defers || marked.take(key, perMinute, burst, nowMs) > 0;
+    const isFlood = !route.defers || this.buckets[scope].marked.take(key, perMinute, burst, this.now()) > 0;
     if (isFlood && !(route.defers && mayHold(request))) return rateLimited(limited);
     request.limited ??= limited;
     return null;

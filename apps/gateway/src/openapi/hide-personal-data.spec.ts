@@ -73,7 +73,17 @@ describe('keys and roles that may not see recipients', () => {
       for (const field of fieldsWithAddress(JSON.parse(response))) fields.add(field);
     }
     const ofStaff = ['merchantId', 'submittedBy', 'approvedBy', 'proposedBy', 'createdBy', 'undoBy', 'actor'];
-    const ofMerchants = ['activityTitle', 'seller', 'reference', 'code', 'codes', 'pin', 'errors'];
+    const ofMerchants = [
+      'activityTitle',
+      'seller',
+      'reference',
+      'orderNumber',
+      'shopOrderNumber',
+      'code',
+      'codes',
+      'pin',
+      'errors',
+    ];
     const { SaleInput, SaleItemInput } = document.components.schemas as Record<string, { properties: object }>;
     const ofSales = Object.keys({ ...SaleInput!.properties, ...SaleItemInput!.properties }).filter(
       (name) => !['audience', 'recipient', 'items', 'id'].includes(name),
@@ -83,7 +93,7 @@ describe('keys and roles that may not see recipients', () => {
   });
 
   it('get none in a refusal', async () => {
-    const refusal = refuse('INVALID_TRANSITION', because('payment-reference-not-found', { reference: `<${mail}>` }), {
+    const refusal = refuse('INVALID_TRANSITION', because('payment-reported-otherwise', { reported: `<${mail}>` }), {
       accountId: mail,
     });
     for (const { operation, actor } of calls)

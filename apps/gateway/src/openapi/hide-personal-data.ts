@@ -24,6 +24,8 @@ const openFields: ReadonlySet<string> = new Set([
   'activityTitle',
   'seller',
   'reference',
+  'orderNumber',
+  'shopOrderNumber',
   'code',
   'pin',
   // Accounts of staff.

@@ -31,9 +31,9 @@ it.each([
   ['AudienceInput', 'accounts'],
   ['AudienceImport', 'accounts'],
 ])('%s reads address lines, keeps IDs, and names the entry that it cannot read', (schema, field) => {
-  const body = { [field]: [`"Müller, Ann" <${ann}>; ${bo}`, 'tenant;7, x', `exact:<${cy}>`] };
+  const body = { [field]: [`"Müller, Ann" <${ann}>; ${bo}`, 'tenant;7', `exact:<${cy}>`] };
   expect(checkOf(schema)(body)).toEqual([]);
-  expect(body[field]).toEqual([ann, bo, 'tenant;7, x', `<${cy}>`]);
+  expect(body[field]).toEqual([ann, bo, 'tenant;7', `<${cy}>`]);
   expect(checkOf(schema)({ [field]: [`Änn <${ann}>; ${bo}`, `Dee Fox; Cy <${cy}>`] })).toMatchObject([
     { path: `/${field}/1`, reason: 'accounts-unreadable' },
   ]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { z } from 'zod';
-import { apiName, inputShape, itemTerms, saleTerms, type Term, type Terms } from '@floodgate/contracts';
+import { apiName, defaultTerms, inputShape, itemTerms, saleTerms, type Term, type Terms } from '@floodgate/contracts';
 import { placesIn, pointerOf } from '../testing/schema-places.js';
 import { document, type JsonSchema } from './openapi-document.js';
 
@@ -28,11 +28,22 @@ const isRequired = (term: Term): boolean => !term.input.safeParse(undefined).suc
 const namesIn = (terms: Terms, test: (term: Term) => boolean = () => true): Set<string> =>
   new Set(Object.entries(terms).flatMap(([name, term]) => (test(term) ? [apiName(name)] : [])));
 
+const newShop = { saved: {}, hasOwnCheckout: false, notifiesWinners: true };
+const [forGoods, forVouchers] = (['goods', 'voucher'] as const).map(
+  (kind) => new Map(Object.entries(defaultTerms({ type: 'queue', payment: 'online', kind }, newShop))),
+);
+
+/** What a new sale gets, or null if that depends on its items. */
+function defaultOf(field: string, term: Term): unknown {
+  if (forGoods!.get(field) !== forVouchers!.get(field)) return null;
+  return forGoods!.get(field) ?? term.read(undefined, { opensAtMs: 0 }) ?? null;
+}
+
 /** The values of a choice and its default. */
-function choiceOf(term: Term) {
+function choiceOf(field: string, term: Term) {
   const { enum: words, anyOf } = z.toJSONSchema(term.input, { io: 'input' });
   const values = words ?? anyOf?.[0]?.enum;
-  const fallback = values && !isRequired(term) ? term.read(undefined, { opensAtMs: 0 }) : null;
+  const fallback = values && !isRequired(term) ? defaultOf(field, term) : null;
   return { values, fallback };
 }
 
@@ -42,8 +53,9 @@ const choiceIn = (field: z.infer<typeof fieldSchema>) => ({
   fallback: /`([\w-]+)` \(the default\)/.exec(field.description ?? '')?.[1] ?? null,
 });
 
-/** `payment` follows from `collectBy`. */
-const noTerms = ['items', 'payment'];
+const noTerms = ['items', 'codes'];
+/** Every sale has these terms, but the server fills them in. */
+const filledIn = new Set(['merchantId', 'mode', 'limits', 'challenge', 'paymentWindowSeconds']);
 const setByPlatform = ['SaleInput', 'SaleItemInput']
   .flatMap((name) => schemaOf(name).fields)
   .flatMap(({ field, type }) => (type === 'SetByPlatform' ? [field] : []));
@@ -59,7 +71,7 @@ describe.each<[string, Terms]>([
   const fields = schemaOf(name).fields.filter(({ field }) => ![...noTerms, ...setByPlatform].includes(field));
 
   it('has the declared terms, with their values and defaults', () => {
-    const declared = Object.entries(terms).map(([field, term]) => [apiName(field), choiceOf(term)] as const);
+    const declared = Object.entries(terms).map(([field, term]) => [apiName(field), choiceOf(field, term)] as const);
     expect(new Map(fields.map((one) => [one.field, choiceIn(one)]))).toEqual(new Map(declared));
   });
 });
@@ -69,7 +81,7 @@ it.each<[string, Terms]>([
   ['SaleItemInput', itemTerms],
 ])('the schema %s requires the terms without a default', (name, terms) => {
   const required = schemaOf(name).required.filter((field) => !noTerms.includes(field));
-  expect(new Set(required)).toEqual(namesIn(terms, isRequired));
+  expect(new Set(required)).toEqual(namesIn(terms, isRequired).difference(filledIn));
 });
 
 /** Each upper limit in a schema, as `/title maxLength 500`. zod limits every integer to the safe ones, which says nothing. */

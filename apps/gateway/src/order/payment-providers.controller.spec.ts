@@ -10,6 +10,7 @@ const sales = [
   aSale({ saleId: 'yuan', currency: 'CNY' }),
   aSale({ saleId: 'euros', currency: 'EUR' }),
   aSale({ saleId: 'pickup', currency: 'GBP', collectByMs: Date.now() + 3_600_000 }),
+  aSale({ saleId: 'shop', currency: 'GBP', payment: 'shop' }),
 ];
 let gateway: Gateway;
 beforeAll(async () => {
@@ -22,7 +23,7 @@ it("names the providers of each sale's currency, and asks the order service once
   const responses = await Promise.all(
     [...sales, ...sales].map(({ saleId }) => callOperation(gateway.app, 'listPaymentProviders', { path: { saleId } })),
   );
-  const providers = [['alipay', 'stripe'], ['stripe'], []];
+  const providers = [['alipay', 'stripe'], ['stripe'], [], []];
   expect(responses.map(({ json }) => json.providers)).toEqual([...providers, ...providers]);
   expect(client.count('list-payment-providers')).toBe(2);
 });

@@ -29,7 +29,8 @@ export class PaymentProvidersController {
   async listPaymentProviders({ path }: Call<'listPaymentProviders'>): Promise<OperationResult> {
     const sale = await this.catalogue.find(path.saleId);
     if (isRefusal(sale)) return sale;
-    const response = sale.collectByMs === undefined ? await this.providersFor(sale.currency) : { providers: [] };
+    const isPaidHere = sale.collectByMs === undefined && sale.payment !== 'shop';
+    const response = isPaidHere ? await this.providersFor(sale.currency) : { providers: [] };
     return isRefusal(response) ? response : { ...accept(response), headers: cachedFor(60) };
   }
 

@@ -4,7 +4,8 @@ import { currentSpan, orderAttributes } from '@floodgate/platform';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { checkoutSeconds, observeWait } from '../metrics.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
-import { Services } from '../services.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
+import { isRefusal, Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';
 
 /**
@@ -23,6 +24,7 @@ export class PaymentsService {
     private readonly services: Services,
     private readonly reader: ReservationReader,
     private readonly addresses: MailAddresses,
+    private readonly catalogue: SaleCatalogue,
   ) {}
 
   async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<OperationResult> {
@@ -38,6 +40,7 @@ export class PaymentsService {
       returnUrl: body.returnUrl ?? null,
       language: body.language,
       mail: this.addresses.of(saleId, actor.accountId).mail ?? undefined,
+      ...((await this.lacksAddress(saleId, rid)) && { lacksAddress: true }),
     });
     observeWait(checkoutSeconds, sinceMs, started);
     if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
@@ -52,6 +55,16 @@ export class PaymentsService {
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
     const progress = await this.services.request('check-payment', { rid, accountId: actor.accountId });
     return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(rid, actor.accountId);
+  }
+
+  /** While fulfilment is down, nobody can save an address. That must not cost buyers their orders, so they are asked after paying. */
+  private async lacksAddress(saleId: string, rid: string): Promise<boolean> {
+    const sale = this.catalogue.get(saleId);
+    if (sale && sale.recipient !== 'address') return false;
+    const stored = await this.services.request('has-recipient', { rid });
+    if (isRefusal(stored)) return false;
+    // The catalogue forgets a sale some days after its end.
+    return !stored.hasRecipient && (sale?.recipient ?? stored.asked) === 'address';
   }
 
   private async notPayableYet(rid: string, accountId: string): Promise<OperationResult> {

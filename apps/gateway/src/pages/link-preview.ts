@@ -1,4 +1,5 @@
 import { isRehearsal, wholePictureUrl, type SaleDocument } from '@floodgate/contracts';
+import escapeHtml from 'escape-html';
 import { offerOf } from '../sale/public-sale.js';
 
 /** Chat apps and search engines show no more of a description. */
@@ -23,10 +24,10 @@ export function withPreview(html: string, sale: SaleDocument, publicUrl: string 
     image: imageUrl === null ? undefined : wholePictureUrl(imageUrl, 'share.jpg', publicUrl),
   };
   const tags = [
-    `<title>${escaped([sale.title, sale.shop?.name].filter(Boolean).join(' · '))}</title>`,
-    `<meta name="description" content="${escaped(description)}">`,
+    `<title>${escapeHtml([sale.title, sale.shop?.name].filter(Boolean).join(' · '))}</title>`,
+    `<meta name="description" content="${escapeHtml(description)}">`,
     ...Object.entries(properties).flatMap(([name, text]) =>
-      text ? [`<meta property="og:${name}" content="${escaped(text)}">`] : [],
+      text ? [`<meta property="og:${name}" content="${escapeHtml(text)}">`] : [],
     ),
     `<meta name="twitter:card" content="${properties.image ? 'summary_large_image' : 'summary'}">`,
   ];
@@ -46,6 +47,3 @@ function shortened(text: string): string {
     ? `${characters.slice(0, descriptionLengthMax - 1).join('')}…`
     : characters.join('');
 }
-
-const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-export const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => entities[character]!);

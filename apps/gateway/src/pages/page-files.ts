@@ -5,13 +5,14 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import type { SaleDocument } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import escapeHtml from 'escape-html';
 import { cachedFor, cachedForever, neverCached } from '../http/caching.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { PreparedResponse } from '../http/prepared-response.js';
 import { SaleParts } from '../sale/sale-parts.js';
 import { withDescription, withStock } from './embedded-description.js';
-import { escaped, hasPreview, withPreview } from './link-preview.js';
+import { hasPreview, withPreview } from './link-preview.js';
 
 const htmlType = 'text/html; charset=utf-8';
 const previewFile = 'preview.html';
@@ -62,7 +63,7 @@ export class PageFiles {
     if (!isBuilt(CONSOLE_DIR)) return;
     serveFolder(server, CONSOLE_DIR, '/console/');
     // The links that merchants share lead to the buyers' host, which may not be the console's.
-    const shop = PUBLIC_URL ? `<meta name="floodgate-shop" content="${escaped(new URL(PUBLIC_URL).origin)}">` : '';
+    const shop = PUBLIC_URL ? `<meta name="floodgate-shop" content="${escapeHtml(new URL(PUBLIC_URL).origin)}">` : '';
     const html = htmlIn(CONSOLE_DIR).replace('<title>', () => `${shop}<title>`);
     const page = pageOf(html, consolePolicy(html, this.config.LOGIN_ISSUER));
     const options = { config: { outside: '/console/*' } };

@@ -28,7 +28,7 @@ export class QueueRoute implements RushRoute {
     this.get = endpoints.of(reads, (call) => entries.get(call));
   }
 
-  saleIdOf(raw: IncomingMessage): string | null {
+  idOf(raw: IncomingMessage): string | null {
     return puts.saleIdOf(raw) ?? reads.saleIdOf(raw);
   }
 
@@ -37,7 +37,7 @@ export class QueueRoute implements RushRoute {
   }
 
   /** Unlike a reservation, an entry is never refused for having waited too long, because its retry would get a worse rank. */
-  serve({ raw, response, saleId, atMs }: Arrival): Served {
+  serve({ raw, response, id: saleId, atMs }: Arrival): Served {
     const isRead = raw.method === 'GET';
     if (unreadableStatus(raw) !== null || (isRead ? hasBody(raw) : !puts.hasPlainBody(raw))) return 'unusual';
     (isRead ? this.get : this.put)(new DirectRequest(raw, { saleId }, 0, atMs), response);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { StopPage } from '@floodgate/contracts';
-import { escaped } from '../pages/link-preview.js';
+import escapeHtml from 'escape-html';
 
 /** The colours of the mails. */
 const style = `
@@ -28,16 +28,16 @@ export const stopPageHeaders = {
 
 /** The page needs no script, and no storefront. Its form posts to its own address. */
 export const stopPageHtml = ({ language, heading, text, button }: StopPage): string => `<!doctype html>
-<html lang="${escaped(language)}">
+<html lang="${escapeHtml(language)}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta name="robots" content="noindex">
-<title>${escaped(heading)}</title>
+<title>${escapeHtml(heading)}</title>
 <style>${style}</style>
 <main>
-<h1>${escaped(heading)}</h1>
-<p>${escaped(text)}</p>
-${button === null ? '' : `<form method="post"><button>${escaped(button)}</button></form>`}
+<h1>${escapeHtml(heading)}</h1>
+<p>${escapeHtml(text)}</p>
+${button === null ? '' : `<form method="post"><button>${escapeHtml(button)}</button></form>`}
 </main>
 </html>
 `;

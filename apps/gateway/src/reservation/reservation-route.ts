@@ -42,7 +42,7 @@ export class ReservationRoute implements RushRoute {
     return this.reserveItems.waitingCount;
   }
 
-  saleIdOf(raw: IncomingMessage): string | null {
+  idOf(raw: IncomingMessage): string | null {
     return reservations.saleIdOf(raw);
   }
 
@@ -50,7 +50,7 @@ export class ReservationRoute implements RushRoute {
     return null;
   }
 
-  serve({ raw, response, saleId }: Arrival, waitedMs: number): Served {
+  serve({ raw, response, id: saleId }: Arrival, waitedMs: number): Served {
     if (!this.switches.values['reservations.enabled'] || unreadableStatus(raw) !== null) return 'unusual';
     const late = waitedMs === Infinity ? tooManyAttempts() : null;
     const refusal = this.early.refusalFor(saleId, rawHeader(raw.rawHeaders, 'authorization'), late);

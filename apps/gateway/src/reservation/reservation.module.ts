@@ -34,6 +34,6 @@ import { SeckillClient } from './seckill.client.js';
       inject: [gatewayConfigToken],
     },
   ],
-  exports: [Receipts, ReservationRoute],
+  exports: [Receipts, ReservationRoute, ReserveItems],
 })
 export class ReservationModule {}

@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import {
+  accept,
   hash32,
   laneOf,
   packItems,
@@ -12,14 +13,17 @@ import {
   deriveRid,
   type AttemptResult,
   type BuyerAttempt,
+  type ItemQuantity,
+  type Money,
+  type Outcome,
   type QueueSnapshot,
   type RaffleEntryView,
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
 import { currentSpan, isoTime, orderAttributes } from '@floodgate/platform';
-import { ClientAddresses } from '../limits/client-address.js';
-import { Gates, type GateVerdict } from '../admission/gates.js';
+import { addressHash, ClientAddresses } from '../limits/client-address.js';
+import { Gates, type GateInput, type GateVerdict } from '../admission/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
 import { nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
 import { QueueSnapshots, servedUpToRank } from '../sale-cache/queue-snapshots.js';
@@ -31,6 +35,25 @@ import { SeckillClient } from './seckill.client.js';
 
 /** A validated request, from Fastify or from the rush listener. */
 export type ReservationCall = DirectCall<'createReservation'>;
+
+/** A request for units, from the buyer or from the shop's server. */
+export interface UnitRequest extends GateInput {
+  /** The reservation's ID, which a retry repeats. It is a function because most requests are refused before it is needed. */
+  rid: () => string;
+  /** The buyer's IP address, which only a sale with a limit per address needs. */
+  address: () => string;
+  items: readonly ItemQuantity[];
+  maxTotal: Money | undefined;
+  shopOrderNumber?: string;
+  /** How long the request has waited in this gateway. */
+  waitedMs: number | undefined;
+}
+
+/** Units that Redis holds, either since this attempt or since the one that it repeats. */
+export interface Reserved {
+  attempt: BuyerAttempt;
+  result: AttemptResult;
+}
 
 interface ReceiptContent {
   rid: string;
@@ -93,31 +116,43 @@ export class ReserveItems {
     const saleId = call.path.saleId;
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
     if (isRefusal(document)) return document;
-    const notReady = this.gates.ready(document, call.actor.accountId);
+    const { actor, headers, body, request } = call;
+    const result = await this.take(document, {
+      rid: () => deriveRid(saleId, document.ridSecret, actor.accountId, headers['idempotency-key'] ?? ''),
+      accountId: actor.accountId,
+      address: () => this.addresses.of(request),
+      entrance: { way: 'direct', entryToken: body.entryToken },
+      items: body.items,
+      maxTotal: body.maxTotal,
+      limited: request.limited,
+      waitedMs: request.waitedMs,
+    });
+    return result.ok ? this.accepted(result.value) : result;
+  }
+
+  /** The part that a buyer's own request shares with one from a shop's server. */
+  async take(document: SaleDocument, request: UnitRequest): Promise<Outcome<Reserved>> {
+    const { accountId, items } = request;
+    const notReady = this.gates.ready(document, accountId);
     // Only a sale with an audience can return a promise here. The others skip the cost of an `await`.
     const refusal =
-      refusalForCurrency(document, call.body.maxTotal) ??
+      refusalForCurrency(document, request.maxTotal) ??
       (notReady instanceof Promise ? await notReady : notReady) ??
       this.sales.refusalWithoutLanes(document) ??
-      this.sales.refusalForItems(document, call.actor.accountId, call.body.items);
+      this.sales.refusalForItems(document, accountId, items);
     if (refusal) return refusal;
-    const {
-      actor: { accountId },
-      body: { entryToken },
-      request: { limited },
-    } = call;
-    const checked = this.gates.check(document, { accountId, entryToken, limited });
-    const localRefusal = this.localRefusal(document, call, checked);
+    const checked = this.gates.check(document, request);
+    const localRefusal = this.localRefusal(document, request, checked);
     if (localRefusal) {
       this.gates.refused(document, accountId, checked.gate);
       return localRefusal;
     }
-    const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
-    const attempt = this.attemptOf(document, call, verdict);
+    const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, request) ?? checked) : checked;
+    const attempt = attemptOf(document, request, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid, ...orderAttributes(attempt.rid) });
-    const result = await this.seckill.reserve(saleId, laneOf(document, accountId), attempt, call.request.waitedMs);
+    const result = await this.seckill.reserve(document.saleId, laneOf(document, accountId), attempt, request.waitedMs);
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
-    return this.respond(document, attempt, { ...result, verdict });
+    return this.outcomeOf(document, attempt, { ...result, verdict });
   }
 
   /**
@@ -126,13 +161,13 @@ export class ReserveItems {
    */
   private localRefusal(
     document: SaleDocument,
-    { actor, body }: ReservationCall,
+    { accountId, items }: UnitRequest,
     { gate, refusal }: GateVerdict,
   ): Refusal | null {
     if (gate === 'clear' || !this.sales.sellsForSure(document)) return null;
-    if (gate !== 'entry-token-forged' && this.mayHaveReserved(document.saleId, actor.accountId)) return null;
+    if (gate !== 'entry-token-forged' && this.mayHaveReserved(document.saleId, accountId)) return null;
     const unknown = gate.startsWith('rate-')
-      ? body.items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId))
+      ? items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId))
       : undefined;
     return unknown ? itemNotFound(unknown.itemId) : refusal;
   }
@@ -141,7 +176,7 @@ export class ReserveItems {
    * Returns a verdict if the order would cost more than the buyer accepts. Seckill still gets the attempt, because it may be the replay
    * of one that was made at the earlier price. Otherwise it takes no units, and does not use the buyer's rank.
    */
-  private priceVerdict(document: SaleDocument, { body: { items, maxTotal } }: ReservationCall): GateVerdict | null {
+  private priceVerdict(document: SaleDocument, { items, maxTotal }: UnitRequest): GateVerdict | null {
     if (!maxTotal) return null;
     const { amount } = this.sales.catalogue.costOf(document, items);
     if (amount <= maxTotal.amount) return null;
@@ -152,31 +187,15 @@ export class ReserveItems {
     return this.sales.saleCache.isAdmitted(saleId, hash32(accountId));
   }
 
-  private attemptOf(
-    document: SaleDocument,
-    { actor, headers, body, request }: ReservationCall,
-    { gate }: GateVerdict,
-  ): BuyerAttempt {
-    const { saleId, ridSecret } = document;
-    return {
-      rid: deriveRid(saleId, ridSecret, actor.accountId, headers['idempotency-key'] ?? ''),
-      accountId: actor.accountId,
-      ipHash: document.limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret),
-      gate,
-      items: packItems(body.items),
-      maxTotal: body.maxTotal?.amount,
-    };
-  }
-
-  private respond(document: SaleDocument, attempt: BuyerAttempt, result: CheckedResult): OperationResult {
+  private outcomeOf(document: SaleDocument, attempt: BuyerAttempt, result: CheckedResult): Outcome<Reserved> {
     if (resultsThatMayHoldUnits.has(result.word))
       this.sales.saleCache.noteAdmitted(document.saleId, hash32(attempt.accountId));
-    if (result.word === 'reserved' || result.word === 'replayed') return this.accepted(attempt, result);
+    if (result.word === 'reserved' || result.word === 'replayed') return accept({ attempt, result });
     if (result.word === 'waits') return behindQueue(this.queues.of(document.saleId));
     return refusalOf(document, attempt, result, this.sales.clock.nowOrLocalMs());
   }
 
-  private accepted(attempt: BuyerAttempt, { word, number = 0, reservedAtMs = 0 }: AttemptResult): OperationResult {
+  private accepted({ attempt, result: { word, number = 0, reservedAtMs = 0 } }: Reserved): OperationResult {
     const { rid: reservationId, accountId, items } = attempt;
     const value = {
       reservationId,
@@ -193,6 +212,19 @@ export class ReserveItems {
 
 interface CheckedResult extends AttemptResult {
   verdict: GateVerdict;
+}
+
+function attemptOf(document: SaleDocument, request: UnitRequest, { gate }: GateVerdict): BuyerAttempt {
+  const { accountId, items, maxTotal, shopOrderNumber } = request;
+  return {
+    rid: request.rid(),
+    accountId,
+    ipHash: document.limits.perIp === null ? '' : addressHash(request.address(), document.ridSecret),
+    gate,
+    items: packItems(items),
+    maxTotal: maxTotal?.amount,
+    shopOrderNumber,
+  };
 }
 
 /** After one of these results, a retry must reach seckill, which replays the original response. */

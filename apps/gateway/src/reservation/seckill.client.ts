@@ -10,6 +10,7 @@ import {
   RequestClient,
   RequestError,
 } from '@floodgate/platform';
+import QuickLRU from 'quick-lru';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { attemptsWaiting, reserveSeconds } from '../metrics.js';
 
@@ -39,6 +40,7 @@ export const batching = {
   responseTimeoutMs: 2_500,
 } as const;
 
+/** More than the lanes that are busy at once. The attempts of a forgotten lane still get their results. */
 const lanesMax = 1_000;
 const logger = createLogger('seckill-client');
 
@@ -52,7 +54,7 @@ interface Sent {
 /** Sends reservation attempts to seckill: the first of a lane at once, later ones in batches. */
 @Injectable()
 export class SeckillClient {
-  private readonly lanes = new Map<string, Batcher<Sent, AttemptResult>>();
+  private readonly lanes = new QuickLRU<string, Batcher<Sent, AttemptResult>>({ maxSize: lanesMax });
   /** The round-trip time of the last batch. */
   private tookMs = 0;
 
@@ -86,7 +88,6 @@ export class SeckillClient {
     const key = `${saleId}:${lane}`;
     let batcher = this.lanes.get(key);
     if (!batcher) {
-      if (this.lanes.size >= lanesMax) this.lanes.clear(); // Attempts under way still get their results.
       batcher = new Batcher((batch) => this.send(saleId, lane, batch), {
         sizeMax: batching.attemptsPerBatchMax,
         sizeEarly: batching.attemptsPerEarlyBatch,

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { StockUpdate, LaneUpdate, SaleDocument } from '@floodgate/contracts';
+import QuickLRU from 'quick-lru';
 import { saleCacheCurrent } from '../metrics.js';
 import { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
@@ -22,7 +23,8 @@ export interface CachedSale {
 @Injectable()
 export class SaleCache {
   private readonly sales = new Map<string, CachedSale>();
-  private readonly lastSeq = new Map<string, number>();
+  /** Only a few instances broadcast at the same time. The limit drops the entries of stopped processes. */
+  private readonly lastSeq = new QuickLRU<string, number>({ maxSize: 64 });
   /** Number of gaps in the broadcasts. The start counts as the first gap, because the sale cache is empty then. */
   private gaps = 1;
   private gapsClosed = 0;
@@ -49,8 +51,6 @@ export class SaleCache {
     this.newestMs = Math.max(this.newestMs, message.atMs);
     const last = this.lastSeq.get(message.source);
     let complete = message.seq === (last ?? NaN) + 1 || message.lanes.every((lane) => lane.whole);
-    // Only a few instances broadcast at the same time. Clearing the map drops the entries of stopped processes.
-    if (last === undefined && this.lastSeq.size >= 64) this.lastSeq.clear();
     this.lastSeq.set(message.source, message.seq);
     for (const lane of message.lanes) complete = this.applyLane(lane) && complete;
     if (!complete) this.gaps++;

@@ -38,13 +38,15 @@ export function viewOf(
   itemIds: ReadonlySet<string> | null,
 ) {
   const summary = summaryOf(document, lanes, nowMs);
+  const awaitsLeftovers = document.leftoversFrom !== undefined && ['APPROVED', 'ARMED'].includes(summary.state);
   const asOfMs = lanes.length === 0 ? nowMs : Math.min(...lanes.map((lane) => lane.atMs));
   return {
     ...summary,
     ...presentationOf(document),
     items: itemsOf(document, itemIds).map((item) => {
       const { remaining, ...rest } = stockOf(item, lanes, isOver(summary) ? null : { document, nowMs });
-      return { ...describedItem(item, document.currency), remaining, soldOut: remaining === 0, ...rest };
+      const soldOut = remaining === 0 && !awaitsLeftovers;
+      return { ...describedItem(item, document.currency), remaining, soldOut, ...rest };
     }),
     asOf: isoTime(asOfMs),
   };

@@ -7,6 +7,7 @@ import {
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
+import QuickLRU from 'quick-lru';
 import { cachedFor, neverCached } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
 import { Audiences } from '../admission/audience/audiences.js';
@@ -20,15 +21,15 @@ import { SaleSearch } from './sale-search.js';
 
 /** Everybody reads the list in the opening minute, so callers share a response for this long, unless a sale changes. */
 const reusedMs = 200;
-/** Callers can invent parameters. With more different answers than this, the older ones are dropped. */
-const responsesMax = 1_000;
+/** Callers can invent parameters. quick-lru keeps up to twice as many responses. */
+const responsesMax = 500;
 /** Short, because a pause must be visible within a second. A member of an audience gets another list. */
 const publicList = { ...cachedFor(1), vary: 'accept-encoding, authorization' };
 
 /** The public list of sales. */
 @Controller()
 export class SaleListController {
-  private responses = new Map<string, Tagged & { untilMs: number }>();
+  private readonly responses = new QuickLRU<string, Tagged & { untilMs: number }>({ maxSize: responsesMax });
   private revision = -1;
 
   constructor(
@@ -64,7 +65,7 @@ export class SaleListController {
 
   private sharedResponse(request: PageRequest, words: unknown): Tagged | Refusal {
     const { revision } = this.sales.catalogue;
-    if (revision !== this.revision || this.responses.size >= responsesMax) this.responses.clear();
+    if (revision !== this.revision) this.responses.clear();
     this.revision = revision;
     const key = JSON.stringify([request.merchantId, request.activityId, request.limit, request.cursor, words]);
     const known = this.responses.get(key);

@@ -157,6 +157,15 @@ describe('the list of sales', () => {
       expect((await call(operation, { path: { saleId: 'First' } })).json).toMatchObject({ activityId: 'Hours' });
   });
 
+  it('shows no item as sold out while its session waits for leftovers', async () => {
+    const upcoming = aSale({ state: 'APPROVED', opensAtMs: Date.now() + hour, closesAtMs: Date.now() + 2 * hour });
+    const items = upcoming.items.map((item) => ({ ...item, quota: 0 }));
+    publish({ ...upcoming, items, saleId: 'Empty' }, null);
+    publish({ ...upcoming, items, saleId: 'Sharing', leftoversFrom: 'Open' }, null);
+    const isSoldOut = async (saleId: string) => (await call('getSale', { path: { saleId } })).json.items[0].soldOut;
+    expect([await isSoldOut('Empty'), await isSoldOut('Sharing')]).toEqual([true, false]);
+  });
+
   it('omits sales that were withdrawn before they opened, also after their opening time', async () => {
     gateway.catalogue.changed({ saleId: 'Later', version: 9, state: 'WITHDRAWN', neverOpened: true });
     gateway.catalogue.changed({ saleId: 'Open', version: 9, state: 'WITHDRAWN' });

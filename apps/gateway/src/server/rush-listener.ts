@@ -10,6 +10,7 @@ import { turnLimits } from '../direct/turn-limits.js';
 import { RequestScheduler } from '../direct/request-scheduler.js';
 import { PaymentRoutes } from '../order/payment-routes.js';
 import { QueueRoute } from '../queue/queue-route.js';
+import { ShopOrderRoute } from '../shop-order/shop-order-route.js';
 import { PublicReads } from './public-reads.js';
 
 /** Serves a request when its turn comes. @returns false if that took almost no time, as with a refusal from memory */
@@ -24,7 +25,7 @@ type Scheduler = RequestScheduler<PendingRequest, LowPriority>;
  *
  * Under overload, requests are served in this order:
  * 1. Payments and providers' webhooks, which never wait here.
- * 2. Reservations and queue entries.
+ * 2. Reservations, shops' orders and queue entries.
  * 3. Polls, pages and requests for entry tokens, each at a limited rate.
  */
 @Injectable()
@@ -36,11 +37,12 @@ export class RushListener {
   constructor(
     private readonly payments: PaymentRoutes,
     private readonly reservations: ReservationRoute,
+    shopOrders: ShopOrderRoute,
     queueEntries: QueueRoute,
     entryTokens: EntryTokenRoute,
     private readonly reads: PublicReads,
   ) {
-    this.routes = [reservations, queueEntries, entryTokens];
+    this.routes = [reservations, queueEntries, entryTokens, shopOrders];
     this.responses = payments.responses;
   }
 
@@ -93,9 +95,9 @@ export class RushListener {
 
   private scheduleRoute(scheduler: Scheduler, raw: IncomingMessage, response: ServerResponse): boolean {
     for (const route of this.routes) {
-      const saleId = route.saleIdOf(raw);
-      if (saleId === null) continue;
-      const arrival = { raw, response, saleId, atMs: performance.now() };
+      const id = route.idOf(raw);
+      if (id === null) continue;
+      const arrival = { raw, response, id, atMs: performance.now() };
       const serve: PendingRequest = (waitedMs) =>
         this.guarded(raw, response, () => {
           if (raw.destroyed) return false; // The client has disconnected.

@@ -10,6 +10,7 @@ import { QueueModule } from '../queue/queue.module.js';
 import { RaffleModule } from '../raffle/raffle.module.js';
 import { ReservationModule } from '../reservation/reservation.module.js';
 import { SaleModule } from '../sale/sale.module.js';
+import { ShopOrderModule } from '../shop-order/shop-order.module.js';
 import { StatusModule } from '../status/status.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
 import { SaleCacheConsumer } from './sale-cache.consumer.js';
@@ -32,6 +33,7 @@ import { SaleReads } from './sale-reads.js';
     ReservationModule,
     SaleCacheModule,
     SaleModule,
+    ShopOrderModule,
     StatusModule,
     SwitchesModule,
   ],

@@ -7,6 +7,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { Admission } from '../admission/admission.js';
 import { RefusalReport } from '../admission/refusal-report.js';
+import { BuyerRequests } from '../http/buyer-requests.js';
 import { httpsAddressOf } from '../http/https-redirect.js';
 import { readJsonBody, type JsonBody } from '../http/json-body.js';
 import { bodyBytesDefault } from '../openapi/openapi-document.js';
@@ -74,6 +75,8 @@ export function configureServer(app: NestFastifyApplication): void {
   const uploads = app.get(UploadAdmission);
   const routes = app.get(ServedRoutes);
   const report = app.get(RefusalReport);
+  const buyerRequests = app.get(BuyerRequests);
+  server.decorateRequest('refusal', null);
   server.decorateRequest('actor', null as never);
   server.decorateRequest('call', null as never);
   server.decorateRequest('limited', null);
@@ -97,6 +100,7 @@ export function configureServer(app: NestFastifyApplication): void {
     allowSlowBodies(route);
     uploads.apply(route);
     report.apply(route);
+    buyerRequests.apply(route);
     routes.add(route);
   });
   app.get(PageFiles).serve(server);

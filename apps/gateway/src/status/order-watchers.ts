@@ -3,7 +3,7 @@ import type { MessageBody } from '@floodgate/contracts';
 
 type Listener = (version: number) => void;
 
-/** Notifies streams that an order has changed. */
+/** Notifies streams and waiting requests that an order has changed. */
 @Injectable()
 export class OrderWatchers {
   private readonly listeners = new Map<string, Set<Listener>>();
@@ -16,6 +16,19 @@ export class OrderWatchers {
       watching.delete(listener);
       if (watching.size === 0 && this.listeners.get(rid) === watching) this.listeners.delete(rid);
     };
+  }
+
+  /** Resolves at the next event about this order, or after `waitMaxMs`, because events can get lost. */
+  nextChange(rid: string, waitMaxMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const finish = (): void => {
+        clearTimeout(timer);
+        unwatch();
+        resolve();
+      };
+      const timer = setTimeout(finish, waitMaxMs);
+      const unwatch = this.watch(rid, finish);
+    });
   }
 
   hear({ orders }: MessageBody<'order.created'>): void {

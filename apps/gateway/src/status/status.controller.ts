@@ -61,9 +61,9 @@ export class StatusController {
       return { ok: true, value: { ...explained.value, ...(await this.explainRank(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
     if (hasRight(actor, 'see')) {
-      const reported = await this.explainToStaff(rid, actor);
+      const forStaff = await this.explainToStaff(rid, actor);
       // Staff who also buy may ask about their own reservation, which has no order yet.
-      if (reported.ok || reported.code !== 'NOT_FOUND' || !hasRight(actor, 'buy')) return reported;
+      if (forStaff.ok || forStaff.code !== 'NOT_FOUND' || !hasRight(actor, 'buy')) return forStaff;
     }
     const held = await this.reader.findHeld(rid, actor.accountId);
     // The order does not exist yet, so the ledger has no entries.
@@ -77,9 +77,9 @@ export class StatusController {
 
   /** Staff also read in words what happened to the order. */
   private async explainToStaff(rid: string, actor: Actor): Promise<OperationResult> {
-    const reported = await this.services.request('tell-order', { actor, rid });
-    if (!reported.ok) return reported;
-    const { accountId, events } = reported.value;
+    const timeline = await this.services.request('tell-order', { actor, rid });
+    if (!timeline.ok) return timeline;
+    const { accountId, events } = timeline.value;
     const explained = await this.services.request('explain-reservation', { rid, accountId });
     if (!explained.ok) return explained;
     const line = await this.explainRank(rid, accountId);

@@ -4,6 +4,7 @@ import { FiguresModule } from '../figures/figures.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { ServicesModule } from '../services.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
+import { OrderDocuments } from './order-documents.js';
 import { OrderEvents } from './order-events.js';
 import { OrderProgress } from './order-progress.js';
 import { OrderWatchers } from './order-watchers.js';
@@ -16,7 +17,15 @@ import { StatusController } from './status.controller.js';
 @Module({
   imports: [FiguresModule, IdentityModule, SaleCacheModule, ServicesModule, SwitchesModule],
   controllers: [StatusController],
-  providers: [OrderEvents, OrderProgress, OrderWatchers, Parcels, ReservationReader, ReservationStreams],
-  exports: [OrderEvents, Parcels, ReservationReader],
+  providers: [
+    OrderDocuments,
+    OrderEvents,
+    OrderProgress,
+    OrderWatchers,
+    Parcels,
+    ReservationReader,
+    ReservationStreams,
+  ],
+  exports: [OrderDocuments, OrderEvents, OrderWatchers, Parcels, ReservationReader],
 })
 export class StatusModule {}

@@ -33,5 +33,5 @@ export function removeStaffControllers(app: INestApplicationContext): void {
 function servesBuyers({ prototype }: Type): boolean {
   const methods = Object.values(Object.getOwnPropertyDescriptors(prototype)).flatMap(({ value }) => value ?? []);
   const paths = methods.flatMap((method) => (Reflect.getMetadata('path', method) as string | undefined) ?? []);
-  return paths.some((path) => path !== '/' && !path.startsWith('/v1/admin/'));
+  return paths.some((path) => path !== '/' && !/^\/v1\/admin\/(?!shop-orders\/:orderNumber$)/.test(path));
 }

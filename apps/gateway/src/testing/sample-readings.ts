@@ -1,12 +1,15 @@
-import type { DatabaseReading, InstanceReading, OrderReading, RequestName } from '@floodgate/contracts';
+import type { DatabaseReading, InstanceReading, OrderReading, RequestName, TallyReading } from '@floodgate/contracts';
 import type { Readings, ServiceReplies } from '../health/readings.js';
 
 const none = () => ({ count: 0, ageSeconds: 0 });
+const allServed = (): TallyReading => ({ served: 60, failures: null });
 const anInstance = (): InstanceReading => ({ brokerFault: null, messagesPerSecond: 2, consumers: [] });
 const withDatabase = (): DatabaseReading => ({
   ...anInstance(),
-  postgres: { transactionsPerSecond: 40, lockWaits: none(), lockedTables: [] },
+  postgres: { transactionsPerSecond: 40, lockWaits: none(), lockedTables: [], lockingPids: [] },
   outbox: none(),
+  failedWrites: {},
+  isOutOfConnections: false,
 });
 
 const anOrderReading = (): OrderReading => ({
@@ -16,7 +19,15 @@ const anOrderReading = (): OrderReading => ({
   winners: [],
   stalledQueues: [],
   deadLetters: [],
-  providers: [{ name: 'stripe', downSeconds: null, isResponding: true, checkouts: none() }],
+  providers: [
+    {
+      name: 'stripe',
+      downSeconds: null,
+      isResponding: true,
+      checkouts: none(),
+      outcomes: { checkouts: allServed(), polls: allServed(), returns: allServed() },
+    },
+  ],
 });
 
 const from = <Reading>(reading: Reading): ServiceReplies<Reading> => ({
@@ -34,18 +45,25 @@ export const healthyReadings = (atMs = 0): Readings => ({
     hasFallback: true,
     requestsPerSecond: 100,
     backlog: none(),
+    requests: { tokens: allServed(), join: allServed(), order: allServed(), pay: allServed() },
     switchedOff: [],
     isSelling: true,
-    openSales: [{ saleId: 'Sale000001', isLoaded: true, undecidedSeconds: 0 }],
+    openSales: [{ saleId: 'Sale000001', isArmed: true, isLoaded: true, undecidedSeconds: 0 }],
   },
   promotion: from(withDatabase()),
-  seckill: from({ ...anInstance(), redis: { fault: null, isPartial: false, commandsPerSecond: 30 }, relay: none() }),
+  seckill: from({
+    ...anInstance(),
+    redis: { fault: null, isPartial: false, commandsPerSecond: 30 },
+    failedWrite: null,
+    relay: none(),
+  }),
   order: from(anOrderReading()),
   fulfilment: from(withDatabase()),
   notification: from({
     ...withDatabase(),
     emailsPerSecond: 3,
-    email: { backlog: none(), stuckSeconds: 0, outages: [] },
+    attempts: allServed(),
+    email: { backlog: none(), stuckSeconds: 0, deferredSeconds: 0, error: null, outages: [] },
     runbookLink: null,
   }),
 });

@@ -25,8 +25,8 @@ export type Alert = Notification['alerts'][number];
 /** An alert that always fires. While it arrives, Prometheus's alert rules, Alertmanager and the connection from Alertmanager work. */
 export const watchdogName = 'Watchdog';
 
-/** Labels that are left out of the message, because the title has them already or they do not help the team. */
-const known = new Set(['alertname', 'severity', 'role', 'job', 'instance', 'prometheus']);
+/** Labels that are left out of the message, because its text has them already or they do not help the team. */
+const known = new Set(['alertname', 'severity', 'role', 'runbook', 'job', 'instance', 'prometheus']);
 
 /**
  * Turns an alert into a message for the team. The team gets one message when an alert starts and one when it is resolved, even if

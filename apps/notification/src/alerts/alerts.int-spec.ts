@@ -41,7 +41,7 @@ beforeEach(async () => {
 /** The format of Alertmanager 0.28. */
 const payload = (...alerts: object[]) => ({
   version: '4',
-  groupKey: '{}:{alertname="RedisAway"}',
+  groupKey: '{}:{alertname="BuyersFailing"}',
   truncatedAlerts: 0,
   status: 'firing',
   receiver: 'floodgate',
@@ -53,8 +53,8 @@ const payload = (...alerts: object[]) => ({
 });
 const alert = (changes: object = {}) => ({
   status: 'firing',
-  labels: { alertname: 'RedisAway', severity: 'page', service: 'seckill' },
-  annotations: { summary: 'Redis does not answer', runbook: 'docs/runbooks/redis-away.md' },
+  labels: { alertname: 'BuyersFailing', severity: 'page', service: 'seckill' },
+  annotations: { summary: 'Redis does not answer', runbook: 'docs/runbooks/redis.md#redis-is-down' },
   startsAt: '2026-11-28T10:00:00.000Z',
   endsAt: '0001-01-01T00:00:00Z',
   generatorURL: 'http://prometheus:9090/graph',
@@ -86,8 +86,8 @@ describe('an alert', () => {
     await post(payload(alert({ status: 'resolved', endsAt: '2026-11-28T10:05:00Z' })));
     await settled();
     expect(robot.texts).toEqual([
-      'FIRING page: RedisAway\nRedis does not answer\nservice=seckill\nsince 2026-11-28T10:00:00.000Z\nrunbook: docs/runbooks/redis-away.md\nhttp://alertmanager:9093',
-      'resolved: RedisAway\nRedis does not answer\nservice=seckill\nsince 2026-11-28T10:00:00.000Z',
+      'FIRING page: BuyersFailing\nRedis does not answer\nservice=seckill\nsince 2026-11-28T10:00:00.000Z\nrunbook: docs/runbooks/redis.md#redis-is-down\nhttp://alertmanager:9093',
+      'resolved: BuyersFailing\nRedis does not answer\nservice=seckill\nsince 2026-11-28T10:00:00.000Z',
     ]);
   });
 

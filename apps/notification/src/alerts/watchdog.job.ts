@@ -62,7 +62,7 @@ const awayUpdate = (seenAt: Date, runbooks: Runbooks): TeamUpdate => ({
   title: 'FIRING page: alerts are not being delivered',
   lines: [
     `The last watchdog alert arrived at ${seenAt.toISOString()}. Check Prometheus, Alertmanager and their connection to Floodgate. You won't receive other alerts until this is fixed.`,
-    runbooks.lineFor('docs/runbooks/watchdog.md'),
+    runbooks.lineFor('docs/runbooks/alerting.md#the-heartbeat-has-stopped'),
   ],
   link: null,
 });

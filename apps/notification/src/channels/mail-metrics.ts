@@ -1,4 +1,4 @@
-import { counter, gaugeFrom } from '@floodgate/platform';
+import { counter, gaugeFrom, Tally } from '@floodgate/platform';
 import type { MailProblem } from './delivery-error.js';
 
 /** `skipped`: the mail was no longer true at its turn. `given-up`: it has failed for too long. */
@@ -13,6 +13,9 @@ export const mails = counter(
 
 /** A stored kind may end with the id of a refund or a parcel, which must not become a label. */
 export const kindName = (kind: string): string => kind.split(' ')[0]!;
+
+/** How the attempts to send order emails end, for the health verdict. */
+export const orderEmails = new Tally();
 
 let sentAtMs = performance.now();
 

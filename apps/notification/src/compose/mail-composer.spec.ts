@@ -42,7 +42,7 @@ function setUp() {
   });
   const client = { request } as unknown as RequestClient;
   const composer = new MailComposer(
-    new ShopClient(client, { checkoutUrlOf: async () => 'https://pottery.example/stored/{orderId}' } as never),
+    new ShopClient(client, { checkoutOf: async () => ({ url: 'https://pottery.example/stored/{orderId}' }) } as never),
     new RecipientClient(client),
     new OrderLinkClient(client),
     shopSettings,
@@ -104,6 +104,15 @@ it("the pay button opens the shop's checkout without a token, even while promoti
   responses['find-shop'] = () => ({ shop: pottery });
   letTimePass();
   expect((await compose(won)).text).toContain(`${button.link}&key=fgo_1`);
+});
+
+it('an email has no pay button if the shop takes the payment and has no checkout link', async () => {
+  const { responses, compose } = setUp();
+  const button = { label: 'Pay now', link: 'https://sales.example/#/orders?id=S.1' };
+  responses['get-sale'] = () => accept({ ...potterySale, merchantId: 'potter', payment: 'shop' });
+  const { text } = await compose({ ...content, button, orderToPay: 'S.1' });
+  expect(text).toContain("To pay, go to the shop's own checkout.");
+  expect(text).not.toContain('Pay now');
 });
 
 it('an email warns against forwarding only if its button needs no login', async () => {

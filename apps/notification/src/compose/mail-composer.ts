@@ -32,8 +32,8 @@ export class MailComposer {
   /** @throws InfrastructureError if the mail has to wait for the text of its terms, its order link or its recipient */
   async compose(written: MailContent, language: string): Promise<ComposedMail> {
     const { saleId = null, picture, terms, orderToPay } = written;
-    const checkoutUrl = saleId && orderToPay ? await this.shops.checkoutUrlOf(saleId) : null;
-    const content = withCheckout(written, checkoutUrl, language);
+    const content =
+      saleId && orderToPay ? withCheckout(written, await this.shops.checkoutOf(saleId), language) : written;
     const [look, termsText, recipient, button] = await Promise.all([
       this.shops.lookOf(saleId),
       terms?.textId === undefined ? null : this.shops.termsText(terms.textId),

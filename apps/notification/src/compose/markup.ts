@@ -1,3 +1,5 @@
+import escapeHtml from 'escape-html';
+
 /** HTML that may stand in a mail. Only {@link markup} makes it, so no text gets there without being escaped. */
 class Markup {
   constructor(readonly text: string) {}
@@ -13,15 +15,6 @@ export const markup = (literals: TemplateStringsArray, ...values: Part[]): Marku
 
 function written(part: Part): string {
   if (part instanceof Markup) return part.text;
-  if (typeof part === 'string' || typeof part === 'number') return escaped(String(part));
+  if (typeof part === 'string' || typeof part === 'number') return escapeHtml(String(part));
   return part ? part.map(written).join('') : '';
 }
-
-const entities: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-};
-const escaped = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!);

@@ -2,7 +2,7 @@ import type { SaleView, ShopProfile } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import QuickLRU from 'quick-lru';
-import { saleReader, SaleStore } from '../sale/sale.store.js';
+import { saleReader, SaleStore, type Checkout } from '../sale/sale.store.js';
 
 const options = { timeoutMs: 2_000 };
 /** As long as the pages of a sale take to show a changed profile. */
@@ -11,14 +11,17 @@ const freshMs = 10_000;
 /** The shop of a sale, and the sale's pictures. */
 export interface SaleLook {
   shop: ShopProfile | null;
+  isPaidInShop: boolean;
   imageUrl: string | null;
   /** By item. */
   itemImageUrls: ReadonlyMap<string, string>;
 }
 
-type PicturedSale = Pick<SaleView, 'imageUrls'> & { items: Pick<SaleView['items'][number], 'id' | 'imageUrl'>[] };
+type PicturedSale = Partial<Pick<SaleView, 'imageUrls' | 'payment'>> & {
+  items: Pick<SaleView['items'][number], 'id' | 'imageUrl'>[];
+};
 
-const noLook: SaleLook = { shop: null, imageUrl: null, itemImageUrls: new Map() };
+const noLook: SaleLook = { shop: null, isPaidInShop: false, imageUrl: null, itemImageUrls: new Map() };
 
 /** Asks promotion how shops appear in their mails. All mails of a sale share one response. */
 @Injectable()
@@ -43,10 +46,10 @@ export class ShopClient {
     return look;
   }
 
-  /** The shop's own checkout. A wrong link could cost a winner their order, so the stored sale stands in while promotion is down. */
-  async checkoutUrlOf(saleId: string): Promise<string | null> {
+  /** Where buyers pay. A wrong link could cost a winner their order, so the stored sale stands in while promotion is down. */
+  async checkoutOf(saleId: string): Promise<Checkout> {
     const look = await this.lookOf(saleId);
-    return look === noLook ? this.sales.checkoutUrlOf(saleId) : (look.shop?.checkoutUrl ?? null);
+    return look === noLook ? this.sales.checkoutOf(saleId) : checkoutIn(look);
   }
 
   /** @throws InfrastructureError while promotion does not answer, because a confirmation must have its terms */
@@ -71,10 +74,16 @@ export class ShopClient {
   }
 }
 
-export function lookOfSale({ imageUrls, items }: PicturedSale, shop: ShopProfile | null): SaleLook {
+export function lookOfSale({ imageUrls, items, payment }: PicturedSale, shop: ShopProfile | null): SaleLook {
   const itemImageUrls = new Map(items.flatMap(({ id, imageUrl }) => (imageUrl ? [[id, imageUrl]] : [])));
-  return { shop, imageUrl: imageUrls?.[0] ?? itemImageUrls.values().next().value ?? null, itemImageUrls };
+  const imageUrl = imageUrls?.[0] ?? itemImageUrls.values().next().value ?? null;
+  return { shop, isPaidInShop: payment === 'shop', imageUrl, itemImageUrls };
 }
+
+export const checkoutIn = ({ shop, isPaidInShop }: SaleLook): Checkout => ({
+  url: shop?.checkoutUrl ?? null,
+  isPaidInShop,
+});
 
 /** The picture that a mail asks for. */
 export const pictureIn = (look: SaleLook, wanted: { itemId: string | null } | undefined): string | null =>

@@ -9,10 +9,10 @@ import { addressSql } from '../channels/contact-sql.js';
 /** The kind of a row that is no message. It says that the order's buyer was erased. */
 export const erasedKind = 'erased';
 
-/** The event behind an email that tells a winner her deadline. It is kept until the email has been sent. */
+/** The event behind an email that states an order's deadline. It is kept until the email has been sent. */
 export interface Win {
-  /** Absent in the email about the win itself. */
-  kind?: 'payment-due' | 'extended';
+  /** Absent in the email that tells the winner of a queue or raffle, whose clock stops while it waits. `created`: a direct purchase. */
+  kind?: 'created' | 'payment-due' | 'extended';
   saleId: string;
   order: OrderUpdate;
 }
@@ -40,6 +40,8 @@ export type Fate = 'pending' | 'superseded';
 @Injectable()
 export class BuyerMessageStore {
   readonly rows: MailRows;
+  /** The sale that had the last turn in each stream. */
+  private readonly lastTurn = new Map<MailStream, string>();
 
   constructor(private readonly database: Database) {
     const table = { name: 'buyer_message', key: ['rid', 'kind'], failedState: 'given-up', isOwed: isPending };
@@ -107,11 +109,15 @@ export class BuyerMessageStore {
 
   /**
    * Claims pending messages that may be sent now. A message waits for the earlier messages about its order, so that
-   * they arrive in order.
+   * they arrive in order. Sales take turns, so that one sale's backlog doesn't hold up the others.
    */
-  claim(stream: MailStream, limit: number): Promise<ClaimedMessage[]> {
+  async claim(stream: MailStream, limit: number): Promise<ClaimedMessage[]> {
     const name = stream === 'bulk' ? 'claim-line-news' : 'claim-buyer-messages';
-    return this.database.query({ name, text: claimSql(stream), values: [limit] });
+    const values = [limit, this.lastTurn.get(stream) ?? ''];
+    const claimed = await this.database.query<ClaimedMessage>({ name, text: claimSql(stream), values });
+    const last = claimed.at(-1);
+    if (last) this.lastTurn.set(stream, last.rid.split('.', 1)[0]!);
+    return claimed;
   }
 
   /** Mails about orders usually wait for up to a second. If they wait longer, they need all that the mail server takes. */
@@ -169,7 +175,7 @@ export class BuyerMessageStore {
 
 const isPending = stateIs('state', 'pending');
 
-/** The first column of the index `buyer_message_due`. */
+/** The first column of the indexes `buyer_message_due` and `buyer_message_due_in_sale`. */
 const streamSql = `(CASE WHEN kind IN (${queueUpdateKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk'
     ELSE 'transactional' END)`;
 export const isPendingIn = (stream: MailStream): string => `state = 'pending' AND ${streamSql} = '${stream}'`;
@@ -186,30 +192,48 @@ FROM unnest($1::text[], $2::text[], $3::text[], $4::integer[], $5::text[], $6::t
 ORDER BY news.rid, news.kind
 ON CONFLICT (rid, kind) DO NOTHING`;
 
+const isDueIn = (stream: MailStream): string => `${isPendingIn(stream)} AND claimed_until <= statement_timestamp()
+  AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')}
+    AND older.version < due.version OFFSET 0)`;
+
 /** The messages that may be sent now, the oldest first. */
 export const dueMessagesSql = (stream: MailStream): string => `
-FROM buyer_message AS due WHERE ${isPendingIn(stream)} AND claimed_until <= statement_timestamp()
-  AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')}
-    AND older.version < due.version)
-ORDER BY claimed_until`;
+FROM buyer_message AS due WHERE ${isDueIn(stream)} ORDER BY claimed_until`;
 
 const ordersQueueUpSql = `
 SELECT WHERE (SELECT claimed_until ${dueMessagesSql('transactional')} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
 
 const oldestWaitingWinSql = `
-SELECT rid, problem IS NOT NULL AS "hasFailed" FROM buyer_message WHERE state = 'pending' AND win IS NOT NULL AND kind = 'created'
+SELECT rid, problem IS NOT NULL AS "hasFailed" FROM buyer_message WHERE state = 'pending' AND win IS NOT NULL AND win ->> 'kind' IS NULL
   AND (problem IS NULL OR problem IN ('outage', 'error') OR (problem = 'rejected' AND $1))
 ORDER BY created_at LIMIT 1`;
 
-/** RETURNING has no order. A batch must leave oldest first, or its oldest winner's email would look stuck. */
+const saleSql = `split_part(rid, '.', 1)`;
+
+/** The next sale with pending messages. It reads one row, however many messages the sales have. */
+const saleAfterSql = (stream: MailStream, saleId: string): string => `(
+  SELECT ${saleSql} AS sale_id FROM buyer_message WHERE ${isPendingIn(stream)} AND ${saleSql} > ${saleId}
+  ORDER BY ${saleSql}, claimed_until LIMIT 1)`;
+
+/**
+ * Deals out up to `$1` messages in rounds of one per sale, starting after the sale `$2`. Each sale's messages leave oldest first, or its
+ * oldest winner's email would look stuck. With a plain `=` instead of `BETWEEN`, Postgres could read the index of all due messages.
+ */
 const claimSql = (stream: MailStream): string => `
-WITH claimed AS (
-  UPDATE buyer_message SET ${claimSetSql}
-  WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UPDATE SKIP LOCKED) RETURNING *)
+WITH RECURSIVE sale AS (
+  ${saleAfterSql(stream, "''")} UNION ALL SELECT later.sale_id FROM sale, LATERAL ${saleAfterSql(stream, 'sale.sale_id')} AS later
+), dealt AS MATERIALIZED (
+  SELECT rid, kind, sale_id, row_number() OVER (PARTITION BY sale_id ORDER BY created_at) AS round FROM sale, LATERAL (
+    SELECT rid, kind, created_at FROM buyer_message AS due WHERE ${isDueIn(stream)} AND ${saleSql} BETWEEN sale.sale_id AND sale.sale_id
+    ORDER BY ${saleSql}, claimed_until LIMIT $1 FOR UPDATE SKIP LOCKED) AS due
+  ORDER BY round, sale_id <= $2, sale_id LIMIT $1
+), claimed AS (
+  UPDATE buyer_message AS message SET ${claimSetSql} FROM dealt
+  WHERE message.rid = ANY (ARRAY(SELECT rid FROM dealt)) AND (message.rid, message.kind) = (dealt.rid, dealt.kind)
+  RETURNING message.*, dealt.sale_id, dealt.round)
 SELECT rid, kind, account_id AS "accountId", body, letter, win, attempts, language,
-  (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
-  ${addressSql(`split_part(claimed.rid, '.', 1)`, 'claimed.account_id')} AS mail
-FROM claimed ORDER BY created_at`;
+  (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs", ${addressSql('claimed.sale_id', 'claimed.account_id')} AS mail
+FROM claimed ORDER BY round, sale_id <= $2, sale_id`;
 
 /** The mail stays for support. The body can be written again from it. */
 const deliveredSql = `

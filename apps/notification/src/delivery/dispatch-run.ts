@@ -1,11 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createLogger, errorText } from '@floodgate/platform';
-import { DeliveryError } from '../channels/delivery-error.js';
-import { countMail, kindName } from '../channels/mail-metrics.js';
+import { DeliveryError, type MailProblem } from '../channels/delivery-error.js';
+import { countMail, kindName, orderEmails } from '../channels/mail-metrics.js';
 import type { ClaimedMail, MailQueue } from './mail-queue.js';
 import { claimMs } from './mail-rows.js';
 import { nextStep } from './retry-policy.js';
 
+/** The other problems are down to the buyer's address or mailbox, or to a limit that an operator has set. */
+const ourProblems: readonly MailProblem[] = ['rejected', 'outage', 'error'];
+/** An email that the server dislikes is retried for days, which says nothing about the others. */
+const countedAttemptsMax = 3;
 /** How often a run looks for new mails while others are being sent. Sending one can take minutes. */
 const lookMs = 1_000;
 /** How long a stopping service waits for the server's responses. A mail without a response is sent again. */
@@ -104,6 +108,7 @@ export class DispatchRun {
       );
     }
     if (outcome === 'sent') this.isProbe = false;
+    if (outcome === 'sent' && mail.about.rid) orderEmails.served();
     countMail(mail.kind, outcome);
     await mail.finish(outcome);
   }
@@ -114,6 +119,8 @@ export class DispatchRun {
     const step = (this.queue.nextStep ?? nextStep)(error, attempts, stream);
     const isExpired = step === 'give-up' && problem !== 'recipient-refused' && problem !== 'no-address';
     countMail(kind, isExpired ? 'given-up' : problem);
+    if (about.rid && ourProblems.includes(problem) && attempts <= countedAttemptsMax)
+      orderEmails.failed({ buyer: about.rid, error: error.message });
     // The mails of a list all need the same services, so the next one would fail too.
     if (step === 'pause' || (problem === 'error' && stream === 'bulk')) this.isPaused = true;
     if (step === 'pause') return rows.release([key], error);

@@ -62,7 +62,8 @@ const tooLateSql = `statement_timestamp() + interval '${reminderLeavesByMs} mill
 /** Grouped by order, because the later mails of an order wait for the first, and have no problem of their own. */
 export const pendingOrderMailsSql = `
 SELECT count(*) AS mails, min(coalesce(resent_at, created_at)) AS since, bool_or(problem = 'no-address') AS lacks_address,
-  bool_or(problem IN ('no-address', 'mailbox-unavailable')) AS waits_for_buyer, bool_or(problem IS NOT NULL) AS has_failed
+  bool_or(problem IN ('no-address', 'mailbox-unavailable')) AS waits_for_buyer, bool_or(problem IS NOT NULL) AS has_failed,
+  min(last_error) AS last_error
 FROM buyer_message WHERE ${isPendingIn('transactional')} GROUP BY rid`;
 
 const backlogSql = `

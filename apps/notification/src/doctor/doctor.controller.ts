@@ -15,7 +15,7 @@ export const alertFindings: Record<AlertDelivery, Finding> = {
   ),
   'no-watchdog': failed(
     'Nothing is arriving from Alertmanager.',
-    'Connect Prometheus and Alertmanager, with the same ALERTS_SECRET: see docs/runbooks/alerts-undelivered.md.',
+    'Connect Prometheus and Alertmanager, with the same ALERTS_SECRET: see docs/runbooks/alerting.md#alerts-reach-no-channel.',
   ),
 };
 

@@ -24,7 +24,7 @@ export async function examineMail(
     const todo = 'Set SMTP_URL, MAIL_FROM and BUYER_MAIL: see docs/operate/mail.md.';
     return buyersLogIn || staffLogIn
       ? [failed('Email login is on, but no mail server is configured.', todo)]
-      : [warning("No mail server is configured, so buyers won't receive emails.", todo)];
+      : [ok('No mail server is configured, so shops notify their buyers themselves.')];
   }
   const { smtpUrl, bulkSmtpUrl, requireTls } = options;
   const servers = await Promise.all([

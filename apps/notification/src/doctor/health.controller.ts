@@ -1,6 +1,7 @@
 import type { NotificationReading } from '@floodgate/contracts';
 import { Answers, configToken, DatabaseHealth, measured, SharedReading } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
+import { orderEmails } from '../channels/mail-metrics.js';
 import type { Config } from '../config.js';
 import { EmailHealth } from '../delivery/email-health.js';
 
@@ -19,11 +20,12 @@ export class HealthController {
   read(): Promise<NotificationReading> {
     return this.reading.get(async () => {
       const [common, email, emailsPerSecond] = await Promise.all([
-        this.health.read(),
+        this.health.read({ email: ['buyer_message'], login: ['login_code'] }),
         measured(this.emails.read()),
         this.emails.sentPerSecond(),
       ]);
-      return { ...common, email, emailsPerSecond, runbookLink: this.config.RUNBOOK_LINK ?? null };
+      const attempts = orderEmails.read();
+      return { ...common, email, emailsPerSecond, attempts, runbookLink: this.config.RUNBOOK_LINK ?? null };
     });
   }
 }

@@ -31,6 +31,7 @@ import { listPace } from './1798917760187-list-pace.migration.js';
 import { salesInTurn } from './1798967746145-sales-in-turn.migration.js';
 import { waitingWins } from './1799060002000-waiting-wins.migration.js';
 import { contactPerMerchant } from './1799159897445-contact-per-merchant.migration.js';
+import { paymentRequests } from './1799172522698-payment-requests.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -66,4 +67,5 @@ export const migrations: readonly Migration[] = [
   salesInTurn,
   waitingWins,
   contactPerMerchant,
+  paymentRequests,
 ];

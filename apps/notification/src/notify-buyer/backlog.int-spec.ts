@@ -3,6 +3,7 @@ import { Database, Jobs } from '@floodgate/platform';
 import { neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { Channel } from '../channels/channel.js';
+import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { DeliverJob } from './deliver.job.js';
 import { KeptChannel } from '../support/kept-channel.js';
 
@@ -37,4 +38,21 @@ it('a delivery does not read the messages that wait, although Postgres expects n
   const read = await rowsRead(database, () => service.get(DeliverJob).run(neverStopping));
   expect(channel.delivered).toHaveLength(10);
   expect(read.get('buyer_message')).toBeLessThan(500);
+});
+
+it.each([
+  ['transactional', 'created'],
+  ['bulk', 'moved'],
+] as const)("a sale's %s messages don't wait behind another sale's backlog", async (stream, kind) => {
+  const database = service.get(Database);
+  const claim = async (limit: number): Promise<string[]> =>
+    (await service.get(BuyerMessageStore).claim(stream, limit)).map(({ rid }) => rid.split('.')[0]!);
+  await database.query('TRUNCATE buyer_message');
+  await store('large', 8_000, 'pending', `now() - interval '1 hour'`, kind);
+  await store('small', 3, 'pending', 'now()', kind);
+  expect([...(await claim(1)), ...(await claim(1))].toSorted()).toEqual(['large', 'small']);
+  const batch = await claim(10);
+  expect([batch.length, batch.slice(0, 4).toSorted()]).toEqual([10, ['large', 'large', 'small', 'small']]);
+  await database.query('ANALYZE buyer_message');
+  expect((await rowsRead(database, () => claim(10))).get('buyer_message')).toBeLessThan(200);
 });

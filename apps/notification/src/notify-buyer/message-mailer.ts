@@ -4,7 +4,7 @@ import { Channel } from '../channels/channel.js';
 import type { MailStream } from '../channels/smtp/outage.store.js';
 import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
 import { BuyerMessageStore, type ClaimedMessage } from '../delivery/buyer-message.store.js';
-import { WinnerMailer } from './winner-mailer.js';
+import { DeadlineMailer } from './deadline-mailer.js';
 
 /** Offers the stored messages to the dispatcher. Those about orders are transactional, and those to a waiting line are bulk. */
 @Injectable()
@@ -12,7 +12,7 @@ export class MessageMailer {
   constructor(
     private readonly messages: BuyerMessageStore,
     private readonly channel: Channel,
-    private readonly winners: WinnerMailer,
+    private readonly deadlines: DeadlineMailer,
   ) {}
 
   get sendsMail(): boolean {
@@ -50,7 +50,7 @@ export class MessageMailer {
   }
 
   private async send(message: ClaimedMessage, until: AbortSignal): Promise<'sent' | 'skipped'> {
-    if (message.win) return this.winners.send(message, message.win, until);
+    if (message.win ?? message.letter?.orderToPay) return this.deadlines.send(message, message.win, until);
     await this.channel.deliver(message, until);
     return 'sent';
   }

@@ -33,6 +33,7 @@ class FakePromotion {
 @Module({ controllers: [FakePromotion, FakeOrders] })
 class WithPromotion {}
 
+const payByMs = Date.UTC(2099, 10, 27, 10);
 const channel = new KeptChannel();
 let service: RunningService;
 let serial = 0;
@@ -47,6 +48,7 @@ beforeEach(() => {
   channel.delivered.length = 0;
   channel.isInstant = false;
   service.get(FakeOrders).offer = new FakeOrders().offer;
+  service.get(FakeOrders).payByMs = payByMs;
 });
 
 const newOrder = (changes: Partial<OrderEvent> = {}): OrderEvent => ({
@@ -57,7 +59,7 @@ const newOrder = (changes: Partial<OrderEvent> = {}): OrderEvent => ({
   reason: null,
   amount: 199,
   currency: 'GBP',
-  payByMs: Date.UTC(2026, 10, 27, 10),
+  payByMs,
   updatedAtMs: 0,
   items: [{ itemId: 'Sale000001-1', quantity: 1 }],
   number: serial,

@@ -2,8 +2,8 @@ import { isErasedAccount, isRehearsal } from '@floodgate/contracts';
 import { Broker, Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
-import { BuyerMessageStore, type Win } from '../delivery/buyer-message.store.js';
-import { kinds, type OrderDelivery } from '../templates/mail-texts.js';
+import { BuyerMessageStore, type BuyerUpdate, type Win } from '../delivery/buyer-message.store.js';
+import { kinds, statesDeadline, type OrderDelivery } from '../templates/mail-texts.js';
 import { MailWriter, type OrderChange } from './mail-writer.js';
 import { EmailHeartbeatJob } from './email-heartbeat.job.js';
 import { EventIntake } from './event-intake.js';
@@ -42,7 +42,7 @@ export class NotifyBuyerConsumer {
     const changes = all
       .filter(({ body }) => !isRehearsal(body.saleId))
       .flatMap(changesOf)
-      .filter(({ order }) => !isErasedAccount(order.accountId))
+      .filter(({ order }) => !isErasedAccount(order.accountId) && !order.byShop)
       // An order that costs nothing is paid as soon as it exists, so one message says both. A winner does not expect an
       // order, and gets two.
       .filter(({ kind, order }) => kind !== 'created' || order.amount > 0 || order.won || order.fromQueue)
@@ -56,8 +56,7 @@ export class NotifyBuyerConsumer {
   }
 
   private async notifyBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
-    const wins = new Map(changes.filter(isWinToPay).map(({ saleId, order }) => [order.rid, { saleId, order }]));
-    if (channel.isInstant) for (const rid of wins.keys()) this.heartbeat.noteDone(rid);
+    if (channel.isInstant) for (const { order } of changes.filter(isWinToPay)) this.heartbeat.noteDone(order.rid);
     if (channel.countOnly(changes)) return;
     // An instant channel is a log that no buyer reads, so the buyers' settings are not queried.
     const update = await this.writer.write(changes, { isPersonal: !channel.isInstant });
@@ -68,13 +67,13 @@ export class NotifyBuyerConsumer {
     const freeWins = new Set(
       changes.flatMap(({ kind, order }) => (kind === 'created' && order.amount === 0 ? order.rid : [])),
     );
-    const deadlines = new Map(update.map((one, at) => [one, deadlineNewsOf(changes[at]!)]));
+    const deadlines = new Map(update.map((one, at) => [one, deadlineEventOf(changes[at]!, one)]));
     await this.messages.keep(
       unknown.map(({ update: one, isOld }) => ({
         ...one,
         fate:
           isOld && one.kind !== 'paid' && !(one.kind === 'created' && freeWins.has(one.rid)) ? 'superseded' : 'pending',
-        win: one.kind === 'created' ? wins.get(one.rid) : deadlines.get(one),
+        win: deadlines.get(one),
       })),
     );
   }
@@ -86,5 +85,9 @@ const changesOf = ({ name, body }: OrderDelivery): OrderChange[] =>
 const isWinToPay = ({ kind, order }: OrderChange): boolean =>
   kind === 'created' && Boolean(order.won || order.fromQueue) && order.amount > 0 && order.payByMs !== null;
 
-const deadlineNewsOf = ({ kind, saleId, order }: OrderChange): Win | undefined =>
-  kind === 'payment-due' || kind === 'extended' ? { kind, saleId, order } : undefined;
+/** The event from which an email is checked and rewritten when it leaves. A pickup's confirmation is sent whatever follows. */
+function deadlineEventOf(change: OrderChange, { letter }: BuyerUpdate): Win | undefined {
+  const { kind, saleId, order } = change;
+  if (isWinToPay(change)) return { saleId, order };
+  return statesDeadline(kind) && (kind !== 'created' || letter?.orderToPay) ? { kind, saleId, order } : undefined;
+}

@@ -11,13 +11,13 @@ import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
 import { ConfirmAddressConsumer } from './saved-address/confirm-address.consumer.js';
 import { EmailHeartbeatJob } from './email-heartbeat.job.js';
 import { EventIntake } from './event-intake.js';
-import { WinnerMailer } from './winner-mailer.js';
+import { DeadlineMailer } from './deadline-mailer.js';
 
 /** Mails about orders, and the export and erasure of a buyer's data. */
 @Module({
   imports: [ChannelsModule, ContactModule, DeliveryModule, SaleModule],
   controllers: [ConfirmAddressConsumer, BuyerDataController, NotifyBuyerConsumer],
-  providers: [DeliverJob, EmailHeartbeatJob, EventIntake, WinnerMailer, MailWriter, MessageMailer],
+  providers: [DeliverJob, EmailHeartbeatJob, EventIntake, DeadlineMailer, MailWriter, MessageMailer],
   exports: [MessageMailer],
 })
 export class NotifyBuyerModule {}

@@ -17,4 +17,5 @@ export const slack: Robot = {
   read: readStatus,
 };
 
+/** Slack decodes only these three entities, so it would show the escaped quotes that escape-html writes. */
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');

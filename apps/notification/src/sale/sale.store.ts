@@ -44,6 +44,14 @@ export interface StoredSale extends SaleFacts {
   isReworded: boolean;
 }
 
+/** Where the buyers of a sale pay. */
+export interface Checkout {
+  /** The shop's `checkoutUrl`. */
+  url: string | null;
+  /** Nobody can pay through Floodgate. */
+  isPaidInShop: boolean;
+}
+
 export const saleReader = serviceActor('notification');
 const requestTimeoutMs = 2_000;
 const factsKeptMs = 10_000;
@@ -69,7 +77,7 @@ export class SaleStore {
       await noteSaleMerchants(tx, [sale]);
       const known = await lockGoods(tx, saleId);
       const changed = await tx.query(
-        `UPDATE digest_sale SET title = $4, document_version = $2, is_pickup = $7, checkout_url = $9,
+        `UPDATE digest_sale SET title = $4, document_version = $2, is_pickup = $7, checkout_url = $9, is_paid_in_shop = $10,
            opens_at = CASE WHEN $2 < version AND opens_at IS NOT NULL THEN opens_at ELSE to_timestamp($5 / 1000.0) END,
            closes_at = CASE WHEN $2 < version AND closes_at IS NOT NULL THEN closes_at ELSE to_timestamp($6 / 1000.0) END,
            entries_close_at = CASE WHEN $2 < version AND entries_close_at IS NOT NULL THEN entries_close_at
@@ -87,6 +95,7 @@ export class SaleStore {
           collectByMs !== undefined,
           entriesCloseAtMs,
           sale.shop?.checkoutUrl ?? null,
+          sale.payment === 'shop',
         ],
       );
       if (changed.length > 0) await keepGoods(tx, saleId, newest(known ?? [], items.map(goodsOf)));
@@ -159,13 +168,13 @@ export class SaleStore {
     return new Map(rows.map((sale) => [sale.saleId, sale]));
   }
 
-  /** The shop's `checkoutUrl` when the sale was armed. */
-  async checkoutUrlOf(saleId: string): Promise<string | null> {
-    const [row] = await this.database.query<{ url: string | null }>(
-      'SELECT checkout_url AS url FROM digest_sale WHERE sale_id = $1',
+  /** As it was when the sale was armed. */
+  async checkoutOf(saleId: string): Promise<Checkout> {
+    const [row] = await this.database.query<Checkout>(
+      'SELECT checkout_url AS url, is_paid_in_shop AS "isPaidInShop" FROM digest_sale WHERE sale_id = $1',
       [saleId],
     );
-    return row?.url ?? null;
+    return row ?? { url: null, isPaidInShop: false };
   }
 
   /** Asks promotion for the titles, because the sale itself arrives only when it is armed. Null while promotion does not answer. */

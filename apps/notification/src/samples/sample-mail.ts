@@ -1,7 +1,7 @@
 import type { MessageSettingsView, ShopProfile } from '@floodgate/contracts';
 import { composeMail, type ComposedMail } from '../compose/compose-mail.js';
 import { frameTexts } from '../compose/frame-texts.js';
-import { lookOfSale, pictureIn } from '../compose/shop.client.js';
+import { checkoutIn, lookOfSale, pictureIn } from '../compose/shop.client.js';
 import type { Settings } from '../settings.js';
 import { withCheckout, type MailContent } from '../templates/mail-content.js';
 import { sampleMails, type SampleKind } from './sample-mails.js';
@@ -30,10 +30,11 @@ export function sampleMail(kind: SampleKind, request: SampleRequest, settings: S
     reader,
     links: { order: orderLink, sale: salePage, stop: salePage },
   });
-  const content = withCheckout(written, shop?.checkoutUrl ?? null, reader.language);
+  const look = lookOfSale(sale, shop);
+  const content = withCheckout(written, checkoutIn(look), reader.language);
   return composeMail(request.isTest ? asTest(content, reader.language) : content, reader.language, {
     shop,
-    imageUrl: pictureIn(lookOfSale(sale, shop), content.picture),
+    imageUrl: pictureIn(look, content.picture),
     termsText: (content.terms && shop?.termsText) ?? null,
     recipient: (content.addressOf ?? content.savedRecipientOf) === undefined ? null : sampleRecipient,
     publicUrl,

@@ -16,7 +16,7 @@ import type { OrderUpdate } from '../templates/mail-texts.js';
 
 /** What the samples need of a sale. A `SaleView` fits. */
 export type SampledSale = Pick<SaleView, 'id' | 'title' | 'opensAt' | 'closesAt' | 'imageUrls' | 'shipping'> &
-  Partial<Pick<SaleView, 'mode' | 'entriesCloseAt'>> & {
+  Partial<Pick<SaleView, 'mode' | 'entriesCloseAt' | 'payment'>> & {
     items: Pick<
       SaleView['items'][number],
       'id' | 'title' | 'kind' | 'price' | 'taxRate' | 'imageUrl' | 'deliveryNote'

@@ -69,8 +69,8 @@ export class SampleMailController {
       if (!(error instanceof DeliveryError)) throw error;
       countMail('test', error.problem);
       // The server's own words may name its host or our account.
-      const notified = hasRight(actor, 'operate') ? (error.cause ?? error) : error;
-      return accept({ isSent: false, problem: error.problem, error: errorText(notified) });
+      const shown = hasRight(actor, 'operate') ? (error.cause ?? error) : error;
+      return accept({ isSent: false, problem: error.problem, error: errorText(shown) });
     }
   }
 

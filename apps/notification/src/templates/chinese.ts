@@ -107,5 +107,6 @@ export const chinese: MailTexts = {
   mayDecline: '如不需要，可在订单详情中取消订单。',
   chargedBack: (amount) => `您向银行发起争议（拒付）后，银行已撤回 ${amount}。如有疑问，请咨询发卡行。`,
   noLink: '可在店铺的“我的订单”中查看详情。',
+  payInShop: '请前往商家的商城完成付款。',
   show: '取货时请出示取货码：',
 };

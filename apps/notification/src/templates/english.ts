@@ -126,5 +126,6 @@ export const english: MailTexts = {
   chargedBack: (amount) =>
     `Following your dispute, your bank charged back ${amount}. Please contact your bank with any questions about this amount.`,
   noLink: 'You can find this order in the shop, under your orders.',
+  payInShop: "To pay, go to the shop's own checkout.",
   show: 'Show this code at pickup:',
 };

@@ -4,6 +4,7 @@ import { entryLink } from './entry-link.js';
 import { queueTexts } from './queue-texts.js';
 import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
+import type { Checkout } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
 import {
@@ -116,11 +117,18 @@ export function mailOf(
   };
 }
 
-/** Points an email that asks for payment at the shop's own checkout. The shop logs its customer in, so the link gets no token. */
-export function withCheckout(content: MailContent, checkoutUrl: string | null, language: string): MailContent {
-  const link = content.orderToPay && orderPageOf(checkoutUrl, content.orderToPay);
-  if (!link) return content;
-  const { buttons, noLink } = mailTexts(language);
+/**
+ * Points an email that asks for payment at the shop's own checkout. The shop logs its customer in, so the link gets no token. If only the
+ * shop takes the payment but has no such link, the email says where to pay, and its button just shows the order.
+ */
+export function withCheckout(content: MailContent, { url, isPaidInShop }: Checkout, language: string): MailContent {
+  if (!content.orderToPay) return content;
+  const { buttons, noLink, payInShop } = mailTexts(language);
+  const link = orderPageOf(url, content.orderToPay);
+  if (!link) {
+    const button = content.button && { ...content.button, label: buttons.order };
+    return isPaidInShop ? { ...content, sentences: [...content.sentences, payInShop], button } : content;
+  }
   const sentences = content.sentences.filter((sentence) => sentence !== noLink);
   return { ...content, sentences, button: { label: buttons.pay, link }, linkedOrder: undefined };
 }
@@ -165,13 +173,18 @@ export function senderOf({ rid, terms }: Pick<OrderUpdate, 'rid' | 'terms'>, sal
 
 /** What each mail about an order names. */
 export function orderDetails(
-  { rid, reference }: Pick<OrderUpdate, 'rid'> & Partial<Pick<OrderUpdate, 'reference'>>,
+  {
+    rid,
+    reference,
+    shopOrderNumber,
+  }: Pick<OrderUpdate, 'rid'> & Partial<Pick<OrderUpdate, 'reference' | 'shopOrderNumber'>>,
   sale: OfferedSale | undefined,
   reader: Reader,
 ): Detail[] {
   const { names } = mailTexts(reader.language);
   const number = orderNumber(rid);
-  const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];
+  const inShop = shopOrderNumber ?? reference;
+  const order: Detail = [names.order, inShop ? `${oneLine(inShop)} (${number})` : number];
   return sale ? [order, [names.sale, oneLine(sale.title)]] : [order];
 }
 

@@ -94,6 +94,8 @@ export interface MailTexts {
   readonly chargedBack: (amount: string) => string;
   /** Where the buyer finds the order, if the platform has no link to it. */
   readonly noLink: string;
+  /** In a sale whose shop takes the payment, if there is no link to its checkout. */
+  readonly payInShop: string;
   /** For the winner of a queue or raffle. */
   readonly mayDecline: string;
   /** Above the code that the buyer shows when collecting the order. */

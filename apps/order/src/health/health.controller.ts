@@ -7,6 +7,13 @@ import { ordersCounter } from '../purchase/order/order-metrics.js';
 import { QueueJob } from '../queue/queue.job.js';
 import { countGrants } from '../queue/state/grant-sql.js';
 
+const written = {
+  join: ['queue', 'queue_demand', 'queue_entry', 'queue_place'],
+  order: ['queue', 'queue_entry', 'queue_grant', 'lane', 'lane_item', 'ledger_batch', 'orders', 'outbox'],
+  pay: ['payment', 'payment_event', 'lane', 'orders', 'outbox'],
+  email: ['outbox'],
+};
+
 /** Reports this instance's measurements for the gateway's health verdict. */
 @Controller()
 export class HealthController {
@@ -25,7 +32,7 @@ export class HealthController {
   read({ isSelling }: RequestOf<'read-order-health'>): Promise<OrderReading> {
     return this.reading.get(async () => {
       const [common, winners, providers, ordersPerSecond, checkoutsPerSecond] = await Promise.all([
-        this.health.read(),
+        this.health.read(written),
         measured(countGrants(this.database)),
         this.providers.read(isSelling),
         this.orders.ofCounter(ordersCounter, { state: 'PENDING' }),

@@ -51,15 +51,21 @@ describe("the order service's health reading", () => {
     const waiting = Promise.allSettled(Array.from({ length: 10 }, () => at.database.query(patient)));
     try {
       const { winners, postgres } = await untilReading({
-        postgres: { lockedTables: ['orders.orders'], lockWaits: { count: 10 } },
+        postgres: { lockedTables: ['orders.orders'], lockingPids: [expect.any(Number)], lockWaits: { count: 10 } },
         winners: [{ saleId, count: 1 }],
+        failedWrites: { order: expect.stringContaining('lock timeout') },
       });
       expect([Math.round(winners![0]!.ageSeconds / 3_600), postgres!.lockWaits.ageSeconds < 60]).toEqual([1, true]);
     } finally {
       await stranger.end();
       await waiting;
     }
-    await untilReading({ postgres: { lockedTables: [] }, outbox: { count: 0 }, brokerFault: null });
+    const { failedWrites } = await untilReading({
+      postgres: { lockedTables: [] },
+      outbox: { count: 0 },
+      brokerFault: null,
+    });
+    expect(failedWrites).toEqual({});
   });
 
   it('names the queue of a poison message', async () => {

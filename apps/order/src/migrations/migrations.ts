@@ -53,6 +53,7 @@ import { addSaleArchive } from './add-sale-archive.migration.js';
 import { addSaleExports } from './add-sale-exports.migration.js';
 import { addSaleVersions } from './add-sale-versions.migration.js';
 import { addShipping } from './add-shipping.migration.js';
+import { addShopOrders } from './add-shop-orders.migration.js';
 import { addShopTerms } from './add-shop-terms.migration.js';
 import { addStockChanges } from './add-stock-changes.migration.js';
 import { addSupportDay } from './add-support-day.migration.js';
@@ -96,6 +97,7 @@ import { showMovesAsShipments } from './show-moves-as-shipments.migration.js';
 import { storeOutboxPlainly } from './store-outbox-plainly.migration.js';
 import { correctOutsideRefunds } from './correct-outside-refunds.migration.js';
 import { indexLateOrders } from './index-late-orders.migration.js';
+import { addReportedRefunds } from './add-reported-refunds.migration.js';
 import { addReturnedSurplus } from './add-returned-surplus.migration.js';
 import { indexRefundMoves } from './index-refund-moves.migration.js';
 import { dateGrants } from './date-grants.migration.js';
@@ -119,6 +121,9 @@ import { dropCalledLine } from './drop-called-line.migration.js';
 import { limitWishesToPromise } from './limit-wishes-to-promise.migration.js';
 import { renameQueueTables } from './rename-queue-tables.migration.js';
 import { addHasAudience } from './add-has-audience.migration.js';
+import { addLeftoversFrom } from './add-leftovers-from.migration.js';
+import { addPaidInShop } from './1799172522697-paid-in-shop.migration.js';
+import { dropNeedsAllCodes } from './drop-needs-all-codes.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -246,4 +251,9 @@ export const migrations: readonly Migration[] = [
   limitWishesToPromise,
   dropCalledLine,
   dropReleaseShims,
+  addLeftoversFrom,
+  addPaidInShop,
+  addReportedRefunds,
+  dropNeedsAllCodes,
+  addShopOrders,
 ];

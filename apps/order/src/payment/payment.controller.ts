@@ -9,6 +9,7 @@ import { Answers, createLogger, errorText, metrics } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Counter } from '@prometheus-io/client';
 import { DisputeTracker } from './check/dispute-tracker.js';
+import { PaymentOutcomes } from './provider/payment-outcomes.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { PaymentWebhookHandler } from './race/payment-webhook-handler.js';
 import { StartPayment } from './start/start-payment.js';
@@ -30,6 +31,7 @@ export class PaymentController {
     private readonly providers: PaymentProviders,
     private readonly webhooks: PaymentWebhookHandler,
     private readonly disputes: DisputeTracker,
+    private readonly outcomes: PaymentOutcomes,
   ) {}
 
   @Answers('start-payment')
@@ -81,6 +83,7 @@ export class PaymentController {
     if (webhook === 'malformed') return refuseField('', 'payment-notice-malformed');
     const outcome = await this.webhooks.handle(provider.name, webhook);
     webhooksCounter.inc({ provider: provider.name, outcome });
+    if (webhook.type === 'payment.captured') this.outcomes.noteWebhook(provider.name);
     return accept({ outcome });
   }
 

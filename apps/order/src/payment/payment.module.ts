@@ -42,9 +42,14 @@ import { LateMoneyRecords } from './late-money/late-money-records.js';
 import { LateMoney } from './late-money/late-money.js';
 import { ReacquireJob } from './late-money/reacquire.job.js';
 import { ReserveClient } from './late-money/reserve.client.js';
+import { MoneyReports } from './outside/money-reports.js';
+import { FreeOrderRefunds } from './outside/free-order-refunds.js';
+import { ShopOrderController } from './shop-order/shop-order.controller.js';
 import { ReportMoneyController } from './outside/report-money.controller.js';
 import { ShopCheckoutController } from './outside/shop-checkout.controller.js';
+import { ReportedRefundStore } from './outside/reported-refund.store.js';
 import { ShopMoney } from './outside/shop-money.js';
+import { ShopRefunds } from './outside/shop-refunds.js';
 import { PaymentPage } from './page/payment-page.js';
 import { PaymentPageStore } from './page/payment-page.store.js';
 import { PaymentController } from './payment.controller.js';
@@ -56,6 +61,7 @@ import { ProviderFacts } from './preflight/provider-facts.js';
 import { StockCheckStore } from './preflight/stock-check.store.js';
 import { observed } from './provider/observed-provider.js';
 import { OutsideProvider } from './provider/outside-provider.js';
+import { PaymentOutcomes } from './provider/payment-outcomes.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { ProviderOutages } from './provider/provider-outages.js';
 import { ProviderStatement } from './provider/provider-statement.js';
@@ -100,6 +106,8 @@ const exported = [
   RefundStore,
   ReplacedPaymentStore,
   ShopMoney,
+  ShopRefunds,
+  ReportedRefundStore,
   SaleWithdrawalStore,
 ];
 
@@ -117,6 +125,7 @@ const exported = [
     WithdrawalPreviewController,
     ShopCheckoutController,
     ReportMoneyController,
+    ShopOrderController,
     PaymentPage,
     CheckStockController,
     DoctorController,
@@ -127,6 +136,8 @@ const exported = [
   ],
   providers: [
     ...exported,
+    FreeOrderRefunds,
+    MoneyReports,
     NoteRefunds,
     Chargebacks,
     PaymentStore,
@@ -177,6 +188,7 @@ const exported = [
     SettlementRecordsStore,
     SettlementStore,
     CheckoutMonitor,
+    PaymentOutcomes,
     OpenedPayments,
     PaymentWaits,
     PaymentClaims,

@@ -21,11 +21,13 @@ import { PurchaseService } from './place-order/purchase.service.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseLocks } from './place-order/purchase-locks.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
+import { ShopOrderStore } from './shop-order/shop-order.store.js';
 import { ExtendOrderController } from './staff/extend-order.controller.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
 import { AccountUsageStore } from './steps/account-usage.store.js';
 import { AwaitPayment } from './steps/await-payment.js';
+import { CheckCodes } from './steps/check-codes.js';
 import { CheckInventory } from './steps/check-inventory.js';
 import { ClaimCodes } from './steps/claim-codes.js';
 import { CreateOrder } from './steps/create-order.js';
@@ -43,6 +45,7 @@ import { SetReference } from './view/set-reference.js';
 const exported = [
   PurchaseService,
   AccountUsageStore,
+  CheckCodes,
   CheckInventory,
   CodeOwnerStore,
   CodeReader,
@@ -57,6 +60,7 @@ const exported = [
   SaleTurns,
   SellingGate,
   StaffOrders,
+  ShopOrderStore,
   UnpaidStore,
 ];
 

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { buyerChecksOf } from '@floodgate/contracts';
 import { crashPoint, Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { MissingCodesStore } from '../stock/codes/pool/missing-codes.store.js';
 import { freeUnits } from '../stock/ledger/lane-stock.js';
 import { isExcludedSql } from '../purchase/gate/excluded-sql.js';
 import { SaleTurns } from '../purchase/gate/sale-turns.js';
@@ -42,7 +41,6 @@ export class PlaceWinnersOrders {
     private readonly turns: SaleTurns,
     private readonly purchaseService: PurchaseService,
     private readonly inventory: CheckInventory,
-    private readonly codes: MissingCodesStore,
     private readonly gate: SellingGate,
   ) {}
 
@@ -91,7 +89,7 @@ export class PlaceWinnersOrders {
     // The sale may have ended while this transaction waited for the lane.
     if (nowMs >= sale.closesAtMs || sale.state === 'ENDED' || sale.state === 'WITHDRAWN') return null;
     const free = new Map(itemIds.map((itemId) => [itemId, freeUnits(stock.get(0, itemId))]));
-    const units = await this.withCodes(work, await this.inventory.existing(work, 0, free));
+    const units = await this.inventory.existing(work, 0, free);
     if (await passOverExcluded(tx, sale.saleId, units)) return 'skipped';
     const winners = await nextEntries(tx, sale.saleId, units);
     if (winners.length === 0) return null;
@@ -113,16 +111,6 @@ export class PlaceWinnersOrders {
     await passOverBlocked(tx, sale.saleId, winners);
     const mayPassOn = payByOf(sale, nowMs).getTime() < sale.closesAtMs;
     return { reservations, passingOn: mayPassOn ? await stillWanted(tx, sale.saleId, itemIds) : new Set() };
-  }
-
-  /** Of a voucher, only as many units as it has codes that no other order needs. */
-  private async withCodes(work: PurchaseWork, units: ReadonlyMap<string, number>): Promise<Map<string, number>> {
-    const { tx, sale, stock } = work;
-    const covered = new Map(units);
-    for (const [itemId, quantity] of units)
-      if (stock.get(0, itemId).kind === 'voucher')
-        covered.set(itemId, Math.min(quantity, await this.codes.unpromised(tx, sale.saleId, itemId)));
-    return covered;
   }
 }
 

@@ -26,7 +26,7 @@ import { StockPositionStore } from './inventory/stock-position.store.js';
 import { LedgerStore } from './ledger/ledger.store.js';
 import { NoteOfferConsumer } from './offer/note-offer.consumer.js';
 import { OfferVersionStore } from './offer/offer-version.store.js';
-import { PickupSales } from './sale/pickup-sales.js';
+import { SalePayments } from './sale/sale-payments.js';
 import { SaleStore } from './sale/sale.store.js';
 import { ShopTermsConsumer } from './sale/shop-terms.consumer.js';
 import { AddWavesJob } from './stock-change/add-waves.job.js';
@@ -55,7 +55,7 @@ const exported = [
   LedgerStore,
   MissingCodesStore,
   OldCodeStore,
-  PickupSales,
+  SalePayments,
   Restock,
   SaleStore,
   StockGaugeStore,

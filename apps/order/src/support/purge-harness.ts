@@ -21,7 +21,9 @@ const moreRows = [
   `INSERT INTO stripe_session (payment_id, order_id) SELECT payment_id, rid FROM payment WHERE sale_id = $1`,
   `INSERT INTO outside_money (payment_id, order_id, amount, currency, reference, reported_by)
    SELECT payment_id, rid, amount, currency, 'r', 'm-1' FROM payment WHERE sale_id = $1`,
+  `INSERT INTO reported_refund (payment_id, key, sale_id, report) VALUES ('shop-' || $1, 'k', $1, '{}')`,
   `INSERT INTO partner_order (partner, order_id, state, quantity, rids, sale_id) VALUES ('p', $1, 'FAILED', 1, '{}', $1)`,
+  `INSERT INTO shop_order (order_number, merchant_id, sale_id, rid) VALUES ($1::text, 'm-1', $1, $1 || '.numbered')`,
   `INSERT INTO partner_task (partner, order_id, next_attempt_at) VALUES ('p', $1, 'infinity')`,
   `INSERT INTO dead_letter (id, queue, name, message_id, body, reason, first_error, last_error, attempts, state, sale_id, occurred_at)
      VALUES ('dl-' || $1, 'q', 'n', $1, '', 'r', 'e', 'e', 1, 'discarded', $1, clock_timestamp())`,
@@ -118,15 +120,20 @@ export class PurgeHarness {
     });
     for (const statement of hasEntry ? [...moreRows, entryRow] : moreRows)
       await at.database.query(statement, statement.includes('$1') ? [saleId] : []);
-    await at.database.query(
+    await this.archive(saleId);
+    return { saleId, orders, ...(await this.export(saleId)) };
+  }
+
+  /** Makes a sale look as if it had ended long ago and left Redis. */
+  async archive(saleId: string): Promise<void> {
+    await this.at.database.query(
       `UPDATE sale SET state = 'ENDED', closes_at_ms = 1, stock_freed = true, archived_at = clock_timestamp() WHERE sale_id = $1`,
       [saleId],
     );
-    await at.database.query(
+    await this.at.database.query(
       `INSERT INTO sale_archive (sale_id, redis, removed_at) VALUES ($1, '{"available": {}}', clock_timestamp())`,
       [saleId],
     );
-    return { saleId, orders, ...(await this.export(saleId)) };
   }
 
   async export(saleId: string): Promise<Pick<EndedSale, 'dir' | 'proof'>> {

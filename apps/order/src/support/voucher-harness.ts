@@ -94,13 +94,33 @@ export class VoucherHarness {
     return rows.map(({ id }) => id);
   }
 
+  /** Deletes all but `kept` of the sale's free codes, as a restore can do while orders are open. */
+  async loseCodes({ saleId }: Pick<CodeSale, 'saleId'>, kept = 0): Promise<void> {
+    await this.at.database.query(
+      `DELETE FROM code WHERE code_id IN (SELECT code_id FROM code JOIN code_pool USING (pool_id)
+         WHERE sale_id = $1 AND state = 'FREE' ORDER BY code_id OFFSET $2)`,
+      [saleId, kept],
+    );
+  }
+
+  /** Closes the sale, so that its free units no longer keep their codes. */
+  async close({ saleId }: Pick<CodeSale, 'saleId'>): Promise<void> {
+    await this.at.database.query(
+      'UPDATE sale SET closes_at_ms = extract(epoch FROM now()) * 1000 - 1 WHERE sale_id = $1',
+      [saleId],
+    );
+  }
+
   /** A paid order of one unit. */
   async paid(sale: SaleDocument): Promise<Placed> {
-    const placed = await this.at.order(sale);
+    return this.pay(await this.at.order(sale));
+  }
+
+  async pay(placed: Placed): Promise<Placed> {
     const { paymentId } = await this.at.payment(placed);
     this.at.provider.settle(paymentId, 'captured');
     await this.at.database.transaction(async (tx) => {
-      await this.at.purchaseService.markPaid(tx, sale.saleId, [placed.rid]);
+      await this.at.purchaseService.markPaid(tx, placed.saleId, [placed.rid]);
       await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
     });
     return placed;

@@ -14,6 +14,8 @@ const activityInputSchema = z.strictObject({
   saleIds: z.array(idSchema).max(sessionsMax).default([]),
   /** The sale from which a draft is made for each of the `sessions`. */
   copyOf: idSchema.optional(),
+  /** `left`: each session takes the leftovers of the one before it. `planned`: each sells only its own quotas. */
+  units: z.enum(['planned', 'left']).optional(),
   /** Whether those drafts get its exclusions. */
   keepExclusions: z.boolean().optional(),
   sessions: z

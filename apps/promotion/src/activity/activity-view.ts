@@ -3,6 +3,7 @@ import { accept, refuse, saleStateAt, type ActivityView, type Outcome, type Refu
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale/sale.js';
 import { earlyEndOf } from '../sale/sale-view.js';
+import { leftoversView } from '../sale/sessions/leftovers.js';
 
 export const noSuchActivity = (): Refusal => refuse('NOT_FOUND', 'activity-not-found');
 
@@ -24,6 +25,7 @@ export function activityView(sales: readonly Sale[], nowMs: number): Outcome<Act
       ...earlyEndOf(sale),
       itemCount: sale.items.length,
       units: sale.items.reduce((sum, { quota }) => sum + quota, 0),
+      leftovers: leftoversView(sale, sales),
       rejectionReason: sale.rejectionReason,
     })),
   });

@@ -17,6 +17,7 @@ const hour = (number: number) => ({
   opensAt: new Date(Date.UTC(2090, 0, 1, number)).toISOString(),
   closesAt: new Date(Date.UTC(2090, 0, 1, number + 1)).toISOString(),
 });
+const units = 'planned';
 const create = (input: unknown, options: Partial<RequestOf<'create-activity'>> = {}) =>
   at.client.request('create-activity', { actor: merchant, input, nowMs: Date.now(), ...options });
 const move = (
@@ -65,7 +66,13 @@ describe('a new activity', () => {
   it('copies a sale to each time, and adds drafts', async () => {
     const original = await at.draft({ title: 'Lamps' });
     const first = await at.draft(hour(9));
-    const input = { title: 'Happy hours', saleIds: [first.id], copyOf: original.id, sessions: [hour(11), hour(10)] };
+    const input = {
+      title: 'Happy hours',
+      saleIds: [first.id],
+      copyOf: original.id,
+      sessions: [hour(11), hour(10)],
+      units,
+    };
     const activity = valueOf(await create(input));
     expect(activity).toMatchObject({
       title: 'Happy hours',
@@ -118,9 +125,10 @@ describe('a new activity', () => {
       [{ title: 'x', sessions: [hour(1)] }, ['/copyOf']],
       [{ title: 'x', copyOf: sale.id }, ['/sessions']],
       [{ title: 'x', copyOf: 'none', sessions: [hour(1)] }, ['/copyOf']],
-      [{ title: 'x', copyOf: sale.id, sessions: [hour(1), backwards] }, ['/sessions/1/closesAt']],
+      [{ title: 'x', copyOf: sale.id, sessions: [hour(1), backwards], units }, ['/sessions/1/closesAt']],
       [{ title: 'x', copyOf: sale.id, sessions: [{ ...hour(1), opensAt: 'noon' }] }, ['/sessions/0/opensAt']],
-      [{ title: 'x', copyOf: many.id, sessions: [hour(1), hour(2), hour(3)] }, ['/sessions']],
+      [{ title: 'x', copyOf: many.id, sessions: [hour(1), hour(2), hour(3)], units }, ['/sessions']],
+      [{ title: 'x', copyOf: sale.id, sessions: [hour(1), hour(2)] }, ['/units']],
       [{ title: 'x', saleIds: [sale.id, 'none', approved.id, taken.id] }, ['/saleIds/1', '/saleIds/2', '/saleIds/3']],
     ];
     for (const [input, paths] of cases)
@@ -141,7 +149,7 @@ describe('an approval', () => {
   const activityOf = async (count: number) => {
     const { id: copyOf } = await at.draft();
     const sessions = Array.from({ length: count }, (_, number) => hour(number));
-    return valueOf(await create({ title: 'Hours', copyOf, sessions }));
+    return valueOf(await create({ title: 'Hours', copyOf, sessions, units }));
   };
 
   it('is for all sessions, whose documents then name the activity', async () => {
@@ -182,8 +190,9 @@ describe('an approval', () => {
     ]);
     const patch = { title: 'Cheaper' };
     await at.client.request('update-sale', { actor: merchant, saleId: sessions[0]!.saleId, patch, nowMs: Date.now() });
-    valueOf(await move(id, 'submit'));
-    valueOf(await move(id, 'approve', approver));
+    const { revision: seenRevision } = valueOf(await move(id, 'submit'));
+    const approval = { actor: approver, activityId: id, reason: null, seenRevision, nowMs: Date.now() };
+    valueOf(await at.client.request('move-activity', { ...approval, action: 'approve' }));
     expect(await statesOf(id)).toEqual(['APPROVED', 'APPROVED']);
     expect(await move(id, 'approve', approver)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
@@ -202,7 +211,7 @@ describe('an approval', () => {
       return response;
     };
     const request = { actor: merchant, nowMs: Date.now() };
-    const input = { title: 'All', copyOf, sessions };
+    const input = { title: 'All', copyOf, sessions, units };
     const made = await quickly((options) => at.client.request('create-activity', { ...request, input }, options));
     const { id: activityId } = valueOf(made);
     for (const [action, actor] of [
@@ -233,20 +242,18 @@ it('an activity with one session for each buyer needs a pause between its sessio
     const { opensAt } = hour(number);
     return { opensAt, closesAt: opensAt.replace(':00:00', ':30:00') };
   };
-  const { id: copyOf } = await at.draft();
-  const late = await at.draft({ latePayment: 'reacquire' });
-  const input = { title: 'Once', oneSessionPerBuyer: true, copyOf, sessions: [half(1), half(2)] };
-  for (const refused of [
-    { ...input, sessions: [hour(1), hour(2)] },
-    { ...input, copyOf: late.id },
-  ])
-    expect(await create(refused)).toMatchObject({ extra: { errors: [{ path: '/oneSessionPerBuyer' }] } });
+  const { id: copyOf } = await at.draft({ latePayment: 'reacquire' });
+  const input = { title: 'Once', oneSessionPerBuyer: true, copyOf, sessions: [half(1), half(2)], units };
+  const withoutPause = await create({ ...input, sessions: [hour(1), hour(2)] });
+  expect(withoutPause).toMatchObject({ extra: { errors: [{ path: '/oneSessionPerBuyer' }] } });
   const { id, sessions, oneSessionPerBuyer } = valueOf(await create(input));
   expect(oneSessionPerBuyer).toBe(true);
   const saleId = sessions[0]!.saleId;
   const change = (patch: object) =>
     at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
   expect(await change({ closesAt: hour(1).closesAt })).toMatchObject({ extra: { errors: [{ path: '/closesAt' }] } });
+  expect(await at.get(saleId)).toMatchObject({ value: { latePayment: 'refund' } });
+  expect(await change({ latePayment: 'reacquire' })).toMatchObject({ extra: { errors: [{ path: '/latePayment' }] } });
   // An older version has let the merchant store this.
   await at.service.get(Database).query(`UPDATE sale SET returns = 'list' WHERE id = $1`, [saleId]);
   const alone = { actor: merchant, saleId, action: 'submit', reason: null, nowMs: Date.now() } as const;

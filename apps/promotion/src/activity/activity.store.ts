@@ -1,4 +1,4 @@
-import { accept, type Activity, type Outcome, type Refusal } from '@floodgate/contracts';
+import { accept, type Activity, type Outcome } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
@@ -9,14 +9,6 @@ import type { Sale } from '../sale/sale.js';
 import { findSales, lockSales, type SaleRepository } from '../sale/sale-rows.js';
 import { SaleStore, type Change } from '../sale/sale.store.js';
 import { ActivityEntity } from './activity.entity.js';
-
-/** The sales of a new activity. */
-export interface Members {
-  /** New sales. */
-  copies: readonly Sale[];
-  /** Ids of stored drafts. */
-  saleIds: readonly string[];
-}
 
 /** Stores activities. An activity exists as long as it has sales. Each change applies to all of its sales, or to none. */
 @Injectable()
@@ -36,14 +28,14 @@ export class ActivityStore {
   /**
    * Stores a new activity with its sales. If an earlier request with the same key has stored one, returns that activity
    * instead, as it is now. Refuses with `IDEMPOTENCY_KEY_REUSED` if the earlier request was another one.
-   * @param validate whether these drafts may join. It runs while their rows are locked
+   * @param arrange returns the drafts and copies as they are to be stored, or a refusal. It runs while the drafts' rows are locked
    */
   async create(
     activity: Activity,
-    { copies, saleIds }: Members,
+    saleIds: readonly string[],
     accountId: string,
     request: KeyedRequest | null,
-    validate: (drafts: readonly Sale[]) => Refusal | null,
+    arrange: (drafts: readonly Sale[]) => Outcome<Sale[]>,
   ): Promise<Outcome<{ sales: Sale[]; isNew: boolean }>> {
     return this.database.transaction(async (tx) => {
       const rows = tx.with(this.rows);
@@ -51,13 +43,17 @@ export class ActivityStore {
       if (earlier && !earlier.ok) return earlier;
       if (earlier) return accept({ sales: await lockSales(rows, { activityId: earlier.value }), isNew: false });
       const drafts = await lockSales(rows, { id: In(saleIds) });
-      const refusal = validate(drafts);
-      if (refusal) return refusal;
+      const arranged = arrange(drafts);
+      if (!arranged.ok) return arranged;
       await tx.with(this.activities).insert({ ...activity, ...request });
-      const sales: Sale[] = copies.map((copy) => ({ ...copy, activity }));
-      for (const copy of sales) await this.sales.add(tx, copy);
       const change = { accountId, action: 'join-activity' };
-      for (const draft of drafts) sales.push(await this.sales.write(tx, draft, change, { activity }));
+      const sales: Sale[] = [];
+      for (const member of arranged.value) {
+        const session = { ...member, activity };
+        const draft = drafts.find(({ id }) => id === session.id);
+        if (!draft) await this.sales.add(tx, session);
+        sales.push(draft ? await this.sales.write(tx, draft, change, session) : session);
+      }
       return accept({ sales, isNew: true });
     });
   }

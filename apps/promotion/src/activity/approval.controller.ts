@@ -1,12 +1,14 @@
-import { accept, saleTransitions, type ResponseOf, type RequestOf } from '@floodgate/contracts';
+import { accept, saleTransitions, type Refusal, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { pictureWarnings } from '../sale/pictures.js';
 import { PreflightFacts } from '../sale/preflight/preflight-facts.js';
 import { warnings } from '../sale/preflight/preflight.js';
+import { PublishingChecks } from '../sale/preflight/publishing-checks.js';
 import type { Sale } from '../sale/sale.js';
 import { lanesFor, lanesMaxToken } from '../sale/sale-lanes.js';
 import { approves } from '../sale/sale-transitions.js';
+import { isPublic } from '../sale/sale-updates.js';
 import { SelfPublisherStore } from '../sale/self-publisher.store.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity-view.js';
@@ -18,6 +20,7 @@ export class ApprovalController {
   constructor(
     private readonly activities: ActivityStore,
     private readonly facts: PreflightFacts,
+    private readonly checks: PublishingChecks,
     private readonly jobs: Jobs,
     private readonly publishers: SelfPublisherStore,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
@@ -29,9 +32,12 @@ export class ApprovalController {
     const { activityId, action, reason, nowMs } = request;
     const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action, reason };
+    const refusals = approves(action) ? await this.refusalsOf(activityId) : null;
     const moved = await this.activities.change(activityId, change, (sales) => {
       const validated = validateSessions(sales, { ...request, actor });
       if (!validated.ok || !approves(action)) return validated;
+      const refusal = sales.map(({ id }, at) => validated.value[at] && refusals?.get(id)).find(Boolean);
+      if (refusal) return refusal;
       return accept(
         validated.value.map((changes, at) => changes && { ...changes, lanes: lanesFor(sales[at]!, this.lanesMax) }),
       );
@@ -47,6 +53,14 @@ export class ApprovalController {
         .map((sale) => this.warningsOf(sale, nowMs)),
     );
     return accept({ ...view.value, warnings: found.flat() });
+  }
+
+  /** By session. Other services are asked before the sessions are locked. */
+  private async refusalsOf(activityId: string): Promise<Map<string, Refusal | null>> {
+    const unpublished = (await this.activities.find(activityId)).filter((sale) => !isPublic(sale));
+    return new Map(
+      await Promise.all(unpublished.map(async (sale) => [sale.id, await this.checks.refusalOf(sale)] as const)),
+    );
   }
 
   private async warningsOf(sale: Sale, nowMs: number) {

@@ -17,7 +17,7 @@ import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
 import { errorsOfSale, validateSale, textOf } from '../sale/validation/validate-sale.js';
 import type { Sale } from '../sale/sale.js';
-import { isInReach, isOwner, checkAction, type Changes } from '../sale/sale-transitions.js';
+import { isInReach, isOwner, isResubmitted, checkAction, type Changes } from '../sale/sale-transitions.js';
 import type { ActivityInput } from './activity-input.js';
 import { noSuchActivity, revisionOf } from './activity-view.js';
 
@@ -29,36 +29,34 @@ const sizeOf = (sales: readonly Sale[]): number =>
 
 /**
  * Whether a merchant may make an activity of these sales. Refuses with `INVALID_REQUEST` and `errors`.
- * @param drafts the stored sales among `saleIds`
+ * @param members the copies, and the stored sales among `saleIds`
  */
 export function validateMembers(
   { saleIds, activity }: Pick<ActivityInput, 'saleIds'> & { activity: Activity },
-  drafts: readonly Sale[],
-  copies: readonly Sale[],
+  members: readonly Sale[],
   actor: Actor,
   nowMs: number,
 ): Refusal | null {
   const errors = saleIds.flatMap((saleId, at) => {
     const cause = whyNot(
-      drafts.find(({ id }) => id === saleId),
+      members.find(({ id }) => id === saleId),
       actor,
       nowMs,
     );
     return cause === null ? [] : [fieldError(`/saleIds/${at}`, cause)];
   });
-  const size = sizeOf([...drafts, ...copies]);
-  if (size > sizeMax)
-    errors.push(
-      fieldError(copies.length > 0 ? '/sessions' : '/saleIds', because('activity-too-large', { size, max: sizeMax })),
-    );
-  const sessions = [...drafts, ...copies].map((sale) => ({ ...sale, activity }));
-  const withErrors = activity.oneSessionPerBuyer && sessions.find((sale) => errorsOfSale(sale, sessions).length > 0);
+  const size = sizeOf(members);
+  const path = members.some(({ id }) => !saleIds.includes(id)) ? '/sessions' : '/saleIds';
+  if (size > sizeMax) errors.push(fieldError(path, because('activity-too-large', { size, max: sizeMax })));
+  const sessions = members.map((sale) => ({ ...sale, activity }));
+  // Another merchant's sale must not show in an error.
+  const withErrors = errors.length === 0 && sessions.find((sale) => errorsOfSale(sale, sessions).length > 0);
   if (withErrors) {
     const cause = because('session-has-errors', {
       opensAt: isoTime(withErrors.opensAtMs),
       problem: textOf(errorsOfSale(withErrors, sessions)[0]!),
     });
-    errors.push(fieldError('/oneSessionPerBuyer', cause));
+    errors.push(fieldError(activity.oneSessionPerBuyer ? '/oneSessionPerBuyer' : path, cause));
   }
   return errors.length > 0 ? invalid(errors) : null;
 }
@@ -103,6 +101,8 @@ export function validateSessions(
       because('session-not-submitted', { saleId: missing.id, state: missing.state }),
       { state: missing.state },
     );
+  if (action === 'approve' && seenRevision === undefined && sales.some(isResubmitted))
+    return refuse('INVALID_TRANSITION', 'session-resubmitted', { state: 'SUBMITTED' });
   const changes: (Changes | null)[] = [];
   for (const sale of sales) {
     const isConcerned = concerned[action].includes(sale.state);
@@ -111,9 +111,12 @@ export function validateSessions(
       ? checkAction(sale.state === 'REJECTED' ? { ...sale, state: 'DRAFT' } : sale, action, actor, reason, nowMs)
       : accept(null);
     if (!validated.ok) return { ...validated, detail: `Session ${sale.id}: ${validated.detail}` };
-    const refusal = validated.value && validateSale(sale, validated.value, sales, nowMs);
-    if (refusal) return { ...refusal, detail: `Session ${sale.id}: ${refusal.detail}` };
     changes.push(validated.value);
+  }
+  const after = sales.map((sale, at) => ({ ...sale, ...changes[at] }));
+  for (const [at, sale] of sales.entries()) {
+    const refusal = changes[at] && validateSale(sale, changes[at], after, nowMs);
+    if (refusal) return { ...refusal, detail: `Session ${sale.id}: ${refusal.detail}` };
   }
   if (changes.some((change) => change !== null)) return accept(changes);
   const state = saleStateAt(first, nowMs);

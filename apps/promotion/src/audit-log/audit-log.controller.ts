@@ -33,7 +33,7 @@ export class AuditLogController {
   async note(deliveries: DeliveryOf<'promotion.note-act'>[]): Promise<void> {
     for (const { body } of deliveries) {
       const { actId, ...act } = body;
-      await this.log.markNotified({ ...act, sourceId: actId });
+      await this.log.addOnce({ ...act, sourceId: actId });
     }
   }
 }

@@ -43,8 +43,8 @@ export class AuditLogStore {
   }
 
   /** Adds an entry from another service, once for each `sourceId`. */
-  async markNotified(reported: ReportedAuditEntry, tx?: Transaction): Promise<void> {
-    if (!tx) return this.database.transaction((own) => this.markNotified(reported, own));
+  async addOnce(reported: ReportedAuditEntry, tx?: Transaction): Promise<void> {
+    if (!tx) return this.database.transaction((own) => this.addOnce(reported, own));
     await this.insert(tx, reported, { sourceId: reported.sourceId, at: new Date(reported.atMs) });
   }
 

@@ -11,6 +11,6 @@ export class HealthController {
 
   @Answers('read-promotion-health')
   read(): Promise<DatabaseReading> {
-    return this.reading.get(() => this.health.read());
+    return this.reading.get(() => this.health.read({ login: ['staff_login', 'staff_member'] }));
   }
 }

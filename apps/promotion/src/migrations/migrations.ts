@@ -46,6 +46,10 @@ import { publicMerchantId } from './1799159669950-public-merchant-id.migration.j
 import { blockPerMerchant } from './1799159897445-block-per-merchant.migration.js';
 import { defaultReturns } from './1799161338569-default-returns.migration.js';
 import { dropForgetPause } from './1799163068956-drop-forget-pause.migration.js';
+import { leftoversFrom } from './1799172286249-leftovers-from.migration.js';
+import { sharedStock } from './1799172539017-shared-stock.migration.js';
+import { submissions } from './1799172539018-submissions.migration.js';
+import { dropSaleCodes } from './1799174124728-drop-sale-codes.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -96,4 +100,8 @@ export const migrations: readonly Migration[] = [
   blockPerMerchant,
   defaultReturns,
   dropForgetPause,
+  leftoversFrom,
+  sharedStock,
+  submissions,
+  dropSaleCodes,
 ];

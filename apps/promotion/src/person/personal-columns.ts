@@ -54,8 +54,9 @@ export const accountColumns: Declaration = {
     exports: 'ended_at',
   },
   sale: {
-    plain: `id state title mode late_payment limits challenge items rid_secret person_rule arm_error former_items codes after_decline
-      description image_urls request_key request_body returns activity_id recipient copied_from remaining_stock more_terms draw_terms edits`,
+    plain: `id state title mode late_payment limits challenge items rid_secret person_rule arm_error former_items after_decline
+      description image_urls request_key request_body returns activity_id recipient copied_from remaining_stock
+      stock_of taken_stock more_terms draw_terms edits`,
     staff: 'merchant_id submitted_by approved_by edited_by',
     rules: [
       {

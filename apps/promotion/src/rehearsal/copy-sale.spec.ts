@@ -28,12 +28,11 @@ describe('the copy of a sale', () => {
     const items = draftSale().items.map((item) => ({ ...item, kind: 'voucher' as const }));
     const copy = copyOf({
       items,
-      codes: 'all',
       challenge: 'proof-of-work',
       audience: { accounts: ['a'], byCode: true },
     });
     expect(copy.items.map(({ kind }) => kind)).toEqual(['goods', 'goods']);
-    expect([copy.codes, copy.challenge, copy.audience]).toEqual([null, 'none', null]);
+    expect([copy.challenge, copy.audience]).toEqual(['none', null]);
   });
 
   it('opens later if there are more buyers, and stays open for the given time', () => {

@@ -50,6 +50,8 @@ export function copySale(sale: Sale, random: string, secretHex: string, plan: Re
     proposal: null,
     archived: false,
     remainingStock: null,
+    stockOf: null,
+    takenStock: null,
     ridSecret: secretHex,
     lanes: sale.approvedBy === null ? lanesFor(sale, lanesMax) : sale.lanes,
     createdAtMs: nowMs,

@@ -17,6 +17,10 @@ const termsWithoutColumn = namesOf(saleTerms).filter((name) => !columns.some((on
 export const findSales = async (rows: SaleRepository, options: FindManyOptions<SaleEntity>): Promise<Sale[]> =>
   (await rows.find(options)).map(saleOf);
 
+/** All sessions of the sale's activity, including itself. Empty if it has no activity. */
+export const sessionsOf = async (rows: SaleRepository, { activity }: Pick<Sale, 'activity'>): Promise<Sale[]> =>
+  activity ? findSales(rows, { where: { activityId: activity.id } }) : [];
+
 /** Locks the rows until the transaction ends, in the order of their ids, so that concurrent changes cannot wait for each other. */
 export const lockSales = (rows: SaleRepository, where: FindOptionsWhere<SaleEntity>): Promise<Sale[]> =>
   findSales(rows, { where, order: { id: 'ASC' }, lock: { mode: 'pessimistic_write' } });
@@ -106,6 +110,9 @@ export function auditedPart(sale: Sale): Record<string, unknown> {
     endedAtMs: _end,
     sellingEndedAtMs: _sellingEnd,
     remainingStock: _remaining,
+    stockOf: _source,
+    takenStock: _taken,
+    submissions: _submissions,
     isCopied: _copy,
     edits,
     proposal,

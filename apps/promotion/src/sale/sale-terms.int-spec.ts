@@ -7,7 +7,6 @@ import { migrations } from '../migrations/migrations.js';
 import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion-fixture.js';
 import { saleInput } from '../support/sale-samples.js';
 import { soundDrawTerms, soundFacts } from '../support/sound-facts.js';
-import { addressWarning } from './preflight/delivery-checks.js';
 import { SaleStore } from './sale.store.js';
 
 let at: PromotionFixture;
@@ -23,12 +22,16 @@ const shown = async (saleId: string): Promise<Record<string, unknown>> => {
   return response.ok ? { ...response.value } : {};
 };
 
-const defaults: Record<string, unknown> = { ...saleInput(), ...termDefaults };
+const defaults: Record<string, unknown> = { ...saleInput(), ...termDefaults, payment: 'online' };
 /** `mode` needs other terms, and only a stored sale can have another value of `returns`. */
 const testedElsewhere = new Set(['mode', 'returns']);
 const samples = namesOf(saleTerms)
   .filter((name) => saleTerms[name].change.DRAFT !== 'refused' && !testedElsewhere.has(name))
-  .map((name) => ({ name, value: sampleInputs(saleTerms[name]).find((value) => value !== defaults[name]) }))
+  // A pickup needs `collectBy` as well.
+  .map((name) => ({
+    name,
+    value: sampleInputs(saleTerms[name]).find((value) => ![defaults[name], 'at-pickup'].includes(value)),
+  }))
   .filter(({ value }) => value !== undefined);
 
 describe('a term', () => {
@@ -106,14 +109,10 @@ it.each([{}, { mode: 'lottery', entriesCloseAt: fromNow(30 * minuteMs) }])(
   },
 );
 
-it('one per household needs shipped goods, and makes the preflight warn about warehouses', async () => {
+it('one per household needs shipped goods', async () => {
   const { id } = await at.draft({ recipient: 'address', onePerHousehold: true });
   const items = saleInput().items.map((item) => ({ ...item, kind: 'voucher' }));
   const errors = expect.arrayContaining([expect.objectContaining({ reason: 'household-needs-address' })]);
   for (const patch of [{ recipient: 'contact' }, { payment: 'at-pickup' }, { items }])
     expect(await update(id, patch)).toMatchObject({ extra: { errors } });
-  const warning = async () => addressWarning((await at.service.get(SaleStore).find(id))!);
-  expect(await warning()).toMatchObject({ reason: 'household-hold-external' });
-  await update(id, { onePerHousehold: false });
-  expect(await warning()).toBeNull();
 });

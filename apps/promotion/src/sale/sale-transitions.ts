@@ -45,6 +45,9 @@ const forOwnersAlone: readonly SaleAction[] = ['publish', 'close', 'withdraw'];
 /** Whether the action makes a sale public. */
 export const approves = (action: SaleAction): boolean => saleTransitions[action].to === 'APPROVED';
 
+/** Whether an approver may have read an earlier submission, so that an approval has to name the version that it means. */
+export const isResubmitted = ({ state, submissions = 0 }: Sale): boolean => state === 'SUBMITTED' && submissions > 1;
+
 /** The name of an action in the audit log. It shows that a merchant has done what otherwise takes an operator. */
 export const loggedAction = (action: SaleAction, actor: Actor): string =>
   forOwnersAlone.includes(action) && !hasRight(actor, actionRights[action]) ? `${action}-alone` : action;

@@ -48,7 +48,7 @@ export const earlyEndOf = ({ endedAtMs = Infinity, closesAtMs }: Sale): Pick<Sal
 /** The fields that a merchant sets, except items. They are the same in requests and answers. */
 export const termsOf = (sale: SaleContent) => ({
   ...showTerms(saleTerms, sale, sale),
-  payment: sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const),
+  payment: sale.payment ?? (sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const)),
 });
 
 /**
@@ -68,7 +68,7 @@ export function briefView(sale: Sale, nowMs: number): SaleSummaryView {
 
 /** The data that other services need to sell the sale, including the secret. It must be sent only to services of the platform. */
 export function saleDocument(sale: Sale): SaleDocument {
-  const { paymentWindowSeconds, codes, ...terms } = sendTerms(saleTerms, sale);
+  const { paymentWindowSeconds, ...terms } = sendTerms(saleTerms, sale);
   const { id: saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs } = sale;
   return {
     saleId,
@@ -85,7 +85,6 @@ export function saleDocument(sale: Sale): SaleDocument {
     ...(sale.edits && { edits: sale.edits }),
     ...terms,
     paymentWindowMs: paymentWindowSeconds * 1_000,
-    ...(codes === 'all' ? { needsAllCodes: true } : {}),
     currency: currencyOf(sale),
     ...(sale.neverOpened ? { neverOpened: true } : {}),
     ...(sale.archived ? { archived: true } : {}),

@@ -19,9 +19,10 @@ describe('a sale, from draft to withdrawn', () => {
   it('is created as a draft: the response has the fields of the request, the id of the sale, and the ids of its items', async () => {
     const input = saleInput({ opensAt: fromNow(minuteMs), closesAt: fromNow(2 * minuteMs) });
     const outcome = await client.request('create-sale', { actor: merchant, input });
+    const { winnersWindowSeconds: _none, ...shown } = input;
     expect(outcome).toMatchObject({
       ok: true,
-      value: { ...input, state: 'DRAFT', version: 1, submittedBy: null, approvedBy: null, armError: null },
+      value: { ...shown, state: 'DRAFT', version: 1, submittedBy: null, approvedBy: null, armError: null },
     });
     const sale = (outcome as { value: SaleView }).value;
     expect(sale.id).toMatch(/^[A-Za-z0-9]{10}$/);

@@ -10,7 +10,6 @@ import {
   type Actor,
   type ResponseOf,
   type RequestOf,
-  type DrawTerms,
   type Outcome,
   type SaleView,
 } from '@floodgate/contracts';
@@ -18,6 +17,7 @@ import { Answers, Jobs } from '@floodgate/platform';
 import { SelfPublisherStore } from './self-publisher.store.js';
 import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight-facts.js';
+import { PublishingChecks } from './preflight/publishing-checks.js';
 import { preflight, visibleChecks, warnings, withWarnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
@@ -25,7 +25,7 @@ import { isPublic } from './sale-updates.js';
 import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale-lanes.js';
 import { SaleStore } from './sale.store.js';
-import { approves, isInReach, checkAction, loggedAction, maySee } from './sale-transitions.js';
+import { approves, isInReach, isResubmitted, checkAction, loggedAction, maySee } from './sale-transitions.js';
 import { briefView, saleDocument, saleView } from './sale-view.js';
 import { RemainingStock } from './selling/remaining-stock.js';
 
@@ -35,6 +35,7 @@ export class SaleController {
   constructor(
     private readonly sales: SaleStore,
     private readonly facts: PreflightFacts,
+    private readonly checks: PublishingChecks,
     private readonly jobs: Jobs,
     private readonly publishers: SelfPublisherStore,
     private readonly remainingStock: RemainingStock,
@@ -71,12 +72,18 @@ export class SaleController {
   async move(request: RequestOf<'move-sale'>): Promise<ResponseOf<'move-sale'>> {
     const { saleId, action, reason, seenVersion, nowMs } = request;
     const actor = await this.publishers.check(request.actor);
-    const drawTerms = approves(action) ? await this.drawTermsFor(saleId) : null;
+    // Other services are asked before the sale is locked.
+    const seen = approves(action) ? await this.sales.find(saleId) : null;
+    const [draw, refusal] = await Promise.all([seen && this.facts.drawOf(seen), seen && this.checks.refusalOf(seen)]);
+    const drawTerms = draw?.terms;
     const change = { accountId: actor.accountId, action: loggedAction(action, actor), reason };
     const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!isInReach(sale, action, actor)) return notFound();
       const validated = ifSeen(checkAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
       if (!validated.ok || !approves(action)) return validated;
+      if (action === 'approve' && seenVersion === undefined && isResubmitted(sale))
+        return refuse('INVALID_TRANSITION', 'sale-resubmitted', { state: sale.state });
+      if (refusal) return refusal;
       const approved = { ...validated.value, lanes: lanesFor(sale, this.lanesMax) };
       if (!isRaffle(sale)) return accept(approved);
       return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', 'draw-round-unavailable');
@@ -129,12 +136,6 @@ export class SaleController {
   async getPublished({ saleId }: RequestOf<'get-published'>): Promise<ResponseOf<'get-published'>> {
     const sale = await this.sales.find(saleId);
     return { sale: sale && isPublic(sale) ? saleDocument(sale) : null };
-  }
-
-  /** Asks before the sale is locked. Null for a race, and if there is no response. */
-  private async drawTermsFor(saleId: string): Promise<DrawTerms | null> {
-    const sale = await this.sales.find(saleId);
-    return sale ? ((await this.facts.drawOf(sale))?.terms ?? null) : null;
   }
 
   private async findFor(actor: Actor, saleId: string): Promise<Outcome<Sale>> {

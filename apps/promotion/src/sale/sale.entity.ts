@@ -52,7 +52,6 @@ export class SaleEntity {
   @Column('text') recipient: Sale['recipient'];
   @Column('jsonb') limits: Sale['limits'];
   @Column('text') challenge: Sale['challenge'];
-  @Column('text', { nullable: true }) codes: Sale['codes'];
   @Column('jsonb', { nullable: true }) audience: Sale['audience'];
   /** All other terms, by their names. */
   @Column('jsonb') moreTerms: Record<string, {} | null>;
@@ -61,6 +60,7 @@ export class SaleEntity {
 
   @Column('text') editedBy: string;
   @Column('text', { nullable: true }) submittedBy: string | null;
+  @Column('integer') submissions: number;
   @Column('text', { nullable: true }) approvedBy: string | null;
   @Column('text', { nullable: true }) rejectionReason: string | null;
   @Column('jsonb', { nullable: true }) proposal: Proposal | null;
@@ -87,6 +87,8 @@ export class SaleEntity {
   @Column('text', { nullable: true, select: false }) activityId?: string | null;
   @Column({ type: 'text', nullable: true, update: false }) copiedFrom: string | null;
   @Column('jsonb', { nullable: true }) remainingStock: NonNullable<Sale['remainingStock']> | null;
+  @Column({ type: 'text', nullable: true, update: false }) stockOf: string | null;
+  @Column('jsonb', { nullable: true }) takenStock: NonNullable<Sale['takenStock']> | null;
   @Column({ type: 'text', nullable: true, update: false, select: false }) requestKey?: string | null;
   @Column({ type: 'text', nullable: true, update: false, select: false }) requestBody?: string | null;
   @Column(time('created_at', { update: false })) createdAtMs: number;

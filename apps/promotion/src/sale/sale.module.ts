@@ -10,7 +10,7 @@ import { ArmJob } from './arming/arm.job.js';
 import { AudienceMembers } from './audience-members.js';
 import { ComparisonController } from './change/comparison.controller.js';
 import { ProposalController } from './change/proposal.controller.js';
-import { UpdateController } from './change/update.controller.js';
+import { SaleEditor } from './change/sale-editor.js';
 import { WaitingBuyers } from './change/waiting-buyers.js';
 import { CopyController } from './draft/copy.controller.js';
 import { DraftCodes } from './draft/draft-codes.js';
@@ -19,6 +19,7 @@ import { LostData } from './draft/lost-data.js';
 import { QueueLookupController } from './queue-lookup.controller.js';
 import { CodeShortageController } from './preflight/code-shortage.controller.js';
 import { PreflightFacts } from './preflight/preflight-facts.js';
+import { PublishingChecks } from './preflight/publishing-checks.js';
 import { SaleUpdates } from './sale-updates.js';
 import { SaleController } from './sale.controller.js';
 import { SaleEntity } from './sale.entity.js';
@@ -27,6 +28,7 @@ import { SaleStore } from './sale.store.js';
 import { EarlierProductsController } from './search/earlier-products.controller.js';
 import { SaleWords } from './search/sale-words.store.js';
 import { SearchController } from './search/search.controller.js';
+import { StockHoldersStore } from './units/stock-holders.store.js';
 import { RemainingStock } from './selling/remaining-stock.js';
 import { SellingEndConsumer } from './selling/selling-end.consumer.js';
 import { SelfPublisherStore } from './self-publisher.store.js';
@@ -52,7 +54,6 @@ import { SaleUnits } from './units/sale-units.js';
     SearchController,
     SellingEndConsumer,
     StockConsumer,
-    UpdateController,
   ],
   providers: [
     ArchiveStore,
@@ -61,7 +62,10 @@ import { SaleUnits } from './units/sale-units.js';
     DraftCodes,
     LostData,
     PreflightFacts,
+    PublishingChecks,
     RemainingStock,
+    SaleEditor,
+    StockHoldersStore,
     SaleUnits,
     SaleUpdates,
     WaitingBuyers,
@@ -70,6 +74,16 @@ import { SaleUnits } from './units/sale-units.js';
     SelfPublisherStore,
     { provide: lanesMaxToken, useFactory: (config: Partial<Config>) => config.SALE_LANES ?? 1, inject: [configToken] },
   ],
-  exports: [AudienceMembers, LostData, PreflightFacts, SaleStore, SelfPublisherStore, lanesMaxToken],
+  exports: [
+    AudienceMembers,
+    LostData,
+    PreflightFacts,
+    PublishingChecks,
+    SaleEditor,
+    SaleStore,
+    SaleUnits,
+    SelfPublisherStore,
+    lanesMaxToken,
+  ],
 })
 export class SaleModule {}

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import { LessThan, MoreThan, MoreThanOrEqual } from 'typeorm';
+import { In, LessThan, MoreThan, MoreThanOrEqual } from 'typeorm';
 import {
   accept,
   isRehearsalSql,
@@ -9,9 +9,8 @@ import {
   type RequestOf,
   type Outcome,
   type Refusal,
-  type Schema,
 } from '@floodgate/contracts';
-import { Database, isoTime, type Transaction } from '@floodgate/platform';
+import { Database, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from './audience-members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, refuseMissingPictures, saleUseChange, withFormerPictures } from './picture-use.js';
@@ -19,6 +18,8 @@ import { notFound } from './draft/edit-sale.js';
 import { validateSale } from './validation/validate-sale.js';
 import { madeEarlier, type KeyedRequest } from './keyed-request.js';
 import { assignPublicMerchantId } from './public-merchant-id.js';
+import { movedHandOver, sourcesAffected } from './sessions/hand-over.js';
+import { takerOf } from './sessions/leftovers.js';
 import { SaleUpdates } from './sale-updates.js';
 import { SaleEntity } from './sale.entity.js';
 import type { Sale } from './sale.js';
@@ -27,8 +28,10 @@ import {
   findSales,
   insertSale,
   lockSale,
+  lockSales,
   publicState,
   saleOf,
+  sessionsOf,
   updateSale,
   type SaleRepository,
 } from './sale-rows.js';
@@ -40,7 +43,6 @@ import {
 const itemsPerPageMax = 5_000;
 const charactersPerPageMax = 2_000_000;
 const publishedPerPage = 20;
-const copiesNamedMax = 5;
 /** How long gateways show a sale after its end, or after the latest end of its waitlist. */
 const publishedAfterEndMs = 2 * 24 * 3_600_000;
 
@@ -141,23 +143,6 @@ export class SaleStore {
     return rows.map(({ account }) => account);
   }
 
-  /** The latest copies made with this sale's remaining stock, newest first, except those that were cancelled or ended without opening. */
-  async copiesWithRemainingStock(
-    { id, merchantId }: Pick<Sale, 'id' | 'merchantId'>,
-    nowMs: number,
-  ): Promise<Schema<'SaleCopy'>[]> {
-    const rows = await this.rows
-      .createQueryBuilder('sale')
-      .select(['sale.id', 'sale.title', 'sale.opensAtMs'])
-      .where({ merchantId, copiedFrom: id, neverOpened: false })
-      .andWhere(`remaining_stock IS NOT NULL AND state <> 'WITHDRAWN'`)
-      .andWhere(`NOT (state = 'APPROVED' AND closes_at <= :now)`, { now: new Date(nowMs) })
-      .orderBy('sale.position', 'DESC')
-      .limit(copiesNamedMax)
-      .getMany();
-    return rows.map((row) => ({ id: row.id, title: row.title, opensAt: isoTime(row.opensAtMs) }));
-  }
-
   /** The approved sales with vouchers that are not over or still have a waitlist, by their opening. @param merchantId null: of all merchants */
   async withVouchers(merchantId: string | null, nowMs: number, limit: number): Promise<Sale[]> {
     const query = this.rows
@@ -206,19 +191,31 @@ export class SaleStore {
       if (!sale) return notFound();
       const decision = decide(sale);
       if (!decision.ok) return decision;
+      // Rows are locked before the activity, as in a change of the source itself.
+      const sources = await this.lockSources(tx, sale, { ...sale, ...decision.value });
       // Two sessions that change at the same moment must see each other.
-      if (sale.activity?.oneSessionPerBuyer)
+      if (sale.activity)
         await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
       const refusal = await this.decide(sale, decision.value, tx);
-      return refusal ?? accept(await this.write(tx, sale, change, decision.value));
+      if (refusal) return refusal;
+      const after = await this.write(tx, sale, change, decision.value);
+      for (const source of sources) {
+        const moved = movedHandOver(source, sale, after, Date.now());
+        if (moved) await this.write(tx, source, { accountId: change.accountId, action: 'update' }, moved);
+      }
+      return accept(after);
     });
+  }
+
+  private async lockSources(tx: Transaction, before: Sale, after: Sale): Promise<Sale[]> {
+    const ids = sourcesAffected(before, after);
+    if (!before.activity || ids.length === 0) return [];
+    return lockSales(tx.with(this.rows), { id: In(ids), activityId: before.activity.id });
   }
 
   /** Why {@link change} would refuse these new fields; null if it would not. */
   async decide(sale: Sale, changes: Partial<Sale>, tx?: Transaction): Promise<Refusal | null> {
-    const rows = tx?.with(this.rows) ?? this.rows;
-    const { activity } = sale;
-    const sessions = activity?.oneSessionPerBuyer ? await findSales(rows, { where: { activityId: activity.id } }) : [];
+    const sessions = await sessionsOf(tx?.with(this.rows) ?? this.rows, sale);
     const pictures = saleUseChange(sale.merchantId, sale, { ...sale, ...changes });
     return validateSale(sale, changes, sessions, Date.now()) ?? refuseMissingPictures(tx ?? this.database, pictures);
   }
@@ -242,6 +239,7 @@ export class SaleStore {
       if (!sale) return notFound();
       const validated = validate(sale);
       if (!validated.ok) return validated;
+      if (sale.activity) await this.unlink(tx, sale, accountId);
       await this.members.remove(tx, id);
       await tx.with(this.rows).delete(id);
       await notePictureUses(tx, saleUseChange(sale.merchantId, sale, null));
@@ -252,6 +250,15 @@ export class SaleStore {
       await this.auditLog.add(tx, { accountId, action: 'delete', subject: id, before: auditedPart(sale) });
       return validated;
     });
+  }
+
+  /** The session that would take the leftovers of a deleted one takes those of the session before it instead. */
+  private async unlink(tx: Transaction, deleted: Sale, accountId: string): Promise<void> {
+    const rows = tx.with(this.rows);
+    const found = takerOf(deleted, await sessionsOf(rows, deleted));
+    const taker = found && (await lockSale(rows, found.id));
+    if (taker?.leftoversFrom === deleted.id)
+      await this.write(tx, taker, { accountId, action: 'update' }, { leftoversFrom: deleted.leftoversFrom });
   }
 
   /** The version stays, because nobody has changed the sale. */
@@ -272,6 +279,7 @@ function changed(before: Sale, changes: Partial<Sale>): Sale {
   const nowMs = Date.now();
   const items = withFormerPictures(changes.items ?? before.items, before);
   const after: Sale = { ...before, ...changes, items, version: before.version + 1, updatedAtMs: nowMs };
+  if (changes.state === 'SUBMITTED') after.submissions = (before.submissions ?? 0) + 1;
   const ends = (after.state === 'ENDED' || after.state === 'WITHDRAWN') && after.endedAtMs === undefined;
   return ends ? { ...after, endedAtMs: nowMs } : after;
 }

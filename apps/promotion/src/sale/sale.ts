@@ -69,6 +69,8 @@ export interface Sale extends SaleContent {
   /** The account that last changed the draft. It may not approve or reject the sale. */
   editedBy: string;
   submittedBy: string | null;
+  /** How often the sale has been submitted for approval. */
+  submissions?: number;
   approvedBy: string | null;
   /** Why an approved sale could not be armed. */
   armError: string | null;
@@ -106,6 +108,10 @@ export interface Sale extends SaleContent {
   copiedFrom?: string;
   /** What the original had left when it was copied with its remaining stock. Empty once this copy has taken those units over. */
   remainingStock?: { skuId: string; left: number }[] | null;
+  /** The first sale of the stock that this copy shares: see `shared-stock.ts`. */
+  stockOf?: string | null;
+  /** The units that this copy has taken from that stock, and what its first sale had left at the time. */
+  takenStock?: { skuId: string; units: number; sourceLeft: number }[] | null;
   /** The profile of the merchant's shop, which is stored once for all sales. Absent if the merchant has none. */
   shop?: Shop;
   /** What buyers see in place of `merchantId`. Absent if they see that ID itself. */

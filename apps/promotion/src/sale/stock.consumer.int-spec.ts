@@ -104,6 +104,8 @@ it('a copy of the sale has the planned quota, without units that were left of an
     saleId: sale.id,
     opensAt: '2090-01-01T00:00:00.000Z',
     closesAt: '2090-01-02T00:00:00.000Z',
+    units: 'planned',
+    keepExclusions: false,
   });
   expect(copy).toMatchObject({ ok: true, value: { items: [{ quota: 5 }, {}] } });
 });

@@ -40,7 +40,7 @@ export class StockConsumer {
       );
       // The sale's version does not change, because its approved fields are unchanged. Services that read the quota compare `stockVersion`.
       await tx.with(this.rows).update(sale.id, { items: newer, updatedAtMs: Math.max(sale.updatedAtMs, change.atMs) });
-      await this.auditLog.markNotified(
+      await this.auditLog.addOnce(
         {
           sourceId: change.changeId,
           atMs: change.atMs,

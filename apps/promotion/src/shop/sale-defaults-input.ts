@@ -1,6 +1,7 @@
 import {
   accept,
   because,
+  builtInLimits,
   fieldError,
   itemTerms,
   saleTerms,
@@ -43,10 +44,12 @@ export function readSaleDefaults(raw: unknown, merchantId: string): Outcome<Sale
   if (currency && shipping && shipping.fee.currency !== currency)
     errors.push(fieldError('/shipping/fee/currency', because('second-currency', { currency })));
   if (errors.length > 0) return invalid(errors);
-  const all = { ...parsed.data, shipping, currency };
+  // A missing product limit means "no limit" only next to saved limits.
+  const limits = parsed.data.limits ?? (parsed.data.productLimit === null ? builtInLimits.limits : undefined);
+  const all = { ...parsed.data, shipping, currency, limits };
   return accept(Object.fromEntries(Object.entries(all).filter(isSet)));
 }
 
-/** The console suggests a winners' window unless the shop has turned it off with null. */
+/** Null is stored only where it turns off a built-in default. */
 const isSet = ([name, value]: [string, unknown]): boolean =>
   value === null ? name === 'winnersWindowSeconds' : value !== undefined;

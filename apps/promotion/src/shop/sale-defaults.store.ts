@@ -7,7 +7,7 @@ import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, usesOfDefaults } from '../sale/picture-use.js';
 import { SaleDefaultsEntity } from './sale-defaults.entity.js';
 
-/** Stores what each merchant's new sales start with. No sale reads it, so a change never affects an existing sale. */
+/** Stores what each merchant's new sales start with. A sale copies it when it is created, so a change never affects an existing sale. */
 @Injectable()
 export class SaleDefaultsStore {
   constructor(

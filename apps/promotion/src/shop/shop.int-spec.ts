@@ -134,20 +134,28 @@ const saveDefaults = (input: unknown, actor: Actor = merchant) =>
   promotion.client.request('saveSaleDefaults', callOf({ actor, body: input as never }));
 const defaultsOf = (actor: Actor) => promotion.client.request('getSaleDefaults', callOf({ actor }));
 
-it('defaults belong to one merchant, survive a new profile, and reach no sale by themselves', async () => {
+it('defaults belong to one merchant, survive a new profile, and reach only new sales', async () => {
+  const times = { opensAt: '2090-03-01T00:00:00.000Z', closesAt: '2090-03-02T00:00:00.000Z' };
+  const { id } = await promotion.draft(times);
   const given = { ...defaults, currency: undefined, shipping: { fee, countries: ['DE', 'UK'] }, description: null };
   expect(await saveDefaults(given)).toEqual({ ok: true, value: defaults });
   await save(shop);
   expect(await defaultsOf(merchant)).toEqual({ ok: true, value: defaults });
   expect(await defaultsOf({ ...merchant, accountId: 'other-merchant' })).toEqual({ ok: true, value: {} });
   expect(await saveDefaults(defaults, operator)).toMatchObject({ code: 'FORBIDDEN' });
-  const { id } = await promotion.approved({
-    opensAt: '2090-03-01T00:00:00.000Z',
-    closesAt: '2090-03-02T00:00:00.000Z',
-  });
+  expect(await promotion.draft(times)).toMatchObject({ latePayment: 'reacquire', limits: { perAccount: 2, perIp: 3 } });
+  const patch = { actor: merchant, saleId: id, patch: { title: 'Renamed' }, nowMs: Date.now() };
+  expect(await promotion.client.request('update-sale', patch)).toMatchObject({ ok: true });
   const sale = await promotion.service.get(SaleStore).find(id);
   expect(sale).toMatchObject({ shipping: null, latePayment: 'refund', limits: saleInput().limits });
   expect(JSON.stringify(sale)).not.toContain(defaults.deliveryNote);
+});
+
+it('a shop turns off the built-in product limit with null', async () => {
+  await saveDefaults({ productLimit: null });
+  const response = await promotion.client.request('getDefaultTerms', callOf({ actor: merchant }));
+  expect(response).toMatchObject({ value: { limits: { unpaidReservations: 3 } } });
+  expect(response).not.toHaveProperty('value.productLimit');
 });
 
 it.each([

@@ -33,7 +33,6 @@ export const errors: Record<string, SampleError[]> = {
     { facts: (sale) => ({ stock: { ...stock(sale), amounts: [] } }) },
   ],
   'payment-providers': [],
-  'declined-payments': [],
   limits: [
     { facts: (sale) => ({ stock: { ...stock(sale), copy: { ...stock(sale).copy!, perAccount: 9 } } }) },
     { sale: { limits: { perAccount: 2, unpaidReservations: 3 } } },
@@ -52,7 +51,7 @@ export const errors: Record<string, SampleError[]> = {
   codes: [
     { sale: { items: [{ ...first, kind: 'voucher' }] }, facts: (sale) => ({ stock: { ...stock(sale), codes: [] } }) },
     {
-      sale: { codes: 'all', items: [{ ...first, kind: 'voucher' }] },
+      sale: { items: [{ ...first, kind: 'voucher' }] },
       facts: (sale) => ({ stock: { ...stock(sale), codes: [{ itemId: `${sale.id}-1`, codes: 499 }] } }),
     },
   ],

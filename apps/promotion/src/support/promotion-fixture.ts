@@ -9,13 +9,14 @@ import {
   type SaleAction,
   type SaleView,
 } from '@floodgate/contracts';
-import type { RequestClient } from '@floodgate/platform';
+import { RequestClient } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
+import { NewSaleController } from '../new-sale/new-sale.controller.js';
 import { DraftCodes } from '../sale/draft/draft-codes.js';
-import { DraftController } from '../sale/draft/draft.controller.js';
 import { PreflightFacts, type Facts } from '../sale/preflight/preflight-facts.js';
 import type { Sale } from '../sale/sale.js';
+import { SaleStore } from '../sale/sale.store.js';
 import { saleInput } from './sale-samples.js';
 import { soundFacts } from './sound-facts.js';
 
@@ -25,6 +26,7 @@ export const operator: Actor = { accountId: 'operator-1', roles: ['operator'] };
 export const minuteMs = 60_000;
 export const fromNow = (offsetMs: number): string => new Date(Date.now() + offsetMs).toISOString();
 
+type Override = NonNullable<Parameters<typeof startService>[1]>;
 type Changes = Parameters<typeof saleInput>[0];
 
 /**
@@ -41,7 +43,7 @@ export class PromotionFixture {
     this.client = service.client;
   }
 
-  static async start(): Promise<PromotionFixture> {
+  static async start(override: Override = (builder) => builder): Promise<PromotionFixture> {
     const facts = new Map<string, (sale: Sale) => Facts>();
     const factsOf = (sale: Sale): Facts => (facts.get(sale.id) ?? soundFacts)(sale);
     const fake = {
@@ -56,8 +58,17 @@ export class PromotionFixture {
     };
     const service = await startService(
       (urls) => AppModule.with(urls),
-      (builder) => builder.overrideProvider(PreflightFacts).useValue(fake).overrideProvider(DraftCodes).useValue(codes),
+      (builder) =>
+        override(builder.overrideProvider(PreflightFacts).useValue(fake).overrideProvider(DraftCodes).useValue(codes)),
     );
+    const client = service.get(RequestClient);
+    const request = client.request.bind(client);
+    const stockOf = async ({ saleId }: { saleId: string }): Promise<Facts['stock']> =>
+      facts.has(saleId) ? factsOf((await service.get(SaleStore).find(saleId))!).stock : null;
+    client.request = (name, ...rest) => {
+      if (name === 'check-stock') return stockOf(rest[0] as never) as never;
+      return name === 'count-missing-exclusions' ? Promise.resolve({ sales: [] } as never) : request(name, ...rest);
+    };
     return new PromotionFixture(service, facts);
   }
 
@@ -68,7 +79,7 @@ export class PromotionFixture {
 
   /** As `draft`, but calls the controller, because a request's deadline would test the speed of the machine. */
   async largeDraft(changes: Changes): Promise<SaleView> {
-    return valueOf(await this.service.get(DraftController).create(draftRequest(changes)));
+    return valueOf(await this.service.get(NewSaleController).create(draftRequest(changes)));
   }
 
   async submitted(changes: Changes = {}): Promise<SaleView> {

@@ -10,6 +10,8 @@ export const saleInput = (changes: Partial<SaleInput> = {}): SaleInput => ({
   opensAt: '2026-11-27T10:00:00.000Z',
   closesAt: '2026-11-27T11:00:00.000Z',
   paymentWindowSeconds: 600,
+  winnersWindowSeconds: null,
+  afterDecline: 'release',
   limits: { perAccount: 2 },
   challenge: 'none',
   items: [

@@ -1,8 +1,6 @@
 import { moneyText } from '@floodgate/contracts';
+import escapeHtml from 'escape-html';
 import type { Payment } from '../database/payment.store.js';
-
-const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
-const escape = (text: string): string => text.replace(/[&<>"']/g, (character) => escapes[character] ?? character);
 
 const buttons = `<form method="post">
 <button name="outcome" value="capture" class="pay">Pay</button>
@@ -24,14 +22,14 @@ button { min-height: 44px; padding: 0 1.4rem; border: 1px solid; border-radius: 
 export function checkoutPage(payment: Payment, isTooLate = false): string {
   const undecided = payment.state === 'open' && payment.outcome === null;
   const status = payment.state === 'open' ? 'in progress' : payment.state;
-  const back = payment.returnUrl ? `<p><a href="${escape(payment.returnUrl)}">Back to the shop</a></p>` : '';
+  const back = payment.returnUrl ? `<p><a href="${escapeHtml(payment.returnUrl)}">Back to the shop</a></p>` : '';
   const late = isTooLate ? "<p>The time to pay ran out. You haven't been charged.</p>" : '';
-  return page(`<p>Order ${escape(payment.orderId)}: <strong>${escape(moneyText(payment.amount))}</strong></p>
-${undecided ? buttons : `${late}<p>This payment is <strong>${escape(status)}</strong>.</p>${back}`}`);
+  return page(`<p>Order ${escapeHtml(payment.orderId)}: <strong>${escapeHtml(moneyText(payment.amount))}</strong></p>
+${undecided ? buttons : `${late}<p>This payment is <strong>${escapeHtml(status)}</strong>.</p>${back}`}`);
 }
 
 /** The page for an address without a payment, and for a request that failed. */
-export const problemPage = (problem: string): string => page(`<p>${escape(problem)}</p>`);
+export const problemPage = (problem: string): string => page(`<p>${escapeHtml(problem)}</p>`);
 
 const page = (content: string): string => `<!doctype html>
 <html lang="en">

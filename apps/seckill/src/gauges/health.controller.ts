@@ -1,7 +1,8 @@
 import type { Backlog, SeckillReading } from '@floodgate/contracts';
-import { Answers, InstanceHealth, SharedReading } from '@floodgate/platform';
+import { Answers, failureOf, InstanceHealth, SharedReading } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { LaneRegistry } from '../fence/lane-registry.js';
+import { RedisServers } from '../stock/redis-servers.js';
 import { redisFaultOf } from './redis-fault.js';
 import { RedisGauges } from './redis-gauges.js';
 
@@ -14,15 +15,15 @@ export class HealthController {
     private readonly health: InstanceHealth,
     private readonly gauges: RedisGauges,
     private readonly lanes: LaneRegistry,
+    private readonly servers: RedisServers,
   ) {}
 
   @Answers('read-seckill-health')
   read(): Promise<SeckillReading> {
-    return this.reading.get(async () => ({
-      redis: await this.readRedis(),
-      relay: this.readRelay(),
-      ...(await this.health.read()),
-    }));
+    return this.reading.get(async () => {
+      const [redis, failedWrite] = await Promise.all([this.readRedis(), failureOf(this.servers.tryWrite())]);
+      return { redis, failedWrite, relay: this.readRelay(), ...(await this.health.read()) };
+    });
   }
 
   private async readRedis(): Promise<SeckillReading['redis']> {

@@ -43,7 +43,7 @@ it('the preflight and the health verdict both find a Redis that is full, and the
   const [servers, persistence] = [new RedisServers(redis), new RedisPersistence(false)];
   const gauges = new RedisGauges(servers, null as never, null as never, persistence);
   const instance = { read: () => Promise.resolve({}) } as never;
-  const read = async () => (await new HealthController(instance, gauges, new LaneRegistry()).read()).redis;
+  const read = async () => (await new HealthController(instance, gauges, new LaneRegistry(), servers).read()).redis;
   expect(await read()).toEqual({ fault: null, isPartial: false, commandsPerSecond: expect.any(Number) });
   await redis.config('SET', 'maxmemory', '100kb');
   expect(await read()).toMatchObject({ fault: 'redis-full' });

@@ -181,7 +181,10 @@ it('changes nothing in Redis while the broker blocks publishers, and sells again
 
 describe('a reservation that was never published', () => {
   it('is published by the relay after two seconds', async () => {
-    const attempts = [lane.attempt('ada', 'k', [[1, 2]], { ipHash: 'a1', maxTotal: 0 }), lane.attempt('bob', 'k')];
+    const attempts = [
+      lane.attempt('ada', 'k', [[1, 2]], { ipHash: 'a1', maxTotal: 0 }),
+      { ...lane.attempt('bob', 'k'), shopOrderNumber: 'A|1/%' },
+    ];
     // Simulates that another process has reserved, but crashed before it published.
     await lane.decide(...attempts);
     await eventually(() =>
@@ -195,7 +198,7 @@ describe('a reservation that was never published', () => {
             items: [{ itemId: lane.item(1), quantity: 2 }],
             maxTotal: 0,
           },
-          { rid: attempts[1]!.rid, number: 2 },
+          { rid: attempts[1]!.rid, number: 2, shopOrderNumber: 'A|1/%' },
         ],
       }),
     );

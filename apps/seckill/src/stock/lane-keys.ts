@@ -12,8 +12,8 @@ export interface LaneKeys {
   readonly allotment: string;
   /** Hash: rid → record (lane-record.ts). */
   readonly resv: string;
-  /** Hash: rid → the highest total that its buyer accepts, if the buyer has named one. */
-  readonly maxTotals: string;
+  /** Hash: rid → its note (lane-record.ts), if it has one. */
+  readonly notes: string;
   /**
    * Hash: account and account|item → units held or paid. With a limit of unpaid reservations also account|#unpaid → their number, and
    * |rid → 1 while this reservation is among them, then 0.
@@ -37,7 +37,7 @@ export function keysOf(saleId: string, lane: number): LaneKeys {
     stock: `${tag}:stock`,
     allotment: `${tag}:allotment`,
     resv: `${tag}:resv`,
-    maxTotals: `${tag}:max-totals`,
+    notes: `${tag}:max-totals`,
     buyer: `${tag}:buyer`,
     ip: `${tag}:ip`,
     relay: `${tag}:relay`,

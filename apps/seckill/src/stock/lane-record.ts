@@ -29,12 +29,24 @@ export function readDecided(ranges: string | null): (number: number) => boolean 
   return (number) => parsed.some(([from = 0, to = 0]) => from <= number && number <= to);
 }
 
-/** Reads a stored highest total. Undefined: the buyer has named none. */
-export const readMaxTotal = (stored: string | null | undefined): number | undefined =>
-  stored ? Number(stored) : undefined;
+/** What Redis keeps of a reservation only to pass it on to Postgres. */
+type Note = Pick<Reservation, 'maxTotal' | 'shopOrderNumber'>;
 
-/** A reservation as messages carry it. @param maxTotal its field in the hash `maxTotals` */
-export function reservationOf(row: RedisRow, maxTotal: string | null | undefined): Reservation {
+/** A note as `maxTotal/shopOrderNumber`, either of which may be missing. The number is escaped, because it may contain `|` or `/`. */
+export const writeNote = ({ maxTotal, shopOrderNumber }: Note): string =>
+  `${maxTotal ?? ''}${shopOrderNumber === undefined ? '' : `/${encodeURIComponent(shopOrderNumber)}`}`;
+
+/** The reverse of {@link writeNote}. */
+export function readNote(stored: string | null | undefined): Note {
+  const [maxTotal, shopOrderNumber] = (stored ?? '').split('/');
+  return {
+    maxTotal: maxTotal ? Number(maxTotal) : undefined,
+    shopOrderNumber: shopOrderNumber && decodeURIComponent(shopOrderNumber),
+  };
+}
+
+/** A reservation as messages carry it. @param note its field in the hash `notes` */
+export function reservationOf(row: RedisRow, note: string | null | undefined): Reservation {
   const { rid, accountId, ipHash, items, number, reservedAtMs } = row;
-  return { rid, accountId, ipHash, items, number, reservedAtMs, maxTotal: readMaxTotal(maxTotal) };
+  return { rid, accountId, ipHash, items, number, reservedAtMs, ...readNote(note) };
 }

@@ -56,18 +56,18 @@ export class RecordStore {
   }
 
   /**
-   * These reservations with their highest totals, to publish them again. Leaves out those that Redis has lost since they were read,
-   * because their totals are lost too.
+   * These reservations with their notes, to publish them again. Leaves out those that Redis has lost since they were read,
+   * because their notes are lost too.
    * @throws InfrastructureError
    */
   async toPublish(keys: LaneKeys, rows: readonly RedisRow[]): Promise<Reservation[]> {
     if (rows.length === 0) return [];
     const rids = rows.map(({ rid }) => rid);
-    const [maxTotals, records] = await Promise.all([
-      this.redis.hmget(keys.maxTotals, ...rids),
+    const [notes, records] = await Promise.all([
+      this.redis.hmget(keys.notes, ...rids),
       this.redis.hmget(keys.resv, ...rids),
     ]).catch(outage('recall'));
-    return rows.flatMap((row, at) => (records[at] === null ? [] : [reservationOf(row, maxTotals[at])]));
+    return rows.flatMap((row, at) => (records[at] === null ? [] : [reservationOf(row, notes[at])]));
   }
 
   /** The number of reservations and of relay entries. @throws InfrastructureError */

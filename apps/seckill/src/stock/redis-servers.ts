@@ -2,6 +2,9 @@ import { classifyFailure, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Cluster, Command, Redis } from 'ioredis';
 
+/** Enough names to find one on each master of a cluster. */
+const probeKeys = Array.from({ length: 256 }, (_, n) => `write-probe:${n}`);
+
 /** Returns the Redis server, or the masters of a cluster. All keys of a lane are in one slot, so they are on one server. */
 @Injectable()
 export class RedisServers {
@@ -19,6 +22,12 @@ export class RedisServers {
     if (!cluster) return this.redis;
     const [address] = cluster.slots[new Command('GET', [key]).getSlot() ?? -1] ?? [];
     return cluster.nodes('master').find(({ options }) => `${options.host}:${options.port}` === address);
+  }
+
+  /** Sends each master a write that changes nothing, because its key doesn't exist. @throws if one of them refuses writes */
+  async tryWrite(): Promise<void> {
+    const keys = this.all().flatMap((server) => probeKeys.find((key) => this.of(key) === server) ?? []);
+    await Promise.all(keys.map((key) => this.redis.set(key, '', 'XX')));
   }
 
   /**

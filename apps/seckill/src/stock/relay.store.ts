@@ -30,7 +30,7 @@ export class RelayStore {
   async unconfirmed(keys: LaneKeys, epoch: number, ageMs: number, count: number): Promise<RelayPage> {
     const [word, length, oldestAgeMs, ...entries] = await scripts.relay.run<
       ['selling' | 'closed', number, number, ...string[][]]
-    >(this.redis, [keys.sale, keys.relay, keys.resv, keys.maxTotals], [epoch, ageMs, count]);
+    >(this.redis, [keys.sale, keys.relay, keys.resv, keys.notes], [epoch, ageMs, count]);
     return { word, length, oldestAgeMs, entries: entries.map(readEntry) };
   }
 

@@ -3,7 +3,7 @@ import type { Allotment, Attempt, AttemptResult, Decided, Reservation, SyncRow }
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane-keys.js';
-import { readMaxTotal } from './lane-record.js';
+import { readNote, writeNote } from './lane-record.js';
 import { refusalOf } from './redis-script.js';
 import { scripts } from './scripts.js';
 import { syncSteps } from './sync-steps.js';
@@ -109,11 +109,11 @@ export class StockStore {
     attempts: readonly ReserveAttempt[],
     withinMs = decidedWithinMs,
   ): Promise<BatchReply> {
-    const withTotals = attempts.some(({ maxTotal }) => maxTotal !== undefined);
-    const args: (string | number)[] = [epoch, deadlineAtMs, withinMs, withTotals ? 1 : 0];
+    const withNotes = attempts.some((attempt) => writeNote(attempt) !== '');
+    const args: (string | number)[] = [epoch, deadlineAtMs, withinMs, withNotes ? 1 : 0];
     for (const attempt of attempts) {
       args.push(attempt.rid, attempt.accountId, attempt.ipHash, attempt.gate, attempt.items);
-      if (withTotals) args.push(attempt.maxTotal ?? '');
+      if (withNotes) args.push(writeNote(attempt));
     }
     let reply: [string, string, string, string, ...string[]];
     try {
@@ -130,7 +130,7 @@ export class StockStore {
           keys.ip,
           keys.relay,
           keys.admitted,
-          keys.maxTotals,
+          keys.notes,
           ...args,
         ),
       )) as typeof reply;
@@ -255,11 +255,11 @@ function readDecided(
     const result = readResult(details);
     results.push(result);
     // For a repeated attempt, the fourth field tells whether the broker's confirmation is missing. The next two have the hash of
-    // the IP address and the highest total of the original attempt.
+    // the IP address and the note of the original attempt.
     const isReplayed = result.word === 'replayed';
     if (isReplayed ? details[3] !== '1' : result.word !== 'reserved') continue;
     waiting.push(at);
-    const { rid, accountId, ipHash, items, maxTotal } = attempts[at] as ReserveAttempt;
+    const { rid, accountId, ipHash, items, maxTotal, shopOrderNumber } = attempts[at] as ReserveAttempt;
     // If a request contains the same attempt twice, both wait for the same message.
     if (named.has(rid)) continue;
     named.add(rid);
@@ -270,7 +270,7 @@ function readDecided(
       items: unpackItems(items),
       number: result.number as number,
       reservedAtMs: result.reservedAtMs as number,
-      maxTotal: isReplayed ? readMaxTotal(details[5]) : maxTotal,
+      ...(isReplayed ? readNote(details[5]) : { maxTotal, shopOrderNumber }),
     });
   }
   return { results, unconfirmed, waiting };

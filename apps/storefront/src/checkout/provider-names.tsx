@@ -7,16 +7,14 @@ import { useProviderTexts } from './provider-texts.js';
 export function ProviderNames({ sale, client }: { sale: Sale; client: Client }): JSX.Element | null {
   const t = useProviderTexts();
   const [providers, setProviders] = useState<string[]>([]);
-  const isPickup = sale.payment === 'at-pickup';
+  const elsewhere = { online: null, 'at-pickup': t.atPickup, shop: t.inShop }[sale.payment ?? 'online'];
   const isFree = sale.items.every(({ price }) => price.amount === 0) && !sale.shipping?.fee.amount;
   useEffect(() => {
-    if (isPickup || isFree) return;
+    if (elsewhere || isFree) return;
     void listPaymentProviders(client, sale.id).then(
       (response) => response.ok && setProviders(response.value.providers),
     );
-  }, [client, sale.id, isPickup, isFree]);
-  if (isFree || (!isPickup && providers.length === 0)) return null;
-  return (
-    <small>{isPickup ? t.atPickup : t.means(providers.map((name) => t.names[name]?.[0] ?? name).join(' · '))}</small>
-  );
+  }, [client, sale.id, elsewhere, isFree]);
+  if (isFree || (!elsewhere && providers.length === 0)) return null;
+  return <small>{elsewhere ?? t.means(providers.map((name) => t.names[name]?.[0] ?? name).join(' · '))}</small>;
 }

@@ -32,6 +32,7 @@ import { RecipientCard } from '../recipient/recipient-card.js';
 import { Codes } from '../sale/reservation/codes.js';
 import { BuyerWithdrawals } from '../terms/buyer-withdrawal.js';
 import { CancelButton } from '../sale/reservation/cancel-button.js';
+import { ShopCheckout } from '../checkout/shop-checkout.js';
 import { PayButton } from './order-pay-button.js';
 import type { SaleDescription } from './order-sales.js';
 import { OrderedUnits } from '../sale/reservation/ordered-units.js';
@@ -136,7 +137,12 @@ function Summary(props: Props & { status: OrderStatus; isToPay: boolean; hasHero
         <Total order={order} />
         <PaymentLines of={order} />
       </div>
-      {isToPay && <PayButton order={order} client={client} isWaiting={!sale} onChanged={onChanged} />}
+      {isToPay &&
+        (sale?.payment === 'shop' ? (
+          <ShopCheckout sale={sale} orderId={id} />
+        ) : (
+          <PayButton order={order} client={client} isWaiting={!sale} onChanged={onChanged} />
+        ))}
       {order.terms && <TermsLinks shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
       {isToPay && payBy && <TimeToPay clock={client.clock} payBy={payBy} />}
       {(mayCancel || order.declinable) && <CancelButton orderId={id} client={client} onChanged={onChanged} />}

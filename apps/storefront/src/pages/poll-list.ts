@@ -1,4 +1,4 @@
-import type { Refusal, Result } from '@floodgate/client';
+import { backOffMs, type Refusal, type Result } from '@floodgate/client';
 
 /**
  * Calls `look` now, and again after each pause that it returns, with up to a half added at random. A hidden page waits, and looks when
@@ -32,7 +32,7 @@ export function pollList(look: (signal: AbortSignal) => Promise<number | Refusal
 
 /** The pause after so many failures in a row. It grows, so that open pages do not keep a platform from recovering. */
 const pauseAfter = (failures: number, { retryAfterMs = 0 }: Refusal): number =>
-  Math.max(retryAfterMs, Math.min(500 * 2 ** failures, 10_000));
+  Math.max(retryAfterMs, backOffMs(failures, 500, 10_000));
 
 /** Sends a request until it succeeds, or is refused for good. @returns stop */
 export function untilAnswered<T>(

@@ -1,4 +1,5 @@
 // Everything that follows a press. The first view gets these parts from `useSecondScript`, and they import each other as usual.
+// One script rather than an `import()` for each part, because each script is a request that can fail at the buyer's turn.
 export { showLoginLink } from '@floodgate/pages';
 export { ProviderNames } from '../checkout/provider-names.js';
 export { selectLinkedItems } from '../login/linked-items.js';
@@ -13,6 +14,7 @@ export { EarlyRecipient } from '../recipient/early-recipient.js';
 export { ChoiceBar } from '../sale/request/choice-bar.js';
 export { useChoiceBarTexts } from '../sale/request/choice-bar-texts.js';
 export { CodeForm } from '../sale/request/code-form.js';
+export { ReplaceQuestion } from '../sale/request/replace-question.js';
 export { PayBar } from '../sale/reservation/pay-bar.js';
 export { PriceChangeCard } from '../sale/price-change/price-change-card.js';
 export { Zoom } from '../sale/product/zoom.js';

@@ -53,7 +53,7 @@ export function ReceiptSheet({ receipt }: SheetProps): JSX.Element {
         </dl>
       </div>
       <Lines receipt={receipt} />
-      {receipt.tax && <TaxTable rows={receipt.tax} currency={receipt.amount.currency} />}
+      {receipt.tax && <TaxTable rows={receipt.tax} receipt={receipt} />}
       <p class="note">{t.noInvoice}</p>
     </article>
   );
@@ -81,7 +81,7 @@ function Seller({ name, legalName = name, address = [], taxNumber }: Schemas['Se
 }
 
 function Lines({ receipt }: SheetProps): JSX.Element {
-  const { items, amount, refunds, kept, chargeTaxRates = [] } = receipt;
+  const { items, amount, refunds, chargebacks = [], kept, chargeTaxRates = [] } = receipt;
   const t = useReceiptTexts();
   const { language } = useWords();
   const taxText = (rate: number | undefined) => rate !== undefined && t.taxAt(rateText(rate, language));
@@ -131,9 +131,14 @@ function Lines({ receipt }: SheetProps): JSX.Element {
             {refund.madeAt ? t.refund(dayText(refund.madeAt, language)) : t.refundWaits}
           </Line>
         ))}
-        {refunds.length > 0 && (
+        {chargebacks.map((chargeback, at) => (
+          <Line key={`chargeback-${at}`} amount={chargeback.amount} sign="−">
+            {t.chargeback(dayText(chargeback.madeAt, language))}
+          </Line>
+        ))}
+        {refunds.length + chargebacks.length > 0 && (
           <Line amount={kept} isSum>
-            {t.kept}
+            {chargebacks.length > 0 ? t.netPaid : t.kept}
           </Line>
         )}
       </tbody>
@@ -164,7 +169,7 @@ function Line({ amount, sign = '', notes = [], isSum = false, children }: LinePr
   );
 }
 
-function TaxTable({ rows, currency }: { rows: Schemas['Tax']; currency: string }): JSX.Element {
+function TaxTable({ rows, receipt }: SheetProps & { rows: Schemas['Tax'] }): JSX.Element {
   const t = useReceiptTexts();
   const { language } = useWords();
   const countries = new Intl.DisplayNames(language, { type: 'region' });
@@ -172,6 +177,11 @@ function TaxTable({ rows, currency }: { rows: Schemas['Tax']; currency: string }
     rate === null ? t.noRate : rateText(rate, language) + (country ? ` · ${countries.of(country)}` : '');
   const hasRefunds = rows.some(({ refunded }) => refunded.gross > 0);
   const parts = hasRefunds ? (['charged', 'refunded', 'kept'] as const) : (['charged'] as const);
+  const { currency } = receipt.amount;
+  // A chargeback lowers the tax as a refund does, but isn't one.
+  const titles = receipt.chargebacks
+    ? { charged: t.paid, refunded: t.returned, kept: t.netPaid }
+    : { charged: t.paid, refunded: t.refunded, kept: t.kept };
   const names = ['net', 'tax', 'gross'] as const;
   return (
     <table class="tax">
@@ -190,7 +200,7 @@ function TaxTable({ rows, currency }: { rows: Schemas['Tax']; currency: string }
           {hasRefunds && (
             <tr class="group">
               <th scope="rowgroup" colSpan={4}>
-                {part === 'charged' ? t.paid : t[part]}
+                {titles[part]}
               </th>
             </tr>
           )}

@@ -18,18 +18,26 @@ export const awaitsResult = ({ phase, place, sale }: SaleView): boolean =>
 const itemsMax = 20;
 
 /**
- * Removes the oldest items until the limits of the sale and of the newest item's product allow the rest. So with one unit per customer,
- * another size replaces the first.
+ * What would be left if the last item stayed, and others made room for it under every limit. Other sizes of its product go first, then
+ * extras, then the oldest. The buyer has to agree to that.
  */
 export function withinLimit(items: readonly ReservationItem[], view: SaleView): readonly ReservationItem[] {
-  const kept = items.slice(-itemsMax);
-  const newest = view.sale?.items.find(({ id }) => id === kept.at(-1)?.itemId);
-  for (const limit of newest ? limitsOf(view, newest) : []) {
-    const counts = ({ itemId }: ReservationItem): boolean => limit.counts(itemId);
-    while (kept.filter(counts).length > 1 && unitsOf(kept.filter(counts)) > limit.left)
-      kept.splice(kept.findIndex(counts), 1);
-  }
-  return kept;
+  const sale = view.sale!;
+  const itemOf = (one: ReservationItem | undefined) => sale.items.find(({ id }) => id === one?.itemId);
+  const newest = itemOf(items.at(-1));
+  if (!newest) return items;
+  const others = items.slice(0, -1);
+  const expendable = [
+    ...others.filter(ofSameProduct(newest, sale)),
+    ...others.filter((one) => itemOf(one)?.extra),
+    ...others,
+  ];
+  const kept = new Set(items);
+  for (const { counts, left } of limitsOf(view, newest))
+    for (const one of expendable)
+      if (counts(one.itemId) && unitsOf([...kept].filter(({ itemId }) => counts(itemId))) > left) kept.delete(one);
+  for (const one of expendable) if (kept.size > itemsMax) kept.delete(one);
+  return [...kept];
 }
 
 /** Removes all variants of this item's product, because a waiting buyer who picks another size wants it instead of the first. */

@@ -1,9 +1,10 @@
 import { formatCount } from '@floodgate/client';
+import { counted } from '@floodgate/contracts/counted';
 
 const many =
   (word: string) =>
   (count: number): string =>
-    `${formatCount(count)} ${word}${count === 1 ? '' : 's'}`;
+    counted(count, word);
 
 /** The words of the pages. Those for refusals and states of orders come with the client. */
 export const english = {

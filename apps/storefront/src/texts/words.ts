@@ -25,9 +25,7 @@ export function useWords(): Words {
   };
 }
 
-/**
- * The length of time in the largest unit in which it is a whole number. Without `Intl`, whose first use takes a phone a tenth of a second.
- */
+/** The length of time in the largest unit in which it is a whole number. */
 function durationText(seconds: number, { units }: Pick<TextTable, 'units'>): string {
   if (seconds % 3_600 === 0) return units.hours(seconds / 3_600);
   return seconds % 60 === 0 ? units.minutes(seconds / 60) : units.seconds(seconds);

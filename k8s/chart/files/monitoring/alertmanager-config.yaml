@@ -8,6 +8,7 @@ spec:
     receiver: notification
     groupBy:
       - alertname
+      - cause
       - sale
       - service
     groupWait: 10s
@@ -43,9 +44,9 @@ spec:
             repeatInterval: 1m
   inhibitRules:
     - sourceMatch:
-        - name: role
-          value: cause
-          matchType: =
+        - name: cause
+          value: (broker|postgres|redis)-.*
+          matchType: =~
       targetMatch:
         - name: role
           value: effect
@@ -66,15 +67,15 @@ spec:
           matchType: =
       targetMatch:
         - name: role
-          value: cause|effect
-          matchType: =~
+          value: effect
+          matchType: =
     - sourceMatch:
         - name: alertname
           value: ServerRebooted
           matchType: =
       targetMatch:
         - name: alertname
-          value: ServiceDown|EdgeDown|AlertsUndelivered|FallbackFails|MessagesFail|MailServerDown|EventLoopSlow|ClockSkew
+          value: BuyersFailing|PipelineFault|ServiceDown|EdgeDown|AlertsUndelivered|EventLoopSlow|ClockSkew
           matchType: =~
   receivers:
     - name: notification
@@ -93,12 +94,21 @@ spec:
     receiver: none
     groupBy:
       - alertname
+      - cause
       - sale
       - service
     routes:
       - matchers:
+          - name: cause
+            value: postgres-.*|table-locked
+            matchType: =~
+        receiver: chat
+        groupWait: 0s
+        groupInterval: 15s
+        repeatInterval: 30m
+      - matchers:
           - name: alertname
-            value: PostgresAway|AlertsUndelivered|TestAlert
+            value: AlertsUndelivered|HealthUnknown|TestAlert
             matchType: =~
         receiver: chat
         groupWait: 0s
@@ -109,8 +119,8 @@ spec:
             value: ServiceDown
             matchType: =
           - name: service
-            value: notification
-            matchType: =
+            value: gateway|notification
+            matchType: =~
         receiver: chat
         groupWait: 0s
         groupInterval: 15s

@@ -8,29 +8,6 @@ spec:
     - name: floodgate-broker
       interval: 5s
       rules:
-        - alert: BrokerAway
-          expr: |
-            count(max by (service) (floodgate_publisher_state{namespace='<namespace>', state="up"}) == 0 or min by (service) (floodgate_broker_away_seconds{namespace='<namespace>'}) > 0) > 0
-          for: 15s
-          labels:
-            severity: page
-            role: cause
-            namespace: <namespace>
-          annotations:
-            summary: "{{ if query \"label_replace(rabbitmq_alarms_memory_used_watermark{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '') == 1\" }}RabbitMQ's memory alarm is on: {{ end -}} {{ if query \"label_replace(rabbitmq_alarms_free_disk_space_watermark{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '') == 1\" }}RabbitMQ's disk alarm is on: {{ end -}} {{ range $at, $one := query \"max by (service) (floodgate_publisher_state{namespace='<namespace>', state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds{namespace='<namespace>'}) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds{namespace='<namespace>'})\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{namespace='<namespace>', transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages{namespace='<namespace>'})) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
-            runbook: docs/runbooks/broker-away.md
-        - alert: FallbackFails
-          expr: |
-            sum by (to) (rate(floodgate_fallback_calls_total{namespace='<namespace>', outcome!~"answered|FAILED"}[1m]))
-              / sum by (to) (rate(floodgate_fallback_calls_total{namespace='<namespace>'}[1m])) > 0.5
-            and on () floodgate_broker_away_seconds{namespace='<namespace>'} > 0
-          for: 1m
-          labels:
-            severity: page
-            namespace: <namespace>
-          annotations:
-            summary: the broker is down, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail
-            runbook: docs/runbooks/fallback-fails.md
         - alert: ConfirmSlow
           expr: |
             histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket{namespace='<namespace>'}[1m]))) > 0.5
@@ -41,7 +18,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the broker confirms to {{ $labels.service }} in {{ $value | humanizeDuration }} (p99)
-            runbook: docs/runbooks/confirm-slow.md
+            runbook: docs/runbooks/rabbitmq.md#publisher-confirms-are-slow
         - alert: Unroutable
           expr: |
             sum by (message) (increase(floodgate_published_total{namespace='<namespace>', outcome="UNROUTABLE"}[5m])) > 0
@@ -50,7 +27,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $labels.message }} is not routed to any RabbitMQ queue"
-            runbook: docs/runbooks/unroutable.md
+            runbook: docs/runbooks/rabbitmq.md#a-message-is-unroutable
         - alert: ConsumerDown
           expr: |
             min by (service, queue) (floodgate_consumer_up{namespace='<namespace>'}) == 0
@@ -61,7 +38,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $labels.service }} is not consuming RabbitMQ queue {{ $labels.queue }}"
-            runbook: docs/runbooks/consumer-down.md
+            runbook: docs/runbooks/messages.md#a-consumer-is-down
         - alert: QueueStandsStill
           expr: |
             label_replace(max by (queue) (floodgate:queue_drain_seconds{namespace='<namespace>'}) > 120, "service", "$1", "queue", "([a-z]+)[.].*")
@@ -72,7 +49,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: RabbitMQ queue {{ $labels.queue }} {{ if ge $value 86400.0 }}has messages, and none is processed{{ else }}would need {{ $value | humanizeDuration }} to drain{{ end }}
-            runbook: docs/runbooks/queue-stands-still.md
+            runbook: docs/runbooks/messages.md#a-rabbitmq-queue-is-backed-up
         - alert: MessagesOld
           expr: |
             histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{namespace='<namespace>', queue!~"notification.*"}[1m]))) > 30
@@ -83,48 +60,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: messages in RabbitMQ queue {{ $labels.queue }} are {{ $value | humanizeDuration }} old when consumed (p99)
-            runbook: docs/runbooks/messages-old.md
-        - alert: MessagesFail
-          expr: |
-            sum by (queue, error) (floodgate_repeated_failures{namespace='<namespace>'}) > 0
-          labels:
-            severity: page
-            namespace: <namespace>
-          annotations:
-            summary: "messages in RabbitMQ queue {{ $labels.queue }} keep failing: {{ $labels.error }}"
-            runbook: docs/runbooks/messages-fail.md
-        - alert: DeadLetterWaiting
-          expr: |
-            max(floodgate_dead_letters_waiting{namespace='<namespace>'}) > 0
-          for: 5s
-          labels:
-            severity: page
-            namespace: <namespace>
-          annotations:
-            summary: "{{ $value }} dead {{ if eq $value 1.0 }}letter needs{{ else }}letters need{{ end }} a decision {{- range $at, $one := query \"sum by (queue) (increase(floodgate_messages_handled_total{namespace='<namespace>', outcome='dead'}[1h])) > 0\" | sortByLabel \"queue\" }} {{- if $at }},{{ else }}; RabbitMQ queues with new ones in the last hour:{{ end }} {{ $one.Labels.queue }}{{ end }}"
-            runbook: docs/runbooks/dead-letter-waiting.md
-        - alert: OutboxStuck
-          expr: |
-            max by (service) (floodgate_outbox_oldest_seconds{namespace='<namespace>'}) > 30
-          for: 15s
-          labels:
-            severity: page
-            role: effect
-            namespace: <namespace>
-          annotations:
-            summary: "{{ $labels.service }} has had a message in its outbox for {{ $value | humanizeDuration }}"
-            runbook: docs/runbooks/outbox-stuck.md
-        - alert: RelayStuck
-          expr: |
-            max by (lane) (floodgate_relay_oldest_seconds{namespace='<namespace>'}) > 10
-          for: 30s
-          labels:
-            severity: warn
-            role: effect
-            namespace: <namespace>
-          annotations:
-            summary: lane {{ $labels.lane }} has a reservation without a confirm for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/relay-stuck.md
+            runbook: docs/runbooks/messages.md#a-rabbitmq-queue-is-backed-up
         - alert: BrokerDiskFull
           expr: |
             min(label_replace(rabbitmq_disk_space_available_bytes{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '') / label_replace(rabbitmq_disk_space_available_limit_bytes{namespace='<broker-namespace>'}, 'namespace', '<namespace>', '', '')) < 1.5
@@ -134,7 +70,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the broker's free disk space is {{ $value | humanizePercentage }} of the limit at which it stops
-            runbook: docs/runbooks/broker-disk-full.md
+            runbook: docs/runbooks/rabbitmq.md#the-disk-is-filling-up
     - name: floodgate-drop
       interval: 5s
       rules:
@@ -148,7 +84,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the dispatcher has been behind on sale {{ $labels.sale }} for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/dispatcher-behind.md
+            runbook: docs/runbooks/orders.md#the-dispatcher-is-behind
         - alert: LoginBacklog
           expr: |
             max(floodgate_login_email_wait_seconds{namespace='<namespace>'}) > 300 unless max(floodgate_mail_server_down{namespace='<namespace>', stream="transactional"}) == 1
@@ -159,7 +95,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: guests have to wait {{ $value | humanizeDuration }} for a login code
-            runbook: docs/runbooks/login-backlog.md
+            runbook: docs/runbooks/email.md#login-codes-are-late
         - alert: PaymentBacklog
           expr: |
             max by (provider) (floodgate_payment_wait_seconds{namespace='<namespace>'}) > 180
@@ -170,21 +106,49 @@ spec:
             namespace: <namespace>
           annotations:
             summary: buyers have to wait {{ $value | humanizeDuration }} to pay with {{ $labels.provider }}
-            runbook: docs/runbooks/payment-backlog.md
-    - name: floodgate-orders
+            runbook: docs/runbooks/payment-provider.md#buyers-are-waiting-to-pay
+    - name: floodgate-health
       interval: 5s
       rules:
-        - alert: PostgresAway
+        - alert: BuyersFailing
           expr: |
-            max(floodgate_postgres_up{namespace='<namespace>'}) == 0
+            max by (cause, runbook) (
+              floodgate_health_failing{namespace='<namespace>'}
+                unless on (cause, subject) label_replace(count_over_time(ALERTS{namespace='<namespace>', alertname="ServiceDown"}[1m]), "subject", "$1", "service", "(.+)"))
+          for: 10s
+          labels:
+            severity: page
+            namespace: <namespace>
+          annotations:
+            summary: "failing for buyers:{{ $comma := \"\" }} {{- range query \"max by (cause, step) (floodgate_health_failing{namespace='<namespace>'})\" | sortByLabel \"step\" }} {{- if eq .Labels.cause $labels.cause }}{{ $comma }} {{ .Labels.step }}{{ $comma = \",\" }}{{ end }}{{ end }}; cause: {{ $labels.cause }} {{- range query \"max by (cause, subject) (floodgate_health_failing{namespace='<namespace>', subject!=''})\" | sortByLabel \"subject\" }} {{- if eq .Labels.cause $labels.cause }} ({{ .Labels.subject }}){{ end }}{{ end }} {{- if eq $labels.cause \"messages-failing\" }} {{- range query \"sum by (error) (floodgate_repeated_failures{namespace='<namespace>'}) > 0\" | sortByLabel \"error\" }}; {{ .Labels.error }}{{ end }}{{ end }}"
+            runbook: "{{ $labels.runbook }}"
+        - alert: PipelineFault
+          expr: |
+            max by (cause, runbook) (
+              floodgate_health_cause{namespace='<namespace>'}
+                unless on (cause) floodgate_health_failing{namespace='<namespace>'}
+                unless on (cause, subject) label_replace(count_over_time(ALERTS{namespace='<namespace>', alertname="ServiceDown"}[1m]), "subject", "$1", "service", "(.+)"))
           for: 15s
           labels:
             severity: page
-            role: cause
             namespace: <namespace>
           annotations:
-            summary: order cannot reach Postgres
-            runbook: docs/runbooks/postgres-away.md
+            summary: "buyers are not affected yet; cause: {{ $labels.cause }} {{- range query \"max by (cause, subject) (floodgate_health_cause{namespace='<namespace>', subject!=''})\" | sortByLabel \"subject\" }} {{- if eq .Labels.cause $labels.cause }} ({{ .Labels.subject }}){{ end }}{{ end }} {{- if eq $labels.cause \"messages-failing\" }} {{- range query \"sum by (error) (floodgate_repeated_failures{namespace='<namespace>'}) > 0\" | sortByLabel \"error\" }}; {{ .Labels.error }}{{ end }}{{ end }}"
+            runbook: "{{ $labels.runbook }}"
+        - alert: HealthUnknown
+          expr: |
+            count(min by (step) (floodgate_health{namespace='<namespace>'}) == 2) unless on () floodgate_health_cause{namespace='<namespace>'}
+          for: 1m
+          labels:
+            severity: page
+            role: effect
+            namespace: <namespace>
+          annotations:
+            summary: no gateway can tell whether buyers are being served
+            runbook: docs/runbooks/service-down.md
+    - name: floodgate-orders
+      interval: 5s
+      rules:
         - alert: TransactionOld
           expr: |
             max(floodgate_postgres_oldest_transaction_seconds{namespace='<namespace>'}) > 60
@@ -203,17 +167,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: unpaid orders are closed {{ $value | humanizeDuration }} late
-            runbook: docs/runbooks/close-lag.md
-        - alert: ClosingStuck
-          expr: |
-            max(floodgate_closing_oldest_seconds{namespace='<namespace>'}) > 600
-          labels:
-            severity: warn
-            role: effect
-            namespace: <namespace>
-          annotations:
-            summary: an order has been closing for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/closing-stuck.md
+            runbook: docs/runbooks/orders.md#unpaid-orders-close-late
         - alert: SagaStuck
           expr: |
             max by (kind) (floodgate_saga_stuck_oldest_seconds{namespace='<namespace>'}) > 300
@@ -223,7 +177,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a saga has been {{ $labels.kind }} for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/saga-stuck.md
+            runbook: docs/runbooks/orders.md#an-order-is-stuck
         - alert: CodesWait
           expr: |
             max(floodgate_code_claim_oldest_seconds{namespace='<namespace>'}) > 60
@@ -234,7 +188,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a paid buyer has waited {{ $value | humanizeDuration }} for a code
-            runbook: docs/runbooks/codes-wait.md
+            runbook: docs/runbooks/orders.md#a-buyer-is-waiting-for-codes
         - alert: RefundFailed
           expr: |
             max(floodgate_refunds_failed{namespace='<namespace>'}) > 0
@@ -252,7 +206,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the server of a merchant has refused an event for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/webhook-refuses.md
+            runbook: docs/runbooks/integrations.md#a-webhook-endpoint-rejects-events
         - alert: BackupFailed
           expr: |
             max(barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp{namespace='<postgres-namespace>'}) > max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace='<postgres-namespace>'})
@@ -273,31 +227,10 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a replica of Postgres is {{ $value | humanizeDuration }} behind
-            runbook: docs/runbooks/replication-lag.md
+            runbook: docs/runbooks/postgres.md#a-replica-is-behind
     - name: floodgate-outside
       interval: 5s
       rules:
-        - alert: ProviderAway
-          expr: |
-            max by (provider) (floodgate:provider_down{namespace='<namespace>'}) == 1
-          for: 15s
-          labels:
-            severity: page
-            role: effect
-            namespace: <namespace>
-          annotations:
-            summary: "{{ $labels.provider }} is down, so buyers cannot pay with it"
-            runbook: docs/runbooks/provider-away.md
-        - alert: CheckoutsRefused
-          expr: |
-            sum by (provider) (increase(floodgate_checkouts_total{namespace='<namespace>', outcome="trial-refused"}[5m])) > 0
-            unless max by (provider) (floodgate_provider_down{namespace='<namespace>'}) == 0
-          labels:
-            severity: page
-            namespace: <namespace>
-          annotations:
-            summary: "{{ $labels.provider }} is refusing checkouts, so buyers cannot pay"
-            runbook: docs/runbooks/checkouts-refused.md
         - alert: SomeCheckoutsRefused
           expr: |
             (
@@ -310,7 +243,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $labels.provider }} is refusing some buyers' checkouts"
-            runbook: docs/runbooks/some-checkouts-refused.md
+            runbook: docs/runbooks/payment-provider.md#some-checkouts-fail
         - alert: ProviderLimitReached
           expr: |
             sum by (purpose) (rate(floodgate_provider_calls_total{namespace='<namespace>', purpose!="later",outcome=~"busy|refused"}[1m]))
@@ -321,7 +254,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.purpose }} a payment exceed the provider's limit"
-            runbook: docs/runbooks/provider-limit-reached.md
+            runbook: docs/runbooks/payment-provider.md#the-rate-limit-is-reached
         - alert: NoticesRefused
           expr: |
             sum by (provider) (rate(floodgate_payment_webhooks_total{namespace='<namespace>', outcome=~"bad-signature|malformed"}[5m]))
@@ -333,17 +266,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider }} are refused"
-            runbook: docs/runbooks/notices-refused.md
-        - alert: MailServerDown
-          expr: |
-            max by (stream) (floodgate_mail_server_down{namespace='<namespace>'}) == 1
-          for: 1m
-          labels:
-            severity: page
-            namespace: <namespace>
-          annotations:
-            summary: the mail server is not accepting {{ $labels.stream }} emails
-            runbook: docs/runbooks/mail-server-down.md
+            runbook: docs/runbooks/payment-provider.md#webhooks-are-missing-or-rejected
         - alert: MailsWait
           expr: |
             max(floodgate_mail_oldest_seconds{namespace='<namespace>'}) > 900 unless max(floodgate_mail_server_down{namespace='<namespace>', stream="transactional"}) == 1
@@ -354,7 +277,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: an order email has waited {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/mails-wait.md
+            runbook: docs/runbooks/email.md#emails-are-waiting
         - alert: RemindersDropped
           expr: |
             max(floodgate_reminders_dropped{namespace='<namespace>'}) > 0
@@ -365,7 +288,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "reminders not sent before their sale opened: {{ $value }}"
-            runbook: docs/runbooks/reminders-dropped.md
+            runbook: docs/runbooks/email.md#reminders-were-dropped
         - alert: PartnerWaits
           expr: |
             max(floodgate_partner_task_oldest_seconds{namespace='<namespace>'}) > 900
@@ -375,7 +298,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a partner's order has waited {{ $value | humanizeDuration }} for its codes or its callback
-            runbook: docs/runbooks/partner-waits.md
+            runbook: docs/runbooks/integrations.md#a-partner-is-waiting
         - alert: ExportStuck
           expr: |
             max(floodgate_order_export_oldest_seconds{namespace='<namespace>'}) > 1800
@@ -385,7 +308,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a file with orders has been incomplete for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/export-stuck.md
+            runbook: docs/runbooks/integrations.md#an-export-is-stuck
         - alert: RaffleDrawWaits
           expr: |
             max by (sale) (floodgate_raffle_draw_waiting_seconds{namespace='<namespace>'}) > 300
@@ -399,17 +322,6 @@ spec:
     - name: floodgate-redis
       interval: 5s
       rules:
-        - alert: RedisAway
-          expr: |
-            max(floodgate_redis_up{namespace='<namespace>'}) == 0
-          for: 15s
-          labels:
-            severity: page
-            role: cause
-            namespace: <namespace>
-          annotations:
-            summary: Redis does not answer
-            runbook: docs/runbooks/redis-away.md
         - alert: FenceActive
           expr: |
             max(floodgate_lanes_closed{namespace='<namespace>'}) > 0
@@ -420,7 +332,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} lanes are closed: Redis may have lost data"
-            runbook: docs/runbooks/fence-active.md
+            runbook: docs/runbooks/redis.md#lanes-are-closed
         - alert: RedisMemoryHigh
           expr: |
             max(floodgate_redis_memory_bytes{namespace='<namespace>', kind="used"}) / max(floodgate_redis_memory_bytes{namespace='<namespace>', kind="limit"} > 0) > 0.7
@@ -430,7 +342,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: Redis uses {{ $value | humanizePercentage }} of its memory
-            runbook: docs/runbooks/redis-memory-high.md
+            runbook: docs/runbooks/redis.md#memory-is-running-out
         - alert: RedisMayEvict
           expr: |
             max(floodgate_redis_may_evict{namespace='<namespace>'}) == 1 or max(floodgate_redis_evicted_keys{namespace='<namespace>'}) > 0
@@ -439,7 +351,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: Redis may evict reservations
-            runbook: docs/runbooks/redis-may-evict.md
+            runbook: docs/runbooks/redis.md#redis-may-evict-keys
         - alert: RedisLogFailed
           expr: |
             max(floodgate_redis_log_failed{namespace='<namespace>'}) == 1
@@ -449,7 +361,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: Redis does not write its append-only file
-            runbook: docs/runbooks/redis-log-failed.md
+            runbook: docs/runbooks/redis.md#redis-cannot-write
     - name: floodgate-service
       interval: 5s
       rules:
@@ -464,7 +376,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: from 202 to the order it takes {{ $value | humanizeDuration }} (p99)
-            runbook: docs/runbooks/orders-slow.md
+            runbook: docs/runbooks/orders.md#orders-are-slow
         - alert: UnavailableFast
           expr: |
             max(floodgate:unavailable:ratio_rate5m{namespace='<namespace>'} > 0.0144 and floodgate:unavailable:ratio_rate1h{namespace='<namespace>'} > 0.0144)
@@ -475,7 +387,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: '{{ $value | humanizePercentage }} of requests are answered "not now"'
-            runbook: docs/runbooks/unavailable-fast.md
+            runbook: docs/runbooks/gateway.md#requests-are-failing
         - alert: UnavailableSlow
           expr: |
             max(floodgate:unavailable:ratio_rate30m{namespace='<namespace>'} > 0.006 and floodgate:unavailable:ratio_rate6h{namespace='<namespace>'} > 0.006)
@@ -486,7 +398,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: '{{ $value | humanizePercentage }} of requests are answered "not now", for hours'
-            runbook: docs/runbooks/unavailable-slow.md
+            runbook: docs/runbooks/gateway.md#requests-are-failing
         - alert: ServiceDown
           expr: |
             sum by (service) (
@@ -502,6 +414,7 @@ spec:
           for: 30s
           labels:
             severity: page
+            cause: service-down
             namespace: <namespace>
           annotations:
             summary: "{{ if $labels.instance }}one instance of {{ $labels.service }} does not answer{{ else }}no instance of {{ $labels.service }} answers{{ end }}"
@@ -514,7 +427,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: always fires, to confirm that alerts are delivered
-            runbook: docs/runbooks/watchdog.md
+            runbook: docs/runbooks/alerting.md#the-heartbeat-has-stopped
         - alert: AlertsUndelivered
           expr: |
             absent(sum(increase(floodgate_watchdog_alerts_total{namespace='<namespace>', delivery="works"}[3m])) > 0)
@@ -524,7 +437,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: other alerts reach no channel
-            runbook: docs/runbooks/alerts-undelivered.md
+            runbook: docs/runbooks/alerting.md#alerts-reach-no-channel
         - alert: EventLoopSlow
           expr: |
             max by (service) (nodejs_eventloop_lag_p99_seconds{namespace='<namespace>'}) > 0.2
@@ -534,7 +447,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the event loop of {{ $labels.service }} is {{ $value | humanizeDuration }} late (p99)
-            runbook: docs/runbooks/event-loop-slow.md
+            runbook: docs/runbooks/gateway.md#a-process-is-short-of-cpu
         - alert: NearlyFull
           expr: |
             max by (class) (floodgate_in_flight{namespace='<namespace>'} / on (service, instance, class) floodgate_in_flight_limit{namespace='<namespace>'}) > 0.8
@@ -545,18 +458,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $labels.class }} are at {{ $value | humanizePercentage }} of their concurrency limit"
-            runbook: docs/runbooks/nearly-full.md
-        - alert: LineStandsStill
-          expr: |
-            max(floodgate_waiting_line_stalled_seconds{namespace='<namespace>'}) > 30
-          for: 30s
-          labels:
-            severity: page
-            role: effect
-            namespace: <namespace>
-          annotations:
-            summary: a buyer queue has served nobody for {{ $value | humanizeDuration }} {{- range query "topk(1, floodgate_dispatcher_lag_seconds{namespace='<namespace>'} > 30)" }}; sale {{ .Labels.sale }} is furthest behind{{ end }} {{- range query "max(floodgate_postgres_oldest_transaction_seconds{namespace='<namespace>'}) > 30" }}; a Postgres transaction has been open for {{ .Value | humanizeDuration }} and may hold a lock{{ end }}
-            runbook: docs/runbooks/line-stands-still.md
+            runbook: docs/runbooks/gateway.md#a-gateway-is-nearly-full
         - alert: BoardStale
           expr: |
             min(floodgate_sale_cache_current{namespace='<namespace>'}) == 0
@@ -567,7 +469,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a gateway has no current sale status
-            runbook: docs/runbooks/board-stale.md
+            runbook: docs/runbooks/gateway.md#the-sale-cache-is-stale
         - alert: ClockSkew
           expr: |
             max by (server) (abs(floodgate_clock_skew_seconds{namespace='<namespace>'})) > 0.5
@@ -587,7 +489,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} requests per second are refused because of their sender"
-            runbook: docs/runbooks/bot-wave.md
+            runbook: docs/runbooks/gateway.md#bots
         - alert: CertificateExpires
           expr: |
             min by (name) ((certmanager_certificate_expiration_timestamp_seconds{namespace='<namespace>'} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace='<namespace>'})) - time() < 14 * 86400
@@ -597,7 +499,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the certificate {{ $labels.name }} expires in {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/certificate-expires.md
+            runbook: docs/runbooks/certificates.md#in-kubernetes
         - alert: PreScalingFails
           expr: |
             floodgate:pre_scale_age_seconds{namespace='<namespace>'} > 720
@@ -606,7 +508,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the job pre-scale has not succeeded for more than 12 minutes
-            runbook: docs/runbooks/pre-scaling-fails.md
+            runbook: docs/runbooks/pre-scaling.md#the-job-is-failing
         - alert: PreScalingMissed
           expr: |
             floodgate:pre_scale_age_seconds{namespace='<namespace>'} > 720 and on () min(floodgate_next_sale_seconds{namespace='<namespace>'}) < 1800
@@ -615,7 +517,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a sale is near or open, and the job pre-scale has not succeeded for more than 12 minutes
-            runbook: docs/runbooks/pre-scaling-missed.md
+            runbook: docs/runbooks/pre-scaling.md#a-sale-is-near
     - name: floodgate-stock
       interval: 5s
       rules:
@@ -627,7 +529,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} units of sale {{ $labels.sale }} are promised beyond its quota"
-            runbook: docs/runbooks/oversold.md
+            runbook: docs/runbooks/stock.md#a-sale-is-oversold
         - alert: StockUnaccounted
           expr: |
             floodgate_stock_unaccounted_units{namespace='<namespace>'} != 0
@@ -637,7 +539,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} units of sale {{ $labels.sale }} are unaccounted for"
-            runbook: docs/runbooks/stock-unaccounted.md
+            runbook: docs/runbooks/stock.md#units-are-unaccounted-for
         - alert: RedisOffersTooMuch
           expr: |
             -max by (sale) (floodgate:available_difference{namespace='<namespace>'}) > 0
@@ -647,7 +549,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: Redis offers {{ $value }} units of sale {{ $labels.sale }} that Postgres does not have free
-            runbook: docs/runbooks/redis-offers-too-much.md
+            runbook: docs/runbooks/stock.md#redis-offers-too-much
         - alert: DriftStays
           expr: |
             max by (sale) (floodgate:available_difference{namespace='<namespace>'}) != 0
@@ -660,7 +562,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: Redis and Postgres differ by {{ $value }} units in sale {{ $labels.sale }} though nothing is under way
-            runbook: docs/runbooks/drift-stays.md
+            runbook: docs/runbooks/stock.md#redis-and-postgres-differ
         - alert: RecordsDiffer
           expr: |
             max(floodgate_drift_oldest_seconds{namespace='<namespace>'}) > 120
@@ -669,7 +571,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: Redis and Postgres have differed over single reservations or counters for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/records-differ.md
+            runbook: docs/runbooks/stock.md#redis-and-postgres-differ
         - alert: DriftUnread
           expr: |
             max(floodgate_drift_sales_unread{namespace='<namespace>'}) > 0
@@ -680,7 +582,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} live sales could not be compared with Redis for half an hour"
-            runbook: docs/runbooks/drift-unread.md
+            runbook: docs/runbooks/stock.md#a-sale-cannot-be-compared
         - alert: ReservationForgotten
           expr: |
             max(floodgate_reservation_unconfirmed_oldest_seconds{namespace='<namespace>'}) > 180
@@ -691,7 +593,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a reservation has waited {{ $value | humanizeDuration }} for its order
-            runbook: docs/runbooks/reservation-forgotten.md
+            runbook: docs/runbooks/stock.md#a-reservation-has-no-order
         - alert: SettlementDiffers
           expr: |
             max by (service, provider, kind) (last_over_time(floodgate_settlement_differences{namespace='<namespace>'}[15m])) > 0
@@ -709,7 +611,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: an ended sale has been in Redis {{ $value | humanizeDuration }} too long
-            runbook: docs/runbooks/sale-not-archived.md
+            runbook: docs/runbooks/redis.md#a-sale-is-not-archived
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -771,11 +673,6 @@ spec:
           expr: |
             sum by (namespace) (rate(floodgate_refusals_total{namespace='<namespace>', code=~"INTERNAL|OVERLOADED|UNAVAILABLE|OUTCOME_UNKNOWN",scope!="provider"}[6h]))
               / clamp_min(sum by (namespace) (rate(floodgate_requests_total{namespace='<namespace>'}[6h])), 1e-3)
-          labels:
-            namespace: <namespace>
-        - record: floodgate:provider_down
-          expr: |
-            max by (namespace, provider) (floodgate_provider_down{namespace='<namespace>'}) == 1
           labels:
             namespace: <namespace>
         - record: floodgate:broker_alarm

@@ -6,8 +6,8 @@
 import { readFileSync } from 'node:fs';
 
 const account = process.env.ACCOUNT_DIR ?? '/var/run/secrets/kubernetes.io/serviceaccount';
-const cluster =
-  process.env.CLUSTER_URL ?? `https://${process.env.KUBERNETES_SERVICE_HOST}:${process.env.KUBERNETES_SERVICE_PORT}`;
+const { KUBERNETES_SERVICE_HOST: host = '', KUBERNETES_SERVICE_PORT: port } = process.env;
+const cluster = process.env.CLUSTER_URL ?? `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 const minutesBefore = Number(process.env.MINUTES_BEFORE);
 const minutesAfter = Number(process.env.MINUTES_AFTER);
 /** The autoscalers remove one pod a minute, and this job runs at least every five minutes. */

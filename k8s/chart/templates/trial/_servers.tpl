@@ -52,9 +52,9 @@ sandbox-payment:
     args: [sandbox-payment]
     env:
       - { name: NODE_ENV, value: development }
-      - { name: HOST, value: 0.0.0.0 }
+      - { name: HOST, value: '::' }
       - { name: PORT, value: '8080' }
-      - { name: INTERNAL_HOST, value: 0.0.0.0 }
+      - { name: INTERNAL_HOST, value: '::' }
       - { name: INTERNAL_PORT, value: '9464' }
       # The port that the notes forward.
       - { name: PUBLIC_URL, value: 'http://localhost:8081' }

@@ -36,6 +36,10 @@ spec:
     spec:
       {{- /* RabbitMQ keeps its data under the host's name. */}}
       hostname: {{ $name }}
+      {{- if eq $name "rabbitmq" }}
+      {{- /* Erlang needs an IPv4 address for that name, even in a pod that only has IPv6. */}}
+      hostAliases: [{ ip: 127.0.0.1, hostnames: [rabbitmq] }]
+      {{- end }}
       serviceAccountName: {{ (include "floodgate.account" (dict "root" $ "name" "floodgate-trial") | fromJson).name | quote }}
       {{- toYaml $pod | nindent 6 }}
       containers:

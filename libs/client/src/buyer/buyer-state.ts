@@ -179,7 +179,7 @@ function actionIn(situation: Situation, { sale, phase, canReserve }: Known): Buy
     (phase === 'upcoming' && !sale.firstCome) || canReserve === 'at-turn' ? 'request' : canReserve && 'reserve';
   switch (situation.name) {
     case 'to-pay':
-      return 'pay';
+      return sale.payment === 'shop' && !sale.shop?.checkoutUrl ? null : 'pay';
     case 'returned':
     case 'login-expired':
     case 'login-needed':

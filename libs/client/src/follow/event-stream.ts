@@ -1,4 +1,7 @@
-/** The `data` of each event; empty for a comment. */
+/**
+ * The `data` of each event; empty for a comment. It reads only what the gateway writes, because this package has no
+ * dependencies, and `EventSource` can't send a token.
+ */
 export async function* eventsIn(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   let text = '';

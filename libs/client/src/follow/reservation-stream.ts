@@ -1,3 +1,4 @@
+import { backOffMs } from '../back-off.js';
 import type { Client } from '../client.js';
 import { pause } from '../http/retry.js';
 import type { Reservation } from '../types.js';
@@ -33,7 +34,7 @@ export async function streamReservation(
     notify({ reservation: null, streaming: false });
     failures = worked ? 0 : failures + 1;
     // A random pause: when a gateway stops, all its streams end at the same time.
-    await pause(reopenMs * 2 ** failures * Math.random(), signal);
+    await pause(backOffMs(failures, reopenMs) * Math.random(), signal);
   }
 }
 

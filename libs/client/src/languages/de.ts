@@ -8,6 +8,7 @@ import { secondsOf, type TranslatedTextTable } from '../texts/text-table.js';
 const number = (count: number): string => formatCount(count, 'de');
 // React Native has no `Intl.PluralRules`.
 const plural = (count: number, one: string, other: string): string => (count === 1 ? one : other);
+// The platform's `counted` groups digits the English way, and this package has no dependencies.
 const counted =
   (one: string, other: string) =>
   (count: number): string =>
@@ -59,7 +60,12 @@ export const client = {
     SALE_PAUSED: 'Die Aktion ist unterbrochen und geht in Kürze weiter.',
     SALE_ENDED: 'Die Aktion ist beendet. Was Sie reserviert haben, können Sie noch bezahlen.',
     INSUFFICIENT_STOCK: 'Der Bestand reicht nicht aus.',
-    INVALID_TRANSITION: 'Das ist nicht mehr möglich.',
+    INVALID_TRANSITION: ({ reason }) =>
+      reason === 'address-needed-to-pay'
+        ? 'Bitte geben Sie vor dem Bezahlen Ihre Lieferadresse an.'
+        : reason === 'paid-in-shop'
+          ? 'Bitte bezahlen Sie direkt im Shop.'
+          : 'Das ist nicht mehr möglich.',
     PAYLOAD_TOO_LARGE: 'Die Anfrage ist zu groß.',
     UNSUPPORTED_MEDIA_TYPE: reload,
     IDEMPOTENCY_KEY_REUSED:
@@ -213,6 +219,7 @@ export const purchaseSteps = {
     price: 'Nein, danke',
     login: 'Abbrechen',
   },
+  shop: { checkOut: 'Zur Kasse', notice: 'Sie bezahlen direkt im Shop.' },
   retrying: 'Gerade kaufen sehr viele. Wir versuchen es weiter …',
   newTotal: (before: string, now: string) => `Die Summe beträgt jetzt ${now} statt ${before}.`,
   recipient: { address: 'Geben Sie Ihre Lieferadresse ein.', contact: 'Geben Sie Ihre Kontaktdaten ein.' },
@@ -513,6 +520,12 @@ export const choiceBar = {
     confirm: 'Warteschlange verlassen',
   },
   take: (count: number) => `Auf ${count} ändern`,
+  replace: {
+    overLimit: 'Damit wäre das Kauflimit überschritten.',
+    question: (titles: string[]) => `${titles.join(', ')} dafür entfernen?`,
+    keep: 'Behalten',
+    confirm: 'Ersetzen',
+  },
 };
 
 export const entryTerms = {
@@ -734,6 +747,9 @@ export const receipt = {
   refundWaits: 'Erstattung in Bearbeitung',
   refunded: 'Erstattet',
   kept: 'Bezahlt nach Erstattungen',
+  chargeback: (day: string) => `Rückbuchung durch Ihre Bank am ${day}`,
+  returned: 'An Sie zurückgegangen',
+  netPaid: 'Letztlich bezahlt',
   taxTitle: 'Enthaltene Mehrwertsteuer',
   taxAt: (rate: string) => `MwSt. ${rate}`,
   rate: 'Steuersatz',
@@ -903,6 +919,7 @@ export const providers = {
   openInTab: 'Zahlung in einem neuen Tab öffnen',
   means: (names: string) => `Zahlungsarten: ${names}`,
   atPickup: 'Sie bezahlen bei der Abholung.',
+  inShop: 'Sie bezahlen direkt im Shop.',
   names: {
     alipay: ['Alipay', 'Guthaben, Karte oder Huabei'],
     'wechat-pay': ['WeChat Pay', 'Guthaben oder Bankkarte'],
@@ -1059,6 +1076,7 @@ export const mails = {
   },
   mayDecline: 'Kein Interesse mehr? Sie können die Bestellung auf der Bestellseite stornieren.',
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
+  payInShop: 'Bitte bezahlen Sie direkt im Shop.',
   show: 'Bitte zeigen Sie diesen Code bei der Abholung vor:',
 };
 

@@ -61,17 +61,19 @@ export function chargeRows(
   });
 }
 
-/** The rows below the total. There are none unless the buyer has paid another amount than the price. */
+/** The rows below the total. There are none unless the buyer has paid another amount or currency than the price. */
 export function paymentRows(
   { money: { discount, surplus, taken } = {} }: Billed,
   language: string,
   format = (amount: Money): string => formatMoney(amount, language),
 ): MoneyRow[] {
-  if (!discount || !surplus || !taken || discount.amount + surplus.amount === 0) return [];
+  if (!discount || !surplus || !taken) return [];
   const texts = moneyTexts(language);
+  const paid = { kind: 'paid', name: texts.paid, text: format(taken) };
+  if (discount.amount + surplus.amount === 0) return taken.currency === discount.currency ? [] : [paid];
   const difference =
     discount.amount > 0
       ? { kind: 'discount', name: texts.discount, text: `−${format(discount)}` }
       : { kind: 'surplus', name: texts.surplus, text: format(surplus) };
-  return [difference, { kind: 'paid', name: texts.paid, text: format(taken) }];
+  return [difference, paid];
 }

@@ -32,6 +32,12 @@ export class Addresses {
     return response;
   }
 
+  /** For an address that was put off during an outage which has ended since. */
+  askAgain(order: MyReservation): void {
+    this.#known.set(keyOf(order), 'missing');
+    this.onChange();
+  }
+
   async #load(order: MyReservation): Promise<void> {
     this.#known.set(keyOf(order), 'loading');
     const response = await getRecipient(this.client, order.id);

@@ -27,7 +27,8 @@ export function describePurchase(state: PurchaseState, language: BuyerLanguage):
   const errors = inputErrors(state, language);
   const refusal = state.error && state.name !== 'loading' ? refusalText(state.error, language) : null;
   const wait = state.paymentWaitMs === null ? null : describePaymentWait(state.paymentWaitMs, language);
-  const label = state.action && (wait?.countdown ?? t.actions[state.action]);
+  const isShopCheckout = state.action === 'pay' && state.sale?.payment === 'shop';
+  const label = isShopCheckout ? t.shop.checkOut : state.action && (wait?.countdown ?? t.actions[state.action]);
   return {
     sentence,
     error: joined(language, ...errors.values()) || refusal,
@@ -42,6 +43,7 @@ function detailsOf(state: PurchaseState, language: BuyerLanguage): string | null
   const t = purchaseTexts(language);
   if (state.isRetrying) return t.retrying;
   if (state.action === 'enter-address') return t.recipient[state.sale?.recipient === 'contact' ? 'contact' : 'address'];
+  if (state.name === 'to-pay' && state.sale?.payment === 'shop') return t.shop.notice;
   if (state.name !== 'price-changed') return null;
   return t.newTotal(formatMoney(state.change.maxTotal, language), formatMoney(state.change.total, language));
 }

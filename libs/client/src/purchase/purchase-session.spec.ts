@@ -102,6 +102,43 @@ it('an address that cannot be saved does not hold up the payment, and is asked f
   expect(shown()).toBe('paid/enter-address');
 });
 
+it('an address that was put off is asked for again if the outage ends before the payment', async () => {
+  scene.drop.sale.recipient = 'address';
+  scene.outage = 'recipient';
+  await buyAs('Ann');
+  await scene.act();
+  scene.outage = null;
+  await scene.act();
+  expect([shown(), texts().error]).toEqual([
+    'to-pay/enter-address',
+    'We need your shipping address before you can pay.',
+  ]);
+  await scene.act();
+  await scene.act();
+  expect(scene.redirects).toHaveLength(1);
+});
+
+describe('a sale whose shop takes the payment', () => {
+  beforeEach(() => void (scene.drop.sale.payment = 'shop'));
+
+  it("leads to the shop's checkout", async () => {
+    scene.drop.sale.shop = { name: 'Lantern', checkoutUrl: 'https://lantern.example/{saleId}?order={orderId}' };
+    await buyAs('Ann');
+    expect(texts().button).toBe('Check out');
+    await scene.act();
+    expect(scene.redirects).toEqual([`https://lantern.example/S1?order=${scene.drop.orders[0]!.id}`]);
+  });
+
+  it('has no button without a checkout link, unless the page has its own checkout', async () => {
+    await buyAs('Ann');
+    expect(texts()).toMatchObject({ button: null, details: "You'll pay in the shop's own checkout." });
+    const onCheckout = jest.fn();
+    await scene.open({ onCheckout });
+    await scene.act();
+    expect(onCheckout).toHaveBeenCalledTimes(1);
+  });
+});
+
 it("a page's own text table is not replaced by the built-in one", async () => {
   addTexts({ en: { ...englishTexts, refusals: { ...englishTexts.refusals, BUYER_BLOCKED: 'Call us.' } } });
   scene.refusal = 'BUYER_BLOCKED';

@@ -6,6 +6,7 @@ import { isSame } from '../reserve/attempt.js';
 import { totalOf } from '../reserve/total.js';
 import { openSale, type SaleSession } from '../session/sale-session.js';
 import type { Recipient } from '../types.js';
+import { shopCheckoutUrl } from '../order/shop-checkout.js';
 import { Addresses } from './addresses.js';
 import { IntentStore, type Intent } from './intent.js';
 import { withoutStaleRefusal } from './last-attempt.js';
@@ -219,6 +220,7 @@ class Purchase implements PurchaseSession {
         unpaid: this.#unpaid.counts,
         returnedOrder,
         beforeLogout: this.#account ? null : (this.#unfinished.beforeLogout(nowMs) ?? (hasEntry ? 'request' : null)),
+        hasOwnCheckout: !!onCheckout,
         addressOf: (order) => (onCheckout ? 'settled' : this.#addresses.statusOf(order)),
       });
     }
@@ -267,12 +269,18 @@ class Purchase implements PurchaseSession {
   async #checkOut(orderId: string, onExpired: (intent: Intent) => unknown): Promise<void> {
     const { onCheckout, payment = returnHere, onRedirect = redirect } = this.options;
     const account = this.#account;
+    const order = this.view.reservations.find(({ id }) => id === orderId);
     const pay = async (): Promise<void> => {
+      const { sale } = this.view;
+      if (sale?.payment === 'shop') {
+        const url = shopCheckoutUrl(sale, orderId);
+        return url ? onRedirect(url) : undefined;
+      }
       const result = await this.pay(orderId, payment(orderId));
       if (result.ok) onRedirect(result.value.redirectUrl);
       else if (result.code === 'UNAUTHENTICATED') await onExpired({ orderId, account });
+      else if (order && result.reason === 'address-needed-to-pay') this.#addresses.askAgain(order);
     };
-    const order = this.view.reservations.find(({ id }) => id === orderId);
     return order && onCheckout ? onCheckout(order, () => void pay()) : pay();
   }
 

@@ -20,6 +20,8 @@ export interface PurchaseFacts
   isSaving: boolean;
   /** The reservation whose new price the buyer has turned down. */
   declined: string | undefined;
+  /** The page has `onCheckout`, so it can take the payment even if Floodgate can't. */
+  hasOwnCheckout: boolean;
   addressOf: (order: MyReservation) => AddressStatus;
 }
 
@@ -71,7 +73,8 @@ export function purchaseView(view: SaleView, facts: Partial<PurchaseFacts>): Pur
     afterLogin: intent?.isPrompted ? (intent.orderId ? 'pay' : 'reserve') : null,
     unpaid,
   };
-  const action = address === 'missing' ? 'enter-address' : nextAction({ ...view, state });
+  const next = name === 'to-pay' && facts.hasOwnCheckout ? 'pay' : nextAction({ ...view, state });
+  const action = address === 'missing' ? 'enter-address' : next;
   return { ...view, state: { ...state, action, error: unexplainedRefusal(state) ?? outdated } };
 }
 

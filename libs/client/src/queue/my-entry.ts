@@ -1,3 +1,4 @@
+import { backOffMs } from '../back-off.js';
 import type { Client } from '../client.js';
 import { notWanted, type Refusal, type Result } from '../http/refusal.js';
 import { getReservation } from '../orders.js';
@@ -113,7 +114,7 @@ export class MyEntry {
     const { failure } = this;
     if (!this.onChange || this.#answered !== this.#requests || !(this.failure || isPending(this.entry))) return;
     const waiting = !this.failure && this.#waiting(this.estimateAt(this.sale));
-    const againMs = Math.max(Math.min(retryMs.first * 2 ** this.#tries, retryMs.max), failure?.retryAfterMs ?? 0);
+    const againMs = Math.max(backOffMs(this.#tries, retryMs.first, retryMs.max), failure?.retryAfterMs ?? 0);
     const { inMs, reads }: Check = waiting
       ? nextCheck(waiting)
       : { inMs: spread(againMs), reads: this.failure ? 'entry' : 'both' };

@@ -1,3 +1,4 @@
+import { backOffMs } from '../back-off.js';
 import type { QueueEntry, Sale, SaleItem } from '../types.js';
 import { hasEnded, isFromBeforeOpening, lacksPosition } from './progress.js';
 
@@ -31,7 +32,7 @@ export interface Check {
 const silenceMaxMs = 300_000;
 /** This many pages can all check within a few seconds. */
 const smallCrowd = 1_000;
-/** In a larger crowd, most pages estimate their position instead of reading it (ADR 0100). */
+/** In a larger crowd, most pages estimate their position instead of reading it. */
 export const largeCrowd = 3_000;
 /** By then after an opening, the cached stock shows what the first round has allocated. */
 const stockSettlesMs = 3_500;
@@ -44,7 +45,7 @@ const front = 5;
 
 /**
  * When a waiting page sends its next request. It learns its position between the draw and the opening, and its result after the opening,
- * likely winners first (ADR 0129). The schedule has no effect on who wins.
+ * likely winners first. The schedule has no effect on who wins.
  */
 export function nextCheck(waiting: Waiting): Check {
   const { entry, sale } = waiting;
@@ -177,6 +178,6 @@ function standingOf({ entry, sale }: Waiting): {
 const crowdOf = ({ sale, entry }: Waiting): number => Math.max(sale.queue?.waiting ?? 0, entry.rank ?? 1);
 
 const backOff = ({ tries, random }: Waiting, firstMs: number, factor: number, maxMs = 30_000): number =>
-  Math.min(firstMs * factor ** tries, maxMs) * (1 + random / 2);
+  backOffMs(tries, firstMs, maxMs, factor) * (1 + random / 2);
 
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));

@@ -5,7 +5,7 @@ import type { Accepted, QueueEntry, Reservation } from '../types.js';
 import type { Watch } from './entry-refusal.js';
 import type { MyEntry, QueuedRequest } from './my-entry.js';
 
-/** Waits until the server shows what has become of the request (ADR 0108). */
+/** Waits for this request's outcome, which can differ from the entry's, since all of a buyer's tabs and devices share one entry. */
 export async function untilDecided(mine: MyEntry, request: QueuedRequest): Promise<Result<Accepted>> {
   const { account, items } = request;
   let own: QueueEntry | undefined;

@@ -1,3 +1,4 @@
+import { backOffMs } from '../back-off.js';
 import { isOtherOrigin } from '../browser/is-browser.js';
 import type { Client } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
@@ -29,7 +30,7 @@ export async function failedLoad(client: Client, refusal: Refusal, tries: number
   // Only the ID can make the request invalid or miss the route. A proxy's own 404, as during a deployment, has none of these codes.
   if (['INVALID_REQUEST', 'NOT_FOUND', 'SALE_NOT_FOUND'].includes(refusal.code))
     return { refusal: { ...refusal, code: 'SALE_NOT_FOUND' }, againMs: null };
-  const againMs = Math.min(pauseMs.most, pauseMs.first * 2 ** (tries - 1));
+  const againMs = backOffMs(tries - 1, pauseMs.first, pauseMs.most);
   if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !isOtherOrigin(client.url))
     return { refusal, againMs };
   // Few pages ever need this check. Without a network, it cannot be loaded either.

@@ -112,6 +112,10 @@ const refuseIfOver = ({ state }: Reservation): Reply | null =>
   state === 'ORDERED' ? null : refuse('INVALID_TRANSITION', { state });
 
 function startPayment({ id, amount, payBy }: Reservation, drop: ScriptedSale, { body }: ScriptedRequest): Reply {
+  const { payment, recipient } = drop.sale;
+  if (payment === 'shop') return refuse('INVALID_TRANSITION', { state: 'ORDERED', reason: 'paid-in-shop' });
+  if (recipient === 'address' && !drop.recipients.has(id))
+    return refuse('INVALID_TRANSITION', { state: 'ORDERED', reason: 'address-needed-to-pay' });
   const { provider = 'sandbox', returnUrl = scriptedUrl } = (body ?? {}) as Schemas['PaymentRequest'];
   drop.payments.set(id, 'open');
   // Only the hash changes, because leaving the page would discard this gateway.

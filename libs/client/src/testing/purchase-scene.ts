@@ -78,6 +78,8 @@ export class PurchaseScene {
     if (body?.items && this.refusal) return problem(403, this.refusal);
     switch (last) {
       case 'payments':
+        if (this.drop.sale.recipient === 'address' && !this.recipients.has(id) && this.outage !== 'recipient')
+          return problem(409, 'INVALID_TRANSITION', { state: 'ORDERED', reason: 'address-needed-to-pay' });
         if (Date.now() < this.turnToPayAtMs)
           return problem(503, 'UNAVAILABLE', {
             reason: 'too-many-payments',

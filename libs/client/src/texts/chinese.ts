@@ -37,7 +37,12 @@ export const chinese: TextTable = {
     SALE_PAUSED: '活动已暂停，稍后继续。',
     SALE_ENDED: '活动已结束。已抢到的商品仍可付款。',
     INSUFFICIENT_STOCK: '库存不足。',
-    INVALID_TRANSITION: '当前状态下无法进行此操作。',
+    INVALID_TRANSITION: ({ reason }) =>
+      reason === 'address-needed-to-pay'
+        ? '请先填写收货地址，再付款。'
+        : reason === 'paid-in-shop'
+          ? '请在商家的商城付款。'
+          : '当前状态下无法进行此操作。',
     PAYLOAD_TOO_LARGE: '请求内容过大。',
     UNSUPPORTED_MEDIA_TYPE: reload,
     IDEMPOTENCY_KEY_REUSED: '您已提交过其他订单，请先查看订单。',

@@ -40,7 +40,12 @@ export const english: TextTable = {
     SALE_PAUSED: 'The sale is paused and will resume soon.',
     SALE_ENDED: 'The sale has ended. You can still pay for reserved items.',
     INSUFFICIENT_STOCK: "There isn't enough stock.",
-    INVALID_TRANSITION: 'This is no longer possible.',
+    INVALID_TRANSITION: ({ reason }) =>
+      reason === 'address-needed-to-pay'
+        ? 'We need your shipping address before you can pay.'
+        : reason === 'paid-in-shop'
+          ? "Please pay in the shop's own checkout."
+          : 'This is no longer possible.',
     PAYLOAD_TOO_LARGE: 'The request is too large.',
     UNSUPPORTED_MEDIA_TYPE: reload,
     IDEMPOTENCY_KEY_REUSED: "You've already placed a different order. Check your orders and try again.",

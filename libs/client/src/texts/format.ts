@@ -13,21 +13,14 @@ const decimals: readonly [string, number][] = [
 export const currencyDecimals = (currency: string): number =>
   decimals.find(([codes]) => codes.includes(currency))?.[1] ?? 2;
 
-/** English and Chinese are written as `Intl` does, but without it: its first use takes a phone a tenth of a second. */
-const symbols: Partial<Record<string, Record<string, string>>> = {
-  en: { CNY: 'CN¥', EUR: '€', GBP: '£', JPY: '¥', USD: '$' },
-  'zh-CN': { CNY: '¥', EUR: '€', GBP: '£', JPY: 'JP¥', USD: 'US$' },
-};
+/** English has one spelling for these in every region. Others follow the region, so Australians see their own dollars as `$`. */
+const worldCurrencies = ['CNY', 'EUR', 'GBP', 'JPY', 'USD'];
 
 /** `{ amount: 1999, currency: 'EUR' }` as `€19.99`. Swiss buyers read `CHF 1’249.50`, German ones `1.249,50 CHF`. */
 export function formatMoney({ amount, currency }: Money, language: string): string {
   const digits = currencyDecimals(currency);
-  const symbol = symbols[language]?.[currency];
-  if (symbol && amount >= 0) {
-    const [whole = '', part] = (amount / 10 ** digits).toFixed(digits).split('.');
-    return `${symbol}${formatCount(Number(whole))}${part ? `.${part}` : ''}`;
-  }
-  return new Intl.NumberFormat(regionOf(language), {
+  const locale = language === 'en' && worldCurrencies.includes(currency) ? language : regionOf(language);
+  return new Intl.NumberFormat(locale, {
     style: 'currency',
     currency,
     minimumFractionDigits: digits,
@@ -37,7 +30,7 @@ export function formatMoney({ amount, currency }: Money, language: string): stri
 
 /** `12345` as `12,345`, or as `12.345` in German. */
 export const formatCount = (count: number, language = 'en'): string =>
-  symbols[language] ? String(count).replace(/\B(?=(\d{3})+$)/g, ',') : count.toLocaleString(regionOf(language));
+  new Intl.NumberFormat(language === 'en' ? language : regionOf(language)).format(count);
 
 /** Other languages abbreviate the word, because its form can depend on the sentence. */
 function dayText(days: number, language: string): string {

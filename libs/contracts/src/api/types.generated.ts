@@ -64,6 +64,7 @@ export interface Schemas {
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
         description?: string;
         imageUrls?: string[];
+        leftoversFrom?: Schemas["LeftoversFrom"];
         sizeGuideUrl?: string;
         shop?: Schemas["Shop"];
         state: Schemas["SaleState"];
@@ -102,6 +103,7 @@ export interface Schemas {
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
         description?: string;
         imageUrls?: string[];
+        leftoversFrom?: Schemas["LeftoversFrom"];
         sizeGuideUrl?: string;
         shop?: Schemas["Shop"];
         merchantId: Schemas["PublicMerchantId"];
@@ -212,7 +214,7 @@ export interface Schemas {
         extra?: boolean;
         /** @description Units that can be reserved now. */
         remaining: number;
-        /** @description `remaining` is 0. */
+        /** @description `remaining` is 0, except before the opening of a session with `leftoversFrom`. */
         soldOut: boolean;
         /** @description Units held by unpaid orders, which may become available again. */
         unpaid?: number;
@@ -914,6 +916,8 @@ export interface Schemas {
         codes?: string[];
         /** @description The shop's own reference. */
         reference?: string | null;
+        /** @description The shop's own order number, if it placed the order with `placeShopOrder`. */
+        shopOrderNumber?: string;
         /** @description The fulfilment status of each item, in the same order as `items`. */
         lines?: Schemas["OrderLine"][];
         /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
@@ -1056,6 +1060,9 @@ export interface Schemas {
      *     - `price` = `items` + `charges`
      *     - `taken` = `price` − `discount` + `surplus`, once the order is paid
      *     - `kept` = `taken` − `returned` − `waiting`
+     *
+     *     If your own checkout took another currency, the staff's view of the order and its receipt have `taken`, `returned`,
+     *     `waiting` and `kept` in that currency. All other figures, and a sale's totals, value the payment at the order's price.
      */
     OrderMoney: {
         /** @description What the items cost. */
@@ -1077,7 +1084,7 @@ export interface Schemas {
         refunded: Schemas["Money"];
         /** @description What the shop keeps after all refunds, which is also the amount still refundable. */
         kept: Schemas["Money"];
-        /** @description Equals `kept`. */
+        /** @description `kept`, always in the order's currency. */
         left: Schemas["Money"];
         tax?: Schemas["Tax"];
     };
@@ -1103,9 +1110,14 @@ export interface Schemas {
         amount: Schemas["Money"];
         /** @description What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment. */
         paid: Schemas["Money"];
-        /** @description Oldest first. Chargebacks are left out here and in `kept` and `tax`, but count in `money`. */
+        /** @description Oldest first. */
         refunds: Schemas["ReceiptRefund"][];
-        /** @description `paid` minus refunds. */
+        /** @description What the buyer's bank took back, oldest first. Absent if there is none. In `tax`, chargebacks count as `refunded`. */
+        chargebacks?: {
+            amount: Schemas["Money"];
+            madeAt: Schemas["Timestamp"];
+        }[];
+        /** @description `paid` minus refunds and chargebacks. */
         kept: Schemas["Money"];
         tax?: Schemas["Tax"];
         /** @description The rates of the charges in `money`. A fee that is taxed like the goods can have several. Absent without `tax`. */
@@ -1281,6 +1293,47 @@ export interface Schemas {
             [key: string]: string;
         };
     };
+    ShopOrderInput: {
+        saleId: Schemas["Id"];
+        customer: Schemas["ShopCustomer"];
+        /** @description Lines with the same SKU are added up, to at most 100 units. */
+        items: {
+            skuId: Schemas["Sku"];
+            quantity: number;
+        }[];
+        maxTotal?: Schemas["MaxTotal"];
+    };
+    ShopCustomer: {
+        /** @description Your ID for the customer, in printable ASCII. If you also sign tokens for your customers, use their `sub`. */
+        id: string;
+        /** @description The IPv4 or IPv6 address from which the customer reached your shop. It is used for limits, and stored only as a hash. */
+        ip: string;
+    };
+    ShopOrderConfirmation: {
+        /** @description What the customer paid, in its real currency. Defaults to the order's `amount`. */
+        paid?: Schemas["MoneyInput"];
+    };
+    ReleasedShopOrder: {
+        orderNumber: string;
+        /** @constant */
+        state: "RELEASED";
+    };
+    ShopOrderRefund: {
+        /** @description Your own ID for this refund, which needs `paid` or `items`, or the ID of a refund that you were asked to make. Without an ID, identical reports count as one refund. */
+        refundId?: string;
+        /** @description The amount of this refund. Defaults to what the customer paid for `items`, or else to all that is left. */
+        paid?: Schemas["MoneyInput"];
+        /** @description The units that the customer no longer gets. Units that aren't in the order are skipped. */
+        items?: {
+            skuId: Schemas["Sku"];
+            quantity: number;
+        }[];
+        /**
+         * @description What happens to `items`, or without them to all of the order's units. `sell` puts them back on sale. Otherwise, they are written off.
+         * @enum {string}
+         */
+        units?: "sell" | "missing";
+    };
     /** @description Each field has the rules of the field with the same name in `SaleInput` or `SaleItemInput`. */
     SaleDefaultsInput: {
         /** @description The currency of prices. Defaults to that of `shipping`, if set. */
@@ -1288,10 +1341,11 @@ export interface Schemas {
         shipping?: Schemas["ShippingInput"] | null;
         /** @description For sales with goods. */
         recipient?: Schemas["RecipientKind"];
+        /** @description Replaces the built-in limits, including the one per product. */
         limits?: Schemas["LimitsInput"];
         /** @description Not for raffles. */
         paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
-        /** @description Null turns it off. If it is absent, the console suggests 12 hours. */
+        /** @description Null turns it off. If it is absent, winners who are notified get 12 hours. */
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1304,14 +1358,14 @@ export interface Schemas {
         productLimit?: number | null;
         deliveryNote?: string | null;
     };
-    /** @description What a merchant's new sales start with. Buyers never see it. Fields that the merchant has not set are absent. */
+    /** @description What a merchant's new sales start with. Buyers never see it. Fields without a value are absent. */
     SaleDefaults: {
         currency?: Schemas["Currency"];
         shipping?: Schemas["Shipping"];
         recipient?: Schemas["RecipientKind"];
         limits?: Schemas["Limits"];
         paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
-        /** @description Null turns it off. If it is absent, the console suggests 12 hours. */
+        /** @description Null if it is turned off. */
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1439,17 +1493,17 @@ export interface Schemas {
      */
     SaleMode: "race" | "lottery";
     /**
-     * @description With `at-pickup`, buyers pay on collection, by `collectBy`. Anyone who reserves after that gets `paymentWindowSeconds`. Defaults to `online`.
+     * @description With `shop`, buyers pay in your own checkout, which confirms each order, and nobody can pay through Floodgate. With `at-pickup`, buyers pay on collection, by `collectBy`. Anyone who reserves after that gets `paymentWindowSeconds`. Defaults to `online`.
      * @enum {string}
      */
-    SalePayment: "online" | "at-pickup";
+    SalePayment: "online" | "at-pickup" | "shop";
     /**
      * @description How to handle a payment that arrives after its order has ended. `refund` (the default) returns it, and `reacquire` places a new order if the units are still available.
      * @enum {string}
      */
     LatePayment: "refund" | "reacquire";
     /**
-     * @description What happens when a payment is declined. `release` (the default) cancels the order, and `retry` lets the buyer try again until `payBy`. Raffles always allow retries.
+     * @description What happens when a payment is declined. `retry` (the default) lets the buyer try again until `payBy`, and `release` cancels the order. Raffles always allow retries.
      * @enum {string}
      */
     AfterDecline: "release" | "retry";
@@ -1459,14 +1513,14 @@ export interface Schemas {
      */
     Returns: "line" | "list";
     /**
-     * @description The details to collect at checkout: `none` (the default), a `contact` (name, plus email or phone number), or a shipping `address`. If omitted, a sale with goods asks for an `address` when its `shipping` has `countries` or `countryTaxRates`.
+     * @description The details to collect at checkout: `none`, a `contact` (name, plus email or phone number), or a shipping `address`. For the default, see `docs/build/sales.md#defaults`. Absent in a response means `none`.
      * @enum {string}
      */
     RecipientKind: "none" | "contact" | "address";
     /** @enum {string} */
     ChallengeKind: "none" | "proof-of-work";
     /**
-     * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
+     * @description Has no effect, because every sale needs a code for each unit of its vouchers.
      * @enum {string|null}
      */
     CodesNeeded: "all" | null;
@@ -1502,7 +1556,7 @@ export interface Schemas {
         /** @description An account can't reserve while it has this many open or abandoned reservations. */
         unpaidReservations?: number | null;
     };
-    /** @description Absent or null means no limit. */
+    /** @description Null means no limit. In a new sale, a limit that you leave out gets its default. */
     LimitsInput: {
         perAccount?: number | null;
         /** @description Can shut out buyers on shared networks. Each IPv6 /64 counts separately, and one home often has many. */
@@ -1514,36 +1568,38 @@ export interface Schemas {
         /** @description An account can't reserve while it has this many open or abandoned reservations. */
         unpaidReservations?: number | null;
     };
+    /** @description Terms that you leave out get your shop's saved defaults, and otherwise the built-in ones. A value that you send always wins, including null. See `docs/build/sales.md#defaults`. */
     SaleInput: {
         title: string;
         description?: string | null;
         imageUrls?: Schemas["PictureInput"][] | null;
         /** @description An `https://` URL, linked next to the sizes. */
         sizeGuideUrl?: string | null;
-        /** @description Must be the caller's `sub`, or the merchant that the token names. */
-        merchantId: Schemas["Account"];
-        mode: Schemas["SaleMode"];
+        /** @description Defaults to the caller's merchant, which is the only value allowed. */
+        merchantId?: Schemas["Account"];
+        mode?: Schemas["SaleMode"];
         opensAt: Schemas["TimestampInput"];
         closesAt: Schemas["TimestampInput"];
         /** @description Required for raffles, and only for them. Entries are accepted from `opensAt` until this time, and units go to the drawn numbers until `closesAt`. */
         entriesCloseAt?: Schemas["TimestampInput"];
-        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
         winnersWindowSeconds?: Schemas["WinnersWindowSeconds"] | null;
         /** @description When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default. */
         waitlistEndsAt?: Schemas["TimestampInput"] | null;
         onePerHousehold?: Schemas["OnePerHousehold"] | null;
         firstCome?: Schemas["FirstCome"] | null;
+        leftoversFrom?: Schemas["LeftoversFrom"] | null;
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
         shipping?: Schemas["ShippingInput"] | null;
         payment?: Schemas["SalePayment"];
-        /** @description The pickup deadline for `at-pickup`, at most 90 days after `closesAt`. Uncollected units return to this sale if it is open, and otherwise to the next session or another sale. */
+        /** @description The pickup deadline for `at-pickup`, at most 90 days after `closesAt`. Uncollected units return to this sale if it is open, and otherwise to a session that takes its leftovers, or another sale. */
         collectBy?: Schemas["TimestampInput"];
-        limits: Schemas["LimitsInput"];
+        limits?: Schemas["LimitsInput"];
         audience?: Schemas["AudienceInput"] | null;
-        challenge: Schemas["ChallengeKind"];
+        challenge?: Schemas["ChallengeKind"];
         codes?: Schemas["CodesNeeded"];
         items: Schemas["SaleItemInput"][];
         id?: Schemas["SetByPlatform"];
@@ -1580,13 +1636,13 @@ export interface Schemas {
         /** @description By default, it shifts with the close. */
         waitlistEndsAt?: Schemas["TimestampInput"];
         /**
-         * @description Which `getSaleUnits` figure becomes each item's quota, by default `planned`. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
+         * @description Whether the copy sells what is `left` of the original's stock, or the `planned` quantities again (see `getSaleUnits`). Required once the original has been armed. Until then, the copy gets its stock in the same way as the original. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
          * @enum {string}
          */
         units?: "planned" | "left";
         keepExclusions?: Schemas["KeepExclusions"];
     };
-    /** @description Each given field replaces the old one completely. */
+    /** @description Fields that you leave out keep their values. */
     SalePatch: {
         title?: string;
         description?: string | null;
@@ -1605,6 +1661,7 @@ export interface Schemas {
         waitlistEndsAt?: Schemas["TimestampInput"] | null;
         onePerHousehold?: Schemas["OnePerHousehold"] | null;
         firstCome?: Schemas["FirstCome"] | null;
+        leftoversFrom?: Schemas["LeftoversFrom"] | null;
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1674,13 +1731,13 @@ export interface Schemas {
         kind: Schemas["ItemKind"];
         price: Schemas["PriceInput"];
         listPrice?: Schemas["PriceInput"] | null;
-        /** @description Omit it to show no tax information. It can't change once the sale is being armed, so orders keep their rates. */
+        /** @description Defaults to your shop's rate. Without one, or with null, no tax information is shown. It can't change once the sale is being armed, so orders keep their rates. */
         taxRate?: Schemas["TaxRate"] | null;
         /** @description The units that the sale offers. It can be left out if there are `waves`; otherwise it must be their sum. */
         quota?: number;
         /** @description Releases the stock in stages, starting as early as the opening. Waves must be at least ten seconds apart, and at least ten seconds before the close. If you change only the opening, they shift with it. */
         waves?: Schemas["WaveInput"][] | null;
-        /** @description The limit per person for this item alone. Absent or null means no limit. */
+        /** @description The limit per person for this item alone. Null means no limit. In a new sale, a product that states neither this nor `productLimit` gets the default limit. */
         perAccount?: number | null;
         /** @description The per-person limit across all variants of the product, which must all have the same value. After approval, a product with this limit can't gain or lose variants. */
         productLimit?: number | null;
@@ -1725,6 +1782,7 @@ export interface Schemas {
         waitlistUntil?: Schemas["RunningWaitlistUntil"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
+        leftoversFrom?: Schemas["LeftoversFrom"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1736,7 +1794,6 @@ export interface Schemas {
         limits: Schemas["Limits"];
         audience?: Schemas["Audience"] | null;
         challenge: Schemas["ChallengeKind"];
-        codes?: Schemas["CodesNeeded"];
         submittedBy: Schemas["Id"] | null;
         approvedBy: Schemas["Id"] | null;
         createdAt: Schemas["Timestamp"];
@@ -1855,6 +1912,7 @@ export interface Schemas {
         waitlistUntil?: Schemas["RunningWaitlistUntil"];
         onePerHousehold?: Schemas["OnePerHousehold"];
         firstCome?: Schemas["FirstCome"];
+        leftoversFrom?: Schemas["LeftoversFrom"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
@@ -1866,7 +1924,6 @@ export interface Schemas {
         limits: Schemas["Limits"];
         audience?: Schemas["Audience"] | null;
         challenge: Schemas["ChallengeKind"];
-        codes?: Schemas["CodesNeeded"];
         submittedBy: Schemas["Id"] | null;
         approvedBy: Schemas["Id"] | null;
         createdAt: Schemas["Timestamp"];
@@ -1932,9 +1989,9 @@ export interface Schemas {
         /** @description The ISO 3166-1 codes of the countries that you ship to. Defaults to all countries. */
         countries?: string[] | null;
         /** @description A fixed rate for the fee. By default, the fee is split among the rates of the goods, in proportion to their prices. */
-        taxRate?: Schemas["TaxRate"];
+        taxRate?: Schemas["TaxRate"] | null;
         /** @description At most one for each country and `insteadOf`. Other deliveries have the rates of the items. */
-        countryTaxRates?: Schemas["CountryTaxRate"][];
+        countryTaxRates?: Schemas["CountryTaxRate"][] | null;
     };
     /** @description What a sale charges for the delivery of an order, and where it delivers. */
     Shipping: {
@@ -1950,6 +2007,21 @@ export interface Schemas {
     };
     /** @description Buyers of one session of the activity cannot buy in another. Defaults to false. */
     OneSessionPerBuyer: boolean;
+    /** @description The earlier session of the same activity whose unsold units this session takes, and sells at its own prices. Its own quotas may then be 0. Only one session can name a given one, and it can't be approved before it. Fixed by the approval, and dropped by copies. */
+    LeftoversFrom: string;
+    /** @description Present if the session has `leftoversFrom`. */
+    Leftovers: {
+        saleId: Schemas["LeftoversFrom"];
+        /** @description The session's items that can get leftovers. */
+        items: {
+            skuId: string;
+            title: string;
+            /** @description The units that would arrive if the earlier sessions sold nothing. */
+            unitsMax: number;
+            earlierPrice: Schemas["Money"];
+            price: Schemas["Money"];
+        }[];
+    };
     ActivityRequest: {
         title: string;
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
@@ -1958,6 +2030,11 @@ export interface Schemas {
         /** @description The sale that is copied for each of the `sessions`, in any state. */
         copyOf?: Schemas["Id"];
         sessions?: Schemas["SaleCopyRequest"][];
+        /**
+         * @description With `left`, the sessions share one stock. Each takes the leftovers of the one before it, and the copies have quotas of 0, except that the earliest gets the remaining stock of a `copyOf` that isn't in `saleIds`. With `planned`, each copy has the full planned quantities. Required with `copyOf`, unless it makes a single session from a sale that was never armed.
+         * @enum {string}
+         */
+        units?: "planned" | "left";
         keepExclusions?: Schemas["KeepExclusions"];
     };
     Activity: {
@@ -1989,6 +2066,7 @@ export interface Schemas {
         itemCount: number;
         /** @description The sum of all quotas. */
         units: number;
+        leftovers?: Schemas["Leftovers"];
         rejectionReason: string | null;
     };
     SaleChanges: {
@@ -2051,16 +2129,9 @@ export interface Schemas {
             sold: number;
             /** @description Units held by unpaid orders. */
             held: number;
-            /** @description Available units, plus those in unreleased waves. */
+            /** @description Available units, plus those in unreleased waves, but no more than its copies have left of the stock. */
             left: number;
         }[];
-        /** @description The latest five copies that were made with this remaining stock, newest first, except those that were cancelled or ended without opening. Their sales aren't deducted from `left`. Absent if there are none. */
-        copies?: Schemas["SaleCopy"][];
-    };
-    SaleCopy: {
-        id: Schemas["Id"];
-        title: string;
-        opensAt: Schemas["Timestamp"];
     };
     WithdrawalPreview: {
         /** @description Unpaid orders. */
@@ -2140,8 +2211,6 @@ export interface Schemas {
         items: {
             itemId: Schemas["Id"];
             quota: number;
-            /** @description Only for vouchers. Units that have no code yet, and whose buyers would be refunded. */
-            codesMissing?: number;
         }[];
         preview?: Schemas["RestockPreview"];
     };
@@ -2217,7 +2286,7 @@ export interface Schemas {
     CancelUnpaid: boolean;
     /** @description Makes the same exclusion in each of the activity's later sessions that hasn't ended. Each needs approval only if its own draw's list has closed. */
     LaterSessions: boolean;
-    /** @description Copies the exclusions too, as `copyExclusions` does. If any are left behind, the response has a warning. */
+    /** @description The original's exclusions are copied unless this is false. If that fails, the request returns 503. */
     KeepExclusions: boolean;
     ExclusionSource: {
         fromSaleId: Schemas["Id"];
@@ -2334,8 +2403,6 @@ export interface Schemas {
         itemId?: Schemas["Id"];
         delta?: number;
         quota?: number;
-        /** @description Only for vouchers. Units for which there is no code yet; their buyers would be refunded. */
-        codesMissing?: number;
         /** @description After a removal, how many queue entries want more units than the item now has, if any. Their buyers get an email. */
         unfillableEntries?: number;
     };
@@ -2458,7 +2525,7 @@ export interface Schemas {
      * @description Each operation lists the rights that permit it in `x-rights`.
      * @enum {string}
      */
-    KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
+    KeyRight: "place-orders" | "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales" | "read-figures";
     ApiKeyInput: {
         /** @description A name for the server or till that uses the key. */
         name: string;
@@ -2835,6 +2902,8 @@ export interface Schemas {
         number: number;
         /** @description Increases with every state change. */
         version: number;
+        /** @description Only in events. Increases with every change, including refunds, addresses and parcels, so keep the document with the highest one. */
+        revision?: number;
         reservedAt: Schemas["Timestamp"];
         /** @description Null if the order was never paid. */
         paidAt: Schemas["Timestamp"] | null;
@@ -2899,6 +2968,7 @@ export interface Schemas {
     Codes: string[];
     CodeRedemptionRequest: {
         codes: Schemas["Codes"];
+        despiteHold?: Schemas["DespiteHold"];
         despiteWithdrawal?: Schemas["DespiteWithdrawal"];
     };
     TillRedemption: {
@@ -2968,13 +3038,14 @@ export interface Schemas {
         quantity: number;
     };
     HandOver: {
+        despiteHold?: Schemas["DespiteHold"];
         /** @description Your own ID for this handover, such as the receipt number. It distinguishes a retry from a request by a second till. */
-        reference?: string;
+        reference: string;
         /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
         missing?: Schemas["ReservationItemInput"][];
     };
     HandedOver: {
-        /** @description Present if the order was on hold, its hold couldn't be checked, or the buyer has an open withdrawal. */
+        /** @description Present if the hand-over is recorded although the order is on hold or its buyer has withdrawn. */
         warning?: string;
         hold?: Schemas["OrderHold"];
         orderId: Schemas["Id"];
@@ -3005,26 +3076,38 @@ export interface Schemas {
         state: "captured" | "refunded";
         /** @description Your own ID for the payment. Use a different one for each payment of an order. */
         reference: string;
-        /** @description What the buyer actually paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
-        paid?: Schemas["MoneyInput"];
-        /** @description With `refunded`, the ID from `refunds` of the refund that you made. Omit it to report a full refund. */
-        refundId?: Schemas["Id"];
         /**
-         * @description With the first report of a full refund: writes off the order's units, for example because the parcel was lost. Otherwise, units
-         *     go back on sale unless Floodgate already knows that they were shipped or handed over.
+         * @description The money that moved, in its real currency. With `captured`, it defaults to the order's price. With `refunded`, it is the amount of this
+         *     refund, and defaults to that of `refundId`, or else to what the buyer paid for `items`, or else to all that is left.
+         */
+        paid?: Schemas["MoneyInput"];
+        /**
+         * @description With `refunded`: the ID from `refunds` of a refund that you were asked to make, or else your own ID, which needs `paid` or `items`.
+         *     Without an ID, reports with the same `paid` and `items` count as one refund.
+         */
+        refundId?: string;
+        /** @description With `refunded`, the units that the buyer no longer gets. Units that aren't in the order are skipped. */
+        items?: {
+            skuId: Schemas["Sku"];
+            quantity: number;
+        }[];
+        /**
+         * @description With `refunded`, what happens to `items`, or without them to all of the order's units. `sell` puts them back on sale, except those
+         *     that Floodgate knows were shipped, handed over or redeemed. Otherwise, refunded units are written off. For a refund that staff
+         *     requested, their choice applies, except that `missing` writes off a full refund's units.
          * @enum {string}
          */
-        units?: "missing";
+        units?: "sell" | "missing";
     };
     ReportedMoney: {
         orderId: Schemas["Id"];
         paymentId: Schemas["Id"];
         state: Schemas["ReservationState"];
         /**
-         * @description The state of this payment.
+         * @description The state of this payment. `UNREPORTED` means that no capture has this `reference` yet. The refund is booked as soon as one does.
          * @enum {string}
          */
-        money: "CAPTURED" | "REFUNDED";
+        money: "CAPTURED" | "REFUNDED" | "UNREPORTED";
         /** @description The order that you reported, if it had ended and the payment went to the replacement in `orderId`. */
         replaces?: Schemas["Id"];
         /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
@@ -3047,13 +3130,13 @@ export interface Schemas {
     };
     CodeLookUp: {
         /**
-         * @description `invalid`: refunded, replaced or withdrawn.
+         * @description `invalid`: refunded, replaced, withdrawn or on hold.
          * @enum {string}
          */
         state: "valid" | "redeemed" | "invalid";
         /** @description The correct spelling, if `fuzzy` found a different one. */
         code?: string;
-        /** @description True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it. */
+        /** @description True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` or `despiteHold` redeems it. */
         withdrawn?: boolean;
         hold?: Schemas["OrderHold"];
         redeemedAt?: Schemas["Timestamp"];
@@ -3067,7 +3150,10 @@ export interface Schemas {
         /** @description The till's own ID for this redemption, unique per scan. It distinguishes a retry from a second use. */
         reference?: string;
         despiteWithdrawal?: Schemas["DespiteWithdrawal"];
+        despiteHold?: Schemas["DespiteHold"];
     };
+    /** @description Records what you have already handed over, although the order has a `hold` or its buyer has withdrawn. Without it, such an order gets 409. */
+    DespiteHold: boolean;
     /** @description Redeems a voucher even if the buyer has withdrawn from its purchase. The withdrawal stays open. Without it, such a code gets 409 with the `state` `WITHDRAWN`. */
     DespiteWithdrawal: boolean;
     BuyerWithdrawalRequest: {
@@ -3527,6 +3613,9 @@ export interface Schemas {
     /** @description `units` is `sold + held + left + writtenOff + passedOn`. */
     ResultItem: {
         itemId: Schemas["Id"];
+        skuId: string;
+        /** @description The `sold` units at the prices at which they were ordered. Fees, and refunds that name no item, count only in the sale's `money`. */
+        revenue: Schemas["Money"];
         /** @description All units that were offered, without waves that were not released. */
         units: number;
         /** @description Units that buyers keep. A refund by item is deducted immediately, and a full refund once it completes. */
@@ -3717,7 +3806,7 @@ export interface Schemas {
      * @enum {string}
      */
     HealthState: "ok" | "recovering" | "unknown" | "degraded" | "down";
-    /** @description Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails. */
+    /** @description Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails, judged by what happens to them. */
     BuyerHealth: {
         join: Schemas["HealthState"];
         order: Schemas["HealthState"];
@@ -3741,15 +3830,18 @@ export interface Schemas {
          * @description Later versions may add codes, so fall back to `text`.
          * @enum {string}
          */
-        code: "broker-down" | "broker-memory-alarm" | "broker-disk-alarm" | "postgres-down" | "table-locked" | "redis-down" | "redis-full" | "redis-read-only" | "service-down" | "consumer-frozen" | "provider-down" | "email-server-down" | "switched-off" | "dead-letters" | "messages-failing" | "consumer-stuck" | "outbox-stuck" | "stock-not-loaded" | "orders-stalled" | "emails-stalled";
+        code: "broker-down" | "broker-memory-alarm" | "broker-disk-alarm" | "postgres-down" | "postgres-out-of-connections" | "postgres-rejects-writes" | "table-locked" | "redis-down" | "redis-full" | "redis-read-only" | "service-down" | "consumer-frozen" | "provider-down" | "provider-failing" | "webhooks-missing" | "email-server-down" | "switched-off" | "dead-letters" | "messages-failing" | "consumer-stuck" | "outbox-stuck" | "sale-not-armed" | "stock-not-loaded" | "orders-stalled" | "emails-stalled" | "unexplained";
+        /** @description Where it shows. The stage's own `state` says whether the stage is at fault. */
         stage: Schemas["HealthStageName"];
         /** @enum {string} */
         state: "degraded" | "down";
-        /** @description The service, table, RabbitMQ queue, provider, email stream or switch at fault. */
+        /** @description The service, table, RabbitMQ queue, provider, email stream or switch at fault, or the step that is `unexplained`. */
         subject: string | null;
         /** @description How many messages, instances or winners are involved. */
         count: number | null;
-        /** @description Up to ten sales whose orders are held up. */
+        /** @description The most common error of what is failing, if one is known. */
+        error: string | null;
+        /** @description Up to ten sales whose buyers are held up. */
         sales: {
             id: Schemas["Id"];
             title: string;
@@ -4436,7 +4528,7 @@ export interface Schemas {
         params?: Schemas["ErrorParams"];
         requestId: string;
     };
-    /** @description JSON may also be in UTF-16, or have a byte-order mark. If a body is not JSON, the error names line, column and cause. */
+    /** @description JSON must be UTF-8. If a body is not JSON, the error names line, column and cause. */
     InvalidRequestProblem: Schemas["Problem"] & {
         /** @constant */
         code: "INVALID_REQUEST";
@@ -5206,6 +5298,59 @@ export interface Operations {
         /** @constant */
         answerName: "PaymentPage";
     };
+    placeShopOrder: {
+        input: {
+            path: {
+                orderNumber: string;
+            };
+            body: Schemas["ShopOrderInput"];
+        };
+        answer: Schemas["Order"];
+        /** @constant */
+        answerName: "Order";
+    };
+    getShopOrder: {
+        input: {
+            path: {
+                orderNumber: string;
+            };
+        };
+        answer: Schemas["OrderDocument"];
+        /** @constant */
+        answerName: "OrderDocument";
+    };
+    confirmShopOrder: {
+        input: {
+            path: {
+                orderNumber: string;
+            };
+            body: Schemas["ShopOrderConfirmation"];
+        };
+        answer: Schemas["Order"];
+        /** @constant */
+        answerName: "Order";
+    };
+    releaseShopOrder: {
+        input: {
+            path: {
+                orderNumber: string;
+            };
+        };
+        answer: Schemas["ReleasedShopOrder"];
+        /** @constant */
+        answerName: "ReleasedShopOrder";
+    };
+    refundShopOrder: {
+        input: {
+            path: {
+                orderNumber: string;
+            };
+            body: Schemas["ShopOrderRefund"];
+        };
+        answer: Schemas["ReportedMoney"];
+        /** @constant */
+        answerName: "ReportedMoney";
+    };
     getShop: {
         input: Record<string, never>;
         answer: Schemas["Shop"];
@@ -5229,6 +5374,20 @@ export interface Operations {
     saveSaleDefaults: {
         input: {
             body: Schemas["SaleDefaultsInput"];
+        };
+        answer: Schemas["SaleDefaults"];
+        /** @constant */
+        answerName: "SaleDefaults";
+    };
+    getDefaultTerms: {
+        input: {
+            query?: {
+                /** @enum {string} */
+                type?: "queue" | "first-come" | "raffle";
+                payment?: Schemas["SalePayment"];
+                kind?: Schemas["ItemKind"];
+                currency?: Schemas["Currency"];
+            };
         };
         answer: Schemas["SaleDefaults"];
         /** @constant */
@@ -5311,6 +5470,7 @@ export interface Operations {
                 version?: number;
                 /** @enum {string} */
                 priceRise?: "honour" | "ask";
+                discardImports?: boolean;
             };
             body: Schemas["SalePatch"];
         };
@@ -5324,6 +5484,9 @@ export interface Operations {
         input: {
             path: {
                 id: Schemas["Id"];
+            };
+            query?: {
+                discardImports?: boolean;
             };
         };
     };
@@ -6209,6 +6372,7 @@ export interface Operations {
                 needsAddress?: boolean;
                 /** @default false */
                 despiteWithdrawal?: boolean;
+                /** @default false */
                 despiteHold?: boolean;
                 /** @default false */
                 rows?: boolean;
@@ -6219,7 +6383,7 @@ export interface Operations {
         /** @constant */
         answerName: "ParcelsMoved";
         /** @enum {unknown} */
-        defaulted: "untracked" | "preview" | "further" | "needsAddress" | "despiteWithdrawal" | "rows";
+        defaulted: "untracked" | "preview" | "further" | "needsAddress" | "despiteWithdrawal" | "despiteHold" | "rows";
     };
     listOrderExports: {
         input: {

@@ -7,6 +7,9 @@ export const timeMs = z.int().min(0);
 /** The highest total that a buyer accepts, with all charges, in minor units. Absent: any total. */
 export const maxTotal = z.int().min(0).optional();
 
+/** The number under which a shop's server has placed an order. It is unique per merchant. */
+export const shopOrderNumber = z.string().min(1).max(64);
+
 /** The domain of the email address in a buyer's token, if the account ID has none itself. */
 export const mailDomain = z.string().max(255).optional();
 

@@ -28,6 +28,8 @@ export const orderEventSchema = z.object({
   number: z.int().min(0),
   /** The shop's own reference, if it has set one. */
   reference: z.string().nullish(),
+  /** Only if a shop's server has placed the order. */
+  shopOrderNumber: z.string().optional(),
   /** The order is closed because staff have refunded it, or because its money was given back at the provider. */
   paidBack: z.boolean().optional(),
   /** The order is closed, and its payment was given back. */
@@ -40,6 +42,8 @@ export const orderEventSchema = z.object({
   chargedBack: z.int().min(1).optional(),
   /** The buyer has got the goods. Absent: the order is complete because it has its codes. */
   handedOver: z.boolean().optional(),
+  /** The order counts as fulfilled because its shop delivers it, which is no news for the buyer. */
+  byShop: z.boolean().optional(),
   /** The order is paid, and its payment is being given back. */
   refunding: z.boolean().optional(),
   /** Absent: it was never paid, or an earlier release has sent the event. */

@@ -1,5 +1,13 @@
 /** What a key for machines may do. The OpenAPI document lists at each operation the rights that permit it, in `x-rights`. */
-export const keyRights = ['read-orders', 'report-money', 'hand-over', 'ship', 'manage-sales'] as const;
+export const keyRights = [
+  'place-orders',
+  'read-orders',
+  'report-money',
+  'hand-over',
+  'ship',
+  'manage-sales',
+  'read-figures',
+] as const;
 export type KeyRight = (typeof keyRights)[number];
 
 /** Every key begins with this, so that people and secret scanners recognise it. */

@@ -86,9 +86,14 @@ describe.each([
   ])('keeps the ID %j', (id) => expect(read(id)).toEqual([id]));
 });
 
-it.each(['Lee, Ann', ' 1001; 1002', `tenant;${ann}`, `bo ${ann}`, '<ann>', 'exact:ann', ' "(;<?@A[ '])(
-  'a value keeps the ID %j, which a line would not',
+it.each(['Lee, Ann', '1001 a', `tenant;${ann}`, `bo ${ann}`, '<ann>', 'exact:ann', ' "(;<?@A[ '])(
+  'a value keeps the ID %j, which a line might not',
   (id) => expect(accountsInValue(id)).toEqual([id]),
+);
+
+it.each([' 1001; 1002', '1001;1002', '17,18', '1001 1002', '7 8', '1001\t1002', 'ann; bo', 'ann, bo', '1001;'])(
+  'a value is refused if it could be one ID or several: %j',
+  (text) => expect(accountsInValue(text)).toBeNull(),
 );
 
 it('a line can list plain IDs, but not names', () => {

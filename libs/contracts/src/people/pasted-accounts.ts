@@ -1,6 +1,7 @@
 /*
  * Reads the accounts that staff paste from email clients and spreadsheets. An account ID may be any printable ASCII text, so only what is
- * clearly an address line is taken apart. General address parsers don't fit: they drop whatever they can't read, and know no IDs.
+ * clearly an address line is taken apart. General parsers fail on lines that people paste: nodemailer's silently loses Ann in
+ * `Ann Lee; Bo Wu <bo@b.example>`, and `email-addresses` refuses Outlook's `Lee, Ann <ann@a.example>`, links and a spreadsheet's rows.
  */
 import { normalized } from '../normalized.js';
 import { anyMailAddress, asciiAccountOf, parseMailAddress } from './mail-address.js';
@@ -16,17 +17,21 @@ export const isWholeDomain = (text: string): boolean => /^\*?@[^\s:.]+\.[^\s:]+$
 const structuredId = /^(?:[a-z]+=.*|[\w.-]+[|\\][^@<]*@[^@<;,]+|sips?:[^\s<]+|"[^"@]*"@[\w.-]+)$/i;
 const addressLineSigns = /[\s,;<>"()[\]]|^mailto:|^'.*'$|^(?:to|cc|bcc|from):|\.$/i;
 const headerLabel = /^(?:to|cc|bcc|from|an|von|收件人|抄送|发件人) ?:/i;
-/** Quoted or bracketed text, a separator, a word, or an unmatched quote or bracket. */
+/**
+ * Quoted or bracketed text, a separator, a word, or an unmatched quote or bracket. No library does this job: Nodemailer's
+ * parser silently drops what it can't read, and email-addresses refuses lines that people really paste.
+ */
 const token = /(?<!\\)"(?:\\.|[^"\\])*"|<[^<>]*>|\([^()]*\)|\[[^[\]]*\]|[;,\t\n]|[^\s;,"<>()[\]]+|\S/g;
 
 /**
  * The accounts in one API value or one cell. `"Lee, Ann" <ann@a.example>; bo@b.example` has two, and `auth0|5f7c` is its own.
- * @returns null for an address line that can't be read completely. Other invalid IDs are returned, for the caller to refuse.
+ * @returns null for an address line that can't be read completely, and for what could be one ID or several. Other invalid IDs are returned, for the caller to refuse.
  */
 export function accountsInValue(value: string): string[] | null {
   if (value.startsWith(exactMark) && !meansItself(value.slice(exactMark.length)))
     return [value.slice(exactMark.length)];
   const text = plainText(value);
+  if (mayListIds(text)) return null;
   if (!hasAddress(text) || structuredId.test(text)) return [asciiAccountOf(value)];
   if (!addressLineSigns.test(text)) return [asciiAccountOf(value.trim())];
   // `tenant;ann@a.example` and `ann lee@a.example` are more likely IDs than lists, and must not be taken for another person.
@@ -80,6 +85,18 @@ const plainText = (text: string): string =>
         .replaceAll('&quot;', '"')
         .replaceAll(/(@[\w.-]+) ?<mailto:[^<>]*>/gi, '$1')
         .trim();
+
+/** Whether text such as `1001; 1002` looks like a list of plain IDs. Taken for one ID, it would match nobody. */
+function mayListIds(text: string): boolean {
+  if (!/^[\w|.:+#\s,;-]+$/.test(text) || !/[\s,;]/.test(text)) return false;
+  const words = text.split(/[\s,;]+/).filter(Boolean);
+  const isName = words.some((word) => /^[A-Z][a-z]+$/.test(word));
+  if (/;\s|[\t\n]/.test(text) || (/,\s/.test(text) && !isName)) return true;
+  return (
+    words.every((word) => /\d/.test(word)) &&
+    (/[,;]/.test(text) || readIds(text)?.length !== 1 || /^[\d ]+$/.test(text))
+  );
+}
 
 /** A line without addresses. Words without digits are usually names, which is all that Outlook copies for some recipients. */
 function readIds(line: string): string[] | null {

@@ -40,7 +40,6 @@ export type CheckName =
   | 'prices'
   | 'payments'
   | 'payment-providers'
-  | 'declined-payments'
   | 'limits'
   | 'features'
   | 'address'

@@ -73,6 +73,7 @@ export const codeRequests = {
     actor,
     rid,
     codes: listOf(codeSchema, 100),
+    despiteHold: z.boolean().optional(),
     despiteWithdrawal: z.boolean().optional(),
   }).outcome<View.RedemptionView>(),
   /** The same for a till that does not know the orders of the codes. All codes are the merchant's. */
@@ -80,6 +81,7 @@ export const codeRequests = {
     actor,
     codes: listOf(codeSchema, 100),
     reference: z.string().optional(),
+    despiteHold: z.boolean().optional(),
     despiteWithdrawal: z.boolean().optional(),
   }).outcome<View.TillRedemptionView>(),
   /** What a code of the merchant is for, and whether it can be redeemed. Changes nothing. `fuzzy`: also in other spellings. */

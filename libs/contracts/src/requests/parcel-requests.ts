@@ -14,24 +14,22 @@ export const parcelRequests = {
   /**
    * A parcel of each of these orders leaves, or none of their parcels is on its way after all. Repeated, it changes nothing. `parcels`: the
    * number of the parcel that leaves, by order; absent: 1. `refused`: the orders of which no parcel may leave, with the order's state, or
-   * WITHDRAWN, HANDED_OVER or NOTHING_OWED; null: there is no such order.
+   * WITHDRAWN, HANDED_OVER or NOTHING_OWED; null: there is no such order. With `respectsWithdrawals`, also BUYER_WITHDREW.
    */
   'note-shipments': toOrder({
     rids: listOf(rid, parcelsMax),
     isShipped: z.boolean(),
     parcels: z.record(z.string(), z.int().min(1)).optional(),
+    respectsWithdrawals: z.boolean().optional(),
   }).response<{
     refused: { rid: string; state: string | null }[];
-    /** The orders whose parcels leave although their buyers have withdrawn. Absent: none. */
-    withBuyerWithdrawal?: string[];
   }>(),
   /**
    * Does one step for several parcels, and returns the results in the same sequence. A refused parcel does not keep the others.
    * `isPreview`: changes nothing. `parcel`: its number in the order. `isFurther`: an unknown tracking number belongs to another parcel.
    * `needsAddress`: refuses orders whose address is missing, instead of warning about them. `needsNumber`: no parcel leaves without a
-   * tracking number. `holdsWithdrawn`: refuses the first parcel of an order whose buyer has withdrawn, instead of warning about it.
-   * `refusesHeld`: the same for every parcel of an order on hold. An order that awaits a household review is always refused, except
-   * with `skipsReview`.
+   * tracking number. Orders that are on hold or whose buyers have withdrawn are refused, unless `despiteHold` is set.
+   * `despiteWithdrawal` lifts only the refusal for a withdrawal.
    */
   'move-parcels': toFulfilment({
     actor,
@@ -39,9 +37,8 @@ export const parcelRequests = {
     isPreview: z.boolean().optional(),
     needsAddress: z.boolean().optional(),
     needsNumber: z.boolean().optional(),
-    refusesHeld: z.boolean().optional(),
-    skipsReview: z.boolean().optional(),
-    holdsWithdrawn: z.boolean().optional(),
+    despiteHold: z.boolean().optional(),
+    despiteWithdrawal: z.boolean().optional(),
     parcels: listOf(
       z.object({
         rid,

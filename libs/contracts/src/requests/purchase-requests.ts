@@ -69,6 +69,8 @@ export const purchaseRequests = {
     language: z.string().optional(),
     /** The address of the buyer's login. */
     mail: z.string().optional(),
+    /** The sale asks for an address, and fulfilment has none for this order. */
+    lacksAddress: z.boolean().optional(),
   }).outcome<{ status: 200 | 201; replayed: boolean; payment: View.PaymentView }>(),
   /** The payment providers that buyers can choose for this currency. */
   'list-payment-providers': toOrder({ currency: z.string() }).checkedResponse({ providers: z.array(z.string()) }),

@@ -25,6 +25,8 @@ export const recipientRequests = {
     /** Set if the recipient came from `add-recipient`. */
     savedThroughLinkAtMs?: number;
   }>(),
+  /** A cheap check before each payment. `asked` is null if fulfilment doesn't know the sale yet. */
+  'has-recipient': toFulfilment({ rid }).response<{ hasRecipient: boolean; asked: RecipientKind | null }>(),
   /** The order service's `holds` by order, and the orders for `withHouseholdHold`. */
   'find-holds': toFulfilment({ rids: z.array(rid).max(100) }).response<{
     holds: Record<string, OrderHold>;

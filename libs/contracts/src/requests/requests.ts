@@ -30,6 +30,7 @@ import { rehearsalRequests } from './rehearsal-requests.js';
 import { reminderRequests } from './reminder-requests.js';
 import { reserveRequests } from './reserve-requests.js';
 import { saleRequests } from './sale-requests.js';
+import { shopOrderRequests } from './shop-order-requests.js';
 import { soldOrderRequests } from './sold-order-requests.js';
 import type { RequestQueueName } from '../topology.js';
 
@@ -51,6 +52,7 @@ type Groups = typeof saleRequests &
   typeof partnerRequests &
   typeof operatorRequests &
   typeof resultRequests &
+  typeof shopOrderRequests &
   typeof soldOrderRequests &
   typeof parcelRequests &
   typeof orderExportRequests &
@@ -105,6 +107,7 @@ export const requests: Requests = {
   ...operatorRequests,
   ...resultRequests,
   /** order and fulfilment: staff find paid orders. */
+  ...shopOrderRequests,
   ...soldOrderRequests,
   /** order and fulfilment: merchants ship the orders. */
   ...parcelRequests,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { laneUpdateSchema } from '../message-parts/stock-update.js';
 import { accountSchema } from '../people/account.js';
-import { idSchema, maxTotal } from '../message-parts/message-fields.js';
+import { idSchema, maxTotal, shopOrderNumber } from '../message-parts/message-fields.js';
 import { lane, listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 
@@ -34,6 +34,7 @@ const attemptSchema = z.object({
   gate: z.enum([...gates, 'readmitted']),
   items: z.string().min(3).max(2048),
   maxTotal,
+  shopOrderNumber: shopOrderNumber.optional(),
 });
 export type Attempt = z.infer<typeof attemptSchema>;
 /** An attempt that a gateway sends. */

@@ -48,6 +48,7 @@ export const saleRequests = {
     patch: z.unknown(),
     seenVersion,
     priceRise: priceRiseSchema.optional(),
+    discardImports: z.boolean().optional(),
     nowMs,
   }).outcome<View.SaleView>(),
   /** Returns what `update-sale` would answer, and changes nothing. */

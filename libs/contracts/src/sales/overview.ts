@@ -1,3 +1,4 @@
+import { counted } from '../counted.js';
 import type { Schema } from '../views/schema.js';
 
 export type SaleOverview = Schema<'SaleOverview'>;
@@ -14,7 +15,6 @@ export type OverviewTexts = Record<
 >;
 
 const n = (count: number): string => count.toLocaleString('en');
-const counted = (count: number, one: string, many: string): string => `${n(count)} ${count === 1 ? one : many}`;
 const people = (count: number): string => counted(count, 'person', 'people');
 const peopleAre = (count: number): string => counted(count, 'person is', 'people are');
 const units = (count: number): string => counted(count, 'unit', 'units');

@@ -21,6 +21,14 @@ export const sellingGate = {
     audience: ['admission'],
     'one-session': ['admission'],
   },
+  // The shop's server reserves for one of its customers, who is checked like a direct buyer.
+  shop: {
+    stop: ['admission'],
+    exclusion: ['admission'],
+    'block-list': ['admission'],
+    audience: ['admission'],
+    'one-session': ['admission'],
+  },
   queue: {
     stop: ['allocation'],
     exclusion: ['admission', 'allocation'],

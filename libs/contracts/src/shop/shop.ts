@@ -47,7 +47,7 @@ export interface ShopProfile extends Shop {
   termsText?: string | undefined;
 }
 
-/** What the console fills into a merchant's new sale. The platform never applies it to a request. */
+/** The terms that a merchant's new sales get unless the request states them. */
 export type SaleDefaults = View.Schema<'SaleDefaults'>;
 
 /** Gmail cuts a mail off after 102 KB. A text of this length in Latin letters stays below that. */

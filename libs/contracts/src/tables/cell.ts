@@ -2,8 +2,16 @@ import { normalized } from '../normalized.js';
 import { withoutBlanks } from '../without-blanks.js';
 import { isProtected } from './protected-text.js';
 
-/** The value of a cell, or why the cell has no valid one. An error never quotes the cell, which may be secret. */
-export type Read<T> = { value: T } | { error: string };
+/** A number is a number only if the cell gives it no form of its own: `00010001` is text. */
+export type Cell = string | number;
+
+export interface TableRow<Content extends Cell = Cell> {
+  /** Counts from 1. */
+  number: number;
+  cells: readonly Content[];
+}
+
+export const isBlank = (cells: readonly string[]): boolean => cells.every((cell) => cell.trim() === '');
 
 /** Matches most values. These have nothing to remove. */
 const plain = /^[\w-]+$/;
@@ -13,27 +21,21 @@ const plain = /^[\w-]+$/;
  */
 const unseen = /[\0\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060-\u2064\u2066-\u2069\uFEFF]/g;
 
-const inApostrophes = /^'.*'$/s;
-
 /**
  * The text of a cell without characters that nobody sees, without surrounding blanks, and without the marks with which
  * exports and spreadsheets keep text from becoming a number or a formula: `'=O'Neil`, `="0012"` and `'0012`.
- * @param isQuoted whether the column has values between apostrophes, which then do not mark text
  */
-export function cellText(cell: string, isQuoted = false): string {
+export function cellText(cell: string): string {
   if (plain.test(cell)) return cell;
   const text = visible(cell);
-  if (isQuoted && inApostrophes.test(text)) return text;
   if (isProtected(text)) return text.slice(1);
+  // After a space or the byte-order mark of a joined file, as in `1, "A1"`, the CSV parser leaves the quotes in the cell.
+  if (/^[ \uFEFF]+"/.test(cell)) return /^"([^"]*)"$/.exec(text)?.[1] ?? text;
   return /^="([^"]*)"$/.exec(text)?.[1] ?? (/^'[^']*$/.test(text) ? text.slice(1) : text);
 }
 
 /** Whether an export has written this cell as text. So no spreadsheet has damaged it, whatever it looks like. */
 export const isMarkedText = (cell: string): boolean => cell.includes("'") && isProtected(visible(cell));
-
-/** Whether a program has put values between apostrophes: our exports write `'=x'` for the text `=x'`, but never `'x'`. */
-export const hasQuotedValue = (cells: readonly string[]): boolean =>
-  cells.some((cell) => cell.includes("'") && inApostrophes.test(visible(cell)) && !isProtected(visible(cell)));
 
 const visible = (cell: string): string => withoutBlanks(cell.replaceAll(unseen, ''));
 

@@ -1,131 +1,76 @@
-import { because, type Why } from '../reasons/reason.js';
-import { certain, date, notes, unusual, type Damage, type DamageKind } from './damage.js';
+/** What a program did to a value, as the end of a sentence. It never quotes the value, which may be secret. */
+export const damageTexts = {
+  changed: 'is a number that a spreadsheet has changed: format the column as text, and enter the values again',
+  date: 'is a date that a spreadsheet may have made from it: format the column as text, and enter the values again',
+  encoding: 'is in another encoding: save the file as UTF-8, or name its charset',
+  empty: 'is empty: a program has written a word or a dash for a missing value',
+  error: 'is a spreadsheet error, not a value',
+  below: 'is a total or a note, not a value',
+  noBreakSpace: 'contains a no-break space, which nobody can type: use a plain one',
+  quoted: 'is wrapped in quotes or brackets: remove them',
+} as const;
+export type DamageKind = keyof typeof damageTexts;
 
-/** Matches most values. Only dates are damaged values of this form. */
-const usual = /^[A-Za-z_-]*\d[\w-]*$/;
-/** The length of `21-Sept-2026`. */
-const dateMax = 12;
-const digits = /^\d+$/;
-/** Spreadsheets keep this many digits of a number, and write zeros for the others. */
-const digitsKept = 15;
-/** Fewer zeros at the ends of all long numbers may be chance. */
-const zerosMin = 3;
+type Damage = readonly [pattern: RegExp, kind: DamageKind];
 
-/** If more of the values are unlike the others, the column has several kinds of values. */
-const unlikeShareMax = 0.02;
-/** Long dashes, full-width letters, and Cyrillic or Greek letters beside Latin ones. */
-const lookalike =
-  /[\u2010-\u2015\u2212\uFF01-\uFF5E]|\p{Script=Latin}[\p{Script=Cyrillic}\p{Script=Greek}]|[\p{Script=Cyrillic}\p{Script=Greek}]\p{Script=Latin}/u;
-/** The most lines that a warning names. */
-const linesMax = 10;
+/** Rejected in every column. */
+const certain: readonly Damage[] = [
+  [/\uFFFD/, 'encoding'],
+  [/^[+-]?(?:\d+[.,]\d*E[+-]?|\dE\+)\d{1,3}$|^\d{1,3}(?:[\u00A0\u202F]\d{3})+(?:[.,]\d*)?$/i, 'changed'],
+  [/^#(?:N\/A|NV|Н\/Д|#{2,}|[\p{L}\d/]+[!?])$|^Err:\d{3}$/u, 'error'],
+  [/^(?:(?:grand |sub)?total|sum(?:me)?|gesamt(?:summe)?|итого|[合总]计)(?:[:： ]+[\d.,]*)?$|^[-=+|]{3,}$/i, 'below'],
+  [/^(?:null|none|nan|n\/a|undefined|\\N|[\p{P}\p{Sm}\p{Sk}\p{Z}]+)$/iu, 'empty'],
+  [/[\u00A0\u202F]/, 'noBreakSpace'],
+  [/^(?:['“„«‘]|[{[(]["']).*['”“»’}\])]$/, 'quoted'],
+];
 
-/** Lines that a warning names. */
-class DamagedLines {
-  count = 0;
-  private readonly first: number[] = [];
+/** Rejected unless the column has a sound value of the same form: `123.456.789` is a code beside `012.345.678`. */
+const suspect: readonly Damage[] = [
+  [/^\d+[.,]0+$|^[1-9]\d{0,2}([.,'’ ])\d{3}(?:\1\d{3})*(?:[.,]\d\d)?$/, 'changed'],
+  [/^(?:[0-3]?\d([./])[0-3]?\d\1(?:19|20)\d\d|[0-3]?\d(?:-|\. )\p{Lu}\p{Ll}{2})$/u, 'date'],
+];
 
-  add(line: number): void {
-    this.count++;
-    if (this.first.length < linesMax) this.first.push(line);
-  }
+/** Matches most codes and none of the patterns above, which would be slow for a million values. */
+const ordinary = /^(?!\d\d?-\D{3}$)[A-Za-z_-]*\d[\w-]*$/;
+/** Spreadsheets keep 15 digits of a number, and write zeros for the rest. */
+const longNumber = /^[1-9]\d{15,}$/;
+const roundedNumber = /^[1-9]\d{14}0+$/;
+/** Fewer zeros than this, over all long numbers of a column, may be chance. */
+const roundedZerosMin = 3;
+/** This many values show what a column contains. */
+export const sampleValues = 500;
 
-  get text(): string {
-    return this.first.join(', ') + (this.count > linesMax ? ' …' : '');
-  }
-}
-
-/** Judges the values of a column, each by itself and by the others. */
+/** Recognizes values that a program has changed or added, so that nobody pays for a code that can't work. */
 export class ColumnCheck {
-  /** The forms of undamaged values, and how often each was there. */
-  private readonly forms = new Map<string, number>();
-  private hasMoreThanNotes = false;
-  /** What nearly all values have in common. Null if they have nothing in common. */
-  private common: RegExp | null = null;
-  /** Matches most of these values, and is faster. */
-  private plain: RegExp | null = null;
-  /** The length of the value in the middle, if they are sorted by length. */
-  private length = 0;
-  private values = 0;
-  /** The lines of values that are unlike nearly all others. */
-  private readonly unlike = new DamagedLines();
-  private readonly lookalikes = new DamagedLines();
-  /** The zeros at the ends of long numbers; null once one was not rounded. */
-  private zeros: number | null = 0;
+  private readonly soundForms: ReadonlySet<string>;
+  private readonly isRounded: boolean;
+  private readonly rejectsWords: boolean;
 
-  constructor(private readonly name: string) {}
-
-  /** @param values some values of the column, before the first one is judged */
-  learn(values: readonly string[]): void {
-    const isRepeated = new Set(values).size < values.length;
-    this.hasMoreThanNotes = isRepeated || values.some((text) => text !== '' && !errorIn(notes, text));
-    const undamaged = values.filter((text) => text !== '' && !errorIn([...certain, ...unusual, ...notes], text));
-    for (const text of undamaged) this.forms.set(formOf(text), (this.forms.get(formOf(text)) ?? 0) + 1);
-    const lengths = undamaged.map((text) => text.length).toSorted((a, b) => a - b);
-    this.length = lengths[Math.floor(lengths.length / 2)] ?? 0;
-    const outlines = undamaged.map(outlineOf).toSorted();
-    const outline = outlines[Math.floor(outlines.length / 2)];
-    const others = outlines.filter((one) => one !== outline).length;
-    if (outline === undefined || outlines.length < 3 || others > Math.max(1, outlines.length * unlikeShareMax)) return;
-    const signs = outline.split('x').map((sign) => sign.replaceAll(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`));
-    this.common = new RegExp(`^${signs.join('[\\p{L}\\d]+')}$`, 'u');
-    this.plain = new RegExp(`^${signs.join('[A-Za-z0-9]+')}$`);
+  /**
+   * @param values the first values of the column
+   * @param holdsCodes any text can be a code, so only its spaces set a note such as `Exported by Ann` apart
+   */
+  constructor(values: readonly string[], { holdsCodes = false } = {}) {
+    const sample = values.slice(0, sampleValues).filter((text) => text !== '');
+    this.soundForms = new Set(sample.filter((text) => !damageIn([...certain, ...suspect], text)).map(formOf));
+    const long = sample.filter((text) => longNumber.test(text));
+    const zeros = long.reduce((sum, { length }) => sum + length - 15, 0);
+    this.isRounded = zeros >= roundedZerosMin && long.every((text) => roundedNumber.test(text));
+    this.rejectsWords = holdsCodes && sample.filter((text) => text.includes(' ')).length * 2 < sample.length;
   }
 
-  /** Whether no other value has the form of this one, or most are much longer. */
-  isAlone(text: string): boolean {
-    return (this.forms.get(formOf(text)) ?? 0) <= 1 || this.isShort(text);
-  }
-
-  private isShort(text: string): boolean {
-    return text.length * 3 < this.length;
-  }
-
-  /** Compares an accepted value with the others. */
-  compare(text: string, line: number): void {
-    this.values++;
-    if (this.plain?.test(text) && !this.isShort(text)) return;
-    if (!usual.test(text) && lookalike.test(text)) this.lookalikes.add(line);
-    if (this.common === null || text === '') return;
-    if (this.isShort(text) || !this.common.test(text)) this.unlike.add(line);
-  }
-
-  /** Returns how a value is damaged, or null if it is not. */
+  /** Returns how a value is damaged, or null if it is sound. */
   errorOf(text: string): DamageKind | null {
-    if (this.zeros !== null && text.length > digitsKept && digits.test(text)) this.countZeros(text);
-    if (usual.test(text) && !(text.length <= dateMax && text.includes('-') && date.test(text))) return null;
-    const error = errorIn(certain, text);
-    if (error !== null || this.forms.has(formOf(text))) return error;
-    return errorIn(unusual, text) ?? (this.hasMoreThanNotes ? errorIn(notes, text) : null);
-  }
-
-  /** What a person should check, although the values were accepted. */
-  get warnings(): Why[] {
-    const { name, unlike, lookalikes } = this;
-    const isMixed = unlike.count > Math.max(1, this.values * unlikeShareMax);
-    return [
-      unlike.count > 0 && !isMixed && because('values-unlike-others', { column: name, lines: unlike.text }),
-      lookalikes.count > 0 && because('values-have-lookalikes', { column: name, lines: lookalikes.text }),
-      (this.zeros ?? 0) >= zerosMin && because('values-rounded', { column: name, digits: digitsKept }),
-    ].filter((warning) => warning !== false);
-  }
-
-  private countZeros(text: string): void {
-    const zeros = /0*$/.exec(text)![0].length;
-    this.zeros = zeros < text.length - digitsKept ? null : this.zeros! + zeros;
+    if (this.isRounded && roundedNumber.test(text)) return 'changed';
+    if (ordinary.test(text)) return null;
+    const suspicion = damageIn(suspect, text);
+    const damage = damageIn(certain, text) ?? (suspicion && !this.soundForms.has(formOf(text)) ? suspicion : null);
+    return damage ?? (this.rejectsWords && text.includes(' ') && /[^A-Z\d -]|^- /.test(text) ? 'below' : null);
   }
 }
 
-/** The signs between words and numbers: `ABCD-0001` and `7-11` have the outline `x-x`. */
-const outlineOf = (text: string): string => text.replaceAll(/[\p{L}\d]+/gu, 'x');
-
-const errorIn = (damages: readonly Damage[], text: string): DamageKind | null =>
+const damageIn = (damages: readonly Damage[], text: string): DamageKind | null =>
   damages.find(([pattern]) => pattern.test(text))?.[1] ?? null;
 
-/** `Mar-21` and `Juli-2026` have the form `Aa-0`. A single word has the form of words with as many letters. */
-const formOf = (text: string): string =>
-  /^\p{L}+$/u.test(text)
-    ? text.replaceAll(/\p{Lu}/gu, 'A').replaceAll(/\p{Ll}/gu, 'a')
-    : text
-        .replaceAll(/\p{Lu}+/gu, 'A')
-        .replaceAll(/\p{Ll}+/gu, 'a')
-        .replaceAll(/\d+/g, '0');
+/** `21-Mar` and `47-Xyz` both have the form `0-a`. */
+const formOf = (text: string): string => text.replaceAll(/\p{L}+/gu, 'a').replaceAll(/\d+/g, '0');

@@ -23,6 +23,7 @@ const inSessionsAndRafflesOnly = <const Value>(only: Value) => ({ ...kept, sessi
 /**
  * The terms of a sale: everything that its merchant sets, except the items. Each has its kind with its default, its rule for changes, its
  * rules for copies and raffles, and the place where buyers see it. Changes of a sale are listed in this order.
+ * A kind's default is what an absent value means in a stored sale. A new sale gets `defaultTerms` first.
  */
 export const saleTerms = {
   title: saleTerm(kind.text(500), always, kept, 'list'),
@@ -69,6 +70,8 @@ export const saleTerms = {
   onePerHousehold: saleTerm(kind.flag, beforeArming, rehearsedAs(undefined), 'list'),
   /** What a buyer has to solve before entering the sale. */
   challenge: saleTerm(kind.oneOf(['none', 'proof-of-work']), consented, rehearsedAs('none'), 'list'),
+  /** `shop`: the merchant's own checkout takes the money, and nobody can pay through Floodgate. */
+  payment: saleTerm(kind.payment, beforeArming, rehearsedAs(undefined), 'list'),
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: saleTerm(kind.optionalTime, beforeArming, { ...rehearsedAs(null), copy: 'moves' }, 'list'),
   /** The fee of an order with goods, the countries of delivery and their tax rates. Null: no fee, and all countries. */
@@ -94,14 +97,14 @@ export const saleTerms = {
     { ...inSessionsAndRafflesOnly('line'), copy: 'new' },
     'list',
   ),
-  /** `all`: the sale is armed only if there is a code for every unit of its vouchers. Null: one code per item is enough. */
-  codes: saleTerm(kind.orNull(z.enum(['all']), z.enum(['all'])), beforeArming, rehearsedAs(null), 'hidden'),
   /** Gateways name the merchant only beside its shop. */
   merchantId: saleTerm(kind.plain(accountSchema, accountSchema), fixed, kept, 'hidden'),
   /** `lottery` is a raffle. Released services reject a message with this value, so none of them can sell a raffle as a race. */
   mode: saleTerm(kind.oneOf(['race', 'lottery']), onlyInDraft, rehearsedAs('race'), 'list'),
   /** A race that never has a queue. It is not a value of `mode`, because released clients know only two. */
   firstCome: saleTerm(kind.flag, onlyInDraft, kept, 'list'),
+  /** The earlier session of the same activity whose unsold units this one takes. Absent: it sells only its own quotas. */
+  leftoversFrom: saleTerm(kind.optionalSaleId, onlyInDraft, { ...rehearsedAs(undefined), copy: 'new' }, 'page'),
 } satisfies Terms;
 
 /** The terms of each item of a sale. */

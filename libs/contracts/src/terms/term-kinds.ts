@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { idSchema } from '../message-parts/message-fields.js';
 import { zodRule } from '../reasons/reason.js';
 import { accountSchema } from '../people/account.js';
 import { correctedCountry, isCountry } from '../address/countries.js';
@@ -66,6 +67,8 @@ export const options = readAs(
   (given) => (given?.length ? given : undefined),
 );
 
+export const optionalSaleId = readAs(idSchema.nullish(), idSchema.optional(), (given) => given ?? undefined);
+
 export const urlSchema = textSchema(2_048);
 /** The address of a web page that buyers open. */
 export const pageSchema = urlSchema.refine(
@@ -106,6 +109,13 @@ export const removableTime = {
   show: (ms: number | undefined) => (ms === undefined ? undefined : timeText(ms)),
 };
 
+/** Only `shop` is stored, because the other two values follow from `collectBy`. */
+export const payment = readAs(
+  z.enum(['online', 'at-pickup', 'shop']).optional(),
+  z.literal('shop').optional(),
+  (given): 'shop' | undefined => (given === 'shop' ? given : undefined),
+);
+
 /** How long a buyer has to pay. */
 export const windowSeconds = plain(z.int().min(1).max(86_400), z.int());
 export const optionalWindowSeconds = readAs(
@@ -140,8 +150,8 @@ const givenShipping = z.strictObject({
   fee: money,
   freeFrom: money.refine(({ amount }) => amount > 0, zodRule('free-from-zero')).nullish(),
   countries: z.array(country).min(1).max(300).nullish(),
-  taxRate: taxRateSchema.optional(),
-  countryTaxRates: z.array(givenCountryTaxRate).max(300).optional(),
+  taxRate: taxRateSchema.nullish(),
+  countryTaxRates: z.array(givenCountryTaxRate).max(300).nullish(),
 });
 const sentMoney = z.object({ amount: z.int().min(0), currency: z.string() });
 const sentShipping = z.object({
@@ -155,10 +165,11 @@ export const shipping = {
   ...readAs(givenShipping.nullish(), sentShipping.optional(), (given): Shipping | null => {
     if (!given) return null;
     const countries = given.countries ? [...new Set(given.countries.map(correctedCountry))] : null;
-    const { countryTaxRates = [], ...others } = given;
-    const rates = countryTaxRates.map((rate) => ({ ...rate, country: correctedCountry(rate.country) }));
+    const { countryTaxRates, taxRate: feeRate, ...others } = given;
+    const rates = (countryTaxRates ?? []).map((rate) => ({ ...rate, country: correctedCountry(rate.country) }));
     return {
       ...others,
+      ...(feeRate != null && { taxRate: feeRate }),
       freeFrom: given.freeFrom ?? null,
       countries,
       ...(rates.length > 0 && { countryTaxRates: rates }),

@@ -24,8 +24,7 @@ export type SaleItemView = Always<'SaleItem', 'imageUrl' | 'listPrice' | 'perAcc
 export type InventoryView = Always<'Inventory'>;
 
 /** The item after a change of its stock. `available`: the free units in Postgres at that time. */
-export interface StockChangeView
-  extends SaleItemView, Pick<Schema<'StockChange'>, 'codesMissing' | 'unfillableEntries'> {
+export interface StockChangeView extends SaleItemView, Pick<Schema<'StockChange'>, 'unfillableEntries'> {
   itemId: string;
   delta: number;
   available: number;

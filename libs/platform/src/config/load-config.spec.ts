@@ -17,7 +17,7 @@ describe('loadConfig', () => {
       OTEL_TRACES_EXPORTER: 'none',
       OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:4318',
       OTEL_TRACES_SAMPLER: 'parentbased_traceidratio',
-      OTEL_TRACES_SAMPLER_ARG: 0.01,
+      OTEL_TRACES_SAMPLER_ARG: '0.01',
       INTERNAL_PORT: 9001,
       INTERNAL_HOST: '127.0.0.1',
       HOST: '127.0.0.1',

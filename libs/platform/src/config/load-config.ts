@@ -61,7 +61,7 @@ export const commonConfig = {
   INTERNAL_PORT: z.coerce.number().int().min(0).max(65535),
   /** The bind address for `INTERNAL_PORT`. Never expose it publicly, even if `HOST` is public. */
   INTERNAL_HOST: z.string().default('127.0.0.1'),
-  /** The bind address for the public `PORT`, which only the gateway and the sandbox provider have. */
+  /** The bind address for the public `PORT`, which only the gateway and the sandbox provider have. `::` means all IPv4 and IPv6 addresses. */
   HOST: z.string().default('127.0.0.1'),
   /** A file of additional CA certificates to trust for `amqps://`, `rediss://` and `PGSSLMODE`. Read by Node itself. */
   NODE_EXTRA_CA_CERTS: z.string().optional(),

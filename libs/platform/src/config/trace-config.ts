@@ -1,5 +1,7 @@
 import { z } from 'zod';
 
+export const defaultSampledShare = 0.01;
+
 /** Traces, with OpenTelemetry's own variable names. Off by default. */
 export const traceConfig = {
   /** `otlp` enables OpenTelemetry tracing. With `none`, the tracing modules aren't loaded. */
@@ -10,11 +12,16 @@ export const traceConfig = {
    */
   OTEL_EXPORTER_OTLP_ENDPOINT: z.url({ protocol: /^https?$/ }).default('http://127.0.0.1:4318'),
   /**
-   * The gateway decides which requests are traced, and the other services follow its decision. A client's `traceparent`
-   * is ignored, because clients could otherwise force traces.
+   * `always_on`, `always_off` or `traceidratio`, with or without the prefix `parentbased_`. Either way, the gateway decides which
+   * requests are traced, and the other services follow. A client's `traceparent` is ignored, because clients could otherwise force traces.
    */
-  OTEL_TRACES_SAMPLER: z.literal('parentbased_traceidratio').default('parentbased_traceidratio'),
-  /** The fraction of requests and of orders to trace. Give every service the same value, so that they pick the same orders. */
-  OTEL_TRACES_SAMPLER_ARG: z.coerce.number().min(0).max(1).default(0.01),
+  OTEL_TRACES_SAMPLER: z.string().default('parentbased_traceidratio'),
+  /**
+   * The fraction of requests and of orders that `traceidratio` traces, from 0 to 1. Give every service the same value, so that they pick
+   * the same orders.
+   */
+  OTEL_TRACES_SAMPLER_ARG: z.string().default(String(defaultSampledShare)),
+  /** Attributes for all of a service's spans, such as `deployment.environment.name=staging,team=shop`. */
+  OTEL_RESOURCE_ATTRIBUTES: z.string().optional(),
 };
-export type TraceConfig = { [K in keyof typeof traceConfig]: z.infer<(typeof traceConfig)[K]> };
+export type TraceConfig = z.infer<z.ZodObject<typeof traceConfig>>;

@@ -1,10 +1,13 @@
-import type { DatabaseReading, PostgresReading } from '@floodgate/contracts';
+import type { DatabaseReading, HealthStep, PostgresReading } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { OutboxRelay } from '../outbox/outbox-relay.js';
 import { Database } from '../postgres/database.js';
 import { InstanceHealth } from './instance-health.js';
 import { Rate } from './rate.js';
-import { measured } from './readings.js';
+import { failureOf, measured } from './readings.js';
+
+/** Bridges the pauses between a pool's attempts to connect. */
+const refusalKeptMs = 10_000;
 
 /** The health reading of a service with a schema in Postgres. List it in a module together with {@link InstanceHealth}. */
 @Injectable()
@@ -17,9 +20,24 @@ export class DatabaseHealth {
     private readonly relay: OutboxRelay,
   ) {}
 
-  async read(): Promise<DatabaseReading> {
-    const postgres = await measured(this.readPostgres());
-    return { ...(await this.instance.read()), postgres, outbox: postgres && this.relay.backlog };
+  /** @param written the tables to which this service writes for each step */
+  async read(written: Partial<Record<HealthStep, readonly string[]>> = {}): Promise<DatabaseReading> {
+    const [postgres, ...writes] = await Promise.all([
+      measured(this.readPostgres()),
+      ...Object.entries(written).map(async ([step, tables]) => [step, await failureOf(this.tryWrite(tables))] as const),
+    ]);
+    return {
+      ...(await this.instance.read()),
+      postgres,
+      outbox: postgres && this.relay.backlog,
+      failedWrites: Object.fromEntries(writes.filter(([, error]) => error !== null)),
+      isOutOfConnections: performance.now() - this.database.outOfConnectionsAtMs < refusalKeptMs,
+    };
+  }
+
+  /** Inserts no row, but needs the same locks, privileges and writable server as a buyer's write. */
+  private tryWrite(tables: readonly string[]): Promise<unknown> {
+    return this.database.observe(tables.map((table) => `INSERT INTO ${table} SELECT WHERE false`).join('; '));
   }
 
   private async readPostgres(): Promise<PostgresReading> {
@@ -28,6 +46,7 @@ export class DatabaseHealth {
       transactionsPerSecond: this.transactions.of(row!.transactions),
       lockWaits: { count: row!.waiting, ageSeconds: row!.waitSeconds },
       lockedTables: row!.tables.map((table) => `${this.database.options.schema}.${table}`),
+      lockingPids: row!.pids,
     };
   }
 }
@@ -37,6 +56,7 @@ interface PostgresRow {
   waiting: number;
   waitSeconds: number;
   tables: string[];
+  pids: number[];
 }
 
 /**
@@ -47,10 +67,13 @@ const postgresSql = `
 WITH db AS MATERIALIZED (SELECT oid FROM pg_database WHERE datname = current_database()),
 locks AS MATERIALIZED (SELECT * FROM pg_locks WHERE NOT granted OR (locktype = 'relation' AND mode = ANY (
   '{ShareLock,ShareRowExclusiveLock,ExclusiveLock,AccessExclusiveLock}'))),
-waits AS (SELECT waitstart FROM locks WHERE NOT granted AND (SELECT datid FROM pg_stat_get_activity(pid)) = (SELECT oid FROM db))
+waits AS (SELECT waitstart FROM locks WHERE NOT granted AND (SELECT datid FROM pg_stat_get_activity(pid)) = (SELECT oid FROM db)),
+blocking AS (SELECT c.relname::text AS name, l.pid FROM locks l JOIN pg_class c ON c.oid = l.relation
+  WHERE l.locktype = 'relation' AND l.database = (SELECT oid FROM db)
+    AND l.mode NOT IN ('AccessShareLock', 'RowShareLock', 'RowExclusiveLock', 'ShareUpdateExclusiveLock')
+    AND c.relkind IN ('r', 'p') AND c.relnamespace = to_regnamespace(current_schema()))
 SELECT (SELECT pg_stat_get_db_xact_commit(oid) + pg_stat_get_db_xact_rollback(oid) FROM db) AS transactions, count(*) AS waiting,
   coalesce(extract(epoch FROM clock_timestamp() - min(waitstart)), 0)::float8 AS "waitSeconds",
-  ARRAY(SELECT relname::text FROM pg_class WHERE relkind IN ('r', 'p') AND relnamespace = to_regnamespace(current_schema())
-    AND oid = ANY (ARRAY(SELECT relation FROM locks WHERE locktype = 'relation' AND database = (SELECT oid FROM db)
-      AND mode NOT IN ('AccessShareLock', 'RowShareLock', 'RowExclusiveLock', 'ShareUpdateExclusiveLock'))) ORDER BY 1) AS tables
+  ARRAY(SELECT DISTINCT name FROM blocking ORDER BY 1) AS tables,
+  ARRAY(SELECT DISTINCT pid FROM blocking WHERE pid IS NOT NULL ORDER BY 1) AS pids
 FROM waits`;

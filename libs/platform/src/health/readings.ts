@@ -29,3 +29,12 @@ export function measured<T>(measurement: Promise<T>, withinMs = 2_000): Promise<
       .finally(() => clearTimeout(timer));
   });
 }
+
+/** Why a probe has failed, or null if it has passed. */
+export async function failureOf(probe: Promise<unknown>): Promise<string | null> {
+  const ending = probe.then(
+    () => ({ error: null }),
+    (error: unknown) => ({ error: (error instanceof Error && error.message) || errorText(error) }),
+  );
+  return ((await measured(ending)) ?? { error: 'no response within two seconds' }).error;
+}

@@ -1,3 +1,4 @@
+export { backOffDelay } from '../back-off.js';
 export { mapAtOnce } from '../concurrency/at-once.js';
 export { Semaphore } from '../concurrency/semaphore.js';
 export { Crowd, entryRequest, type CrowdSale } from './crowd.js';

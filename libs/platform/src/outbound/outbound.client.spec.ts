@@ -12,6 +12,7 @@ const internet = [
   '192.169.0.1',
   '2606:4700::1111',
   '2a00:1450:4001::1',
+  '64:ff9b::808:808',
 ];
 const inside = [
   '0.0.0.0',
@@ -34,6 +35,8 @@ const inside = [
   '::ffff:8.8.8.8',
   '::127.0.0.1',
   '64:ff9b::a9fe:a9fe',
+  '64:ff9b::a00:1',
+  '64:ff9b::7f00:1',
   '2002:7f00:1::',
   '2001:db8::1',
   '2001::1',
@@ -49,6 +52,57 @@ const inside = [
 describe('the open internet', () => {
   it.each(internet)('has %s', (address) => expect(isPublicAddress(address)).toBe(true));
   it.each(inside)('does not have %s', (address) => expect(isPublicAddress(address)).toBe(false));
+});
+
+describe('an internal host that an operator has listed', () => {
+  const listedOrigins = ['http://orders.corp:8080', 'https://10.1.2.3', 'http://localhost:4010'];
+  const check = (url: string, ...addresses: string[]) =>
+    new OutboundClient({ reach: 'public', listedOrigins, resolve: async () => addresses }).check(url);
+
+  it.each([
+    ['http://orders.corp:8080/hook', '10.0.0.7'],
+    ['http://ORDERS.corp:8080/hook', 'fd12::7'],
+    ['https://10.1.2.3:443/hook', ''],
+    ['http://localhost:4010/hook', '127.0.0.1'],
+  ])('is accepted as %s', async (url, address) => {
+    await expect(check(url, address)).resolves.toBeUndefined();
+  });
+
+  it.each([
+    'http://orders.corp:8081/',
+    'https://orders.corp:8080/',
+    'https://billing.corp/',
+    'http://orders.corp.example:8080/',
+    'http://10.0.0.7:8080/',
+    'http://a:b@orders.corp:8080/',
+  ])('does not open %s', async (url) => {
+    await expect(check(url, '10.0.0.7')).rejects.toThrow(OutboundRefusedError);
+  });
+
+  it.each([
+    '169.254.169.254',
+    '::ffff:169.254.169.254',
+    'fe80::1',
+    '100.100.100.200',
+    'fd00:ec2::254',
+    '127.0.0.1',
+    '0.0.0.0',
+  ])('is refused once its name leads to %s', async (address) => {
+    await expect(check('http://orders.corp:8080/', '10.0.0.7', address)).rejects.toThrow(OutboundRefusedError);
+  });
+
+  it('is refused if it is one of our own servers under another name or its address', async () => {
+    const resolve = async (host: string) => (host === 'orders.corp' ? ['10.0.0.7'] : ['10.96.0.5']);
+    const aliases = ['http://10.96.0.5', 'http://gateway.floodgate.svc.cluster.local'];
+    const client = new OutboundClient({
+      reach: 'public',
+      listedOrigins: [...listedOrigins, ...aliases],
+      ownHosts: ['gateway'],
+      resolve,
+    });
+    for (const url of aliases) await expect(client.check(url)).rejects.toThrow("Floodgate's own services");
+    await expect(client.check('http://orders.corp:8080')).resolves.toBeUndefined();
+  });
 });
 
 describe('a URL that a user entered', () => {

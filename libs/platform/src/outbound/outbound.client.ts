@@ -2,6 +2,7 @@ import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction } from 'node:net';
 import { because, refuse, refuseField, type Refusal } from '@floodgate/contracts';
 import { Client, type Dispatcher } from 'undici';
+import { hostOf, mayListedHostHave } from './listed-host.js';
 import { isPublicAddress } from './public-address.js';
 
 export interface OutboundOptions {
@@ -18,6 +19,10 @@ export interface OutboundOptions {
   resolve?: (host: string) => Promise<readonly string[]>;
   /** Replaces the rule that says which addresses `public` may reach. */
   isAllowed?: (address: string) => boolean;
+  /** Origins that `public` may reach although they are internal, such as `http://orders.corp.example:8080`. */
+  listedOrigins?: readonly string[];
+  /** Names of our own servers. A listed origin may not lead to one of their addresses. */
+  ownHosts?: readonly string[];
   /** The ports that the network lets through; absent: all. They only decide about {@link OutboundClient.warningsAbout}. */
   openPorts?: readonly number[] | undefined;
 }
@@ -64,7 +69,15 @@ export class OutboundClient {
 
   constructor(options: OutboundOptions) {
     const isAllowed = options.reach === 'any' ? () => true : isPublicAddress;
-    this.options = { timeoutMs: 5_000, bytesMax: 65_536, resolve: resolveAll, isAllowed, ...options };
+    this.options = {
+      timeoutMs: 5_000,
+      bytesMax: 65_536,
+      resolve: resolveAll,
+      isAllowed,
+      listedOrigins: [],
+      ownHosts: [],
+      ...options,
+    };
   }
 
   /**
@@ -91,6 +104,7 @@ export class OutboundClient {
 
   /** The warnings for the response to a person who has saved this URL. It is not refused, because operators can open its port later. */
   warningsAbout(url: string): { warnings?: string[] } {
+    if (this.isListed(new URL(url))) return {};
     const { openPorts } = this.options;
     const { protocol, port } = new URL(url);
     const used = port === '' ? defaultPorts[protocol] : Number(port);
@@ -142,7 +156,7 @@ export class OutboundClient {
   private read(text: string): URL {
     const url = URL.parse(text);
     if (!url) throw new OutboundRefusedError('this is not a valid URL');
-    const schemes = this.options.reach === 'any' ? ['https:', 'http:'] : ['https:'];
+    const schemes = this.options.reach === 'any' || this.isListed(url) ? ['https:', 'http:'] : ['https:'];
     if (!schemes.includes(url.protocol))
       throw new OutboundRefusedError(`only ${schemes.join(' and ')} URLs are allowed`);
     if (url.username !== '' || url.password !== '')
@@ -150,12 +164,22 @@ export class OutboundClient {
     return url;
   }
 
-  private async addressesOf({ hostname }: URL): Promise<readonly string[]> {
-    const host = hostname.replace(/^\[|\]$/g, '');
+  private isListed({ origin }: URL): boolean {
+    return this.options.listedOrigins.includes(origin);
+  }
+
+  private async addressesOf(url: URL): Promise<readonly string[]> {
+    const host = hostOf(url);
     const addresses = isIP(host) > 0 ? [host] : await this.lookUp(host);
     if (addresses.length === 0) throw new OutboundFailedError(`${host} has no address`);
     // A single forbidden address among good ones is an attack or a mistake.
-    if (!addresses.every(this.options.isAllowed)) throw new OutboundRefusedError(`${host} is not on the open internet`);
+    if (addresses.every(this.options.isAllowed)) return addresses;
+    if (!this.isListed(url)) throw new OutboundRefusedError(`${host} is not on the open internet`);
+    if (!addresses.every((address) => mayListedHostHave(host, address)))
+      throw new OutboundRefusedError(`${host} has a link-local, loopback or reserved address`);
+    const own = (await Promise.all(this.options.ownHosts.map((name) => this.lookUp(name)))).flat();
+    if (addresses.some((address) => own.includes(address)))
+      throw new OutboundRefusedError(`${host} is one of Floodgate's own services`);
     return addresses;
   }
 

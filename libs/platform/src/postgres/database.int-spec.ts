@@ -67,6 +67,25 @@ describe('Postgres', () => {
     expect(await database.query(`SELECT to_regnamespace('never') AS schema`)).toEqual([{ schema: null }]);
   });
 
+  it('is not used by a service that has dropped a key which stored rows still need', async () => {
+    const migrations = [{ name: 'CreateVoucher1700000000000', sql: ['CREATE TABLE voucher (key_id text)'] }];
+    const start = (...ids: string[]) =>
+      migrate({
+        url: disposable.url,
+        schema: 'sealed',
+        applicationName: 'test',
+        migrations,
+        secrets: { voucher: ids.map((id) => `secret of ${id}`) },
+        keys: { setting: 'VOUCHER_KEYS', secret: 'voucher', ids, tables: ['voucher'] },
+      });
+    await start('k1');
+    await database.query(`INSERT INTO sealed.voucher VALUES ('k1'), (NULL)`);
+    await start('k2', 'k1');
+    await expect(start('k2')).rejects.toThrow('VOUCHER_KEYS has no key k1, which rows of the table voucher still need');
+    await database.query(`UPDATE sealed.voucher SET key_id = 'k2' WHERE key_id = 'k1'`);
+    await expect(start('k2')).resolves.toBeUndefined();
+  });
+
   it('is reachable while transactions hold all connections', async () => {
     const { opened, open } = gate();
     const transactions = Array.from({ length: 4 }, () => database.transaction(() => opened));

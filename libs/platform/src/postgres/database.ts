@@ -6,7 +6,7 @@ import { errorText } from '../errors.js';
 import { traced } from '../telemetry/trace.js';
 import { aside } from '../telemetry/work.js';
 import { EntitySource, type EntityClass } from './entity-source.js';
-import { isAway, isLockTimeout, isRetryable, translate } from './postgres-errors.js';
+import { isAway, isLockTimeout, isOutOfConnections, isRetryable, translate } from './postgres-errors.js';
 import {
   localSettings,
   readSettingsSql,
@@ -59,6 +59,8 @@ const types: pg.CustomTypesConfig = {
 export class Database {
   /** The source of repositories. They work after {@link open}. */
   readonly dataSource: EntitySource;
+  /** When the server last refused a connection because it has too many, by `performance.now()`. */
+  outOfConnectionsAtMs = -Infinity;
   /** Only the pool of the route opens connections. */
   private readonly pools: Record<Route, pg.Pool>;
   /** For {@link reachable} and {@link observe}: transactions that wait for locks can occupy all other connections. */
@@ -159,12 +161,15 @@ export class Database {
   }
 
   /**
-   * Runs a quick read without parameters, even while transactions occupy the whole pool. It fails rather than wait for a lock, because
+   * Runs quick statements without parameters, even while transactions occupy the whole pool. It fails rather than wait for a lock, because
    * the readiness check shares its connection. The statements form one implicit transaction, so the settings also hold behind a pooler.
    */
   async observe<T>(text: string): Promise<T[]> {
     const limits = 'SET LOCAL lock_timeout = 100; SET LOCAL statement_timeout = 1500';
-    const results: unknown = await this.probe.query(`${this.localSettings}; ${limits}; ${text}`);
+    const results: unknown = await this.probe.query(`${this.localSettings}; ${limits}; ${text}`).catch((error) => {
+      this.noteRefusal(error);
+      throw error;
+    });
     return rowsOf<T>((results as pg.QueryResult[]).at(-1)!);
   }
 
@@ -196,6 +201,7 @@ export class Database {
     try {
       client = await pool.connect();
     } catch (error) {
+      this.noteRefusal(error);
       throw translate(error, 'not-done');
     }
     // A broken connection also emits an event, which would end the process without a listener. The statement itself fails anyway.
@@ -208,6 +214,10 @@ export class Database {
         client.release(broken);
       },
     };
+  }
+
+  private noteRefusal(error: unknown): void {
+    if (isOutOfConnections(error)) this.outOfConnectionsAtMs = performance.now();
   }
 
   private async executeAlone(statement: Statement, values?: unknown[]): Promise<pg.QueryResult> {

@@ -11,6 +11,7 @@ import {
 import { backOffDelay } from '../back-off.js';
 import type { InstanceSecrets } from '../instance/instance.js';
 import { instanceLockName, joinInstance } from '../instance/instance-table.js';
+import { requireKeysInUse, type KeysInUse } from '../instance/keys-in-use.js';
 import { reportLockWaits } from './lock-waits.js';
 import { runStatements, type Migration } from './migration.js';
 import { isAway, isRetryable } from './postgres-errors.js';
@@ -27,6 +28,7 @@ export interface MigrationOptions {
   migrations: readonly Migration[];
   /** The secrets that belong to the data. A service with other secrets is refused. */
   secrets?: InstanceSecrets;
+  keys?: KeysInUse;
 }
 
 /**
@@ -38,7 +40,7 @@ export function migrate(options: MigrationOptions): Promise<void> {
 }
 
 async function migrateOnce(options: MigrationOptions): Promise<void> {
-  const { schema } = options;
+  const { schema, keys } = options;
   if (!/^[a-z_][a-z0-9_]*$/.test(schema)) throw new Error(`${schema} is no plain schema name`);
   const dataSource = new DataSource({
     type: 'postgres',
@@ -58,6 +60,10 @@ async function migrateOnce(options: MigrationOptions): Promise<void> {
     for (const migration of pending)
       await retryWhileLocked(schema, migration.name, () =>
         inTurn(dataSource, schema, (runner) => runUnlessDone(runner, migration, isUpgrade)),
+      );
+    if (keys)
+      await inTurn(dataSource, schema, async (runner) =>
+        requireKeysInUse((await runner.connect()) as pg.ClientBase, keys),
       );
   } finally {
     if (dataSource.isInitialized) await dataSource.destroy().catch(() => undefined); // must not hide a migration's error

@@ -46,6 +46,12 @@ export const isRetryable = (error: unknown): boolean => retryable.has(sqlState(e
 
 export const isLockTimeout = (error: unknown): error is Error => sqlState(error) === '55P03';
 
+/** Whether Postgres or PgBouncer has refused a connection because it has too many. */
+export const isOutOfConnections = (error: unknown): boolean =>
+  sqlState(error) === '53300' ||
+  (sqlState(error) === protocolViolation &&
+    /no more connections allowed|too many|connection slots/.test(String(error)));
+
 export function isAway(error: unknown): boolean {
   const state = sqlState(error);
   const { code, message, errors } = (error ?? {}) as { code?: unknown; message?: unknown; errors?: unknown };

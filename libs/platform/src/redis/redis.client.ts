@@ -59,7 +59,8 @@ export function createRedis(
  */
 export function createRedisCluster(url: string, { name }: { name: string }): Cluster {
   const { hostname, port, username, password } = new URL(url);
-  const cluster = new Cluster([{ host: hostname, port: Number(port || 6379) }], {
+  const seed = hostname.replace(/^\[|\]$/g, ''); // A URL has brackets around an IPv6 address.
+  const cluster = new Cluster([{ host: seed, port: Number(port || 6379) }], {
     // Connect by name: with TLS, the certificate of a node names its host, not its IP address.
     dnsLookup: (host, done) => done(null, host),
     enableOfflineQueue: false,

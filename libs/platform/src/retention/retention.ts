@@ -22,7 +22,7 @@ export const recipientRetention: RetentionRule = {
   holds: 'who gets an order, and where',
   keepMinutes: 180 * day,
   old: 'settled_at < $1',
-  why: 'counted from the shipment of the last parcel, the hand-over or the refund, for returns and complaints; kept while the order is on hold',
+  why: "counted from the shipment of the last parcel, the hand-over, the payment in the merchant's own shop or the refund, for returns and complaints; kept while the order is on hold",
   hasOwnJob: true,
 };
 
@@ -83,6 +83,14 @@ export const retention: readonly RetentionRule[] = [
     keepMinutes: 30 * day,
     old: 'sale_id IS NULL AND created_at < $1',
     why: 'longer than a partner repeats a call; the other orders are deleted with their sale',
+  },
+  {
+    schema: 'orders',
+    table: 'shop_order',
+    holds: 'order numbers that a shop released without ever placing the order',
+    keepMinutes: 30 * day,
+    old: 'sale_id IS NULL AND released_at < $1',
+    why: 'longer than a shop repeats a call; the other numbers are deleted with their sale',
   },
   {
     schema: 'promotion',

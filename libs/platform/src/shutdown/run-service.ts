@@ -15,6 +15,7 @@ import { startDefaultMetrics } from '../telemetry/metrics.js';
 import { nameSourceLines } from '../telemetry/stack-traces.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { logFailure, warmUp, withoutMetrics } from '../warm-up/warm-up.js';
+import { bindAddress } from './bind-address.js';
 import { HttpListeners } from './http-listeners.js';
 import { InternalServer } from './internal-server.js';
 import { InternalRoutes } from './internal-routes.js';
@@ -95,7 +96,10 @@ export async function bootService(AppModule: Type | DynamicModule, options: Serv
   if (options.warmUp) await warmUp(options.name, options.warmUp, options.logLevel);
   startDefaultMetrics(options.name);
   const internal = new InternalServer();
-  const internalPort = await internal.listen(options.internalPort, options.internalHost ?? '127.0.0.1');
+  const internalPort = await internal.listen(
+    options.internalPort,
+    await bindAddress(options.internalHost ?? '127.0.0.1'),
+  );
   try {
     // No service uses Express-style middleware, so no request needs to pass through middie.
     const adapter = new FastifyAdapter({
@@ -123,10 +127,12 @@ export async function bootService(AppModule: Type | DynamicModule, options: Serv
     const { warmUpWith } = options;
     if (warmUpWith) await logFailure(options.name, () => withoutMetrics(() => warmUpWith(app)));
     await app.startAllMicroservices();
-    if (options.http)
-      await publicHttp.listeners.open({ port: options.http.port, host: options.host, backlog: httpBacklog }, (how) =>
+    if (options.http) {
+      const host = await bindAddress(options.host);
+      await publicHttp.listeners.open({ port: options.http.port, host, backlog: httpBacklog }, (how) =>
         app.listen(how),
       );
+    }
     internal.started(app.get(Readiness, { strict: false }), app.get(InternalRoutes, { strict: false }));
     return { app, internalPort, stop: () => stop(app, server, internal, options.http ? publicHttp : null) };
   } catch (error) {

@@ -12,9 +12,11 @@ export interface EarlierDatabase {
   upgrade(): Promise<void>;
 }
 
+/** Leaves out the columns that were dropped since, so that they get their defaults. */
 const columnsSql = `
   SELECT string_agg(quote_ident(attname), ', ') AS columns FROM pg_attribute
-  WHERE attrelid = $1::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''`;
+  WHERE attrelid = $1::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
+    AND (NOT atthasdef OR ($2::jsonb -> 0) ? attname)`;
 
 /**
  * Lends a test of a migration a new database, in which only the migrations before it have run.
@@ -51,7 +53,7 @@ export async function beforeMigration<T>(
 /** The triggers are off meanwhile, because they have had their effect on these rows already. */
 function insertRows(database: Database, table: string, rowsAsJson: string): Promise<void> {
   return database.transaction(async (tx) => {
-    const [found] = await tx.query<{ columns: string }>(columnsSql, [table]);
+    const [found] = await tx.query<{ columns: string }>(columnsSql, [table, rowsAsJson]);
     const { columns } = found!;
     await tx.query(`ALTER TABLE ${table} DISABLE TRIGGER USER`);
     await tx.query(

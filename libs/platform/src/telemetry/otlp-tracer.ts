@@ -14,7 +14,12 @@ import {
 } from '@opentelemetry/api';
 import { parseTraceParent } from '@opentelemetry/core';
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
-import { resourceFromAttributes } from '@opentelemetry/resources';
+import {
+  detectResources,
+  resourceAttributesEnvDetector,
+  resourceFromAttributes,
+  serviceNameEnvDetector,
+} from '@opentelemetry/resources';
 import { AlwaysOnSampler, BatchSpanProcessor, ParentBasedSampler, TracerProvider } from '@opentelemetry/sdk-trace';
 import type { Span, SpanAttributes, SpanParent, SpanStart, Tracer } from './span.js';
 
@@ -69,7 +74,9 @@ export class OtlpTracer implements Tracer {
       timeoutMillis: sendTimeoutMs,
     });
     this.provider = new TracerProvider({
-      resource: resourceFromAttributes({ 'service.name': service, 'service.namespace': 'floodgate' }),
+      resource: resourceFromAttributes({ 'service.name': service, 'service.namespace': 'floodgate' }).merge(
+        detectResources({ detectors: [resourceAttributesEnvDetector, serviceNameEnvDetector] }),
+      ),
       sampler: new ParentBasedSampler({ root: new AlwaysOnSampler() }),
       spanLimits: { linkCountLimit: linksMax },
       spanProcessors: [

@@ -54,7 +54,21 @@ export const scenes: Scenes = {
   'held-back': {
     roles,
     at: '#/orders',
-    answers: responses,
+    answers: {
+      ...responses,
+      'POST /v1/admin/parcels': {
+        rows: [
+          {
+            line: 1,
+            orderId: withdrawn.id,
+            trackingNumber: null,
+            result: 'refused',
+            message: 'has an open buyer withdrawal',
+            reason: 'parcel-buyer-withdrew',
+          },
+        ],
+      },
+    },
     act: async (page) => {
       await page.locator('.list td.select input').first().click();
       await page.locator('.bulk .row button').nth(1).click();

@@ -48,7 +48,7 @@ export const scenes: Scenes = {
       await send(page);
       await page.locator('dialog textarea[aria-invalid]').fill('SPA-1\n\n SPA-2 ');
       const [request] = await Promise.all([page.waitForRequest(/\/codes/), send(page)]);
-      expect(request.postData()).toBe('code\n"SPA-1"\n"SPA-2"');
+      expect(request.postData()).toBe('{"code":"SPA-1"}\n{"code":"SPA-2"}');
     },
     shows: 'dialog .imported',
   },

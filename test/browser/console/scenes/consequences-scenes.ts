@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { inMinutes, moreActions, type Scene, type Scenes } from '../scene.js';
+import { inMinutes, moreActions, refused, type Scene, type Scenes } from '../scene.js';
 import { item, ofSale, sale } from './sales-scenes.js';
 
 const path = '/v1/admin/sales/autumn';
@@ -83,15 +83,20 @@ export const scenes: Scenes = {
     },
     shows: 'dialog select:has-text("396")',
   },
-  'second-copy': {
+  'delete-with-codes': {
     ...ofOwner({
-      [`GET ${path}/units`]: {
-        items: [{ itemId: 'autumn-1', planned: 400, sold: 4, held: 0, left: 396 }],
-        copies: [{ id: 'encore', title: 'Autumn encore', opensAt: inMinutes(600) }],
-      },
+      ...ofSale({ ...open, state: 'DRAFT' }),
+      [`DELETE ${path}`]: refused(409, 'INVALID_TRANSITION', {
+        reason: 'draft-has-imports',
+        params: { codes: 50, accounts: 0 },
+      }),
     }),
-    act: async (page) => (await moreActions(page)).first().click(),
-    shows: 'dialog .notice a[href="#/sales/encore"]:has-text("Autumn encore")',
+    act: async (page) => {
+      await (await moreActions(page)).last().click();
+      await page.locator('dialog .danger').click();
+    },
+    shows: 'dialog input[type=checkbox]',
+    expectedErrors: /409/,
   },
   warnings: {
     ...ofOwner({

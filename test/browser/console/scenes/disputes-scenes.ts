@@ -45,6 +45,12 @@ const merchant = {
 
 export const scenes: Scenes = {
   order: { ...merchant, at: `#/orders/${disputed.id}`, shows: '.order .hold-warning' },
+  shipping: {
+    ...merchant,
+    at: `#/orders/${disputed.id}`,
+    act: (page) => page.locator('.order > .row button').first().click(),
+    shows: 'dialog [name=hasLeft]:invalid',
+  },
   lost: { ...merchant, at: `#/orders/${lost.id}`, shows: '.order .hold-warning' },
   reversed: { ...merchant, at: `#/orders/${reversed.id}`, shows: '.order .reversal' },
   slips: { ...merchant, at: '#/orders/slips', shows: '.slip .hold-warning' },

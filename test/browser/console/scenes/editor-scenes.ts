@@ -78,10 +78,10 @@ export const scenes: Scenes = {
       await page.locator('[name=window][value=long]:checked').waitFor();
       expect(await page.locator('[name$=PerMinute]').count()).toBe(0);
       await page.locator('[name=onePerHousehold]').check();
+      expect(await page.locator('[name=challenge]').isChecked()).toBe(true);
       expect(await sent(page)).toMatchObject({
         onePerHousehold: true,
-        challenge: 'proof-of-work',
-        winnersWindowSeconds: 43_200,
+        recipient: 'address',
         items: [{ perAccount: 1 }],
       });
     },
@@ -113,13 +113,9 @@ export const scenes: Scenes = {
       await next(page);
       await page.locator('[name=perAccount]').waitFor();
       expect(await page.locator('.check:has-text("24")').count()).toBe(0); // The older waitlist.
-      expect(await sent(page)).toMatchObject({
-        shipping,
-        recipient: 'address',
-        winnersWindowSeconds: 43_200,
-        returns: 'line',
-        items: shoe.map(({ id: _id, ...one }) => ({ ...one, taxRate: 19 })),
-      });
+      const { items, ...terms } = await sent(page);
+      expect(Object.keys(terms).toSorted()).toEqual(['closesAt', 'firstCome', 'mode', 'opensAt', 'title']);
+      expect(items).toMatchObject(shoe.map(({ id: _id, ...one }) => ({ ...one, taxRate: 19 })));
     },
     shows: '.size-product li >> nth=3',
   },

@@ -76,17 +76,27 @@ export const scenes: Scenes = {
     act: async (page) => {
       await type(
         page,
-        'Name;Price;Qty;Brand;Orderable;Satz;Nummer\nCap;€29;4;Mia;1;19,00;SW-101\nZine;€12;8;Mia;0;7,00;SW-102',
+        'Name;Price;Qty;Brand;Orderable;Steuerklasse;Nummer\nCap;€29;4;Mia;1;voll;SW-101\nZine;€12;8;Mia;0;ermäßigt;SW-102',
       );
       await page.locator('.next .primary:disabled').waitFor();
       await page.locator('.unused').waitFor();
       expect(await page.locator('.unused li:has(.chip) .heading').allInnerTexts()).toEqual([
         'Orderable',
-        'Satz',
+        'Steuerklasse',
         'Nummer',
       ]);
     },
-    shows: '.columns-step > [data-about=unused]:last-child >> text=/Orderable.*Satz.*Nummer/',
+    shows: '.columns-step > [data-about=unused]:last-child >> text=/Orderable.*Steuerklasse.*Nummer/',
+  },
+  'unknown-price': {
+    ...newSale,
+    act: async (page) => {
+      await type(page, 'Nimi;Cost;Web;Club;Qty;Warehouse\nMug;€4;€14;€12;4;North\nMug;€4;€14;€12;8;South');
+      await page.locator('[data-about=title] [value="0"]').click();
+      await page.locator('[data-about=rows].is-open').waitFor();
+      expect(await page.locator('[data-about=price] b').allInnerTexts()).toEqual(['Web', 'Club']);
+    },
+    shows: '[data-about=price].is-open',
   },
   terms: {
     ...newSale,
@@ -164,7 +174,7 @@ Straw hat,Regular,HAT,Clothes,N,24.00,,9.00,\nCoffee,Regular,CUP,Café,N,3.00,,,
       await page.locator('.sale-items td button').click();
       await page.locator('dialog [name=file]').click();
       await choose(page, 'codes-pin.csv');
-      expect((await sentBy(page, 'dialog .end .primary'))[0]).toBe('?pin=pin');
+      expect((await sentBy(page, 'dialog .end .primary'))[1]).toContain('"pin":"4711"');
       await page.locator('.imported').waitFor();
       await type(page, 'Code,Secret\nSPA-1,4711\nSPA-2,4712\n');
     },

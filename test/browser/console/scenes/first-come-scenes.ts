@@ -37,7 +37,7 @@ export const scenes: Scenes = {
       await next(page);
       await page.locator('[name=challenge]').waitFor();
       expect(await page.locator('[name=winnersHours]').count()).toBe(0);
-      expect(await sent(page)).toMatchObject({ mode: 'race', firstCome: true, winnersWindowSeconds: null });
+      expect(await sent(page)).toMatchObject({ mode: 'race', firstCome: true });
     },
     shows: '.size-grid',
   },

@@ -23,8 +23,8 @@ const memoryAlarm = healthOf({
       stage: 'rabbitmq',
       text: 'RabbitMQ is low on memory and is blocking messages.',
       sales: [{ id: 'S', title: selling.title }],
-      runbook: 'docs/runbooks/broker-away.md',
-      runbookUrl: 'https://git.example/docs/runbooks/broker-away.md',
+      runbook: 'docs/runbooks/rabbitmq.md#rabbitmq-is-down-or-blocking-messages',
+      runbookUrl: 'https://git.example/docs/runbooks/rabbitmq.md#rabbitmq-is-down-or-blocking-messages',
     }),
   ],
   stages: stagesOf({
@@ -47,6 +47,23 @@ const noEmails = healthOf({
   buyers: { ...working, email: 'down' },
   causes: [causeOf({ code: 'email-server-down', stage: 'email', text: 'The email server isn’t accepting emails.' })],
   stages: stagesOf({ email: { state: 'down', perSecond: 0, backlog: 875, ageSeconds: 130 } }),
+});
+
+const unexplained = healthOf({
+  state: 'down',
+  buyers: { ...working, join: 'down' },
+  causes: [
+    causeOf({
+      code: 'unexplained',
+      stage: 'gateway',
+      subject: 'join',
+      text: 'Buyers are failing to join, and the cause is unknown.',
+      error: 'FAILED: error: new row for relation "queue_entry" violates check constraint "queue_entry_items_check"',
+      sales: [{ id: 'S', title: selling.title }],
+      runbook: 'docs/operate/health.md',
+    }),
+  ],
+  stages: stagesOf(),
 });
 
 const pipeline = (verdict: GivenResponse, shows: string, others: Scene['answers'] = calm): Scene => ({
@@ -86,6 +103,10 @@ export const scenes: Scenes = {
   'last-stage-broken': {
     ...pipeline(noEmails, '[data-answer=email][data-state=down]'),
     act: onFirstScreen('[data-stage=email][data-state=down]', '[data-cause=email-server-down] .runbook'),
+  },
+  unexplained: {
+    ...pipeline(unexplained, '[data-answer=join][data-state=down]'),
+    act: onFirstScreen('[data-cause=unexplained] .cause-error'),
   },
   healthy: pipeline(healthy, '.pipeline[data-state=ok] [data-stage=order]:has-text("301")'),
   'broken-and-lists-fail': {

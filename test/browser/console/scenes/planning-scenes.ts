@@ -43,7 +43,13 @@ const sessions = [0, 1, 2].map((days) => ({
   closesAt: after(days * day + 60),
   rejectionReason: null,
 }));
-const ofSale = (change: object = {}) => ({
+const kettle = { skuId: 'kettle', title: 'Glass kettle', unitsMax: 800 };
+const prices = { earlierPrice: { amount: 9_900, currency: 'CNY' }, price: { amount: 100, currency: 'CNY' } };
+const sharingSessions = [
+  { ...sessions[0], saleId: 'club-0', opensAt: after(-day), closesAt: after(60 - day) },
+  { ...sessions[0], units: 5, leftovers: { saleId: 'club-0', items: [{ ...kettle, ...prices }] } },
+];
+const ofSale = (change: object = {}, ofActivity: object[] = sessions) => ({
   roles: ['merchant'],
   at: '#/sales/club/settings',
   answers: {
@@ -53,7 +59,7 @@ const ofSale = (change: object = {}) => ({
     'GET /v1/admin/sales/club/changes': { since: null, changes: [], more: 0 },
     'GET /v1/admin/sales/club/audience': { accounts: 1_204, codes: 100, joined: 0 },
     'POST /v1/admin/sales/club/audience-codes': { added: 100, duplicates: 0 },
-    'GET /v1/admin/activities/week': { id: 'week', title: 'Club week', merchantId: 'ann', sessions },
+    'GET /v1/admin/activities/week': { id: 'week', title: 'Club week', merchantId: 'ann', sessions: ofActivity },
   },
 });
 
@@ -138,11 +144,16 @@ export const scenes: Scenes = {
     ...ofSale(),
     act: async (page) => {
       await page.locator('.sale-sessions button').click();
-      await page.locator('dialog select').first().selectOption('hour');
+      await page.locator('[name=units]').selectOption('left');
+      await page.locator('dialog .pair select').first().selectOption('hour');
       await page.locator('[name=oneEach]').check();
       await page.locator('dialog .primary').click();
     },
     shows: '[name=opening][aria-invalid]',
+  },
+  'session-leftovers': {
+    ...ofSale({ activityId: 'week', leftoversFrom: 'club-0' }, sharingSessions),
+    shows: '.sale-sessions .notice.warn',
   },
   webhooks: {
     ...connections,

@@ -91,8 +91,8 @@ export const scenes: Scenes = {
       expect(await page.locator('[name=closesAt]').inputValue()).toBe(`${nextYear}-06-08T10:00`);
       await page.locator('[data-step=checkout]').click();
       await page.locator('[name=paymentHours]').waitFor();
-      // A race has three: the audience, late payments and declined payments.
-      expect(await page.locator('.sale-fields details .check').count()).toBe(0);
+      // Only the shop's own checkout is left: a raffle has no choices about late or declined payments.
+      expect(await page.locator('.sale-fields details .check').count()).toBe(1);
     },
     shows: '.audience .notice',
   },

@@ -103,7 +103,7 @@ const preflight = {
       reason: 'server-not-ready',
       params: { problem: 'Redis: appendonly is off.' },
     },
-    { check: 'limits', ok: true, detail: 'Without limit.', warning: 'No limit.', reason: 'no-purchase-limit' },
+    { check: 'winners', ok: true, detail: 'No email.', warning: 'Nobody is told.', reason: 'winners-not-notified' },
     { check: 'arming', ok: true, detail: 'Will be armed at once when approved.' },
   ],
 };

@@ -9,6 +9,8 @@ import { erasureActs } from './erasure-acts.js';
 import { hoarderActs } from './hoarder-acts.js';
 import { householdActs } from './household-acts.js';
 import { moneyActs } from './money-acts.js';
+import { shopOrderActs } from './shop-order-acts.js';
+import { shopRefundActs } from './shop-refund-acts.js';
 import { offerActs } from './offer-acts.js';
 import { partnerActs } from './partner-acts.js';
 import { raffleActs } from './raffle-acts.js';
@@ -23,6 +25,8 @@ export const acts: readonly Act[] = [
   ...entryActs,
   ...deviceActs,
   ...moneyActs,
+  ...shopOrderActs,
+  ...shopRefundActs,
   ...refusalActs,
   ...deliveryActs,
   ...buyerWithdrawalActs,
@@ -96,7 +100,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['sendMailAgain', 'sendTestMail'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],
-  'it changes no sale, and only fills a form of the console': ['saveSaleDefaults'],
+  'it changes no stored sale, only the terms of later ones': ['saveSaleDefaults'],
   'it concerns the whole platform, which many walks share': ['startRehearsal', 'endRehearsal'],
   'it repairs damage, and a walk fails if there is any': [
     ...['reconcileSale', 'replayDeadLetter', 'discardDeadLetter'],

@@ -1,7 +1,17 @@
 import { hasAccount, isOver } from '../records.js';
 import type { Order, Product, Session } from '../records.js';
 import { freeOf } from '../fate.js';
-import { asBuyer, describeOrder, learnOutcome, outcomeOf, payOnline, providerOf, reserve } from '../purchase.js';
+import {
+  asBuyer,
+  describeOrder,
+  giveRecipient,
+  learnOutcome,
+  outcomeOf,
+  payOnline,
+  providerOf,
+  reserve,
+  startPayment,
+} from '../purchase.js';
 import type { Scene } from '../purchase.js';
 import { endTimeToPay } from '../time-travel.js';
 import { demand } from '../waiting.js';
@@ -9,14 +19,18 @@ import type { World } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 
 export const payable = orders(({ state }, { features }) => state === 'unpaid' && features.payment === 'online');
-const withUnits = (world: World): Session[] =>
-  !world.records.raffle && inStock(world).length > 0 ? openSessions(world) : [];
+
+export function withUnits(world: World): Session[] {
+  const open = !world.records.raffle && inStock(world).length > 0 ? openSessions(world) : [];
+  // A shared stock is in the earliest open session.
+  return world.features.stock === 'shared' ? open.slice(0, 1) : open;
+}
 
 export const buyerActs = [
   act({
     does: 'a buyer buys in %',
     weight: 14,
-    sends: ['createEntryToken', 'createReservation', 'startPayment', 'usePaymentPage'],
+    sends: ['createEntryToken', 'createReservation', 'setRecipient', 'startPayment', 'usePaymentPage'],
     on: withUnits,
     async play(scene, session, die) {
       const order = await reserve(scene, session, basket(scene, die));
@@ -38,14 +52,14 @@ export const buyerActs = [
   act({
     does: 'the buyer pays %',
     weight: 4,
-    sends: ['startPayment', 'usePaymentPage'],
+    sends: ['setRecipient', 'startPayment', 'usePaymentPage'],
     on: payable,
     play: (scene, order) => payOnline(scene, order, 'capture'),
   }),
   act({
     does: 'the buyer waits for a turn at Stripe to pay %',
     weight: 2,
-    sends: ['startPayment'],
+    sends: ['setRecipient', 'startPayment'],
     on: (world) => payable(world).filter((order) => providerOf(world, order) === 'stripe'),
     async play(scene, order) {
       const { caller, stripe } = scene;
@@ -53,9 +67,7 @@ export const buyerActs = [
       const deadline = async (): Promise<number> =>
         Date.parse((await caller.read(buyer, 'getReservation', { at })).payBy);
       const before = await deadline();
-      const started = await stripe.throttleOnce(order.id, () =>
-        caller.send(buyer, 'startPayment', { at, body: { provider: 'stripe' } }),
-      );
+      const started = await stripe.throttleOnce(order.id, () => startPayment(scene, order, 'stripe'));
       const after = await deadline();
       demand(after >= before, 'waiting never shortens the time to pay', order.name);
       // A payment that was already open needs no new call, and so no wait.
@@ -86,19 +98,16 @@ export const buyerActs = [
   act({
     does: 'the bank declines the payment of %',
     weight: 3,
-    sends: ['startPayment', 'usePaymentPage'],
+    sends: ['setRecipient', 'startPayment', 'usePaymentPage'],
     on: payable,
     play: (scene, order) => payOnline(scene, order, 'decline'),
   }),
   act({
     does: 'the buyer opens another provider for %, and does not pay there',
     weight: 2,
-    sends: ['startPayment'],
+    sends: ['setRecipient', 'startPayment'],
     on: payable,
-    async play(scene, order) {
-      const body = { provider: providerOf(scene, order, 1) };
-      return outcomeOf(await scene.caller.send(asBuyer(order.buyer), 'startPayment', { at: [order.id], body }));
-    },
+    play: async (scene, order) => outcomeOf(await startPayment(scene, order, providerOf(scene, order, 1))),
     isAlone: true,
   }),
   act({
@@ -151,26 +160,6 @@ export async function cancel(scene: Scene, order: Order, who: 'buyer' | 'support
   return `${outcomeOf(response)}, ${await learnOutcome(scene, order)}`;
 }
 
-/** Each order has a home of its own, unless it `livesWith` another. */
-export async function giveRecipient(
-  { caller, records }: Scene,
-  order: Order,
-  country = 'DE',
-  livesWith = order,
-): Promise<string> {
-  const home = 100 + records.orders.indexOf(livesWith);
-  const body = {
-    name: `Buyer of ${order.name}`,
-    phone: `+49 30 1234${home}`,
-    lines: [`Weg ${home}`],
-    city: 'Neustadt',
-    country,
-  };
-  const response = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
-  if (response.isAccepted) Object.assign(order, { recipient: body.name, country });
-  return outcomeOf(response);
-}
-
 /** Only what the records say, to draw few acts that must be refused. */
 function leftOf({ records }: World, product: Product): number {
   const unpaid = records.orders.filter(({ state, session }) => state === 'unpaid' && !isOver(session));
@@ -184,7 +173,7 @@ export const soldOut = (world: World): Product[] =>
   world.records.products.filter((product) => leftOf(world, product) <= 0);
 
 /** One of everything, one product alone, or two units of one and one of the others. */
-function basket(world: World, die: number): Map<Product, number> {
+export function basket(world: World, die: number): Map<Product, number> {
   const products = inStock(world);
   const chosen = pick(products, Math.floor(die / 3));
   const kind = pick(['everything', 'one', 'more'], die);

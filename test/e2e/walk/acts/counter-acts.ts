@@ -1,3 +1,4 @@
+import { addUnits } from '../records.js';
 import { randomUUID } from 'node:crypto';
 import { outcomeOf } from '../purchase.js';
 import { demand } from '../waiting.js';
@@ -15,11 +16,11 @@ export const counterActs = [
     async play(scene, session, die) {
       const product = pick(scene.records.products, die);
       const at = [session.id, session.itemIds.get(product)!];
-      if (product.kind === 'voucher' && scene.features.codes === 'all')
+      if (product.kind === 'voucher' && scene.features.codes === 'exact')
         await uploadCodes(scene.caller, scene, at, newCodes(product, 1));
       const body = { delta: 1, reason: 'Walk' };
       const response = await scene.caller.send(scene.cast.merchant, 'changeStock', { at, body });
-      if (response.isAccepted) product.units++;
+      if (response.isAccepted) addUnits(session, product, 1);
       return `${product.name}, ${outcomeOf(response)}`;
     },
   }),

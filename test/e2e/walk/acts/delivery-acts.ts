@@ -118,13 +118,19 @@ export function codesOf(order: Order): [Item, Code][] {
     .flatMap((item) => item.codes.map((code): [Item, Code] => [item, code]));
 }
 
-export async function ship(scene: Scene, order: Order, step: 'shipped' | 'delivered'): Promise<string> {
+/** @param despiteHold whether the merchant says that the parcel has already left */
+export async function ship(
+  scene: Scene,
+  order: Order,
+  step: 'shipped' | 'delivered',
+  despiteHold?: boolean,
+): Promise<string> {
   // The order service learns of an undo a moment later. Until then, a parcel with refunded goods can leave again.
   const hasNothing =
     !order.wasShipped && order.items.every((item) => isVoucher(item) || item.refunded === item.quantity);
   const mustNot = order.parcel !== 'shipped' && (order.end !== null || order.isHandedOver || hasNothing);
   order.departures++;
-  const { result, message } = await moveParcel(scene, order, step);
+  const { result, message } = await moveParcel(scene, order, step, despiteHold);
   order.departures--;
   if (result === 'refused') return `refused (${message})`;
   demand(!mustNot, 'nothing leaves after a whole refund or a hand-over', order.name);
@@ -174,6 +180,7 @@ async function moveParcel(
   { caller, cast, features }: Scene,
   order: Order,
   step: string,
+  despiteHold = features.household,
 ): Promise<{ result: string; message: string }> {
   await caller.until(async () => {
     const { items } = await caller.read(cast.merchant, 'listSoldOrders', {
@@ -183,7 +190,7 @@ async function moveParcel(
   });
   const parcels = [{ orderId: order.id, ...(step === 'shipped' && { trackingNumber: `T-${order.id.slice(-8)}` }) }];
   const { rows } = await caller.must(cast.merchant, 'moveParcels', {
-    query: { step, rows: 'true', ...(features.household && { despiteHold: 'true' }) },
+    query: { step, rows: 'true', ...(despiteHold && { despiteHold: 'true' }) },
     body: { parcels },
   });
   return rows[0];

@@ -1,6 +1,6 @@
 import { addPayment, priceOf, type Order } from '../records.js';
 import { hasTaken, openPage, press, scan, type Page, type Pressed } from '../pages.js';
-import { asBuyer, learnOutcome, outcomeOf, providerOf, type Scene } from '../purchase.js';
+import { learnOutcome, outcomeOf, providerOf, startPayment, type Scene } from '../purchase.js';
 import type { Situation } from '../situations.js';
 import { awaited, demand } from '../waiting.js';
 import { act, pick } from './act.js';
@@ -50,7 +50,7 @@ export const deviceActs = habits.map((habit) =>
   act({
     does: `the buyer opens % on a computer and a phone, and ${habit.does}`,
     weight: 2,
-    sends: ['startPayment', 'usePaymentPage'],
+    sends: ['setRecipient', 'startPayment', 'usePaymentPage'],
     on: payable,
     play: (scene, order, die) => payOnTwoDevices(scene, order, habit, die),
     // The records learn only at its end which payment pays the order.
@@ -60,7 +60,7 @@ export const deviceActs = habits.map((habit) =>
 
 async function payOnTwoDevices(scene: Scene, order: Order, habit: Habit, die: number): Promise<string> {
   const provider = providerOf(scene, order);
-  const started = await scene.caller.send(asBuyer(order.buyer), 'startPayment', { at: [order.id], body: { provider } });
+  const started = await startPayment(scene, order, provider);
   if (!started.isAccepted) return outcomeOf(started);
   const { paymentId } = started.body;
   const first = await openPage(scene, paymentId, provider, 'computer');

@@ -1,8 +1,7 @@
-import { payOnline, reserve, type Scene } from '../purchase.js';
+import { giveRecipient, payOnline, reserve, type Scene } from '../purchase.js';
 import type { Order, Session } from '../records.js';
 import { awaited, demand } from '../waiting.js';
 import { act, openSessions, pick } from './act.js';
-import { giveRecipient } from './buyer-acts.js';
 import { ship } from './delivery-acts.js';
 
 export const householdActs = [
@@ -35,9 +34,9 @@ async function buyForOneHome(scene: Scene, session: Session): Promise<Order[]> {
   while (group.length < 3) {
     const order = await reserve(scene, session, new Map([[scene.records.products[0]!, 1]]));
     if (typeof order === 'string') break;
+    await giveRecipient(scene, order, 'DE', group[0]);
     await payOnline(scene, order, 'capture');
     if (order.state !== 'paid') break;
-    await giveRecipient(scene, order, 'DE', group[0]);
     group.push(order);
   }
   return group;

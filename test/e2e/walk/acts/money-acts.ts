@@ -27,7 +27,11 @@ export const moneyActs = [
     sends: ['reportMoney'],
     on: orders(
       (order, { features }) =>
-        order.state !== 'paid' && order.payments.length === 0 && priceOf(order) > 0 && features.payment === 'online',
+        order.state !== 'paid' &&
+        order.payments.length === 0 &&
+        priceOf(order) > 0 &&
+        !order.placement &&
+        features.payment !== 'at-pickup',
     ),
     play: takeMoney,
   }),
@@ -125,23 +129,6 @@ export const moneyActs = [
     on: withOwnMoney,
     play: (scene, order, die) => returnMoney(scene, order, die % 3 === 2),
   }),
-  act({
-    does: 'the shop returns all money of % without being told',
-    weight: 2,
-    sends: ['reportMoney'],
-    on: orders((order) => keptOf(order) > 0 && payerOf(order)?.takenBy === 'shop'),
-    async play({ caller, cast }, order, die) {
-      const payment = payerOf(order)!;
-      payment.isReturned = true;
-      const isLost = die % 3 === 2 && !order.session.isWithdrawn;
-      const body = { state: 'refunded', reference: payment.reference, ...(isLost && { units: 'missing' }) };
-      await caller.must(cast.merchant, 'reportMoney', { at: [order.id], body });
-      order.end ??= isLost ? 'missing' : 'sell';
-      return isLost ? 'its units are lost' : 'done';
-    },
-    // Beside a refund by item, the report could mean that refund.
-    isAlone: true,
-  }),
 ];
 
 async function checkOut(scene: Scene, order: Order, isCharged: boolean): Promise<string> {
@@ -160,7 +147,7 @@ async function checkOut(scene: Scene, order: Order, isCharged: boolean): Promise
 }
 
 /** The order may have ended, so the money may be late. Some orders have a coupon of 10%, so that each unit's share is whole. */
-async function takeMoney(scene: Scene, order: Order): Promise<string> {
+export async function takeMoney(scene: Scene, order: Order): Promise<string> {
   const { caller, cast, records, features } = scene;
   const hasCoupon = records.orders.indexOf(order) % 3 === 2 && features.latePayment === 'refund';
   const coupon = hasCoupon ? priceOf(order) / 10 : 0;
@@ -232,7 +219,7 @@ async function refundAtProvider(scene: Scene, order: Order, isWhole: boolean): P
   const isMade = await dashboards.refund(takenBy as ProviderName, reference, amount);
   if (isMade) reached.push([`${isWhole ? 'the rest' : 'a part'} is refunded in the dashboard`, takenBy]);
   if (!isWhole && hasOpenWithdrawal(order)) {
-    creditAmount(order, amount);
+    creditAmount(order, amount, true);
     await awaitKeptMoney(scene, order);
   }
   if (!isWhole) return isMade ? `${amount} go back` : 'nothing is left';

@@ -96,7 +96,7 @@ async function issue(scene: Scene, wanted: PreOrder): Promise<string> {
   });
   demand(!scene.records.raffle || state === 'FAILED', noSaleInRaffle, state);
   wanted.isOpen = false;
-  if (state === 'FAILED' && scene.features.codes === 'few') await returnFailed(scene, wanted);
+  if (state === 'FAILED') await demandUnpaid(scene, wanted);
   if (state !== 'ISSUED') return `${state} (${reason})`;
   const names: string[] = [];
   for (const { orderId, code } of vouchers) {
@@ -109,16 +109,13 @@ async function issue(scene: Scene, wanted: PreOrder): Promise<string> {
   return names.join(' and ');
 }
 
-/** An order that fails for lack of codes was paid first. The partner returns all of its money. */
-async function returnFailed(scene: Scene, { name: reference }: PreOrder): Promise<void> {
-  const { caller, cast, records, name } = scene;
+/** An order may fail because no unit is left, but never for lack of codes after its payment was accepted. */
+async function demandUnpaid({ caller, cast, records }: Scene, { name: reference }: PreOrder): Promise<void> {
   for (const session of records.sessions) {
     const { items } = await caller.read(cast.merchant, 'listSaleOrders', { at: [session.id], query: { reference } });
     for (const { id } of items) {
-      if ((await caller.read(cast.merchant, 'getStaffOrder', { at: [id] })).paidAt === null) continue;
-      const order = await receiveOrder(scene, id, `partner:${name}`, null);
-      addPayment(order, { takenBy: 'partner', reference, taken: priceOf(order) }).isReturned = true;
-      Object.assign(order, { state: 'paid', end: 'no-code' });
+      const { cause } = await caller.read(cast.merchant, 'getStaffOrder', { at: [id] });
+      demand(cause !== 'codes-missing', "nobody pays for something that can't be delivered", reference);
     }
   }
 }

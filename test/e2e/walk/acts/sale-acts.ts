@@ -1,4 +1,4 @@
-import { isOver, sum } from '../records.js';
+import { addUnits, isOver, sum } from '../records.js';
 import type { Product, Session } from '../records.js';
 import { keptOf, owedOf, toShip } from '../fate.js';
 import { outcomeOf, type Scene } from '../purchase.js';
@@ -26,13 +26,13 @@ export const saleActs = [
       const product = pick(scene.records.products, Math.floor(die / 4));
       const delta = pick([1, 2, 1, -1], die);
       const at = placeOf(session, product);
-      if (product.kind === 'voucher' && scene.features.codes === 'all' && delta > 0)
+      if (product.kind === 'voucher' && scene.features.codes === 'exact' && delta > 0)
         await uploadCodes(scene.caller, scene, at, newCodes(product, delta));
       const response = await scene.caller.send(scene.cast.operator, 'changeStock', {
         at,
         body: { delta, reason: 'Walk' },
       });
-      if (response.isAccepted) product.units += delta;
+      if (response.isAccepted) addUnits(session, product, delta);
       return `${delta} ${product.name}, ${outcomeOf(response)}`;
     },
   }),
@@ -40,8 +40,7 @@ export const saleActs = [
     does: 'an operator counts the shelf, and finds enough of %',
     weight: 1,
     sends: ['setInventory'],
-    // Units of a counted SKU are not passed on to the next session.
-    on: ({ records }) => (records.sessions.length === 1 ? records.products.filter(({ kind }) => kind === 'goods') : []),
+    on: ({ records }) => records.products.filter(({ kind }) => kind === 'goods'),
     play: async ({ caller, cast }, { skuId }) =>
       outcomeOf(await caller.send(cast.operator, 'setInventory', { at: [skuId], body: { units: 100 } })),
   }),
@@ -62,7 +61,7 @@ export const saleActs = [
     on: (world) => afterOrders(2)(world).filter((session) => session !== lastSession(world)),
     async play(scene, session) {
       await close(scene, session);
-      return passesUnitsOn(scene) ? untilPassedOn(scene, session) : 'they stay for late buyers';
+      return passesUnitsOn(scene) ? untilPassedOn(scene, session) : 'no session takes them';
     },
     isAlone: true,
   }),
@@ -110,7 +109,10 @@ export const saleActs = [
       const { caller, cast } = scene;
       const [saleId, itemId] = placeOf(lastSession(scene), product);
       const body = { opensAt: timeOf(Date.now() + 24 * hourMs), closesAt: timeOf(Date.now() + 25 * hourMs) };
-      const draft = await caller.must(cast.merchant, 'copySale', { at: [saleId!], body });
+      const draft = await caller.must(cast.merchant, 'copySale', {
+        at: [saleId!],
+        body: { ...body, units: 'planned' },
+      });
       const at = [draft.id, draft.items.find(({ skuId }: any) => skuId === product.skuId).id];
       await uploadCodes(caller, scene, at, newCodes(product, 1));
       await caller.must(cast.merchant, 'moveCodes', { at, body: { to: { saleId, itemId } } });
@@ -153,8 +155,7 @@ export const saleActs = [
   }),
 ];
 
-/** Otherwise the units stay for late payments, until the session leaves Redis. */
-export const passesUnitsOn = ({ features }: World): boolean => features.latePayment === 'refund';
+export const passesUnitsOn = ({ features }: World): boolean => features.stock !== 'own';
 
 export async function uploadAgain(scene: Scene, product: Product): Promise<string> {
   const { body } = await uploadCodes(scene.caller, scene, placeOf(lastSession(scene), product), product.codes);
@@ -198,7 +199,8 @@ async function untilPassedOn(scene: Scene, session: Session): Promise<string> {
       moving.map((one) => items.find(({ itemId }: any) => itemId === session.itemIds.get(one)).available),
     );
     const next = await caller.read(cast.merchant, 'getAdminSale', { at: [lastSession(scene).id] });
-    const hasGrown = next.items.some(({ quota }: any) => quota > features.units);
+    const { ownUnits } = lastSession(scene);
+    const hasGrown = records.products.some((product, at) => next.items[at].quota > ownUnits.get(product)!);
     awaited(left === 0 || hasGrown, 'units that are left go to the next session', `${left} stay`);
     return 'done';
   });

@@ -7,7 +7,7 @@ export const stopActs = [
   act({
     does: 'an operator stops all selling while the buyer pays %',
     weight: 1,
-    sends: ['setSwitch', 'startPayment', 'usePaymentPage'],
+    sends: ['setSwitch', 'setRecipient', 'startPayment', 'usePaymentPage'],
     on: payable,
     play: (scene, order) => whileStopped(scene, () => payOnline(scene, order, 'capture')),
   }),

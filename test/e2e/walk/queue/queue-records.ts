@@ -67,8 +67,8 @@ export class QueueRecords {
   readonly exclusions: Exclusion[] = [];
   phase: 'announced' | 'drawn' | 'open' | 'paused' = 'announced';
   hasClosed = false;
-  /** The published copy with the remaining stock. */
-  copyId: string | null = null;
+  /** The published copies with the remaining stock. */
+  readonly copyIds: string[] = [];
   /** The units of the wave that is still to come. */
   wave: Cart = [];
 

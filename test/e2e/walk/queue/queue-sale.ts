@@ -100,7 +100,8 @@ function saleInput(name: string, { start, stock, perAccount, optsIn, extras }: Q
     opensAt: timeOf(opensAtMs),
     closesAt: timeOf(opensAtMs + 2 * hourMs),
     paymentWindowSeconds: windowSeconds.checkout,
-    ...(optsIn && { winnersWindowSeconds: windowSeconds.winners }),
+    winnersWindowSeconds: optsIn ? windowSeconds.winners : null,
+    afterDecline: 'release',
     shipping: { fee: yuan(shipping.fee), freeFrom: yuan(shipping.freeFrom), countries: ['DE'] },
     items: Object.entries(prices).map(([title, price]) => ({
       skuId: `${name}-${title}`,

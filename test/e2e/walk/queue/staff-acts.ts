@@ -114,6 +114,8 @@ export async function payAndKeep(scene: QueueScene): Promise<string | null> {
 async function pay({ caller, records }: QueueScene, { id, person }: Order): Promise<void> {
   const at = [id];
   const buyer = asAccount(records.buyerOf(person)!);
+  const address = { name: 'Winner', lines: ['Weg 1'], city: 'Neustadt', country: 'DE' };
+  await caller.accepted(buyer, 'setRecipient', { at, body: address });
   const { redirectUrl } = await caller.accepted(buyer, 'startPayment', { at, body: { provider: 'sandbox' } });
   const capture = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"outcome":"capture"}' };
   await caller.until(() => exchange(redirectUrl, capture));

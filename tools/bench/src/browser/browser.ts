@@ -1,6 +1,12 @@
 import { brotliDecompressSync } from 'node:zlib';
 
-import { retrying, type BuyerRequest, type BuyerResponse, type Transport } from '@floodgate/platform/load';
+import {
+  backOffDelay,
+  retrying,
+  type BuyerRequest,
+  type BuyerResponse,
+  type Transport,
+} from '@floodgate/platform/load';
 import { Http2Connection, type Route } from './http2-connection.js';
 
 /** A request that has reached the network. */
@@ -28,7 +34,7 @@ interface Received extends BuyerResponse {
 /** The client's own time limit for a request. */
 const timeoutMs = 10_000;
 /** The client's pause after a failed read. */
-const backOffMs = (retries: number): number => Math.min(400 * 2 ** retries, 30_000);
+const backOffMs = (retries: number): number => backOffDelay(retries + 1, 400, 30_000);
 const noBody = {};
 
 /** One visitor's connection and HTTP cache. */

@@ -9,6 +9,7 @@ import { drop } from './drop-comparison.js';
 import { entry } from './entry-comparison.js';
 import { openSale } from './open-sale-comparison.js';
 import { overload } from './overload-comparison.js';
+import { shopAccepted, shopRefused } from './own-shop-comparisons.js';
 import { purchase } from './purchase-comparison.js';
 import { refused } from './refused-comparison.js';
 import { scaleOut } from './scale-out-comparison.js';
@@ -22,6 +23,8 @@ export const comparisons: readonly Comparison[] = [
   checkout,
   accepted,
   refused,
+  shopAccepted,
+  shopRefused,
   bodies,
   database,
   status,

@@ -17,20 +17,26 @@ export interface SaleConditions extends SaleShape {
   readonly perSecond?: number;
   /** Other buyers poll the status of their orders meanwhile. */
   readonly polls?: boolean;
+  /** Includes one status request per order, by which a buyer learns that it was stored. */
+  readonly readsStatus?: boolean;
 }
 
 const pollsPerSecond = 40;
 /** If more than 1% of requests have no response, the p99 is infinite. */
 const timedOutMax = 0.01;
 
+/** A buyer's reservation is answered with 202, and a shop's order with 200. */
+const acceptedIn = (answers: ReadonlyMap<number, number>): number => (answers.get(202) ?? 0) + (answers.get(200) ?? 0);
+
 /** Measures sales from the first request until the last row is committed. */
 export async function measureSales(
   subject: Subject,
   options: RoundOptions,
-  { perSecond, polls: polled, ...shape }: SaleConditions = {},
+  { perSecond, polls: polled, readsStatus, ...shape }: SaleConditions = {},
 ): Promise<Measurement> {
   const offering = await subject.offer(unlimitedUnits, shape);
   const poll = polled ? await offering.polls?.() : undefined;
+  const status = readsStatus ? await offering.polls?.() : undefined;
   const { origin, request } = offering;
   const play = await connectedLoad({ ...options, origin, request, perSecond: perSecond ?? null });
   await options.duet?.meet();
@@ -39,9 +45,10 @@ export async function measureSales(
     play(),
     poll && pollsOf({ ...options, origin, request: poll }),
   ]);
-  const responded = answers.get(202) ?? 0;
+  const responded = acceptedIn(answers);
   const persisted = await settled(offering, responded, options);
   const wholeSeconds = offering.persisted === null ? seconds : (persisted.atMs - startedAtMs) / 1_000;
+  if (status) await sendAtOnce(persisted.rows, { origin, request: status, signal: options.signal });
   await options.duet?.settle();
   const { cpuUs, memoryBytes } = used();
   const delays = await offering.reservedToRowMs?.();
@@ -61,6 +68,10 @@ export async function measureSales(
     },
   };
 }
+
+/** All requests are due within a millisecond and share a few connections, so that neither idling nor connecting is measured. */
+const sendAtOnce = (count: number, plan: Pick<LoadPlan, 'origin' | 'request' | 'signal'>): Promise<unknown> =>
+  load({ ...plan, connections: 50, seconds: 0.001, perSecond: count * 1_000 });
 
 /** Measures the latency of status requests, including the time to connect. */
 export async function pollsOf(plan: Omit<LoadPlan, 'connections' | 'perSecond'>): Promise<Record<string, number>> {
@@ -84,7 +95,7 @@ export async function warmUp(subject: Subject, options: RoundOptions): Promise<v
   for (const units of [unlimitedUnits, 0]) {
     const offering = await subject.offer(units);
     const { answers } = await load({ ...options, origin: offering.origin, request: offering.request, perSecond: null });
-    await settled(offering, answers.get(202) ?? 0, options);
+    await settled(offering, acceptedIn(answers), options);
   }
 }
 

@@ -51,6 +51,7 @@ const saleInput = ({ units, sizes = 1, opensAtMs }: OpeningTerms): InputOf<'crea
   opensAt: new Date(opensAtMs).toISOString(),
   closesAt: new Date(opensAtMs + openForMs).toISOString(),
   paymentWindowSeconds,
+  winnersWindowSeconds: null,
   limits: { perAccount: 1 },
   challenge: 'none',
   recipient: 'address',

@@ -129,7 +129,8 @@ export class Fleet {
       NODE_COMPILE_CACHE: path.join(floodgateDir(), 'compiled'),
       ...(service === 'gateway' && { DEV_LOGIN: 'false', CORS_ORIGINS: '' }),
       ...(service === 'order' && { TEST_PAYMENTS: 'true' }),
-      ...(service === 'promotion' && { SALE_LANES: String(lanes) }),
+      // In production, promotion publishes no queue without email.
+      ...(service === 'promotion' && { SALE_LANES: String(lanes), NODE_ENV: 'development' }),
       ...(service === 'seckill' && { REDIS_CLUSTER: 'true' }),
     };
     const args = [...nodeFlagsOf(service), path.join(checkout, 'dist', service, 'main.js')];

@@ -27,6 +27,7 @@ export interface BenchSale {
 export interface BenchTerms {
   readonly type: Offer['sale']['type'];
   readonly opensInSeconds?: number;
+  readonly payment?: 'shop';
   /** For a raffle. */
   readonly entriesCloseAfterSeconds?: number;
   /** The most lanes, if the platform allows that many. Default: 1. */
@@ -37,7 +38,7 @@ export interface BenchTerms {
 export async function makeBenchSale(
   run: RunFile,
   quota: number,
-  { type, opensInSeconds = 0, entriesCloseAfterSeconds, lanes = 1 }: BenchTerms,
+  { type, payment, opensInSeconds = 0, entriesCloseAfterSeconds, lanes = 1 }: BenchTerms,
 ): Promise<BenchSale> {
   const item = (sku: string, units: number) => ({
     sku,
@@ -58,6 +59,7 @@ export async function makeBenchSale(
   const terms = {
     ...openTerms,
     type,
+    payment,
     opensInSeconds: opensInSeconds || 1,
     paymentWindowSeconds: 86_400,
     entriesCloseAfterSeconds,

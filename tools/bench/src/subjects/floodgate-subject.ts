@@ -89,12 +89,21 @@ export class FloodgateSubject implements Subject {
     return this.run.sandboxPayment.pid;
   }
 
-  async offer(units: number, shape: SaleShape = {}): Promise<Offering> {
+  offer(units: number, { buyers = buyersMax }: SaleShape = {}): Promise<Offering> {
+    return this.offerTo(units, { type: 'first-come' }, (stage, sale) => this.requests(stage, sale, buyers));
+  }
+
+  /** Like {@link offer}, with other terms and other requests. */
+  async offerTo(
+    units: number,
+    terms: BenchTerms,
+    requestsFor: (stage: Stage, sale: StagedSale) => Promise<Offering['request']>,
+  ): Promise<Offering> {
     await this.stage?.close();
-    const { stage, sale, audit } = await this.makeSale(Math.max(1, units));
+    const { stage, sale, audit } = await this.makeSale(Math.max(1, units), terms);
     this.offeredIds.add(sale.id);
     this.stage = stage;
-    const request = await this.requests(stage, sale, shape.buyers ?? buyersMax);
+    const request = await requestsFor(stage, sale);
     if (units === 0) await this.sellOut(stage, sale);
     return {
       origin: this.origin,

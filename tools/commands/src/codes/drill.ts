@@ -16,7 +16,6 @@ import { makeCodes } from './make-codes.js';
 
 export interface DrillPlan {
   orders: number;
-  codes: number;
   /** Deletes all data in Redis when half of the orders are paid. */
   wipeRedis: boolean;
   /** A prefix for every code, so that a test can search for leaked codes. */
@@ -26,7 +25,7 @@ export interface DrillPlan {
 const buyersAtOnce = 24;
 const patienceMs = 180_000;
 
-/** Sells more vouchers than there are codes, over the public API, and counts which codes every buyer got. */
+/** Sells vouchers that have exactly one code each, over the public API, and counts which codes every buyer got. */
 export class CodeDrill {
   private readonly stage: Stage;
 
@@ -37,11 +36,11 @@ export class CodeDrill {
     this.stage = new Stage(run, planOf([]));
   }
 
-  async play({ orders, codes, wipeRedis, prefix = '' }: DrillPlan) {
+  async play({ orders, wipeRedis, prefix = '' }: DrillPlan) {
     const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-codes-'));
     try {
       const file = path.join(folder, 'codes.csv');
-      await makeCodes(codes, file, prefix);
+      await makeCodes(orders, file, prefix);
       const { id: saleId, itemId } = await this.makeSale(orders, file);
       const buyers = Array.from({ length: orders }, () => this.as('buyer', `drill-${randomUUID()}`));
       const made = await mapAtOnce(buyers, buyersAtOnce, (buyer) => order(buyer, saleId, itemId));
@@ -63,7 +62,6 @@ export class CodeDrill {
       return {
         saleId,
         orders,
-        codes,
         ...counts,
         payments: audit.payments,
         verdict: audit.verdict,
@@ -97,7 +95,7 @@ export class CodeDrill {
     const item = { id, itemId: items[0]!.id };
     const connection = { url: new URL(this.stage.run.gatewayUrl), token: merchant.sender.token! };
     const gateway = new Gateway(connection, patienceMs, new AbortController().signal);
-    const { added } = await gateway.upload('importCodes', { path: item }, fileBody(file));
+    const { added } = await gateway.upload('importCodes', { path: item }, await fileBody(file));
     this.note(`sale ${id}: ${quota} units, ${added} codes`);
     await armSale({ merchant, approver: this.as('approver') }, id);
     return item;
@@ -128,8 +126,8 @@ async function order(buyer: Caller, saleId: string, itemId: string): Promise<Ord
 }
 
 async function endOf({ buyer, id }: Order) {
-  const { state, reason } = await reach({ buyer, id }, 'FULFILLED', 'RELEASED');
-  return { state, reason, codes: (await buyer.call('getOrder', { path: { id } })).codes ?? [] };
+  const { state } = await reach({ buyer, id }, 'FULFILLED', 'RELEASED');
+  return { state, codes: (await buyer.call('getOrder', { path: { id } })).codes ?? [] };
 }
 
 async function reach({ buyer, id }: Order, ...states: string[]) {
@@ -142,12 +140,8 @@ function countEnds(ends: Awaited<ReturnType<typeof endOf>>[], file: string) {
   const imported = new Set(readFileSync(file, 'utf8').trim().split('\n').slice(1));
   const shown = ends.flatMap(({ codes }) => codes);
   const fulfilled = ends.filter(({ state }) => state === 'FULFILLED').length;
-  const outOfInventory = ends.filter(({ reason }) => reason === 'out-of-inventory').length;
   return {
     fulfilled,
-    outOfInventory,
-    /** Orders that ended in another way. */
-    other: ends.length - fulfilled - outOfInventory,
     /** Codes shown to more than one buyer, and codes shown that were never imported. */
     twice: shown.length - new Set(shown).size,
     invented: shown.filter((code) => !imported.has(code)).length,

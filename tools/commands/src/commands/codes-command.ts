@@ -7,16 +7,16 @@ import type { CommandContext } from './command.js';
 import { cloneConfig, runningPlatform, runOperatorCommand } from './operator-command.js';
 
 const usage =
-  'npm run codes -- import SALE_ID ITEM_ID FILE [--url URL --token-file FILE] | generate COUNT FILE | drill ORDERS CODES [--wipe-redis]';
+  'npm run codes -- import SALE_ID ITEM_ID FILE [--url URL --token-file FILE] | generate COUNT FILE | drill ORDERS [--wipe-redis]';
 
 /** The arguments of `npm run codes`. */
 type CodesArguments =
   | { verb: 'import'; argv: readonly string[] }
   | { verb: 'generate'; count: number; file: string }
-  | { verb: 'drill'; orders: number; codes: number; wipeRedis: boolean };
+  | { verb: 'drill'; orders: number; wipeRedis: boolean };
 
 /**
- * Imports redemption codes as `floodgate codes import` does, generates a file of codes, or runs a drill with more paid orders than
+ * Imports redemption codes as `floodgate codes import` does, generates a file of codes, or runs a drill that sells all
  * codes (with `--wipe-redis`, Redis loses its data half-way). Exit code 0: no invalid code, or the drill's result is as expected.
  */
 export async function codesCommand(context: CommandContext): Promise<number> {
@@ -50,15 +50,8 @@ function readArguments(args: readonly string[]): CodesArguments {
     return { verb, argv: ['codes', ...args] };
   if (verb === 'generate' && number(first) > 0 && second !== '' && third === '')
     return { verb, count: number(first), file: second };
-  if (
-    verb === 'drill' &&
-    number(first) > 0 &&
-    number(second) > 0 &&
-    (third === '' || third === '--wipe-redis') &&
-    rest.length === 0
-  ) {
-    return { verb, orders: number(first), codes: number(second), wipeRedis: third !== '' };
-  }
+  if (verb === 'drill' && number(first) > 0 && (second === '' || second === '--wipe-redis') && third === '')
+    return { verb, orders: number(first), wipeRedis: second !== '' };
   throw new Error(`missing or unknown command. Usage: ${usage}`);
 }
 
@@ -66,15 +59,9 @@ async function drill(plan: Extract<CodesArguments, { verb: 'drill' }>, note: (li
   const result = await new CodeDrill(runningPlatform(), note).play(plan);
   for (const finding of result.findings) note(finding);
   note(
-    `${result.orders} paid orders for ${result.codes} codes: ${result.fulfilled} hold one each, ${result.twice} shown twice, ${result.outOfInventory} out of inventory, ${result.payments.refunded} refunded, ${result.other} otherwise`,
+    `${result.orders} paid orders: ${result.fulfilled} have a code, ${result.twice} codes shown twice, ${result.payments.refunded} refunded`,
   );
   note(`verdict: ${result.verdict}`);
-  const short = Math.max(0, plan.orders - plan.codes);
-  const right =
-    result.verdict === 'clean' &&
-    result.fulfilled === plan.orders - short &&
-    result.outOfInventory === short &&
-    result.payments.refunded === short &&
-    result.twice + result.invented + result.other === 0;
+  const right = result.verdict === 'clean' && result.fulfilled === plan.orders && result.twice + result.invented === 0;
   return right ? 0 : 1;
 }

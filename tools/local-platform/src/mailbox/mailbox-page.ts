@@ -1,3 +1,4 @@
+import escapeHtml from 'escape-html';
 import type { MailContent } from './read-mail.js';
 
 /** A mail that the local platform has sent. */
@@ -29,9 +30,7 @@ ${mails.length === 0 ? '<p>No emails yet. In the storefront, choose “Log in by
 `;
 
 const articleOf = ({ id, to, receivedAt, subject, text, html }: ReceivedMail): string => `<article>
-<h2>${escaped(subject)}</h2>
-<small>To ${escaped(to.join(', '))} · ${new Date(receivedAt).toLocaleTimeString('en-GB')}${html === null ? '' : ` · <a href="/mails/${id}">View as HTML</a>`}</small>
-<pre>${escaped(text)}</pre>
+<h2>${escapeHtml(subject)}</h2>
+<small>To ${escapeHtml(to.join(', '))} · ${new Date(receivedAt).toLocaleTimeString('en-GB')}${html === null ? '' : ` · <a href="/mails/${id}">View as HTML</a>`}</small>
+<pre>${escapeHtml(text)}</pre>
 </article>`;
-
-const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.codePointAt(0)};`);

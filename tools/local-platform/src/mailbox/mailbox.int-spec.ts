@@ -27,7 +27,7 @@ it('lists mails in any language as JSON, and as a page on which their texts stay
   const listed = mails.map((mail) => ({ html: null, ...mail, to: [mail.to] })).toReversed();
   expect(await (await read('/mails')).json()).toMatchObject(listed);
   expect(await (await read('/mails?to=Bo@müller.example')).json()).toMatchObject([listed[0]!]);
-  expect(await (await read('/')).text()).toContain('Grüße &#60;b&#62;');
+  expect(await (await read('/')).text()).toContain('Grüße &lt;b&gt;');
   expect(await (await read('/mails/2')).text()).toBe('<p>验证码</p>');
 });
 

@@ -250,7 +250,6 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
       },
       {
         title: 'Dead letters',
-        alert: 'DeadLetterWaiting',
         unit: 'short',
         description: 'Dead letters without a decision, and those not yet in the table.',
         queries: {

@@ -51,10 +51,12 @@ const stageTile = (stage: HealthStageName): Tile => ({
   query: worst(`floodgate_health_stage{stage="${stage}"}`),
 });
 
-const overall = worst('(floodgate_health or floodgate_health_stage)');
+const overall = worst(
+  `(floodgate_health or floodgate_health_stage or ${valueOf('degraded')} * floodgate_health_cause)`,
+);
 const withCause = (text: string, query: string): string => `label_replace(${query}, "cause", "${text}", "", "")`;
 
-/** Each cause has the colour of its stage. This tile shows names, so even "Unknown" has to be a series. */
+/** A cause is red if it stops buyers, and otherwise amber. This tile shows names, so even "Unknown" has to be a series. */
 const causeTile: Tile = {
   title: 'Cause',
   description: 'What is broken. The console and `floodgate health` explain each cause, and name its runbook.',
@@ -62,7 +64,7 @@ const causeTile: Tile = {
   width: 24,
   legend: '{{cause}} {{subject}}',
   query: [
-    'max by (cause, subject) (floodgate_health_cause * on (namespace, instance, stage) group_left () floodgate_health_stage)',
+    `max by (cause, subject) (floodgate_health_failing or ${valueOf('degraded')} * floodgate_health_cause)`,
     withCause('None', `${overall} < ${valueOf('unknown')}`),
     withCause('Unknown', `vector(${valueOf('unknown')})`),
   ].join('\nor on () '),

@@ -280,6 +280,7 @@ export class Platform {
       mode: options.mode ?? 'development',
       logLevel: loadToolsConfig().LOG_LEVEL,
       aofRequired: loadToolsConfig().REDIS_AOF_REQUIRED,
+      saleLanes: loadToolsConfig().SALE_LANES,
       shopLogins: { merchants: loadToolsConfig().SHOP_LOGIN_MERCHANTS, keys: loadToolsConfig().SHOP_LOGIN_KEYS },
       tracing: tracingSettings(),
       reach: this.reach,

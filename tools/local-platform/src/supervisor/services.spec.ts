@@ -96,6 +96,10 @@ describe('the settings of each app', () => {
     expect(serviceEnvironment('seckill', { ...context, aofRequired: 'false' })['REDIS_AOF_REQUIRED']).toBe('false');
   });
 
+  it("include the user's number of lanes", () => {
+    expect(serviceEnvironment('promotion', { ...context, saleLanes: '4' })['SALE_LANES']).toBe('4');
+  });
+
   it("include the user's OTEL_* variables once tracing is on, and nothing else of the shell", () => {
     const otel = { OTEL_TRACES_SAMPLER_ARG: '1', OTEL_EXPORTER_OTLP_HEADERS: 'x-team=shop' };
     const on = { ...otel, OTEL_TRACES_EXPORTER: 'otlp' };

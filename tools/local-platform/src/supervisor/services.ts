@@ -68,6 +68,8 @@ export interface ServiceContext {
   readonly logLevel: string;
   /** The user's value of REDIS_AOF_REQUIRED. */
   readonly aofRequired?: string | undefined;
+  /** The user's value of SALE_LANES. */
+  readonly saleLanes?: string | undefined;
   /** The user's values of SHOP_LOGIN_MERCHANTS and SHOP_LOGIN_KEYS. */
   readonly shopLogins?: { merchants: string | undefined; keys: string | undefined };
   /** The user's `OTEL_*` variables. */
@@ -118,14 +120,14 @@ export function localUrl(port: number): string {
 const isPublic = (app: AppName): boolean => app === 'gateway' || app === sandboxName || app === secondSandboxName;
 
 function ownEnvironment(app: AppName, context: ServiceContext): Record<string, string> {
-  const { urls, ports, secrets, stateDir, reach, wallets, aofRequired, smtpUrl } = context;
+  const { urls, ports, secrets, stateDir, reach, wallets, aofRequired, saleLanes, smtpUrl } = context;
   const AMQP_URL = urls.rabbitmq;
   const DATABASE_URL = urls.postgres;
   switch (app) {
     case 'gateway':
       return gatewayEnvironment(context);
     case 'promotion':
-      return { AMQP_URL, DATABASE_URL };
+      return { AMQP_URL, DATABASE_URL, ...(saleLanes ? { SALE_LANES: saleLanes } : {}) };
     case 'fulfilment':
       return { AMQP_URL, DATABASE_URL, RECIPIENT_KEYS: `k1:${secrets.recipient}` };
     case 'notification':

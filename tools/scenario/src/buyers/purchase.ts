@@ -92,7 +92,10 @@ async function act(scene: Scene, order: shop.Reservation): Promise<void> {
 async function collect({ stage, record, fate }: Scene, { sender }: Caller, untilMs: number): Promise<void> {
   const [item] = record.items;
   const isShort = fate.lacksUnit && record.items.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
-  const body = isShort ? { missing: [{ itemId: item!.itemId, quantity: 1 }] } : {};
+  const body = {
+    reference: `till-${record.rid}`,
+    ...(isShort && { missing: [{ itemId: item!.itemId, quantity: 1 }] }),
+  };
   const { method, url } = requestOf('handOverOrder', { path: { id: record.rid } });
   const call = { method, path: url, ...sender, body };
   record.payment = 'clicked';

@@ -1,4 +1,4 @@
-import { createHmac } from 'node:crypto';
+import { signJwt } from '@floodgate/contracts/sign-jwt';
 
 /** Longer than any scenario. */
 const lifetimeSeconds = 3_600;
@@ -9,8 +9,5 @@ const lifetimeSeconds = 3_600;
  */
 export function signToken(secret: string, accountId: string, roles: readonly string[], claims: object = {}): string {
   const payload = { sub: accountId, roles, exp: Math.floor(Date.now() / 1000) + lifetimeSeconds, ...claims };
-  const signed = `${encode({ alg: 'HS256', typ: 'JWT' })}.${encode(payload)}`;
-  return `${signed}.${createHmac('sha256', secret).update(signed).digest('base64url')}`;
+  return signJwt(payload, secret);
 }
-
-const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');

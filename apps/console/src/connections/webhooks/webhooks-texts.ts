@@ -5,7 +5,7 @@ import { counted } from '../../parts/words.js';
 
 export const standardLabels: Record<Exclude<EventType, OptInEventType>, string> = {
   'order.paid': 'Order paid',
-  'order.fulfilled': 'Codes sent or order picked up',
+  'order.fulfilled': 'Codes sent, order picked up, or paid in your shop',
   'order.packed': 'Order packed',
   'order.shipped': 'Order shipped',
   'order.delivered': 'Order delivered',
@@ -101,7 +101,7 @@ export const useWebhookTexts = textsOf({
     optInHint: '如果由店铺自行通知买家，请勾选。这些事件包含尚未付款的订单。',
     types: {
       'order.paid': '订单已付款',
-      'order.fulfilled': '券码已发放或商品已自提',
+      'order.fulfilled': '券码已发放、商品已自提或已在店铺付款',
       'order.packed': '订单已打包',
       'order.shipped': '订单已发货',
       'order.delivered': '订单已送达',

@@ -1,7 +1,7 @@
+import { codeLayout } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
-import { codeLayout } from '../../spreadsheet/lists/list-layouts.js';
 import { listTable } from '../../spreadsheet/lists/list-table.js';
 import { useSalesTexts } from '../sales-texts.js';
 import { ImportResult } from './import-result.js';
@@ -17,8 +17,7 @@ export function CodeFile({ onClose, ...voucher }: Voucher & { onClose: () => voi
   const list = useList(codeLayout, rowsMax);
   const hasPins = list.rows?.[0]?.values.pin !== undefined;
   const sendRows = async (): Promise<void> => {
-    if (list.rows && (await send(listTable(list.rows, hasPins ? ['code', 'pin'] : ['code']), hasPins)))
-      list.setFile(null);
+    if (list.rows && (await send(listTable(list.rows, hasPins ? ['code', 'pin'] : ['code'])))) list.setFile(null);
   };
   return (
     <>

@@ -36,7 +36,7 @@ export function GenerateCodes({ onGenerated, onClose, ...voucher }: Props): JSX.
     setTyped(text);
     const codes = attempt.current?.count === count ? attempt.current : { count, csv: randomCodesCsv(count) };
     attempt.current = codes;
-    if (await send({ csv: codes.csv, rowOf: (line) => line })) onGenerated(codes);
+    if (await send({ body: new Blob([codes.csv], { type: 'text/csv' }), rowOf: (line) => line })) onGenerated(codes);
   };
   return (
     <Form class="dialog-form" noValidate onSend={generate}>

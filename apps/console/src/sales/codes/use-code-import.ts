@@ -1,7 +1,7 @@
 import type { Refusal, Schemas } from '@floodgate/client';
 import { useState } from 'preact/hooks';
 import { useAction } from '../../parts/action.js';
-import { bodyOf, type ListTable } from '../../spreadsheet/lists/list-table.js';
+import type { ListTable } from '../../spreadsheet/lists/list-table.js';
 
 /** The item that gets codes. */
 export interface Voucher {
@@ -15,20 +15,19 @@ export interface CodeImport {
   /** Of the last import. Its lines are those that the merchant sees. */
   result: Schemas['CodeImport'] | null;
   /** Resolves to null if the request has failed. */
-  send: (table: ListTable, hasPins?: boolean) => Promise<Schemas['CodeImport'] | null>;
+  send: (table: ListTable) => Promise<Schemas['CodeImport'] | null>;
 }
 
 /** Sends a table of codes. The same table can be sent again, because the platform skips duplicates. */
 export function useCodeImport({ saleId, item }: Voucher): CodeImport {
   const { run, isBusy, error } = useAction();
   const [result, setResult] = useState<Schemas['CodeImport'] | null>(null);
-  const send: CodeImport['send'] = async (table, hasPins = false) => {
+  const send: CodeImport['send'] = async (table) => {
     if (isBusy) return null;
     const path = { id: saleId, itemId: item.id };
     const response = await run('importCodes', {
       path,
-      query: { pin: hasPins ? 'pin' : undefined },
-      body: bodyOf(table),
+      body: table.body,
     });
     if (!response.ok) return null;
     setResult({

@@ -24,7 +24,7 @@ export const useConsequenceTexts = textsOf({
     reasons: {
       refunded: 'These buyers haven’t received anything yet.',
       partlyRefunded: 'Buyers keep any items and codes they’ve received.',
-      kept: 'Already shipped, picked up or delivered as codes.',
+      kept: 'Already shipped, picked up, delivered as codes, or paid in your shop.',
       cancelled: 'Any late payments will be refunded.',
     },
     byShop: (amount: string) => `${amount} was collected by the shop or a sales partner, who must refund it directly.`,
@@ -37,11 +37,9 @@ export const useConsequenceTexts = textsOf({
       planned: (count: number) => `Original stock: ${counted(count, 'unit')}`,
     },
     noWaves: 'Waves are only copied for products with all their stock left.',
-    stillRuns: 'This sale hasn’t ended and could still sell the same stock.',
+    stillRuns: 'The copy won’t open until this sale has ended, and gets only what’s left then.',
     waitlistRuns:
       'This sale’s waitlist can still sell the same stock. A copy with the remaining stock won’t open until it ends.',
-    copiedBefore:
-      'The remaining stock has already been copied, so another copy could sell the same units twice. Split the stock between the copies, or duplicate the latest one instead:',
     endWaitlistFirst: 'End the waitlist now. This cannot be undone.',
     unknownLeft:
       'This sale’s records were deleted, so the copy uses the original quantities. Check them before publishing.',
@@ -64,7 +62,7 @@ export const useConsequenceTexts = textsOf({
     reasons: {
       refunded: '买家尚未收到任何商品。',
       partlyRefunded: '买家保留已收到的商品和券码。',
-      kept: '商品已发货或已取货，或券码已发放。',
+      kept: '商品已发货或已取货、券码已发放，或已在店铺付款。',
       cancelled: '之后到账的款项会退回。',
     },
     byShop: (amount) => `其中 ${amount} 由店铺或销售渠道收取，须由其自行退还。`,
@@ -77,10 +75,8 @@ export const useConsequenceTexts = textsOf({
       planned: (count) => `原计划库存：${formatCount(count)} 件`,
     },
     noWaves: '只有库存全部剩余的商品才会复制分批放量计划。',
-    stillRuns: '此活动尚未结束，仍可能售出这些库存。',
+    stillRuns: '此活动结束后副本才会开售，且只获得届时剩余的库存。',
     waitlistRuns: '此活动的候补仍可能售出这些库存。候补结束前，使用剩余库存的副本不会开售。',
-    copiedBefore:
-      '剩余库存已被复制过，再次复制可能导致同一件商品重复售出。请在各副本间分配库存，或改为复制最新的副本：',
     endWaitlistFirst: '立即结束候补（无法撤销）',
     unknownLeft: '此活动的记录已删除，副本将使用原计划库存，请核对。',
   },

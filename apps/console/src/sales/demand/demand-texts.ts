@@ -53,8 +53,6 @@ export const useDemandTexts = textsOf({
     who: 'Who gets an order',
     position: (rank: number) => `Queue position ${formatCount(rank)}`,
     moreOrders: (count: number) => `…and ${formatCount(count)} more`,
-    codesMissing: (count: number) =>
-      `${counted(count, 'code')} missing. Add codes first, or those buyers will be refunded.`,
     notSelling: 'No orders are placed until the sale opens or resumes.',
     final:
       'This preview includes existing stock, and can change as buyers join or leave. Only your platform team can remove stock.',
@@ -105,7 +103,6 @@ export const useDemandTexts = textsOf({
     who: '查看分配明细',
     position: (rank) => `排位第 ${formatCount(rank)} 号`,
     moreOrders: (count) => `另有 ${formatCount(count)} 位`,
-    codesMissing: (count) => `还缺 ${formatCount(count)} 个券码。请先添加，否则相应订单会被退款。`,
     notSelling: '活动开始或恢复后才会下单。',
     final: '预览已计入现有库存，结果可能随买家加入或退出而变化。增加后只有平台可以减少库存。',
     confirm: (units) => `增加 ${formatCount(units)} 件`,

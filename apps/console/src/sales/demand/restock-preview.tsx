@@ -28,7 +28,6 @@ export function RestockPreview({ sale, dryRun: { body, result } }: Props): JSX.E
   const names = namesOf(sale.items);
   const listed = new Map(sale.items.map(({ id, price }) => [id, price.amount]));
   const added = new Map(body.items.map(({ itemId, quantity }) => [itemId, quantity]));
-  const codesMissing = result.items.reduce((sum, item) => sum + (item.codesMissing ?? 0), 0);
   const outcomes = { complete: t.winners(orderCount), truncated: t.truncated(orderCount), 'before-draw': t.beforeDraw };
   const leftText = coverage === 'complete' && !isRaffle(sale) ? t.onSale : t.available;
   const isOld = (itemId: string, { amount }: Schemas['Money']): boolean => amount < listed.get(itemId)!;
@@ -39,7 +38,6 @@ export function RestockPreview({ sale, dryRun: { body, result } }: Props): JSX.E
         {sale.state !== 'OPEN' && t.notSelling}
       </p>
       {items.some(({ itemId, price }) => isOld(itemId, price)) && <p class="notice warn">{t.pricePending}</p>}
-      {codesMissing > 0 && <p class="notice warn">{t.codesMissing(codesMissing)}</p>}
       <ul class="restock-list">
         {items.map(({ itemId, toQueue, left, price }) => (
           <li key={itemId}>

@@ -1,7 +1,8 @@
+import type { Cell } from '@floodgate/contracts/tables';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
-import type { Cell, Sheet, Workbook } from '../../spreadsheet/sheet.js';
+import type { Sheet, Workbook } from '../../spreadsheet/sheet.js';
 import { importWorkbook } from './import-harness.js';
 
 const cleanFiles = [
@@ -10,7 +11,7 @@ const cleanFiles = [
   '序号,商品名称,分类,尺码,价格(元),库存\n1,跑鞋,鞋,41,399,5\n2,跑鞋,鞋,42,399,8',
   'woocommerce-export.csv',
   'Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Price,Variant Inventory Qty,Vendor,Status\ntee,Tee,Size,S,T-S,19,4,Mia,active\ntee,,,M,T-M,19,5,,',
-].map(sampleWorkbook);
+].map((source) => sampleWorkbook(source));
 
 const sold = (workbook: Workbook) => {
   const { mayContinue, items, errors } = importWorkbook(workbook);

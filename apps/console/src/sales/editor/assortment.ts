@@ -1,6 +1,6 @@
 import type { Money, Schemas } from '@floodgate/client';
 import { productCountOf } from '@floodgate/contracts/products';
-import { amountText } from '@floodgate/contracts/tables';
+import { amountText, type Cell } from '@floodgate/contracts/tables';
 import { isSettled, openWorkbook, readingOf, sheetOf } from '../../spreadsheet/columns/opened-file.js';
 import { productLimitOf, type Product } from '../../spreadsheet/products/check.js';
 import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
@@ -12,7 +12,7 @@ import { hasReplies, productRows, termsOf } from '../../spreadsheet/products/fil
 import { textOf, withTyped, type ProductRow } from '../../spreadsheet/products/product-rows.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { fromSizeColumns } from '../../spreadsheet/products/size-columns.js';
-import type { Cell, Workbook } from '../../spreadsheet/sheet.js';
+import type { Workbook } from '../../spreadsheet/sheet.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
 
 export type SaleItem = Schemas['SaleItem'];

@@ -8,6 +8,8 @@ import { ErrorMessage } from '../../parts/error-message.js';
 import { useFirstError } from '../../parts/first-error.js';
 import { say } from '../../parts/toast.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
+import { formOfTerms, type DefaultTerms } from '../../shop/defaults-form.js';
+import { useDefaultTerms } from '../../shop/use-default-terms.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { ChangeReview } from '../consequences/change-review.js';
 import { ExtrasQuestion } from '../products/extras-question.js';
@@ -34,9 +36,9 @@ type Sale = Schemas['Sale'];
 /** A sale keeps its kind. */
 const steps = ['products', 'details', 'checkout'] as const satisfies Step[];
 
-const unchanged = (sale: Sale): SaleEdit => ({
+const unchanged = (sale: Sale, defaults: DefaultTerms): SaleEdit => ({
   opened: sale,
-  form: formOf(sale),
+  form: formOf(sale, formOfTerms(defaults)),
   assortment: {
     ...noAssortment,
     rows: rowsOfItems(sale.items),
@@ -53,10 +55,13 @@ const unchanged = (sale: Sale): SaleEdit => ({
 export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.Element {
   const { value, error, reload, isLoading } = useQuery('getAdminSale', { path: { id } });
   const [edit, setEdit] = useStoredState<SaleEdit | null>(`console sale edit ${props.me.accountId} ${id}`, null);
+  // A draft can become another type of sale, whose fields start from their defaults.
+  const defaults = useDefaultTerms(props.me);
+  if (!edit && !defaults.value) return <ErrorMessage error={defaults.error} onRetry={defaults.reload} />;
   if (!edit && (!value || isLoading)) return <ErrorMessage error={error} onRetry={reload} />;
   // A form that an earlier release has kept lacks the newer fields.
   const kept = edit && { ...edit, form: { ...formOf(edit.opened), ...edit.form } };
-  const shown = kept ?? unchanged(value!);
+  const shown = kept ?? unchanged(value!, defaults.value!);
   return (
     <WithChangeRules sale={value ?? shown.opened}>
       <Editor {...props} edit={shown} isTouched={edit !== null} onChange={setEdit} />

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useColumnTexts } from '../../spreadsheet/columns/columns-texts.js';
 import { openFile } from '../../spreadsheet/open-file.js';
+import { productHeadings } from '../../spreadsheet/products/product-columns.js';
 import { fileTypes, type FileError, type Workbook } from '../../spreadsheet/sheet.js';
 import { readTable } from '../../spreadsheet/text-file.js';
 import { useEditorTexts } from './editor-texts.js';
@@ -23,7 +24,7 @@ export function FileStep({ onOpen }: Props): JSX.Element {
     if (!file) return;
     setError(null);
     setReading(file.name);
-    const workbook = await openFile(file);
+    const workbook = await openFile(file, { headings: productHeadings });
     setReading(null);
     if (typeof workbook === 'string') setError(workbook);
     else onOpen(file.name, workbook, file);
@@ -32,7 +33,7 @@ export function FileStep({ onOpen }: Props): JSX.Element {
     const paste = ({ clipboardData, target }: ClipboardEvent): void => {
       const text = clipboardData?.getData('text/plain') ?? '';
       if (!/[\t;]/.test(text) || (target as Element).closest?.('input, textarea')) return;
-      onOpen(t.pasted, { sheets: [readTable(text, t.pasted)], encoding: null }, null);
+      onOpen(t.pasted, { sheets: [readTable(text, t.pasted, productHeadings)], encoding: null }, null);
     };
     document.addEventListener('paste', paste);
     return () => document.removeEventListener('paste', paste);

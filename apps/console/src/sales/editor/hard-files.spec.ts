@@ -31,10 +31,12 @@ const sheetOf = (text: string, ...merges: string[]): WorkSheet => ({
 
 describe('headings', () => {
   it('of two rows are read together', () => {
-    const { sold, items } = imported('pricelist-two-header-rows.xlsx', confirm);
+    const { sold, items } = imported('pricelist-two-header-rows.xlsx', { quota: 'Stock Sale' });
     expect([sold, items[0]?.listPrice?.amount]).toEqual([['Runner 12900 × 5', 'Court 9900 × 6'], 15_900]);
     for (const top of ['SKU,Name,Price,,Stock,\n,,', ',,Price,,Stock,\nSKU,Name,'])
-      expect(imported(`${top}Regular,Sale,Warehouse,Sale\nRN,Runner,159,129,400,5`, confirm).sold).toEqual([sold[0]]);
+      expect(
+        imported(`${top}Regular,Sale,Warehouse,Sale\nRN,Runner,159,129,400,5`, { quota: 'Stock Sale' }).sold,
+      ).toEqual([sold[0]]);
   });
 
   it('can have a row of hints or units below them', () => {
@@ -48,7 +50,7 @@ describe('headings', () => {
   it('with an unknown remark are asked about', () => {
     expect(importWorkbook(sampleWorkbook('Name,Price (per 100),Stock / Berlin\nMug,9,2')).open).toEqual([
       'price',
-      'columns',
+      'quota',
     ]);
   });
 });
@@ -75,6 +77,7 @@ describe('a merged cell', () => {
   it('counts for each of its rows', () => {
     const { sold, result, errors } = imported('pricelist-merged.xlsx', {
       sheets: 'Shoes',
+      price: 'Drop price',
       columns: 'yes',
     });
     expect([result, errors]).toMatchObject([{ products: 2, variants: 5, units: 24 }, []]);
@@ -92,7 +95,7 @@ describe('a merged cell', () => {
 
 describe('variants', () => {
   it('can be named in one cell', () => {
-    const { items, sold } = imported('taobao.xlsx', { price: 'SKU价格(元)', ...confirm });
+    const { items, sold } = imported('taobao.xlsx', { price: 'SKU价格(元)' });
     expect(sold).toEqual(['复古跑鞋 (黑色, 41) 49900 × 5', '复古跑鞋 (黑色, 42) 49900 × 8', '棒球帽 (白色) 7900 × 20']);
     expect(items[0]?.options?.map(({ name }) => name)).toEqual(['颜色分类', '鞋码']);
   });
@@ -162,14 +165,14 @@ describe('prices', () => {
     const { items, sold } = imported('de-preisliste.csv', confirm);
     expect(sold).toEqual(['Läufer (41) 112900 × 5', 'Läufer (42,5) 12900 × 1200', 'Fotobuch 2490 × 10']);
     expect(items.map(({ taxRate }) => taxRate)).toEqual([19, 19, 7]);
-    expect(imported('Name,Price,Qty,VAT\nMug,5,1,0.19').items[0]?.taxRate).toBe(19);
+    expect(imported('Name,Price,Qty,VAT rate\nMug,5,1,0.19').items[0]?.taxRate).toBe(19);
     const sheet = sheetOf('Name,Price,Qty,VAT\nMug,5,1,0.077');
     sheet['D2'].z = '0%';
     expect(imported(workbookOf(sheet)).items[0]?.taxRate).toBe(7.7);
   });
 
   it('without VAT get it after a question', () => {
-    const list = 'Name;Preis (netto);MwSt;Menge\nMug;8,3949;19;1\nCap;10;;1';
+    const list = 'Name;Preis (netto);MwSt-Satz;Menge\nMug;8,3949;19;1\nCap;10;;1';
     expect(imported(list, { net: 'yes' })).toMatchObject({ sold: ['Mug 999 × 1'], errors: ['3 price net'] });
     expect(imported(list, { net: 'yes' }, { taxRate: '7' }).sold[1]).toBe('Cap 1070 × 1');
     expect(

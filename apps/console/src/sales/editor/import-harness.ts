@@ -1,7 +1,9 @@
+import type { Meaning } from '../../spreadsheet/columns/column.js';
 import { hasTable, isConfirmed, readingOf, withMeaning, withSheets } from '../../spreadsheet/columns/opened-file.js';
 import { check } from '../../spreadsheet/products/check.js';
 import { termsOf } from '../../spreadsheet/products/file-rows.js';
 import { replyTo } from '../../spreadsheet/products/price-terms.js';
+import type { FileField } from '../../spreadsheet/products/product-columns.js';
 import { productLayout, type ProductFile } from '../../spreadsheet/products/product-layout.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import type { Workbook } from '../../spreadsheet/sheet.js';
@@ -13,19 +15,19 @@ type OpenQuestion = [name: string, answer: (text: string) => ProductFile];
 
 /** The open questions of the step "Columns". `columns` is the press that confirms guesses and unused columns. */
 function openQuestions(file: ProductFile, { quota }: Partial<Rules>): OpenQuestion[] {
-  const { columns, doubts } = readingOf(productLayout, file);
+  const { columns, doubts, missing } = readingOf(productLayout, file);
   const positionsOf = (names: string): number[] =>
     names.split('+').map((name) => file.workbook.sheets.findIndex((sheet) => sheet.name === name));
   if (!hasTable(productLayout, file))
     return [['sheets', (names) => withSheets(productLayout, file, positionsOf(names))]];
   const open = new Map<string, OpenQuestion[1]>();
+  const choose = (meaning: Meaning<FileField>) => (name: string) =>
+    withMeaning(productLayout, file, columns.find(({ head }) => head === name)!.at, meaning);
+  for (const field of missing) open.set(field, choose(field));
   for (const { at, head, meaning } of columns.filter(({ state }) => state === 'open'))
     if (meaning === 'rows')
       open.set(`rows ${head}`, (keys) => ({ ...file, picks: { ...file.picks, [at]: keys.split('+') } }));
-    else
-      open.set(meaning, (name) =>
-        withMeaning(productLayout, file, columns.find((one) => one.head === name)!.at, meaning),
-      );
+    else open.set(meaning, choose(meaning));
   const reply = (key: string) => (text: string) => ({ ...file, replies: { ...file.replies, [key]: text } });
   const { prices, lists, uncounted } = termsOf(file);
   for (const doubt of prices.doubts) if (!replyTo(file, doubt)) open.set(doubt.about, reply(doubt.key));

@@ -1,4 +1,3 @@
-import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
@@ -6,7 +5,8 @@ import { ErrorMessage } from '../../parts/error-message.js';
 import { useFirstError } from '../../parts/first-error.js';
 import { say } from '../../parts/toast.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
-import { useSaleDefaults } from '../../shop/use-sale-defaults.js';
+import type { DefaultTerms } from '../../shop/defaults-form.js';
+import { useDefaultTerms } from '../../shop/use-default-terms.js';
 import { SaleFields } from '../terms/sale-fields.js';
 import { errorsIn } from '../terms/sale-form.js';
 import { isMapped, type Assortment } from './assortment.js';
@@ -14,20 +14,31 @@ import { EarlierSales } from './earlier-sales.js';
 import { useEditorTexts } from './editor-texts.js';
 import { pageOf, steps, type Page, type Step } from './page-of.js';
 import { ProductsStep } from './products-step.js';
+import { shapeOf } from './sale-start.js';
 import { Steps } from './steps.js';
 import { useCreation, type Creation } from './use-creation.js';
-import { useNewSale } from './use-new-sale.js';
+import { useNewSale, useTypedSale, type TypedSale } from './use-new-sale.js';
 
 /** A new sale in four short steps. It starts from the shop's defaults, and what was typed survives a reload. */
 export function NewSalePage(props: PageProps): JSX.Element {
-  const { value: defaults, error, reload } = useSaleDefaults(props.me);
-  return defaults ? <NewSale {...props} defaults={defaults} /> : <ErrorMessage error={error} onRetry={reload} />;
+  const typed = useTypedSale(props.me);
+  const [{ form, assortment }] = typed;
+  const {
+    value: defaults,
+    error,
+    reload,
+  } = useDefaultTerms(props.me, shapeOf(form, assortment?.rules.currency ?? null));
+  return defaults ? (
+    <NewSale {...props} typed={typed} defaults={defaults} />
+  ) : (
+    <ErrorMessage error={error} onRetry={reload} />
+  );
 }
 
-function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDefaults'] }): JSX.Element {
-  const { me, place } = props;
+function NewSale({ typed, defaults, ...props }: PageProps & { typed: TypedSale; defaults: DefaultTerms }): JSX.Element {
+  const { place } = props;
   const t = useEditorTexts();
-  const sale = useNewSale(me, defaults);
+  const sale = useNewSale(typed, defaults);
   const { form, assortment } = sale;
   const creation = useCreation(sale, props, sale.clear);
   /** The steps that somebody wanted to leave with errors, once for each attempt. */

@@ -1,4 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
+import { readingOf } from '../../spreadsheet/columns/opened-file.js';
+import { productLayout } from '../../spreadsheet/products/product-layout.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
 import { currenciesOf, resultOf } from './assortment.js';
@@ -37,13 +39,23 @@ describe('the page asks', () => {
     expect([sold, items[0]?.listPrice?.amount]).toEqual([['5990 CNY × 100', '9900 CNY × 50'], 12_900]);
   });
 
-  it('before it sells at a cost price', () => {
-    expect(imported('cost-price.csv')).toMatchObject({
-      open: [],
-      sold: ['1400 EUR × 40', '2900 EUR × 10'],
-    });
-    for (const heading of ['Purchase price', 'Price (cost)', '进货价', 'Hinta'])
-      expect(imported(`Name,${heading},Qty\nMug,4,1\n`).open).toEqual(['price']);
+  it.each([
+    ...'Cost|Cost price|unit_cost|Price (cost)|Purchase price|Wholesale price|Supplier special price'.split('|'),
+    ...'Einkaufspreis|EK netto|Preis (EK)|进价|标准进价|采购单价|成本价格|Закупочная цена|Цена закупки'.split('|'),
+    ...'Себестоимость|Prix d’achat|Precio de compra|Inkoopprijs|仕入価格'.split('|'),
+  ])('for the price, and never offers a purchase price: %s', (heading) => {
+    const alone = importWorkbook(sampleWorkbook(`Name;${heading};Qty\nMug;€4.00;2`));
+    const column = readingOf(productLayout, alone.assortment.file!).columns[1]!;
+    expect([column.meaning, column.mayBe, alone.open[0]]).toEqual(['unused', undefined, 'price']);
+    expect(productLayout.mayHave!('price', column)).toBe(false);
+    const beside = imported(`Name;${heading};Retail price;Qty\nMug;€4.00;€9.00;2`);
+    expect(beside).toMatchObject({ open: [], sold: ['900 EUR × 2'], items: [{ listPrice: null }] });
+  });
+
+  it.each(['Hinta', 'Member price', 'RRP'])('before it takes the price from %s', (heading) => {
+    const list = `Name,${heading},Qty\nMug,€4,1`;
+    expect(imported(list)).toMatchObject({ open: ['price'], sold: [] });
+    expect(imported(list, { price: heading }).sold).toEqual(['400 EUR × 1']);
   });
 
   it('about a word behind a number, unless it is a numeral or means pieces', () => {
@@ -88,6 +100,11 @@ describe('the page asks', () => {
     expect(imported('zero-price.csv', {}, { isFree: true }).sold[0]).toBe('0 EUR × 40');
     expect(imported('zero-price.csv', {}, { isFree: false }).errors).toEqual(['2 price free']);
   });
+});
+
+it('a Russian price list has its prices in roubles', () => {
+  const list = 'Артикул;Наименование;Закупочная цена;Цена, руб.;Остаток\nК-1;Кружка;400,00;1 299,50 руб.;12';
+  expect(imported(list).sold).toEqual(['129950 RUB × 12']);
 });
 
 it('a format that hides decimals does not change a price', () => {

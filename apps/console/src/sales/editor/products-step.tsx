@@ -3,6 +3,7 @@ import type { PageProps } from '../../frame/page.js';
 import { Field } from '../../parts/field.js';
 import { say } from '../../parts/toast.js';
 import { openFile } from '../../spreadsheet/open-file.js';
+import { productHeadings } from '../../spreadsheet/products/product-columns.js';
 import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
 import { EarlierProducts } from '../products/earlier-products.js';
 import { ExtrasQuestion } from '../products/extras-question.js';
@@ -79,7 +80,7 @@ function ImportedProducts({ me, place, page, sale, list }: Props): JSX.Element {
     replace(opened(name, workbook), 'columns');
   };
   const readAgain = async (encoding: Encoding): Promise<void> => {
-    const workbook = await openFile(source!, { encoding });
+    const workbook = await openFile(source!, { encoding, headings: productHeadings });
     if (typeof workbook !== 'string') change(opened(file!.name, workbook));
   };
   if (page === 'file' || !file)

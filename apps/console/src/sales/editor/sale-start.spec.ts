@@ -3,9 +3,10 @@ import type { Schemas } from '@floodgate/client';
 import { check } from '../../spreadsheet/products/check.js';
 import { readTable } from '../../spreadsheet/text-file.js';
 import { withEarlierProduct } from '../products/used-again.js';
-import { fieldsOf, formErrors, itemTermsOf } from '../terms/sale-form.js';
+import { emptyForm, formErrors } from '../terms/sale-form.js';
+import type { FormValues } from '../terms/terms.js';
 import { opened, rowsOf, type Assortment, type SaleItem } from './assortment.js';
-import { firstProducts, formFrom, newProductOf, rulesFrom } from './sale-start.js';
+import { chosenTerms, firstProducts, formFrom, newProductOf, rulesFrom, shapeOf } from './sale-start.js';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const defaults: Schemas['SaleDefaults'] = {
@@ -20,22 +21,39 @@ const completed = (assortment: Assortment): Assortment => ({ ...assortment, rule
 const productsOf = (assortment: Assortment) => [...check(rowsOf(assortment), assortment.rules).products.values()];
 
 describe('the form of a new sale', () => {
-  it.each([
-    [
-      'goods',
-      { recipient: 'address', shipping: { fee: eur(490) } },
-      { kind: 'goods', deliveryNote: 'Ships on Monday' },
-    ],
-    ['pickup', { recipient: 'contact', shipping: null, payment: 'at-pickup' }, { kind: 'goods' }],
-    ['voucher', { recipient: 'none', shipping: null }, { kind: 'voucher' }],
-  ] as const)('takes the defaults that fit the kind %s', (kind, terms, item) => {
-    const form = formFrom(defaults, { kind }, 'EUR');
-    expect(fieldsOf(form)).toMatchObject(terms);
-    expect(itemTermsOf(form)).toEqual(item);
+  const terms = {
+    queue: { ...defaults, paymentWindowSeconds: 90, challenge: 'proof-of-work' as const },
+    raffle: { paymentWindowSeconds: 43_200 },
+  };
+  const details = { title: 'Drop', opensAt: '2041-03-03T10:00', closesAt: '2041-03-03T11:00' };
+  const sent = (typed: Partial<FormValues>) => chosenTerms(terms, formFrom(terms, { ...details, ...typed }, 'EUR'));
+
+  it("shows the server's defaults", () => {
+    const shown = { recipient: 'address', shipping: { fee: '4.90' }, challenge: true, paymentHours: '12' };
+    expect(formFrom(terms, {}, 'EUR')).toMatchObject(shown);
   });
 
-  it('asks for the shipping fee again if the products have another currency', () => {
-    expect(formErrors(formFrom(defaults, {}, 'CHF'), 0)).toHaveProperty('shipping');
+  it('sends only what the merchant has chosen', () => {
+    const basics = {
+      title: 'Drop',
+      opensAt: expect.any(String),
+      closesAt: expect.any(String),
+      mode: 'race',
+      firstCome: false,
+    };
+    expect(sent({})).toEqual(basics);
+    expect(sent({ shopCheckout: true })).toEqual({ ...basics, payment: 'shop' });
+    expect(sent({ challenge: false })).toEqual({ ...basics, challenge: 'none' });
+    expect(sent({ shipping: emptyForm.shipping })).toEqual({ ...basics, shipping: null });
+  });
+
+  it('asks for the defaults of its kind and currency', () => {
+    expect(shapeOf({ kind: 'pickup' }, 'CHF')).toEqual({ kind: 'goods', payment: 'at-pickup', currency: 'CHF' });
+  });
+
+  it('asks for a typed fee again if the currency changes', () => {
+    const { shipping } = formFrom(terms, {}, 'EUR');
+    expect(formErrors(formFrom(terms, { shipping }, 'CHF'), 0)).toHaveProperty('shipping');
   });
 });
 

@@ -1,25 +1,40 @@
 import type { Schemas } from '@floodgate/client';
-import { formOfDefaults } from '../../shop/defaults-form.js';
+import type { QueryOf } from '@floodgate/contracts/api';
+import { formOfTerms, type DefaultTerms } from '../../shop/defaults-form.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
-import type { SaleKind } from '../terms/form-field.js';
+import type { Terms } from '../terms/form-field.js';
+import { changedFields, emptyForm, fieldsOf, itemTermsOf } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
 import { currenciesOf, noAssortment, type Assortment } from './assortment.js';
 
 type SaleDefaults = Schemas['SaleDefaults'];
 
-/** Only shipped goods need an address. Staff at the counter need a name. */
-const recipients: Partial<Record<SaleKind, FormValues['recipient']>> = { pickup: 'contact', voucher: 'none' };
+/** What decides which defaults fit the sale. */
+export function shapeOf(typed: Partial<FormValues>, currency: string | null): Omit<QueryOf<'getDefaultTerms'>, 'type'> {
+  const form = { ...emptyForm, ...typed };
+  const { payment } = fieldsOf(form);
+  return { kind: itemTermsOf(form).kind, ...(payment && { payment }), ...(currency !== null && { currency }) };
+}
 
-/** The form of a new sale: what was typed, and for all other fields the shop's defaults or what the kind of sale needs. */
-export function formFrom(defaults: SaleDefaults, typed: Partial<FormValues>, currency: string | null): FormValues {
-  const start = formOfDefaults(defaults);
-  const recipient = recipients[typed.kind ?? start.kind] ?? start.recipient;
-  const form = { ...start, recipient, ...typed };
+/** The form of a new sale: what was typed, and the server's defaults for all other fields. */
+export function formFrom(defaults: DefaultTerms, typed: Partial<FormValues>, currency: string | null): FormValues {
+  const form = { ...formOfTerms(defaults), ...typed };
   const { shipping } = form;
   // A fee of 4.90 in euros must not become one of 4.90 in another currency.
   const isOther = currency !== null && shipping.currency !== '' && shipping.currency !== currency;
   return { ...form, shipping: { ...shipping, ...(isOther && { fee: '', freeFrom: '' }), currency: currency ?? '' } };
+}
+
+/** The terms that the merchant has chosen. The request leaves out the others, and the server fills them in. */
+export function chosenTerms(defaults: DefaultTerms, form: FormValues): Terms {
+  const { title, opensAt, closesAt, mode, firstCome, payment, recipient } = fieldsOf(form);
+  const untouched = formFrom(defaults, { kind: form.kind, mode: form.mode }, form.shipping.currency || null);
+  const changed = changedFields(untouched, form);
+  // These two terms would change the default recipient, which the form has already shown.
+  const affectsRecipient = changed.shipping || changed.onePerHousehold;
+  const basics = { title, opensAt, closesAt, mode, firstCome, ...(payment !== 'online' && { payment }) };
+  return { ...basics, ...(affectsRecipient && { recipient }), ...changed };
 }
 
 /** What a product has before somebody types into it. */

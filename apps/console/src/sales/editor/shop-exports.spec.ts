@@ -17,12 +17,11 @@ function imported(text: string, answers: ImportAnswers = {}, rules: Partial<Rule
 
 describe('the variants of a product', () => {
   it.each([
-    ['share a title', 'Token,Item,Kind of piece,Price,Qty\nX1,Coat,Short,80,3\nX2,Coat,Long,90,4\nX3,Hat,Regular,20,5'],
-    ['have no title of their own', 'Item,Cut,Price,Qty\nCoat,,,\n,Short,80,3\n,Long,90,4\nHat,,20,5'],
     [
-      'add their options to the title of their parent',
-      'name,price,qty,extra\nCoat-Short,80,3,"size=Short,eco=1"\nCoat-Long,90,4,"size=Long,eco=1"\nCoat,80,0,eco=1\nHat,20,5,eco=0',
+      'share a title',
+      'Token,Item Name,Variation Name,Price,Qty\nX1,Coat,Short,80,3\nX2,Coat,Long,90,4\nX3,Hat,Regular,20,5',
     ],
+    ['have no title of their own', 'Item,Size,Price,Qty\nCoat,,,\n,Short,80,3\n,Long,90,4\nHat,,20,5'],
     [
       'name their parent',
       'sku,name,parent_sku,size_name,price,quantity\nC,Coat,,,,\nC1,A short coat,C,Short,80,3\nC2,A long coat,C,Long,90,4\nH,Hat,,,20,5',
@@ -48,16 +47,15 @@ c,Coat,Length,Short,80,3,red; blue\nc,,,Long,90,4,\nh,Hat,Title,Default Title,20
     });
   });
 
-  it.each([
-    'TITLE,PRICE,QUANTITY,VARIATION 1 TYPE,VARIATION 1 NAME,VARIATION 1 VALUES\nCoat,80,7,Size,Size,"S,M"\nHat,20,5,,,',
-    'Title,Price,Quantity,Comes in\nCoat,80,7,"S,M"\nHat,20,5,',
-  ])('are a list below any heading: %.40s', (text) => {
+  it('are a list in one cell', () => {
+    const text =
+      'TITLE,PRICE,QUANTITY,VARIATION 1 TYPE,VARIATION 1 NAME,VARIATION 1 VALUES\nCoat,80,7,Size,Size,"S,M"\nHat,20,5,,,';
     expect(imported(text, { list: 'share' }).sold).toEqual(['Coat (S) 8000 × 4', 'Coat (M) 8000 × 3', 'Hat 2000 × 5']);
   });
 
-  it('are not told apart from a sum below them, and find their parent with any kind of blank', () => {
-    const text = 'name,price,qty,shown,extra\nBig\u00A0coat-S,80,3,Alone,size=S\nBig coat,80,0,Everywhere,\n,160,3,,';
-    expect(imported(text).sold).toEqual(['Big coat (S) 8000 × 3']);
+  it('are asked about if their column has an unknown heading', () => {
+    const { sold } = imported('Item,Cut,Price,Qty\nCoat,Short,80,3\nCoat,Long,90,4', { option: 'Cut' });
+    expect(sold).toEqual(['Coat (Short) 8000 × 3', 'Coat (Long) 9000 × 4']);
   });
 
   it('are left out with their product, and do not join another one if its row is hidden', () => {
@@ -136,18 +134,38 @@ Coat,Clothes,Y,unavailable,80,30,3,2\nMug,Kitchen,N,unavailable,9,2,4,2`);
 });
 
 it.each([
-  ['tax', '19.00', '7.00', [19, 7]],
-  ['MwSt.', '19,0000', '7,0000', [19, 7]],
-  ['USt. in %', '8,10', '2,60', [8.1, 2.6]],
-  ['tax_1', '0.2000', '0.0550', [20, 5.5]],
-  ['Tax class', 'Standard (20%)', 'Reduced (5%)', [20, 5]],
-  ['Steuersatz', '19 % MwSt.', 'steuerfrei', [19, 0]],
-  ['增值税', '１３％', '免税', [13, 0]],
-  ['Charge tax', '1', '0', [undefined, undefined]],
-  ['Tax', '4.63', '0.79', [undefined, undefined]],
-])('reads tax rates, but not flags or amounts: %s with %s and %s', (head, first, second, rates) => {
-  const { items } = imported(`name;${head};price;stock\nCap;${first};29;4\nZine;${second};12;8`);
-  expect(items.map(({ taxRate }) => taxRate)).toEqual(rates);
+  ['tax', '19.00', '7.00', [19, 7], true],
+  ['MwSt.', '19,0000', '7,0000', [19, 7], true],
+  ['tax_1', '0.2000', '0.0550', [20, 5.5], true],
+  ['USt. in %', '8,10', '2,60', [8.1, 2.6], false],
+  ['Tax class', 'Standard (20%)', 'Reduced (5%)', [20, 5], false],
+  ['Steuersatz', '19 % MwSt.', 'steuerfrei', [19, 0], false],
+  ['增值税', '１３％', '免税', [13, 0], false],
+  ['Charge tax', '1', '0', [undefined, undefined], false],
+])('reads tax rates, and asks if they could be amounts: %s with %s and %s', (head, first, second, rates, isAsked) => {
+  const text = `name;${head};price;stock\nCap;${first};29;4\nZine;${second};12;8`;
+  expect(imported(text, isAsked ? { taxRate: head } : {}).items.map(({ taxRate }) => taxRate)).toEqual(rates);
+});
+
+describe("an ERP's stock list", () => {
+  const text = `商品代码,商品名称,商品规格名称,仓库,数量,可销数,订单占用数,标准进价,最新采购价,成本价格,销售价格
+A-1\t,保温杯\t,,华东仓\t,50,42,8,21.00,22.00,21.50,69.00
+A-1\t,保温杯\t,,残次仓\t,4,3,0,21.00,22.00,21.50,69.00
+B-2\t,晴雨伞\t,,华东仓\t,18,11,7,16.50,17.00,16.80,55.00
+B-2\t,晴雨伞\t,,华南仓\t,9,9,0,16.50,17.00,16.80,55.00`;
+  const warehouses = { 'rows 仓库': '华东仓+华南仓' };
+
+  it('sells the sellable stock of the chosen warehouses at the selling price', () => {
+    expect(imported(text, warehouses)).toMatchObject({
+      sold: ['保温杯 6900 × 42', '晴雨伞 5500 × 20'],
+      items: [{ skuId: 'A-1' }, { skuId: 'B-2' }],
+      errors: [],
+    });
+  });
+
+  it('does not add up rows with different prices', () => {
+    expect(imported(text.replace(/55.00$/, '49.00'), warehouses).errors).toContain('5 skuId repeated');
+  });
 });
 
 it('does not mistake the legend of a flag for a negation', () => {

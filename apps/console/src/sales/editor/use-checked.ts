@@ -1,10 +1,10 @@
 import type { Language, Refusal } from '@floodgate/client';
+import type { Cell } from '@floodgate/contracts/tables';
 import { useMemo } from 'preact/hooks';
 import { isGeneral, reasonText } from '../../reasons/reason-text.js';
 import { check, type CellError, type Checked } from '../../spreadsheet/products/check.js';
 import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
-import type { Cell } from '../../spreadsheet/sheet.js';
 import { rowsOf, type Assortment } from './assortment.js';
 
 /** A cell that the platform refuses, although the console found no error in it. It counts until somebody changes it. */

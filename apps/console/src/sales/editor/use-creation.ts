@@ -3,12 +3,14 @@ import type { PageProps } from '../../frame/page.js';
 import { useAction, type Action } from '../../parts/action.js';
 import { useLanguage } from '../../parts/values.js';
 import { say } from '../../parts/toast.js';
+import type { DefaultTerms } from '../../shop/defaults-form.js';
 import { blocks, readLimit } from '../../spreadsheet/products/check.js';
 import { keepWarnings } from '../sale-warnings.js';
 import { itemsFrom, type Assortment } from './assortment.js';
 import { useEditorTexts } from './editor-texts.js';
-import { fieldsOf, formErrors, itemTermsOf, type FormErrors } from '../terms/sale-form.js';
+import { formErrors, itemTermsOf, type FormErrors } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
+import { chosenTerms } from './sale-start.js';
 import { refusedCells, useChecked, type CheckedRows } from './use-checked.js';
 
 /** The currency of the last sale, for lists that name none. */
@@ -25,8 +27,8 @@ export interface Creation extends Pick<Action, 'isBusy' | 'error'> {
 
 /** Creates the draft of a sale. Nothing is sent before `create` is called. */
 export function useCreation(
-  { assortment, form }: { assortment: Assortment; form: FormValues },
-  { me, place }: PageProps,
+  { assortment, form, defaults }: { assortment: Assortment; form: FormValues; defaults: DefaultTerms },
+  { place }: PageProps,
   onDone: () => void,
 ): Creation {
   const t = useEditorTexts();
@@ -38,8 +40,9 @@ export function useCreation(
   const areProductsReady =
     products.size > 0 && !errors.some(blocks) && !isTooLong && readLimit(assortment.rules.productLimit) !== undefined;
   const create: Creation['create'] = async () => {
-    const items = itemsFrom([...products.values()], itemTermsOf(form));
-    const body = { ...fieldsOf(form), merchantId: me.merchantId, items };
+    // Without the null, a note that the merchant has cleared would get its default again.
+    const items = itemsFrom([...products.values()], itemTermsOf(form)).map((item) => ({ deliveryNote: null, ...item }));
+    const body = { ...chosenTerms(defaults, form), items };
     const response = keepWarnings(await run('createSale', { body }));
     if (!response.ok) {
       const cells = refusedCells(response, list, language);

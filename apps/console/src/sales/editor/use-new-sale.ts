@@ -1,8 +1,9 @@
-import type { Schemas } from '@floodgate/client';
+import { isRaffle } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useMemo } from 'preact/hooks';
 import type { Me } from '../../frame/page.js';
 import { keysOf } from '../../parts/keys-of.js';
+import type { DefaultTerms } from '../../shop/defaults-form.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import type { FormValues } from '../terms/terms.js';
 import type { Assortment, AssortmentChange } from './assortment.js';
@@ -20,6 +21,7 @@ const nothing: Typed = { form: {}, assortment: null };
 
 export interface NewSale {
   form: FormValues;
+  defaults: DefaultTerms;
   assortment: Assortment;
   newProduct: ProductRow['values'];
   isTouched: boolean;
@@ -30,18 +32,23 @@ export interface NewSale {
   clear: () => () => void;
 }
 
+export type TypedSale = readonly [Typed, (typed: Typed) => void];
+
 /** Keeps a new sale over a reload. */
-export function useNewSale(me: Me, defaults: Schemas['SaleDefaults']): NewSale {
-  const [typed, setTyped] = useStoredState(`console new sale ${me.accountId}`, nothing);
+export const useTypedSale = (me: Me): TypedSale => useStoredState(`console new sale ${me.accountId}`, nothing);
+
+export function useNewSale([typed, setTyped]: TypedSale, terms: DefaultTerms): NewSale {
+  const defaults = isRaffle({ mode: typed.form.mode ?? 'race' }) ? terms.raffle : terms.queue;
   const update = useNewest(typed, setTyped);
   const completed = (kept: Assortment | null): Assortment => {
     const products = kept ?? firstProducts(defaults, lastCurrency());
     return { ...products, rules: rulesFrom(defaults, products) };
   };
   const assortment = useMemo(() => completed(typed.assortment), [typed.assortment, defaults]);
-  const form = formFrom(defaults, typed.form, assortment.rules.currency);
+  const form = formFrom(terms, typed.form, assortment.rules.currency);
   return {
     form,
+    defaults: terms,
     assortment,
     newProduct: newProductOf(defaults),
     isTouched: typed.assortment !== null || Object.keys(typed.form).length > 0,

@@ -6,6 +6,7 @@ import type { Product } from '../../spreadsheet/products/check.js';
 import { needsReview, suggestedPriceRise, type PriceRise } from '../consequences/change-review.js';
 import { keepWarnings } from '../sale-warnings.js';
 import { conflictOf, isNewer, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
+import { withRemovals } from './with-removals.js';
 
 type Sale = Schemas['Sale'];
 
@@ -31,7 +32,12 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
     if (isSure) setReview(null);
     const patch = patchOf(edit, products, newest);
     const send = (dryRun?: true) =>
-      run('updateSale', { path, query: { dryRun, priceRise, version: newest.version }, body: patch });
+      run('updateSale', {
+        path,
+        // The review has named any imports that the change removes.
+        query: { dryRun, priceRise, version: newest.version, ...(isSure && { discardImports: true }) },
+        body: withRemovals(patch, newest),
+      });
     const tried = isSure ? null : await send(true);
     const suggested = tried?.ok && !priceRise && suggestedPriceRise(tried.value, newest);
     if (suggested) return save(newest, false, suggested);

@@ -1,4 +1,4 @@
-import { accountsInValue, lineOfAccount } from '@floodgate/contracts/tables';
+import { accountLayout, accountsInValue, lineOfAccount } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../../parts/confirm.js';
@@ -7,7 +7,6 @@ import { linesIn } from '../../parts/typed.js';
 import { rowList } from '../../spreadsheet/columns/question.js';
 import { accountsIn, typedAccounts } from '../../spreadsheet/lists/accounts.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
-import { accountLayout } from '../../spreadsheet/lists/list-layouts.js';
 import { useAudienceTexts } from './audience-texts.js';
 import { useFixed } from './fixed-fields.js';
 

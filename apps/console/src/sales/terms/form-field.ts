@@ -40,11 +40,11 @@ export interface FormField<Value> {
   isRare?: boolean;
   /** No longer offered. It appears only where it is already set, so that it can be turned off. */
   isRetired?: boolean;
-  /** Only sales of these kinds have it. The others send its empty value. */
+  /** Only sales of these kinds have it. The others don't send it. */
   kinds?: readonly SaleKind[];
   /** Only sales of these types have it. The others send `otherwise`, if there is such a value. */
   only?: { types: readonly SaleType[]; otherwise?: Value };
-  /** Its value in a new sale. */
+  /** Its value if it is not set. A new sale starts from the server's defaults. */
   empty: Value;
   read: (sale: Sale) => Value;
   /** @param value has no error. @param before what the fields above it send */

@@ -8,7 +8,8 @@ import { roundsOf, withUsualTimes } from './usual-times.js';
 
 const nowMs = Date.parse('2030-01-01T09:00:00Z');
 const at = (minutes: number): string => localTime(new Date(nowMs + minutes * 60_000).toISOString());
-const form: FormValues = { ...emptyForm, title: ' Autumn ', opensAt: at(60), closesAt: at(120) };
+const start = { ...emptyForm, paymentMinutes: '10', winnersHours: '12', paymentHours: '12', unpaidReservations: '3' };
+const form: FormValues = { ...start, title: ' Autumn ', opensAt: at(60), closesAt: at(120) };
 const pickup = { kind: 'pickup', collectBy: at(600) } as const;
 const raffle = { mode: 'lottery', entriesCloseAt: at(90) } as const;
 
@@ -74,7 +75,7 @@ describe('the form of a sale', () => {
 describe('the form of a raffle', () => {
   const hours = (count: number): string => at(60 + count * 60);
   const typed = (...changes: Partial<FormValues>[]): FormValues =>
-    changes.reduce<FormValues>((before, change) => withUsualTimes(before, { ...before, ...change }), emptyForm);
+    changes.reduce<FormValues>((before, change) => withUsualTimes(before, { ...before, ...change }), start);
 
   it('sends nothing that a raffle refuses, also if it was a race before', () => {
     const race = { ...form, dayWaitlist: true, lateOrders: true };
@@ -156,7 +157,10 @@ it('a first-come sale sends nothing that needs a queue, and a draft can get its 
 it.each(changes)('the form reads from a sale what it has sent: %j', (change) => {
   const values = { ...form, title: 'Autumn', ...change };
   expect(
-    formOf({ ...fieldsOf(values), items: [{ ...itemTermsOf(values), price: { currency: '' } }] } as unknown as Sale),
+    formOf(
+      { ...fieldsOf(values), items: [{ ...itemTermsOf(values), price: { currency: '' } }] } as unknown as Sale,
+      start,
+    ),
   ).toEqual(values);
 });
 

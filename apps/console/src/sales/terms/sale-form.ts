@@ -32,18 +32,18 @@ function sentBy<Name extends FieldName>(
   values: FormValues,
   before: Partial<Terms>,
 ): Partial<Terms> {
-  const { only, empty, send } = formFields[name];
-  const typed = hasField(values, name) ? value : empty;
+  const { only, send } = formFields[name];
+  const typed = hasField(values, name) ? value : undefined;
   const sent = isIn(values.mode, name) ? typed : only?.otherwise;
   return sent === undefined ? {} : send(sent, before);
 }
 
 export const emptyForm = formWith((name) => formFields[name].empty);
 
-/** The form of an existing sale. */
-export function formOf(sale: Sale): FormValues {
+/** The form of an existing sale. @param others for the fields that it would have as another type of sale */
+export function formOf(sale: Sale, others = emptyForm): FormValues {
   const type = { mode: typeOf(sale), kind: kindOf(sale) };
-  return formWith((name) => (hasField(type, name) ? formFields[name].read(sale) : formFields[name].empty));
+  return formWith((name) => (hasField(type, name) ? formFields[name].read(sale) : others[name]));
 }
 
 const collectLaterMaxMs = 90 * 86_400_000;

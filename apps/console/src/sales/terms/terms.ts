@@ -78,7 +78,6 @@ const rows = {
     ...limit('unpaidReservations'),
     isRare: true,
     only: { types: races, otherwise: '' },
-    empty: '3',
     error: (text) => wholeNumber(text) ?? (Number(text) > 100 ? 'over-hundred' : null),
     fact: ({ limits }, t) => [t.unpaid, limits.unpaidReservations ?? t.noLimit],
   }),
@@ -87,7 +86,7 @@ const rows = {
     isRare: true,
     only: { types: races },
     kinds: paidOnline,
-    empty: '10',
+    empty: '',
     read: (sale) => String(Math.max(1, Math.round(sale.paymentWindowSeconds / 60))),
     send: (text) => ({ paymentWindowSeconds: Number(text) * 60 }),
     error: (text) => required(text) ?? (Number(text) > 1_440 ? 'no-number' : wholeNumber(text)),
@@ -96,13 +95,12 @@ const rows = {
       collectBy ? t.atPickup : windowText(winnersWindowSeconds || paymentWindowSeconds, language),
     ],
   }),
-  // A pickup sale sends the usual value too, which keeps its waitlist running towards the last pickup time.
   winnersHours: field<string>({
     input: 'count',
     isRare: true,
     only: { types: ['race'], otherwise: '' },
     kinds: paidOnline,
-    empty: '12',
+    empty: '',
     read: ({ winnersWindowSeconds }) => (winnersWindowSeconds ? hoursOf(winnersWindowSeconds) : ''),
     send: (text) => ({ winnersWindowSeconds: secondsOf(text) || null }),
     error: (text) => (text.trim() === '' || isHours(text) ? null : 'no-hours'),
@@ -124,11 +122,10 @@ const rows = {
       waitlistEndsAt ? timeText(waitlistEndsAt, language) : null,
     ],
   }),
-  // Winners may get their mail at night.
   paymentHours: field<string>({
     input: 'count',
     only: { types: ['lottery'] },
-    empty: '12',
+    empty: '',
     read: paymentHoursOf,
     send: (text) => ({ paymentWindowSeconds: secondsOf(text) }),
     error: (text) => required(text) ?? (isHours(text) ? null : 'no-hours'),
@@ -144,7 +141,7 @@ const rows = {
   }),
   recipient: field<Schemas['RecipientKind']>({
     input: 'choice',
-    empty: 'address',
+    empty: 'none',
     read: ({ recipient = 'none' }) => recipient,
     send: (recipient) => ({ recipient }),
     fact: ({ recipient = 'none' }, t) => [t.recipient, t.recipients[recipient]],
@@ -196,9 +193,9 @@ const rows = {
   }),
   attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true, isRetired: true }),
   totalAttemptsPerMinute: field({ ...limit('totalAttemptsPerMinute'), isRare: true, isRetired: true }),
+  shopCheckout: field({ ...toggle('payment', 'shop', 'online'), kinds: paidOnline }),
   retry: field({
     ...toggle('afterDecline', 'retry', 'release'),
-    empty: true,
     only: { types: races },
     kinds: paidOnline,
   }),
@@ -213,8 +210,7 @@ const rows = {
     only: { types: races, otherwise: false },
     kinds: paidOnline,
   }),
-  challenge: field({ ...toggle('challenge', 'proof-of-work', 'none'), isRare: false, empty: true }),
-  allCodes: field({ ...toggle('codes', 'all', null), kinds: ['voucher', 'mixed'] }),
+  challenge: field({ ...toggle('challenge', 'proof-of-work', 'none'), isRare: false }),
 };
 
 export type FieldName = keyof typeof rows;
@@ -230,6 +226,7 @@ export const shownAs: Readonly<
 > = {
   ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
   imageUrl: 'text',
+  leftoversFrom: 'text',
   opensAt: 'time',
   closesAt: 'time',
   collectBy: 'time',

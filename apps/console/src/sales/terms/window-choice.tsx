@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Choice } from './choice.js';
 import { useFixed } from './fixed-fields.js';
-import { formFields, type FormValues } from './terms.js';
+import type { FormValues } from './terms.js';
 import { useTermTexts } from './terms-texts.js';
 
 interface Props {
@@ -10,12 +10,15 @@ interface Props {
   onChange: (values: FormValues) => void;
 }
 
+/** The length that the long option offers in a sale without a winners' window. */
+const offeredHours = '12';
+
 /** Turns the winners' window on or off. The length of each window is under "More settings". */
 export function WindowChoice({ values, onChange }: Props): JSX.Element {
   const t = useTermTexts().window;
   const hours = values.winnersHours.trim();
   // Switching back restores the merchant's own length.
-  const lastHours = useRef(formFields.winnersHours.empty);
+  const lastHours = useRef(offeredHours);
   if (hours !== '') lastHours.current = hours;
   return (
     <fieldset class="lockable" disabled={useFixed().field('winnersHours')} role="presentation">

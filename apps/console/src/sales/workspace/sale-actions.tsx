@@ -1,5 +1,6 @@
 import type { OperationName } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { may } from '../../frame/may.js';
 import { addressOf, placeAt } from '../../frame/place.js';
 import { useLiveTexts } from '../../live/live-texts.js';
@@ -95,19 +96,28 @@ function WallLink({ sale }: SaleProps): JSX.Element {
 
 function Delete({ sale: { id, title }, place }: SaleProps): JSX.Element {
   const t = useSalesTexts();
+  const [hasImports, setHasImports] = useState(false);
+  const [discardImports, setDiscardImports] = useState(false);
   return (
     <Confirm
       title={t.deleteTitle(title)}
       action={t.delete}
       isDangerous
       onConfirm={async (run) => {
-        const response = await run('deleteSale', { path: { id } });
+        const response = await run('deleteSale', { path: { id }, query: discardImports ? { discardImports } : {} });
         if (response.ok) place.go([]);
+        else if (response.reason === 'draft-has-imports') setHasImports(true);
         return response;
       }}
       done={t.deleted}
     >
       <p>{t.deleteHint}</p>
+      {hasImports && (
+        <label class="check">
+          <input type="checkbox" checked={discardImports} onChange={() => setDiscardImports(!discardImports)} />
+          <span>{t.deleteImports}</span>
+        </label>
+      )}
     </Confirm>
   );
 }

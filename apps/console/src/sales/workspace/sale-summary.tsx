@@ -71,10 +71,12 @@ function useExtras(sale: Sale): FactRow {
 const modeChips = { test: 'warn', live: 'good', unknown: 'muted' } as const;
 
 /** Who takes the money, and whether it's real. Buyers who pay at pickup need no provider. */
-function useProviders({ collectBy, purgedAt, items }: Sale): FactRow {
+function useProviders({ collectBy, payment, purgedAt, items }: Sale): FactRow {
   const t = useWorkspaceTexts();
   const currency = items[0]?.price.currency;
-  const { value, error } = useQuery('listConfiguredProviders', !collectBy && !purgedAt && { query: { currency } });
+  const isPaidHere = !collectBy && payment !== 'shop';
+  const { value, error } = useQuery('listConfiguredProviders', isPaidHere && !purgedAt && { query: { currency } });
+  if (payment === 'shop') return [t.payments, t.ownCheckout];
   if (!value) return [t.payments, error && t.providersUnknown];
   const providers = value.items.map(({ provider, mode }) => (
     <div key={provider} class="payment-provider" data-mode={mode}>

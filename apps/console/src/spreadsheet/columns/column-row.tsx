@@ -23,6 +23,17 @@ export interface RowProps<Field extends ColumnName> {
   children?: ComponentChildren;
 }
 
+export const examplesOf = ({ samples }: Column<string>): string =>
+  [...new Set(samples)].slice(0, valuesShown).join(' · ').slice(0, 200);
+
+/** A row that moves to the other list loses the focus. If another field has it by then, somebody is typing there. */
+export function refocusColumn(at: number): void {
+  requestAnimationFrame(() => {
+    if (document.activeElement === document.body)
+      document.querySelector<HTMLElement>(`[data-column="${at}"] select`)?.focus();
+  });
+}
+
 /** A column: its heading, some of its values, and what it is taken for. */
 export function ColumnRow<Field extends ColumnName>(props: RowProps<Field>): JSX.Element {
   const { layout, file, column, alias, onChange, children } = props;
@@ -39,11 +50,7 @@ export function ColumnRow<Field extends ColumnName>(props: RowProps<Field>): JSX
   const choose = (value: string): void => {
     const next = withMeaning(layout, file, at, value === 'alias' ? alias!.of : (value as Meaning<Field>));
     onChange(alias && [value, shown].includes('alias') ? alias.set(next, value === 'alias') : next);
-    // A row that moves to the other list loses the focus. If another field has it by then, somebody is typing there.
-    requestAnimationFrame(() => {
-      if (document.activeElement === document.body)
-        document.querySelector<HTMLElement>(`[data-column="${at}"] select`)?.focus();
-    });
+    refocusColumn(at);
   };
   const names = new Map(Object.entries(t.groups));
   const doubt = warning ? t.warnings[warning].label : mayBe && t.mayBe(t.meanings[mayBe]);
@@ -54,7 +61,7 @@ export function ColumnRow<Field extends ColumnName>(props: RowProps<Field>): JSX
         {meaning === 'unused'
           ? doubt && state !== 'chosen' && <span class="chip warn">{doubt}</span>
           : state === 'guessed' && <span class="chip warn">{t.guessed}</span>}
-        <samp class="values">{[...new Set(column.samples)].slice(0, valuesShown).join(' · ').slice(0, 200)}</samp>
+        <samp class="values">{examplesOf(column)}</samp>
       </div>
       <select aria-label={t.meaning(name)} value={shown} onChange={(event) => choose(event.currentTarget.value)}>
         <Options of={offered} />

@@ -1,5 +1,5 @@
+import { accountLayout, codeLayout, courierLayout } from '@floodgate/contracts/tables';
 import { describe, expect, it } from '@jest/globals';
-import { accountLayout, codeLayout, courierLayout } from '../lists/list-layouts.js';
 import { productLayout } from '../products/product-layout.js';
 import { sampleWorkbook } from '../samples/read-sample.js';
 import type { Layout } from './layout.js';
@@ -24,14 +24,8 @@ describe('an ignored product column', () => {
     ['是否预售', '否|是', 'flags'],
     ['Backorders', 'yes|no|notify', 'flags'],
     ['Condition', 'new|used', 'flags'],
-    ['Satz', '19,00|7,00', 'tax'],
-    ['Rate', '0.2|0.05', 'tax'],
-    ['Levy', '8.875%|8.875%', 'tax'],
-    ['开票点数', '13|9', 'tax'],
     ['Tax class', '|reduced-rate', 'tax'],
     ['Tax rules ID', '1|2', 'tax'],
-    ['Steuer', '1|2', 'tax'],
-    ['Tax', '4.63|19.00|0.79', 'tax'],
     ['Tax - City (8.5%)', 'Y|Y', 'tax'],
     ['Licence key', 'K7PM-2XQD|9HTA-44BC', 'codes'],
     ['Seriennummer', '40012345|40012399', 'codes'],
@@ -47,8 +41,6 @@ describe('an ignored product column', () => {
     ['Variant Taxable', 'TRUE|TRUE'],
     ['Tax class', '|parent'],
     ['Weight', '19|7'],
-    ['Margin', '20%|10%'],
-    ['Fabric', '20% wool|5% silk'],
     ['Variant Grams', '1200|1500'],
     ['Variant Barcode', '4006381333931|4006381333948'],
     ['Herstellernummer', 'HX-100|HX-200'],

@@ -1,7 +1,7 @@
-import { ColumnProfile } from '@floodgate/contracts/tables';
+import { ColumnProfile, wordsOf } from '@floodgate/contracts/tables';
 import { shownText, type SheetRow } from '../sheet.js';
 import { isFree, type Column } from './column.js';
-import { wordsOf, type Layout } from './layout.js';
+import type { Layout } from './layout.js';
 
 const totalLabel = /^(?:(?:sub)?total|sum(?:me)?|gesamt|[合总小]计)[:：]?$/i;
 
@@ -27,7 +27,7 @@ export function warnAboutIgnored<Field extends string>(
     const cells: string[] = [];
     for (const row of rows) {
       const text = textAt(row, column.at);
-      if (text === '' ? !isComplete(row) : text === column.head || others.isHandled?.(column.head, text)) continue;
+      if (text === '' ? !isComplete(row) : text === column.head || others.isVoid?.(column.head, text)) continue;
       cells.push(text);
       profile.add(text);
     }

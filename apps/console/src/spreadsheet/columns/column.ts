@@ -1,3 +1,5 @@
+import type { Verdict } from '@floodgate/contracts/tables';
+
 /** A column that has values. */
 export interface FilledColumn {
   at: number;
@@ -35,9 +37,6 @@ export function assign<Field extends string>(
   column.meaning = meaning;
   column.state = state;
 }
-
-/** `doubtful`: something speaks against these rows, but only the merchant knows. */
-export type Verdict = 'kept' | 'dropped' | 'doubtful' | 'unknown';
 
 /** The rows that have the same value in a column. */
 export interface RowGroup {

@@ -1,10 +1,10 @@
+import { rowsAboveMax } from '@floodgate/contracts/tables';
 import type { ComponentChildren, JSX } from 'preact';
 import { Select } from '../../parts/field.js';
 import { encodings, placeOf, shownText, type Encoding } from '../sheet.js';
-import { ColumnRow, type RowProps } from './column-row.js';
+import { ColumnRow, examplesOf, refocusColumn, type RowProps } from './column-row.js';
 import { useColumnTexts, type ColumnName } from './columns-texts.js';
-import { rowsAboveMax } from './header.js';
-import { hasTable, isConfirmed, readingOf, sheetOf, withHeaderAt, withSheets } from './opened-file.js';
+import { hasTable, isConfirmed, readingOf, sheetOf, withHeaderAt, withMeaning, withSheets } from './opened-file.js';
 import { PickQuestion, Question, rowList } from './question.js';
 
 const examplesShown = 3;
@@ -32,11 +32,11 @@ export function ColumnsStep<Field extends ColumnName>(props: Props<Field>): JSX.
       <TableQuestions {...props} />
       {hasTable(layout, file) && (
         <>
-          {(columns.length === 0 ? [t.noRows] : missing.map((field) => t.missing(t.meanings[field]))).map((text) => (
-            <p key={text} class="notice warn">
-              {text}
-            </p>
-          ))}
+          {columns.length === 0 ? (
+            <p class="notice warn">{t.noRows}</p>
+          ) : (
+            missing.map((field) => <MissingColumn {...props} key={field} field={field} />)
+          )}
           {sizes.length > 0 && <p class="notice">{t.sizes(sizes, sums)}</p>}
           {used.length > 0 && (
             <section class="column-list">
@@ -60,6 +60,22 @@ export function ColumnsStep<Field extends ColumnName>(props: Props<Field>): JSX.
       {hasTable(layout, file) && <Confirmation {...props} />}
     </div>
   );
+}
+
+/** Asks which column has a required field, because no heading says it. */
+function MissingColumn<Field extends ColumnName>(props: Props<Field> & { field: Field }): JSX.Element {
+  const { layout, file, field, onChange } = props;
+  const t = useColumnTexts();
+  const title = t.missing(t.meanings[field]);
+  const choices = readingOf(layout, file)
+    .columns.filter((column) => column.meaning === 'unused' && layout.mayHave?.(field, column))
+    .map((column) => ({ value: column.at, text: column.head || t.column(column.at + 1), detail: examplesOf(column) }));
+  if (choices.length === 0) return <p class="notice warn">{title}</p>;
+  const choose = (at: number): void => {
+    onChange(withMeaning(layout, file, at, field));
+    refocusColumn(at);
+  };
+  return <Question about={field} title={title} choices={choices} answer={undefined} onAnswer={choose} />;
 }
 
 /** Asks which sheets and rows are the table, if the file does not show it. */
@@ -193,7 +209,7 @@ function FileSettings<Field extends ColumnName>({ layout, file, onChange, onEnco
           onChoose={(at) => onChange(withHeaderAt(file, at))}
         />
       )}
-      {workbook.encoding && workbook.encoding !== 'utf-8' && onEncoding && (
+      {workbook.encoding && onEncoding && (
         <Select
           label={t.encoding}
           hint={t.encodingHint}

@@ -1,6 +1,6 @@
+import { hasWord, isNamed, namedHeaderAt, scoreOf } from '@floodgate/contracts/tables';
 import type { Sheet, SheetRow } from '../sheet.js';
-import { namedHeaderAt, scoreOf } from './header.js';
-import { hasWord, isNamed, type Layout } from './layout.js';
+import type { Layout } from './layout.js';
 
 /** What templates write below their headings. */
 const hint =
@@ -18,7 +18,8 @@ export function joinHeadings<Field extends string>(layout: Layout<Field>, sheet:
   const { rows } = sheet;
   const isSecond = found > 0 && (hasSubheadings(rows[found - 1]!, rows[found]) || isGroupRow(layout, rows, found - 1));
   const start = isSecond ? found - 1 : found;
-  const hasTwo = isSecond || hasSubheadings(rows[found]!, rows[found + 1]);
+  const isFirst = isGroupRow(layout, rows, found) && scoreOf(layout, rows[found + 1]!) >= 200;
+  const hasTwo = isSecond || isFirst || hasSubheadings(rows[found]!, rows[found + 1]);
   let heads = hasTwo ? joined(layout, rows[start]!, rows[start + 1]!) : textsOf(rows[start]);
   let end = start + (hasTwo ? 2 : 1);
   const hints: number[] = [];

@@ -1,9 +1,9 @@
+import { accountLayout, codeLayout, courierLayout, headingsIn } from '@floodgate/contracts/tables';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { accountLayout, codeLayout, courierLayout } from '../lists/list-layouts.js';
 import { productLayout } from '../products/product-layout.js';
 import type { Sheet } from '../sheet.js';
-import { headingsIn, type Layout } from './layout.js';
+import type { Layout } from './layout.js';
 import { isSettled, openWorkbook, readingOf, withMeaning } from './opened-file.js';
 
 const sheetOf = (heads: readonly string[]): Sheet => ({

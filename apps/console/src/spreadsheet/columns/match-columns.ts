@@ -1,7 +1,8 @@
+import { hasWord, headingOf, headingsIn, isNamed, type FieldRule } from '@floodgate/contracts/tables';
 import type { Sheet } from '../sheet.js';
 import { assign, isFree, type Column, type FilledColumn, type Meaning } from './column.js';
-import { filledColumns } from './header.js';
-import { hasWord, headingOf, headingsIn, isNamed, type FieldRule, type Layout } from './layout.js';
+import { filledColumns } from './filled-columns.js';
+import type { Layout } from './layout.js';
 
 /** Gives each column the field that fits best. @param chosen what the merchant has said, by column */
 export function matchColumns<Field extends string>(
@@ -11,7 +12,6 @@ export function matchColumns<Field extends string>(
   chosen: Readonly<Record<number, Meaning<Field>>> = {},
   width = Infinity,
 ): Column<Field>[] {
-  const { fields, rules } = layout;
   const columns = filledColumns(sheet, headerAt)
     .filter(({ at }) => at < width)
     .map((one): Column<Field> => ({
@@ -19,16 +19,8 @@ export function matchColumns<Field extends string>(
       meaning: chosen[one.at] ?? 'unused',
       state: chosen[one.at] ? 'chosen' : 'known',
     }));
-  const named = new Map(columns.map((one) => [one, fields.filter((field) => isNamed(rules[field], one.head))]));
-  const has = (field: Field): boolean => columns.some(({ meaning }) => meaning === field);
-  for (const field of fields)
-    if (rules[field].isRepeated || !has(field)) matchField(layout, field, columns.filter(isFree), named);
-  layout.refine?.(columns, sheet.rows.slice(headerAt + 1));
-  for (const field of fields.filter((one) => rules[one].need && !has(one))) {
-    const [first, ...others] = columns.filter((one) => isFree(one) && hasCellsOf(rules[field], one));
-    if (first && others.length === 0) assign(first, field, columns.length === 1 ? 'known' : 'open');
-    else if (first && rules[field].need === 'wanted') for (const one of [first, ...others]) one.mayBe ??= field;
-  }
+  if (layout.match) layout.match(columns, sheet.rows.slice(headerAt + 1));
+  else matchList(layout, columns);
   return columns;
 }
 
@@ -45,62 +37,43 @@ export function fieldColumns<Field extends string>(
   return found;
 }
 
-/** @param named for each column, the fields that its heading names */
-function matchField<Field extends string>(
-  layout: Layout<Field>,
-  field: Field,
-  free: readonly Column<Field>[],
-  named: ReadonlyMap<Column<Field>, readonly Field[]>,
-): void {
-  const rule = layout.rules[field];
-  const hasName = (one: Column<Field>): boolean => named.get(one)!.includes(field);
-  // Wrong cells of a required field are marked later. Those of another field may go unnoticed.
-  const isPlain = (one: Column<Field>): boolean =>
-    hasName(one) && !rule.remarks?.test(one.head) && (rule.need === 'required' || hasCellsOf(rule, one));
-  const fitting = free.filter((one) => hasName(one) || (named.get(one)!.length === 0 && mayFit(rule, one)));
-  if (rule.isRepeated) return fitting.forEach((one) => assign(one, field, 'known'));
-  let best: readonly Column<Field>[];
-  let rivals = fitting;
-  if (rule.isCostly) {
-    const most = Math.max(...fitting.map(({ filled }) => filled));
-    const ranks = fitting.map((one) => rankOf(rule, one, isPlain(one) && named.get(one)!.length === 1, most));
-    // In other lists, the merchant need not look at the unused columns.
-    best = layout.others.confirmsAll ? fitting.filter((_, at) => ranks[at] === Math.max(...ranks)) : fitting;
-  } else {
-    if (fitting.some(hasName)) rivals = withHeadings(rule.headings, fitting);
-    best = rivals.slice(0, 1);
+function matchList<Field extends string>({ fields, rules }: Layout<Field>, columns: readonly Column<Field>[]): void {
+  const lacks = (field: Field): boolean => !columns.some(({ meaning }) => meaning === field);
+  const isUnknown = ({ head }: FilledColumn): boolean => !fields.some((field) => isNamed(rules[field], head));
+  for (const field of fields.filter(lacks)) {
+    const rule = rules[field];
+    const fitting = columns.filter(
+      (one) => isFree(one) && (isNamed(rule, one.head) || (isUnknown(one) && mayFit(rule, one))),
+    );
+    const named = withHeadings(rule.headings, fitting);
+    const rivals = rule.isCostly || named.length === 0 ? fitting : named;
+    for (const one of rivals) one.mayBe ??= field;
+    const best = rule.isCostly ? rivals : rivals.slice(0, 1);
+    for (const one of best) {
+      // Wrong cells of a required field are marked later. Those of another field may go unnoticed.
+      const isPlain = named.includes(one) && (rule.need === 'required' || hasCellsOf(rule, one));
+      const isGuess = rule.isCostly && !isPlain && columns.length > 1;
+      assign(one, field, best.length > 1 ? 'open' : isGuess ? 'guessed' : 'known');
+    }
   }
-  if (best.length === 0)
-    best = withHeadings(rule.fallbacks, free)
-      .filter(({ samples }) => samples.every((text) => rule.fallbackCells?.test(text) ?? true))
-      .slice(0, 1);
-  for (const one of rivals) one.mayBe ??= field;
-  for (const one of best) {
-    const isOpen = best.length > 1 || rule.doubts?.test(one.head);
-    assign(one, field, isOpen ? 'open' : rule.isCostly && !isPlain(one) && named.size > 1 ? 'guessed' : 'known');
+  for (const field of fields.filter((one) => rules[one].need && lacks(one))) {
+    const [first, ...others] = columns.filter((one) => isFree(one) && hasCellsOf(rules[field], one));
+    if (first && others.length === 0) assign(first, field, columns.length === 1 ? 'known' : 'open');
+    else if (first && rules[field].need === 'wanted') for (const one of [first, ...others]) one.mayBe ??= field;
   }
 }
 
-/** How likely a column has a field. @param isSure its heading names only this field @param most cells that a rival fills */
-function rankOf(rule: FieldRule, column: FilledColumn, isSure: boolean, most: number): number {
-  const { doubts, prefers, avoids } = rule;
-  const { head, filled } = column;
-  if (doubts?.test(head) || !hasCellsOf(rule, column)) return 0;
-  const rank = filled * 2 < most ? 2 : isSure || prefers?.test(head) ? 6 : 4;
-  return avoids?.test(head) ? rank - 1 : rank;
-}
-
-const withHeadings = <One extends FilledColumn>(list: string | undefined, columns: readonly One[]): One[] => {
+/** The columns with one of these headings, in the order of the list. */
+export function withHeadings<One extends FilledColumn>(list: string | undefined, columns: readonly One[]): One[] {
   const names = headingsIn(list);
   const placeOf = ({ head }: One): number => names.indexOf(headingOf(head));
   return columns.filter((one) => placeOf(one) >= 0).toSorted((a, b) => placeOf(a) - placeOf(b));
-};
+}
 
 const mayFit = (rule: FieldRule, column: FilledColumn): boolean =>
   hasCellsOf(rule, column) &&
-  column.samples.some((text) => rule.someCell?.test(text) ?? true) &&
   (hasWord(rule, column.head) ||
     (!rule.otherWords?.test(column.head) && column.samples.some((text) => rule.signs?.test(text))));
 
-const hasCellsOf = ({ cells }: FieldRule, { samples }: FilledColumn): boolean =>
+export const hasCellsOf = ({ cells }: FieldRule, { samples }: FilledColumn): boolean =>
   cells === undefined || samples.filter((text) => cells.test(text)).length * 3 >= samples.length;

@@ -1,7 +1,7 @@
-import type { Cell, Sheet, SheetRow, Workbook } from '../sheet.js';
+import { findHeader, rowsAboveMax, scoreOf, type Cell, type Header } from '@floodgate/contracts/tables';
+import type { Sheet, SheetRow, Workbook } from '../sheet.js';
 import type { Column, Meaning } from './column.js';
 import { warnAboutIgnored } from './column-warnings.js';
-import { findHeader, rowsAboveMax, scoreOf, type Header } from './header.js';
 import { joinHeadings } from './heading-rows.js';
 import type { Layout } from './layout.js';
 import { fieldColumns, matchColumns } from './match-columns.js';

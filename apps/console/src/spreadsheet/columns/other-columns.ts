@@ -1,7 +1,8 @@
+import { isFlag, isStatus, mayNameState, wordsOf } from '@floodgate/contracts/tables';
 import type { SheetRow } from '../sheet.js';
-import { wordsOf, type Layout, type OtherColumns } from './layout.js';
+import type { Layout, OtherColumns } from './layout.js';
 import { assign, isFree, type Column, type RowGroup } from './column.js';
-import { groupRows, groupsMax, isFlag, isStatus, mayNameState } from './row-groups.js';
+import { groupRows, groupsMax } from './row-groups.js';
 
 /**
  * Finds out for each column without a field whether it decides about rows, and whether the merchant must look at it.

@@ -1,7 +1,6 @@
-import { columnName } from '@floodgate/contracts/tables';
+import { columnName, findHeader, headingOf, namedHeaderAt } from '@floodgate/contracts/tables';
 import { placeOf, type Sheet, type SheetRow } from '../sheet.js';
-import { findHeader, namedHeaderAt } from './header.js';
-import { headingOf, type Layout } from './layout.js';
+import type { Layout } from './layout.js';
 import { fieldColumns, matchColumns } from './match-columns.js';
 
 /** The positions of the sheets that have such a list. The sheet that is being read is always one of them. */

@@ -17,17 +17,13 @@ export interface AccountRows {
   refused: number[];
 }
 
-/** So many values show what the column contains. */
-const learned = 500;
-
 /** Reads the rows of a file. */
 export function accountsIn(rows: readonly FieldRow<'account'>[]): AccountRows {
   const cells = rows.map(({ number, values }) => ({
     number,
     accounts: accountsInValue(cellText(exactText(values.account ?? ''))),
   }));
-  const column = new ColumnCheck('account');
-  column.learn(cells.slice(0, learned).flatMap(({ accounts }) => accounts ?? []));
+  const column = new ColumnCheck(cells.flatMap(({ accounts }) => accounts ?? []));
   const isSound = (account: string): boolean =>
     isAccountId(account) && !isWholeDomain(account) && column.errorOf(account) === null;
   return collect(

@@ -1,7 +1,5 @@
-import { isVoided } from '@floodgate/contracts/tables';
-import { isNamed } from '../columns/layout.js';
+import { courierLayout, isNamed, isVoided, type CourierField } from '@floodgate/contracts/tables';
 import { readingOf, sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
-import { courierLayout, type CourierField } from './list-layouts.js';
 
 type Row = FieldRow<CourierField>;
 
@@ -18,7 +16,7 @@ const textIn = ({ values }: Row, field: CourierField): string => String(values[f
 /** Sorts the rows of a courier's file. */
 export function courierRows(file: OpenedFile<CourierField>, rows: readonly Row[]): CourierRows {
   const heads = (sheetOf(file).rows[file.header.at]?.cells ?? []).map(String);
-  const voided = new Set(rows.filter(({ cells }) => isVoided(heads, cells.map(String))));
+  const voided = new Set(rows.filter(({ cells }) => cells.some((cell, at) => isVoided(heads[at] ?? '', String(cell)))));
   const valid = rows.filter((row) => !voided.has(row));
   // An export has a row for each item of an order, and one of them with the number is enough.
   const tracked = new Set(valid.filter((row) => textIn(row, 'tracking') !== '').map((row) => textIn(row, 'order')));

@@ -48,7 +48,8 @@ export function ListFile<Field extends ColumnName>({ list, children }: Props<Fie
     source.current = chosen;
     setReading(true);
     if (!encoding) setFile(null);
-    const workbook = await openFile(chosen, { encoding, rowsMax });
+    const headings = { fields: layout.fields, rules: layout.rules };
+    const workbook = await openFile(chosen, { encoding, headings, rowsMax });
     if (source.current !== chosen) return;
     setReading(false);
     setError(typeof workbook === 'string' ? workbook : null);

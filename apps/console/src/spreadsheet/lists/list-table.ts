@@ -1,9 +1,9 @@
+import type { Cell } from '@floodgate/contracts/tables';
 import type { FieldRow } from '../columns/opened-file.js';
-import type { Cell } from '../sheet.js';
 
-/** The chosen columns of a list, as the gateway reads them. It checks the values. */
+/** The chosen columns of a list, ready to upload. The gateway has nothing left to guess, and checks the values. */
 export interface ListTable {
-  csv: string;
+  body: Blob;
   /** The row in the merchant's file, for a line that the gateway names. */
   rowOf: (line: number) => number;
 }
@@ -17,14 +17,9 @@ export function listTable<Field extends string>(
   rows: readonly Pick<FieldRow<Field>, 'number' | 'values'>[],
   fields: readonly Field[],
 ): ListTable {
-  const numbers = [0];
-  const lines = rows.map(({ number, values }) => {
-    const line = fields.map((field) => `"${exactText(values[field] ?? '').replaceAll('"', '""')}"`).join(',');
-    // A cell can have several lines.
-    for (let count = line.split(/\r\n?|\n/).length; count > 0; count--) numbers.push(number);
-    return line;
-  });
-  return { csv: [fields.join(','), ...lines].join('\n'), rowOf: (line) => numbers[line - 1] ?? line };
+  const lines = rows.map(({ values }) =>
+    JSON.stringify(Object.fromEntries(fields.map((field) => [field, exactText(values[field] ?? '')]))),
+  );
+  const body = new Blob([lines.join('\n')], { type: 'application/x-ndjson' });
+  return { body, rowOf: (line) => rows[line - 1]?.number ?? line };
 }
-
-export const bodyOf = ({ csv }: ListTable): Blob => new Blob([csv], { type: 'text/csv; charset=utf-8' });

@@ -1,3 +1,4 @@
+import { accountLayout, codeLayout, courierLayout } from '@floodgate/contracts/tables';
 import { describe, expect, it } from '@jest/globals';
 import type { Layout } from '../columns/layout.js';
 import {
@@ -12,11 +13,10 @@ import {
 import { sampleWorkbook } from '../samples/read-sample.js';
 import { accountsIn } from './accounts.js';
 import { courierRows } from './courier-rows.js';
-import { accountLayout, codeLayout, courierLayout } from './list-layouts.js';
 import { listTable } from './list-table.js';
 
 const open = <Field extends string>(layout: Layout<Field>, source: string) =>
-  openWorkbook(layout, 'list', sampleWorkbook(source));
+  openWorkbook(layout, 'list', sampleWorkbook(source, { headings: layout }));
 const valuesOf = <Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>) =>
   isSettled(layout, file) ? fieldRows(layout, file).map(({ values }) => Object.values(values).join(' ')) : 'asks';
 
@@ -34,6 +34,8 @@ describe('a file of codes', () => {
     ['券码,状态\nA1,未使用\nA2,已核销', ['A1']],
     ['Code,Status\nA1,redeemed', 'asks'],
     ['Code,Expires\nA1,2099-01-01\nA2,2024-01-01', 'asks'],
+    ['Code,Expires\nA1,73050\nA2,43861', 'asks'],
+    ['Code,Status\nA1,active\nA2,consumed', 'asks'],
     ['Code,Redeemed by\nA1,\nA2,ann@a.example', 'asks'],
     ['Code,Batch\nA1,spring\nA2,spring\nA3,test', 'asks'],
     ['Code,Secret\nA1,4711', 'asks'],
@@ -128,8 +130,8 @@ it('a plain list of mail addresses needs no question', () => {
   expect(valuesOf(accountLayout, open(accountLayout, 'ann@a.example\nb.o@b.example'))).toHaveLength(2);
 });
 
-it('the gateway gets only the chosen columns, and its lines lead back to the rows of the file', () => {
+it('the gateway gets only the chosen columns, and its lines lead back to the rows of the file', async () => {
   const row = (number: number, code: string | number) => ({ number, cells: [], values: { code }, isShifted: false });
-  const { csv, rowOf } = listTable([row(4, 'a"\nb'), row(9, 6_035_710_000_000_000)], ['code']);
-  expect([csv, rowOf(2), rowOf(4)]).toEqual(['code\n"a""\nb"\n"6.03571e+15"', 4, 9]);
+  const { body, rowOf } = listTable([row(4, 'a"\nb'), row(9, 6_035_710_000_000_000)], ['code']);
+  expect([await body.text(), rowOf(1), rowOf(2)]).toEqual(['{"code":"a\\"\\nb"}\n{"code":"6.03571e+15"}', 4, 9]);
 });

@@ -1,5 +1,5 @@
+import type { Cell } from '@floodgate/contracts/tables';
 import { describe, expect, it } from '@jest/globals';
-import type { Cell } from '../sheet.js';
 import { check } from './check.js';
 import type { Field } from './product-columns.js';
 import type { ProductRow } from './product-rows.js';

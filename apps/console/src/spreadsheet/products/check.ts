@@ -61,18 +61,12 @@ const charactersMax = {
 };
 export const picturesMax = 10;
 /** Damages that cannot be meant in a title. `Total` or `“Best”` can. */
-const neverInTitle = new Set<DamageKind>(['error', 'tooNarrow', 'encoding', 'misread', 'escaped', 'markup', 'program']);
-/** Titles without these characters have none of those damages. */
-const mayBeDamaged = /[#<&{[(\\\uFFFD\u00C2\u00C3]|^(?:Err|Fehler|Fout|错误)/;
-const besideTable = new Set<DamageKind | null>(['below', 'ruler', 'around']);
+const neverInTitle = new Set<DamageKind>(['error', 'encoding']);
 const notes = new Set<ErrorKind>(['no-picture', 'many-pictures', 'below-zero']);
-/** So many values show what the column of SKUs contains. */
-const learned = 500;
 
 /** Checks all rows. Each error names its cell. */
 export function check(rows: readonly ProductRow[], rules: Rules): Checked {
-  const skus = new ColumnCheck('sku');
-  skus.learn(rows.slice(0, learned).map(({ values }) => textOf(values.skuId)));
+  const skus = new ColumnCheck(rows.map(({ values }) => textOf(values.skuId)));
   const listed = rows.filter((row) => isProduct(row, skus));
   const sums = sumRows(listed.filter(({ card }) => card === undefined));
   const own = listed.filter(({ number }) => !sums.has(number));
@@ -124,7 +118,7 @@ function isProduct(row: ProductRow, skus: ColumnCheck): boolean {
   const cells = Object.values(values);
   if (cells.length > 2 && cells.filter((cell) => textOf(cell) !== '').length === 1) return false;
   if (names.length === 0) return optionsOf(row).length > 0;
-  return !besideTable.has(skus.errorOf(names[0]!));
+  return skus.errorOf(names[0]!) !== 'below';
 }
 
 /** The decimal mark of a list, if all numbers that show one have the same. */
@@ -256,7 +250,7 @@ function readNames(
   else list.firstWith.set(skuId, row.number);
   // Without SKUs, the same title is a repeated SKU already.
   if (row.card === undefined && (list.hasSkus || first === undefined)) list.titles.add(row, title, isVariant, error);
-  const titleDamage = mayBeDamaged.test(title) ? list.skus.errorOf(title) : null;
+  const titleDamage = list.skus.errorOf(title);
   if (title === '' && list.hasSkus) error('title', 'missing');
   else if (titleDamage && neverInTitle.has(titleDamage)) error('title', titleDamage);
   return { skuId, title: fullTitle, ...(isVariant && { product: title, options }) };

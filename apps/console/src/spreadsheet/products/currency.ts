@@ -1,5 +1,4 @@
-import { currencyDecimals } from '@floodgate/contracts/tables';
-import type { Cell } from '../sheet.js';
+import { currencyDecimals, type Cell } from '@floodgate/contracts/tables';
 
 /** The currencies that a sign can mean, the most probable first. */
 const signs: readonly (readonly [pattern: RegExp, currencies: readonly string[]])[] = [
@@ -21,6 +20,7 @@ const signs: readonly (readonly [pattern: RegExp, currencies: readonly string[]]
   [/zł/iu, ['PLN']],
   [/Kč/iu, ['CZK']],
   [/\bkr\b/iu, ['SEK', 'NOK', 'DKK']],
+  [/₽|руб/iu, ['RUB']],
   [/₹/u, ['INR']],
   [/₩|원/u, ['KRW']],
 ];

@@ -1,4 +1,4 @@
-import { isFlag, isNo } from '../columns/row-groups.js';
+import { isFlag, isNo } from '@floodgate/contracts/tables';
 import type { ReportError } from './error-kind.js';
 import { textOf, type ProductRow } from './product-rows.js';
 

@@ -1,5 +1,5 @@
+import type { Cell } from '@floodgate/contracts/tables';
 import { readingOf } from '../columns/opened-file.js';
-import type { Cell } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
 import { commonMark } from './check.js';
 import type { ErrorKind } from './error-kind.js';

@@ -6,8 +6,7 @@ export const skuLengthMax = 100;
 
 const invisible = /[\p{Cs}\p{Bidi_Control}\u200B\u2060\uFEFF]/gu;
 /** Other SKUs of the same form can excuse one that looks damaged. This check knows none, so what it accepts passes in any list. */
-const strictCheck = new ColumnCheck('sku');
-strictCheck.learn(['sku_1']);
+const strictCheck = new ColumnCheck([]);
 
 /** Makes generated SKUs valid and unique. The merchant's own SKUs never change. */
 export function withValidSkus(rows: readonly ProductRow[]): ProductRow[] {
@@ -30,7 +29,7 @@ export function fittedSku(text: string): string {
   return whole.slice(0, skuLengthMax - end.length).replaceAll(invisible, '') + end;
 }
 
-/** `May-21` would be mistaken for a cell that a spreadsheet turned into a date. */
+/** `21-May` would be mistaken for a cell that a spreadsheet turned into a date. */
 function validSku(text: string): string {
   const sku = fittedSku(text);
   return strictCheck.errorOf(sku) ? `sku_${hashOf(sku)}` : sku;

@@ -1,15 +1,24 @@
-import { hasWord, headingOf, wordsOf } from '../columns/layout.js';
+import {
+  endWords,
+  hasWord,
+  headingOf,
+  isDate,
+  isFlag,
+  isNo,
+  mayBeFuture,
+  mayBePast,
+  wordsOf,
+  type Cell,
+} from '@floodgate/contracts/tables';
 import type { Column } from '../columns/column.js';
+import { withHeadings } from '../columns/match-columns.js';
 import { allRows, exclusionsOf, readingOf, sheetOf } from '../columns/opened-file.js';
-import { endWords, isFlag, isNo } from '../columns/row-groups.js';
-import { isDate, mayBeFuture, mayBePast } from '../date-text.js';
-import type { Cell } from '../sheet.js';
 import { plainText } from './plain-text.js';
-import { rules, type FileField } from './product-columns.js';
+import { rules, warehouseHeadings, type FileField } from './product-columns.js';
 import { having, productLayout, type ProductFile } from './product-layout.js';
-import { isPositive, textOf } from './product-rows.js';
+import { groupBy, isPositive, textOf } from './product-rows.js';
 import { familiesOf, type Family, type FileRow } from './row-families.js';
-import { optionFilter, optionReader, optionsOfItem, type RowOption } from './row-options.js';
+import { optionReader, optionsOfItem, type RowOption } from './row-options.js';
 import { dittoReader, sumWord } from './table-marks.js';
 
 type Columns = readonly Column<FileField>[];
@@ -69,14 +78,25 @@ export function itemRows(file: ProductFile): ItemRows {
     if (count > 1) for (const { values } of items) values.title = `${textOf(values.title)} (${count})`;
     found.rows.push(...items);
   }
-  const isOption = optionFilter(found.rows.map(({ values, options }) => [textOf(values.title), options]));
   // A shop that counts no stock exports 0 for everything.
   const isCounted = found.rows.some(({ values }) => isPositive(values.quota));
-  for (const row of found.rows) {
-    row.options = row.options.filter(isOption);
-    if (!isCounted && /^-?[\d.,]+$/.test(textOf(row.values.quota))) row.values.quota = '';
-  }
-  return { ...found, rows: found.rows.toSorted((a, b) => a.number - b.number) };
+  for (const { values } of found.rows) if (!isCounted && /^-?[\d.,]+$/.test(textOf(values.quota))) values.quota = '';
+  const rows = found.rows.toSorted((a, b) => a.number - b.number);
+  const [warehouse] = withHeadings(warehouseHeadings, having(columns, 'rows'));
+  return { ...found, rows: warehouse ? acrossWarehouses(rows, warehouse.at) : rows };
+}
+
+/** Adds up an item's stock in the chosen warehouses. Rows that disagree stay apart, and are reported as repeated. */
+function acrossWarehouses(rows: readonly ItemRow[], at: number): ItemRow[] {
+  const items = groupBy(rows, ({ values, options }) => JSON.stringify([{ ...values, quota: '' }, options]));
+  return [...items.values()].flatMap((same) => {
+    const counts = same.map(({ values }) => textOf(values.quota));
+    const warehouses = new Set(same.map(({ cells }) => textOf(cells[at])));
+    // `1.000` can be one or a thousand.
+    if (warehouses.size < same.length || !counts.every((text) => /^-?\d+(?:[.,]00?)?$/.test(text))) return same;
+    const quota = counts.reduce((sum, text) => sum + Number.parseInt(text), 0);
+    return { ...same[0]!, values: { ...same[0]!.values, quota } };
+  });
 }
 
 /** @param id the shop's own number of the row, if it has one */

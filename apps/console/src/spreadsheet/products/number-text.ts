@@ -1,5 +1,4 @@
-import { currencyDecimals } from '@floodgate/contracts/tables';
-import type { Cell } from '../sheet.js';
+import { currencyDecimals, type Cell } from '@floodgate/contracts/tables';
 
 export type DecimalMark = ',' | '.';
 
@@ -8,7 +7,7 @@ export type ReadNumber = Value | 'ambiguous' | 'no-number';
 type Value = { value: number; isRounded?: true };
 
 /** The letters and signs of currencies, which may stand on both sides of a price. */
-const unit = `(?:[A-Z]{0,3}\\p{Sc}|${[...currencyDecimals.keys()].join('|')}|RMB|rmb|[Ee]uro?|EURO|[Ff]r\\.?|[Kk]r\\.?|zł|Kč|元|圆|円|원)`;
+const unit = `(?:[A-Z]{0,3}\\p{Sc}|${[...currencyDecimals.keys()].join('|')}|RMB|rmb|[Ee]uro?|EURO|[Ff]r\\.?|[Kk]r\\.?|zł|Kč|руб\\.?|р\\.|元|圆|円|원)`;
 const currency = new RegExp(`^${unit}\\s*|\\s*${unit}$`, 'gu');
 /** `49,-` and `49.–` have no cents. */
 const noCents = /[.,][-–—]{1,2}$/;

@@ -1,6 +1,6 @@
+import type { Cell } from '@floodgate/contracts/tables';
 import { readingOf, sheetOf } from '../columns/opened-file.js';
 import { notesOf } from '../columns/sheets.js';
-import type { Cell } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
 import { currenciesIn } from './currency.js';
 import type { ErrorKind } from './error-kind.js';

@@ -1,6 +1,7 @@
+import type { Cell } from '@floodgate/contracts/tables';
 import { describe, expect, it } from '@jest/globals';
 import { openWorkbook, readingOf } from '../columns/opened-file.js';
-import type { Cell, Sheet } from '../sheet.js';
+import type { Sheet } from '../sheet.js';
 import { productLayout } from './product-layout.js';
 
 const sheetOf = (...rows: Cell[][]): Sheet => ({
@@ -56,10 +57,10 @@ describe('the columns of an assortment', () => {
     expect(read(sheet)).toMatchObject({ at: 2, fields: { skuId: 0, title: 1, price: 2 } });
   });
 
-  it('are guessed by their cells in an unknown language', () => {
+  it('are not guessed in an unknown language', () => {
     const sheet = sheetOf(['Hinnasto'], ['Koodi', 'Kuvaus', 'Hinta', 'Varasto'], ['a-1', 'Pannu', '12,50', 4]);
-    const { at, doubts } = read(sheet);
-    expect([at, doubts]).toEqual([1, ['unused 0', 'title 1', 'price 2', 'quota 3']]);
+    const { at, fields, missing } = read(sheet);
+    expect([at, fields, missing]).toEqual([1, {}, ['title', 'price']]);
   });
 
   it('are in the sheet that looks most like an assortment', () => {

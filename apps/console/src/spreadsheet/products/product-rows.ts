@@ -1,5 +1,5 @@
-import { cellText } from '@floodgate/contracts/tables';
-import { shownText, type Cell } from '../sheet.js';
+import { cellText, type Cell } from '@floodgate/contracts/tables';
+import { shownText } from '../sheet.js';
 import type { ErrorKind } from './error-kind.js';
 import type { Field } from './product-columns.js';
 

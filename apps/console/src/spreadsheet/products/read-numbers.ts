@@ -1,5 +1,4 @@
-import { currencyDecimals, readInteger } from '@floodgate/contracts/tables';
-import type { Cell } from '../sheet.js';
+import { currencyDecimals, readInteger, type Cell } from '@floodgate/contracts/tables';
 import { currenciesIn } from './currency.js';
 import type { ReportError } from './error-kind.js';
 import { readNumber, type DecimalMark, type ReadNumber } from './number-text.js';

@@ -1,6 +1,6 @@
 import type { FieldRow } from '../columns/opened-file.js';
 import type { FileField } from './product-columns.js';
-import { groupBy, isPositive, oneLine, textOf } from './product-rows.js';
+import { groupBy, oneLine, textOf } from './product-rows.js';
 import { valuesIn } from './sizes.js';
 import type { VariantOption } from './variants.js';
 
@@ -32,12 +32,12 @@ export interface FamilySigns {
 
 const text = (row: FileRow, field: FileField): string => oneLine(textOf(row.values[field]));
 
-/** Finds the rows of each product. They name their parent, share a handle, have no title, or add their options to the parent's title. */
+/** Finds the rows of each product. They name their parent, share a handle, or have no title. */
 export function familiesOf(rows: readonly FileRow[], signs: FamilySigns): Family[] {
   const valuesOf = (row: FileRow): string[] => signs.optionsOf(row).flatMap(({ value }) => value || []);
   const isExtra = (row: FileRow): boolean =>
     (['title', 'skuId', 'price', 'quota'] as const).every((field) => text(row, field) === '') && !valuesOf(row)[0];
-  const parentOf = parentFinder(rows, signs, valuesOf);
+  const parentOf = parentFinder(rows, signs);
   const parents = new Set<FileRow>();
   /** By handle, and by the empty text for rows without one. */
   const lastKeys = new Map<string, FileRow | string>();
@@ -74,33 +74,14 @@ const covers = (own: readonly string[], other: readonly string[]): boolean =>
   other.length > 0 &&
   (own.length === 0 || own.some((value) => valuesIn(value)?.values.some((one) => other.includes(one))));
 
-function parentFinder(rows: readonly FileRow[], { idOf }: FamilySigns, valuesOf: (row: FileRow) => string[]) {
+/** WooCommerce names a parent by its SKU, or as `id:7`. */
+function parentFinder(rows: readonly FileRow[], { idOf }: FamilySigns): (row: FileRow) => FileRow | undefined {
   const tops = rows.filter((row) => text(row, 'parent') === '' && text(row, 'title') !== '');
-  const indexBy = (keyOf: (row: FileRow) => string, some = tops): Map<string, FileRow> =>
-    new Map(some.toReversed().map((row) => [keyOf(row), row]));
+  const indexBy = (keyOf: (row: FileRow) => string): Map<string, FileRow> =>
+    new Map(tops.toReversed().map((row) => [keyOf(row), row]));
   const [bySku, byId] = [indexBy((row) => text(row, 'skuId')), indexBy(idOf)];
-  const byTitle = indexBy(
-    (row) => text(row, 'title'),
-    tops.filter(({ values }) => !isPositive(values.quota)),
-  );
-  return (row: FileRow): FileRow | undefined => {
+  return (row) => {
     const key = text(row, 'parent');
-    const named = key === '' ? undefined : (bySku.get(key) ?? byId.get(key.replace(/^id:/, '')));
-    if (named) return named;
-    const title = text(row, 'title');
-    const values = byTitle.size > 0 && title !== '' ? valuesOf(row) : [];
-    if (values.length === 0) return undefined;
-    const namesake = byTitle.get(title);
-    if (namesake && namesake !== row && covers(valuesOf(namesake), values)) return namesake;
-    // `Heron-S-Grey` belongs to `Heron`.
-    let rest = title.replace(/\)$/, '');
-    for (let end = endOf(rest, values); end; end = endOf(rest, values)) {
-      rest = rest.slice(0, -end.length).replace(/[\s,/(–-]+$/, '');
-      if (byTitle.has(rest)) return byTitle.get(rest);
-    }
-    return undefined;
+    return key === '' ? undefined : (bySku.get(key) ?? byId.get(key.replace(/^id:/, '')));
   };
 }
-
-const endOf = (title: string, values: readonly string[]): string | undefined =>
-  values.find((value) => title.endsWith(value) && /[\s,/(–-]/.test(title.at(-value.length - 1) ?? ''));

@@ -1,7 +1,6 @@
-import { isNamed } from '../columns/layout.js';
 import type { Column } from '../columns/column.js';
 import type { SheetRow } from '../sheet.js';
-import { rules, type FileField } from './product-columns.js';
+import type { FileField } from './product-columns.js';
 import { namesSize, namesSizeOrColour } from './product-layout.js';
 import { textOf } from './product-rows.js';
 import type { Family } from './row-families.js';
@@ -66,17 +65,4 @@ export function optionsOfItem(row: SheetRow, family: Family, read: OptionReader)
   });
   const count = options.reduce((product, { list }) => product * (list?.values.length ?? 1), 1);
   return count > variantsMax ? options.map((option) => ({ ...option, list: null })) : options;
-}
-
-/** A cell such as `size=S,material=Wool` also has attributes. Options are sizes, colours, and what differs within a product. */
-export function optionFilter(items: readonly (readonly [title: string, options: readonly RowOption[]])[]) {
-  const lastValues = new Map<string, string>();
-  const chosen = new Set<string>();
-  for (const [title, options] of items)
-    for (const { name, value } of options.filter(({ namedIn }) => namedIn === 'cell')) {
-      const key = `${title}\n${name}`;
-      if (isNamed(rules.option, name) || (lastValues.get(key) ?? value) !== value) chosen.add(name);
-      lastValues.set(key, value);
-    }
-  return ({ name, namedIn }: RowOption): boolean => namedIn !== 'cell' || chosen.size === 0 || chosen.has(name);
 }

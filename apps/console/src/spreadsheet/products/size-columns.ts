@@ -1,6 +1,6 @@
+import { hasWord, namedHeaderAt } from '@floodgate/contracts/tables';
 import type { FilledColumn } from '../columns/column.js';
-import { filledColumns, namedHeaderAt } from '../columns/header.js';
-import { hasWord } from '../columns/layout.js';
+import { filledColumns } from '../columns/filled-columns.js';
 import { moved } from '../columns/sheets.js';
 import { placeOf, type Sheet, type SheetRow } from '../sheet.js';
 import { productLayout } from './product-layout.js';

@@ -1,4 +1,4 @@
-import type { Cell } from '../sheet.js';
+import type { Cell } from '@floodgate/contracts/tables';
 import { textOf, type ProductRow } from './product-rows.js';
 
 const ditto = /^(?:["”“〃„]|''|-?"-|dto\.?|do\.|ditto|dito|idem|same as above|as above|s\. ?o\.|wie oben|同上)$/i;

@@ -9,7 +9,8 @@ import {
   type Refusal,
 } from '@floodgate/contracts';
 import type { Services } from '../../services.js';
-import type { Column } from '@floodgate/contracts/tables';
+import { accountLayout, invitationLayout, isWholeDomain } from '@floodgate/contracts/tables';
+import type { Column } from '../uploads/list-reader.js';
 import type { Chunk, Read, UploadedList } from '../uploads/upload.js';
 
 export interface Added {
@@ -24,6 +25,7 @@ const usesMax = 1_000_000_000;
 /** The accounts that may buy in a draft. Adding an account again changes nothing. */
 export class AccountList implements UploadedList<string> {
   readonly columns: readonly [Column];
+  readonly states = accountLayout.others;
   readonly chunkMax = audienceChunkMax;
   /** One chunk at a time, because each locks the sale. */
   readonly inFlightMax = 1;
@@ -34,13 +36,13 @@ export class AccountList implements UploadedList<string> {
     /** The name of the main column in the file, if the merchant gives it. */
     title?: string,
   ) {
-    this.columns = [{ name: 'account', aliases: ['accounts', 'accountid'], title, unwrap: withoutNames }];
+    this.columns = [{ name: 'account', rule: accountLayout.rules.account, title, unwrap: withoutNames }];
   }
 
   read([text = '']: readonly string[]): Read<string> {
     const values = accountsInValue(text);
     if (values === null) return { error: 'accounts-unreadable' };
-    return values.every((account) => accountSchema.safeParse(account).success)
+    return values.every((account) => accountSchema.safeParse(account).success && !isWholeDomain(account))
       ? { values }
       : { error: 'account-invalid' };
   }
@@ -50,7 +52,7 @@ export class AccountList implements UploadedList<string> {
   }
 }
 
-/** With its names, an address line could be taken for a sentence below the list. */
+/** The names and quotes around an address could be taken for damage. */
 function withoutNames(cell: string): string {
   const accounts = accountsInValue(cell);
   return accounts?.every((account) => isMailAddress(account)) ? accounts.join(',') : cell;
@@ -64,6 +66,7 @@ export interface EntryCode {
 /** Codes with which accounts can join the audience of a draft. */
 export class EntryCodeList implements UploadedList<EntryCode> {
   readonly columns: readonly [Column, Column];
+  readonly states = invitationLayout.others;
   readonly chunkMax = codesChunkMax;
   readonly inFlightMax = 1;
 
@@ -74,8 +77,8 @@ export class EntryCodeList implements UploadedList<EntryCode> {
     title?: string,
   ) {
     this.columns = [
-      { name: 'code', aliases: ['codes'], title },
-      { name: 'uses', optional: true, integer: true },
+      { name: 'code', rule: invitationLayout.rules.code, title, holdsCodes: true },
+      { name: 'uses', rule: invitationLayout.rules.uses, optional: true, mayBeEmpty: 'any', integer: true },
     ];
   }
 

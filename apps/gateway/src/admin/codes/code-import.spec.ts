@@ -90,14 +90,9 @@ describe('an import of codes', () => {
     expect(got.json.errors.map(({ line }: { line: number }) => line)).toEqual([2, 4, 5, 6]);
   });
 
-  it('keeps PINs with their codes if the merchant names their column', async () => {
-    const file = 'code;PIN;value\n6035710000000001;0815;10\n6035710000000002;;10\n';
+  it('keeps PINs with their codes', async () => {
+    const file = 'code;Gift card PIN;value\n6035710000000001;0815;10\n6035710000000002;;10\n';
     expect((await send(file)).json).toMatchObject({
-      added: 2,
-      ignored: ['PIN', 'value'],
-      warnings: [expect.stringContaining('will not get the column `PIN`')],
-    });
-    expect((await send(file, { query: '?pin=pin' })).json).toMatchObject({
       added: 1,
       invalid: 1,
       errors: [{ line: 3, message: 'the pin is missing' }],
@@ -118,6 +113,41 @@ describe('an import of codes', () => {
       { reason: 'flag-column-ignored', params: { column: 'sent' } },
       { reason: 'code-column-ignored', params: { column: 'secret' } },
     ]);
+  });
+
+  it.each([
+    ['code,status', 'Redeemed', 'unused'],
+    ['code,note', 'used', 'Can be used online'],
+    ['code,expires', '2020-01-31', '2999-01-31'],
+    ['code,expires', '43861', '73050'],
+    ['code,valid_until', '43861.5', 'never'],
+    ['code,有效期', '20200131', '20991231'],
+    ['code,redeemed by', 'ann@a.example', '-'],
+    ['code,times redeemed', '2', '0'],
+  ])('skips a code that the file marks as unusable: %s with %s, but not %s', async (header, unusable, usable) => {
+    expect((await send(`${header}\nA-1,${unusable}\nA-2,${usable}`)).json.errors).toMatchObject([
+      { line: 2, reason: 'row-marked-unusable', params: { column: header.slice('code,'.length) } },
+    ]);
+    expect([...pool]).toEqual(['A-2']);
+  });
+
+  it.each([
+    ['status', 'consumed', 'active'],
+    ['status', 'utilisé', ''],
+    ['状态', '2', '未使用'],
+    ['status', '\uFFFD\uFFFD', 'active'],
+    ['is_active', 'nee', 'yes'],
+  ])('skips a code whose status is unknown: %s with %s, but not %j', async (column, unknown, usable) => {
+    expect((await send(`code,${column}\nA-1,${unknown}\nA-2,${usable}`)).json.errors).toMatchObject([
+      { line: 2, reason: 'row-status-unknown', params: { column } },
+    ]);
+    expect([...pool]).toEqual(['A-2']);
+  });
+
+  it('keeps a code whose columns only describe the offer', async () => {
+    await send('code,max redemptions,valid from,sold by\nA-1,1,2999-01-31,Acme');
+    await send('code,valid in,balance,ship to,status changed\nA-2,Germany,50.00,40210,2020-01-31');
+    expect([...pool]).toEqual(['A-1', 'A-2']);
   });
 
   it('asks for the column if several may have the codes', async () => {

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import {
-  because,
   codeSchema,
   codeWithPin,
   importChunkMax,
@@ -9,10 +8,10 @@ import {
   type CodePlace,
   type ImportedCode,
   type Refusal,
-  type Why,
 } from '@floodgate/contracts';
 import { isRefusal, Services } from '../../services.js';
-import { codeHeadings, pinWords, type Column } from '@floodgate/contracts/tables';
+import { codeLayout } from '@floodgate/contracts/tables';
+import type { Column } from '../uploads/list-reader.js';
 import type { Chunk, Read, UploadedList } from '../uploads/upload.js';
 
 export type ImportTarget = Omit<RequestOf<'import-codes'>, 'importId' | 'chunk' | 'codes'>;
@@ -33,6 +32,7 @@ const placesMax = 100;
 /** Voucher codes for one item, stored by the order service. */
 export class CodeImport implements UploadedList<ImportedCode> {
   readonly columns: readonly [Column, ...Column[]];
+  readonly states = codeLayout.others;
   readonly chunkMax = importChunkMax;
   readonly inFlightMax = 2;
   readonly wantsCodes = true;
@@ -43,22 +43,22 @@ export class CodeImport implements UploadedList<ImportedCode> {
   constructor(
     private readonly services: Services,
     private readonly target: ImportTarget,
-    /** The names of columns in the file, if the merchant gives them. PINs are kept only if their column is named. */
+    /** The names of columns in the file, if the merchant gives them. */
     { column, pin }: { column?: string | undefined; pin?: string | undefined } = {},
     private readonly delaysMs = retryDelaysMs,
   ) {
-    const code = { name: 'code', aliases: codeHeadings, title: column };
-    this.columns = pin === undefined ? [code] : [code, { name: 'pin', title: pin }];
+    const { rules } = codeLayout;
+    this.columns = [
+      { name: 'code', rule: rules.code, title: column, holdsCodes: true },
+      pin === undefined
+        ? { name: 'pin', rule: rules.pin, option: 'pin', optional: true, mayBeEmpty: 'all' }
+        : { name: 'pin', rule: rules.pin, title: pin },
+    ];
   }
 
-  warningsAbout(ignored: readonly string[]): Why[] {
-    const pins = this.columns.length === 1 ? ignored.find((name) => pinWords.test(name)) : undefined;
-    return pins === undefined ? [] : [because('pin-column-ignored', { column: pins })];
-  }
-
-  read([code = '', pin]: readonly string[]): Read<ImportedCode> {
+  read([code = '', pin = '']: readonly string[]): Read<ImportedCode> {
     if (!plainCode.test(code) && !codeSchema.safeParse(code).success) return { error: 'code-invalid' };
-    if (pin === undefined) return { value: code };
+    if (pin === '') return { value: code };
     return codeSchema.safeParse(codeWithPin(code, pin)).success ? { value: { code, pin } } : { error: 'pin-invalid' };
   }
 

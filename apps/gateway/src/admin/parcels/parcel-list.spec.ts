@@ -46,7 +46,7 @@ describe("a courier's file", () => {
   it('leaves out voided labels', async () => {
     const { errors } = await ship(`Order,Tracking number,Status\n${one},A1,Cancelled\n${one},A2,Shipped`);
     expect([errors, numbers()]).toMatchObject([
-      [{ line: 2, message: expect.stringMatching('voided'), reason: 'row-unreadable' }],
+      [{ line: 2, message: expect.stringMatching('voided'), reason: 'row-marked-unusable' }],
       ['A2'],
     ]);
   });
@@ -58,17 +58,13 @@ describe("a courier's file", () => {
     expect(moved.map(({ needsNumber }) => needsNumber)).toEqual([true, undefined, undefined]);
   });
 
-  it('holds back orders whose buyers have withdrawn, unless the merchant says otherwise', async () => {
-    for (const query of ['', '&despiteWithdrawal=true']) await ship(`Order,Tracking number\n${one},A1`, query);
-    expect(moved.map(({ holdsWithdrawn }) => holdsWithdrawn)).toEqual([true, undefined]);
-  });
-
-  it('finds its tracking numbers under a longer heading, or says that it has not', async () => {
+  it('finds its tracking numbers under another heading, and asks if two columns could have them', async () => {
     await ship(`Order Number,Package Tracking Number,Return Tracking Number\n${one},A1,R1`);
-    const unclear = `Order,Track & Trace\n${one},A2\n${two},`;
-    expect((await ship(unclear)).warnings).toEqual([expect.stringMatching('`Track & Trace`')]);
-    expect(await ship(unclear, '&tracking=track%20%26%20trace')).not.toHaveProperty('warnings');
-    expect(numbers()).toEqual(['A1', undefined, undefined, 'A2', undefined]);
+    await ship(`Order,Tracking URL,Track & Trace\n${one},https://a.example,A2`);
+    const unclear = `Order,Track & Trace,Partner waybill\n${one},A3,A4`;
+    expect((await ship(unclear)).detail).toMatch('name the right one with the option `tracking`');
+    await ship(unclear, '&tracking=track%20%26%20trace');
+    expect(numbers()).toEqual(['A1', 'A2', 'A3']);
   });
 
   it('in an old encoding is refused with its cause', async () => {
@@ -76,11 +72,12 @@ describe("a courier's file", () => {
   });
 });
 
-it('refuses orders on hold by default only in a file', async () => {
-  for (const query of ['', '&despiteHold=true']) await ship(`Order,Tracking number\n${one},A1`, query);
+it('overrides a hold only on request, in a file and in JSON alike', async () => {
   const json = { body: { parcels: [{ orderId: one }] }, headers: bearer('merchant', 'merchant') };
-  for (const more of ['', '&despiteHold=false'])
-    await callOperation(gateway.app, 'moveParcels', { ...json, query: `?step=shipped${more}` });
-  expect(moved.map(({ refusesHeld }) => refusesHeld)).toEqual([true, undefined, undefined, true]);
-  expect(moved.map(({ skipsReview }) => skipsReview)).toEqual([undefined, true, undefined, undefined]);
+  for (const query of ['', '&despiteHold=true', '&despiteWithdrawal=true']) {
+    await ship(`Order,Tracking number\n${one},A1`, query);
+    await callOperation(gateway.app, 'moveParcels', { ...json, query: `?step=shipped${query}` });
+  }
+  expect(moved.map(({ despiteHold }) => Boolean(despiteHold))).toEqual([false, false, true, true, false, false]);
+  expect(moved.map((move) => Boolean(move.despiteWithdrawal))).toEqual([false, false, false, false, true, true]);
 });

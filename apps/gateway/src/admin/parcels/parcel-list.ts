@@ -1,8 +1,9 @@
 import { because, parcelsMax, whyOf, type Actor, type Refusal, type Why } from '@floodgate/contracts';
+import QuickLRU from 'quick-lru';
 import { isRefusal, type Services } from '../../services.js';
 import type { QueryOf, Schemas } from '@floodgate/contracts/api';
-import { isVoided, parcelHeadings, trackingWords, type Column } from '@floodgate/contracts/tables';
-import type { RowError } from '../uploads/table-reader.js';
+import { courierLayout, type RowStates } from '@floodgate/contracts/tables';
+import type { Column } from '../uploads/list-reader.js';
 import type { Chunk, Read, Stored, UploadedList } from '../uploads/upload.js';
 import { findOrders } from './named-orders.js';
 
@@ -21,10 +22,8 @@ const parcelTextMax = 100;
 const cellMax = 20 * (parcelTextMax + 2);
 
 const orderName = /^[^\p{Cc}]{1,200}$/u;
-/** Such as `Package Tracking Number`. The number of a return is another one. */
-const trackingHeading = /^(?!.*(?:return|master|old|previous)).*(?:tracking|waybill)(?:number|no\.?|nr\.?|code|id|#)$/;
 
-type ParcelOptions = QueryOf<'moveParcels'> & { holdsWithdrawn?: boolean; refusesHeld?: boolean };
+type ParcelOptions = QueryOf<'moveParcels'>;
 export type ParcelRow = NonNullable<Schemas['ParcelsMoved']['rows']>[number];
 
 /** The most rows whose results are returned. */
@@ -37,6 +36,7 @@ const rememberedMax = 100_000;
 /** The parcels of a list or a courier's file, which all make the same step. */
 export class ParcelList implements UploadedList<ParcelInput> {
   readonly columns: readonly [Column, ...Column[]];
+  readonly states: RowStates | undefined;
   readonly chunkMax = parcelsMax;
   /** One chunk at a time, because a file may have an order twice. */
   readonly inFlightMax = 1;
@@ -48,7 +48,7 @@ export class ParcelList implements UploadedList<ParcelInput> {
   /** Whether a row of the file that was read so far has a tracking number. */
   private hasNumbers = false;
   /** Several rows of an order are its parcels. */
-  private readonly named = new Set<string>();
+  private readonly named = new QuickLRU<string, true>({ maxSize: rememberedMax });
 
   constructor(
     private readonly services: Services,
@@ -56,30 +56,31 @@ export class ParcelList implements UploadedList<ParcelInput> {
     private readonly options: ParcelOptions,
   ) {
     const { column, tracking } = options;
+    const { rules, others } = courierLayout;
     this.columns = [
-      { name: 'order', aliases: parcelHeadings.order, title: column },
-      tracking === undefined
-        ? { name: 'tracking number', aliases: parcelHeadings.tracking, pattern: trackingHeading, optional: true }
-        : { name: 'tracking number', title: tracking, mayBeEmpty: true },
-      { name: 'carrier', aliases: parcelHeadings.carrier, optional: true },
+      { name: 'order', rule: rules.order, title: column, hasSynonyms: true },
+      {
+        name: 'tracking number',
+        rule: rules.tracking,
+        title: tracking,
+        option: 'tracking',
+        optional: tracking === undefined,
+        mayBeEmpty: 'any',
+        hasSynonyms: true,
+      },
+      { name: 'carrier', rule: rules.carrier, optional: true, mayBeEmpty: 'any' },
     ];
+    // Undoing is how a label that was cancelled later gets corrected.
+    this.states = options.step === 'undo' ? undefined : others;
   }
-
-  readonly rowError: RowError = (names, cells) =>
-    this.options.step !== 'undo' && isVoided(names, cells) ? 'is a label that was voided: it is left out' : null;
-
-  /** Numbers of orders are random. Wrong ones are refused, so a warning about those that look unlike the others would only confuse. */
-  readonly uncheckedColumn = 'order';
 
   get wantsCodes(): boolean {
     return !this.hasNumbers;
   }
 
-  /** Also names the orders that have made the step, but need a look. */
-  warningsAbout(ignored: readonly string[]): Why[] {
-    const column = this.hasNumbers ? undefined : ignored.find((one) => trackingWords.test(one));
+  /** Names the orders that have made the step, but need a look. */
+  warnings(): Why[] {
     return [
-      ...(column === undefined ? [] : [because('tracking-column-ignored', { column })]),
       ...this.warned.values(),
       ...(this.unnamedWarnings > 0 ? [because('more-row-warnings', { count: this.unnamedWarnings })] : []),
     ];
@@ -162,9 +163,8 @@ export class ParcelList implements UploadedList<ParcelInput> {
       isPreview: preview,
       ...(needsAddress && { needsAddress }),
       ...(needsNumber && { needsNumber }),
-      ...(this.options.holdsWithdrawn && { holdsWithdrawn: true }),
-      ...(this.options.refusesHeld && { refusesHeld: true }),
-      ...(this.options.despiteHold && { skipsReview: true }),
+      despiteHold: this.options.despiteHold,
+      despiteWithdrawal: this.options.despiteWithdrawal,
       parcels,
     });
     if (isRefusal(moved)) return moved;
@@ -177,15 +177,13 @@ export class ParcelList implements UploadedList<ParcelInput> {
   /** Whether an earlier row has named the order. */
   private isNamed(orderId: string): boolean {
     if (this.named.has(orderId)) return true;
-    this.named.add(orderId);
-    if (this.named.size > rememberedMax) this.named.delete(this.named.values().next().value!);
+    this.named.set(orderId, true);
     return false;
   }
 }
 
 /** The warning of a row, as a sentence that names its order. */
 function orderWarning(orderId: string, reason: string | undefined): Why {
-  return because(reason === 'parcel-buyer-withdrew' ? 'moved-despite-withdrawal' : 'moved-without-address', {
-    orderId,
-  });
+  if (reason === 'parcel-has-no-address') return because('moved-without-address', { orderId });
+  return because(reason === 'parcel-buyer-withdrew' ? 'moved-despite-withdrawal' : 'moved-despite-hold', { orderId });
 }

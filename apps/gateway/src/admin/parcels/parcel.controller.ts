@@ -26,10 +26,7 @@ export class ParcelController {
     request,
   }: Call<'moveParcels'>): Promise<OperationResult<ParcelsView>> {
     const file = streamedBody(request);
-    // Staff do not look at each order of a file, so a warning would come too late.
-    const holdsWithdrawn = Boolean(file) && !options.despiteWithdrawal;
-    const refusesHeld = !(options.despiteHold ?? !file);
-    const list = new ParcelList(this.services, actor, { ...options, holdsWithdrawn, refusesHeld });
+    const list = new ParcelList(this.services, actor, options);
     const withCarrier = (parcel: ParcelInput) => ({ carrier: options.carrier, ...parcel });
     const moved = file ? await this.uploads.run(list, file) : await storeAll(list, body.parcels.map(withCarrier));
     if (!moved.ok) return moved;

@@ -3,22 +3,18 @@ import type { UploadView } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { protectText } from '@floodgate/contracts/tables';
-import type { ListType } from './list-reader.js';
 import { Upload, type Chunk } from './upload.js';
 
-async function upload(
-  file: string | Buffer,
-  type: ListType = 'text/csv',
-): Promise<{ stored: string[]; view?: UploadView }> {
+async function upload(file: string | Buffer): Promise<{ stored: string[]; view?: UploadView }> {
   const stored: string[] = [];
   const list = {
-    columns: [{ name: 'code' }],
+    columns: [{ name: 'code', rule: { headings: 'code' }, holdsCodes: true }],
     chunkMax: 1_000,
     inFlightMax: 1,
     read: ([code = '']: readonly string[]) => ({ value: code }),
     store: async ({ items }: Chunk<string>) => ({ added: stored.push(...items), duplicates: 0 }),
   } as const;
-  const response = await new Upload(list, { type, encoding: 'utf-8' }).run(
+  const response = await new Upload(list, { type: 'text/csv', encoding: 'utf-8' }).run(
     Readable.from([Buffer.from(file as string)]),
   );
   return { stored, ...(response.ok && { view: response.value }) };
@@ -59,38 +55,20 @@ function inCountry(locale: string, digits = 0): (code: string) => string {
 }
 /** What programs make of one value. The result is the code again, or must be refused. */
 const valueDamages = {
-  ...Object.fromEntries(
-    ['en', 'de', 'fr', 'de-CH', 'en-IN', 'pl'].map((locale) => [`number in ${locale}`, inCountry(locale)]),
-  ),
+  ...Object.fromEntries(['en', 'de', 'fr', 'de-CH', 'pl'].map((locale) => [`number in ${locale}`, inCountry(locale)])),
   'amount in en': inCountry('en', 2),
   'amount in de': inCountry('de', 2),
   'decimal number': asNumber((value) => `${value}.00`),
   float: asNumber((value) => value.toExponential(5).replace('e+', 'E')),
   rounded: asNumber((value) => value.toExponential(5)),
   ...Object.fromEntries(
-    [
-      'NULL',
-      '\\N',
-      'nan',
-      'None',
-      'n/a',
-      '-',
-      '#N/A',
-      '#REF!',
-      '21-Mar',
-      'Mar-21',
-      '21.03.2026',
-      'WAHR',
-      'missing',
-      'TBD',
-      'EOF',
-    ].map((text) => [text, () => text]),
+    ['NULL', '\\N', 'nan', 'None', 'n/a', '-', '#N/A', '#REF!', '21-Mar', '21.03.2026'].map((text) => [
+      text,
+      () => text,
+    ]),
   ),
   'zero-width blanks': (code: string) => `\u200B${code.slice(0, 2)}\u200B${code.slice(2)}\u200E`,
-  'a list': (code: string) => `- ${code}`,
-  'a numbered list': (code: string) => `1. ${code}`,
   'values of INSERT': (code: string) => `('${code}')`,
-  'an array': (code: string) => `{${code}}`,
   'zero bytes': (code: string) => `${code}\0\0`,
   apostrophe: (code: string) => `'${code}`,
 };
@@ -101,18 +79,7 @@ const fileDamages: Record<string, (lines: readonly string[]) => string | Buffer>
   'in UTF-16': (lines) => Buffer.from(`\uFEFF${lines.join('\n')}`, 'utf16le'),
   'with a title': (lines) => ['Winter sale', '', ...lines].join('\n'),
   'with a total': (lines) => [...lines, '', 'Total: 12'].join('\n'),
-  'with the number of values': (lines) => [...lines, `${lines.length - 1}`].join('\n'),
   'from DOS': (lines) => `${lines.join('\r\n')}\r\n\u001A`,
-  'from psql': (lines) => [lines[0], '-----------', ...lines.slice(1), '(12 rows)', ''].join('\n'),
-  'from mysql': ([header, ...lines]) =>
-    [
-      '+-----+',
-      `| ${header} |`,
-      '+-----+',
-      ...lines.map((line) => `| ${line} |`),
-      '+-----+',
-      '12 rows in set (0.00 sec)',
-    ].join('\n'),
   'with other columns': (lines) =>
     lines
       .map((line, at) => `${at},"${line}",${at === 0 ? 'price' : '10,00'}`)
@@ -162,9 +129,4 @@ it('every text that an export has protected comes back', async () => {
       examples: [[['=HYPERLINK("http://x")', "=O'Neil", "=x'", "'quoted'", '-', '+1.5E+10', '- see above', '@ann']]],
     },
   );
-});
-
-it('an apostrophe marks no text in a column whose values stand between apostrophes', async () => {
-  const { stored, view } = await upload(['code', "'A1'", "'-'", "'@ann'", "''", "'B2'"].join('\n'));
-  expect([stored, view?.invalid]).toEqual([[], 5]);
 });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
-import { cellText, protectText, rowCharactersMax, RowSplitter } from '@floodgate/contracts/tables';
+import { cellText, CsvParser, invitationLayout, protectText, rowCharactersMax } from '@floodgate/contracts/tables';
 import { TableReader } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadRow } from './value-reader.js';
 
 const columns = [
-  { name: 'code', aliases: ['codes'] },
-  { name: 'uses', optional: true, integer: true },
+  { name: 'code', rule: invitationLayout.rules.code },
+  { name: 'uses', rule: invitationLayout.rules.uses, optional: true, mayBeEmpty: 'any', integer: true },
 ] as const;
 
 /** Reads a file in pieces of this size. */
@@ -18,19 +18,19 @@ function read(
 ): { entries: ReadRow[]; error: string | null } {
   const bytes = Buffer.from(file as string);
   const text = new UploadedText(encoding);
-  const reader = new TableReader(columns);
+  const reader = new TableReader({ columns });
   const values = new ValueReader(columns);
   const entries: ReadRow[] = [];
   for (let at = 0; at < bytes.length; at += size)
-    entries.push(...values.push(reader.push(text.write(bytes.subarray(at, at + size)), false), false));
-  entries.push(...values.push(reader.push(text.end(), true), true));
+    entries.push(...values.push(reader.push(text.decode(bytes.subarray(at, at + size), false), false), false));
+  entries.push(...values.push(reader.push(text.decode(Buffer.alloc(0), true), true), true));
   return { entries, error: text.error ?? reader.error };
 }
 
 /** The entries as `line code uses` or `line error`. */
 const shown = (file: string | Buffer, options = {}): string[] =>
   read(file, options).entries.map((entry) =>
-    'error' in entry ? `${entry.line} ${entry.error}` : `${entry.line} ${entry.values.join(' ')}`.trimEnd(),
+    'error' in entry ? `${entry.line} ${entry.error as string}` : `${entry.line} ${entry.values.join(' ')}`.trimEnd(),
   );
 const valuesIn = (file: string | Buffer, options = {}): string[] =>
   shown(file, options).map((entry) => entry.replace(/^\d+ /, ''));
@@ -48,7 +48,7 @@ describe('a table', () => {
     ['with a byte-order mark before a quote', '\uFEFF"code"\n"0012"\n"Käse"\n'],
     ['in UTF-16 little-endian', utf16('code\r\n0012\r\nKäse\r\n')],
     ['in UTF-16 big-endian', utf16('code\n0012\nKäse\n').swap16()],
-    ['in UTF-16 without a mark', Buffer.from('code\n0012\nKäse\n', 'utf16le')],
+    ['with a space before its quotes', 'id, "code"\n1, "0012"\n2, "Käse"\n'],
     ['with capitals in the header', 'Code\n0012\nKäse\n'],
     ['with blanks in the header', ' CODE \n0012\nKäse\n'],
     ['with semicolons', 'name;code\nA;0012\nB;Käse\n'],
@@ -82,29 +82,19 @@ describe('a table', () => {
   it('may be in an encoding that the request names', () => {
     const file = Buffer.from('code\nK\xE4se\n', 'latin1');
     expect(valuesIn(file, { encoding: 'windows-1252' })).toEqual(['Käse']);
-    expect(shown(file)).toEqual(['2 the code has characters in another encoding: save the file as UTF-8']);
+    expect(shown(file)).toEqual(['2 the code is in another encoding: save the file as UTF-8, or name its charset']);
   });
 
   it.each([
     ['4.00638E+12', /spreadsheet has changed/],
     ['"4,00638E+12"', /spreadsheet has changed/],
     ['4006381333931.0', /spreadsheet has changed/],
-    ['#N/A', /error of a spreadsheet/],
-    ['#NV', /error of a spreadsheet/],
-    ['#REF!', /error of a spreadsheet/],
-    ['#BEZUG!', /error of a spreadsheet/],
-    ['#NAME?', /error of a spreadsheet/],
-    ['Err:502', /error of a spreadsheet/],
-    ['######', /make it wider/],
+    ['#N/A', /spreadsheet error/],
     ['K\uFFFDse', /another encoding/],
-    ['A\u00A0B', /no-break space/],
-    ["'A1'", /apostrophes/],
-    ['=VLOOKUP(A1)', /formula/],
     ['A1;', /more than one column/],
     ['A1\tx', /more than one column/],
     ['A1,x', /more than one column/],
     ['"A1" x', /beside a quoted value/],
-    ['```', /text around the list/],
   ])('with the damaged value %s gets an error with the line and the cause', (value, cause) => {
     const [first, error = '', last] = shown(`code\ngood-1\n${value}\ngood-2\n`);
     expect([first, last]).toEqual(['2 good-1', '4 good-2']);
@@ -121,7 +111,7 @@ describe('a table', () => {
   );
 
   it.each([
-    ['code,name\nTotal,12\n', '2 the code is text below the list, not a value: it is left out'],
+    ['code,name\nTotal,12\n', '2 the code is a total or a note, not a value'],
     ['code,name\nA1;x\n', '2 uses a different separator from the header'],
     ['code,name\nA1,b,c\n', '2 has more columns than the header'],
     ['code,name\n,b\n', '2 the code is missing'],
@@ -138,6 +128,7 @@ describe('a table', () => {
     ],
     ['code,code\na,b\n', 'has two columns with the name `code`'],
     ['KJ3-0012\ncode\nKJ3-0013\n', 'has a value above the header, in line 1: move the header to the top'],
+    ['code;Eingel\uFFFDst\nA1;ja\n', expect.stringMatching(/^is in another encoding/)],
     ['PK\x03\x04...', 'is an Excel or LibreOffice workbook: save the sheet as CSV UTF-8'],
   ])('%j is refused as a whole', (file, error) => {
     expect(read(file)).toEqual({ entries: [], error });
@@ -173,7 +164,7 @@ describe('the rows of a table', () => {
     const exported = (made: string): string => `"${protectText(made).replaceAll('"', '""')}"`;
     fc.assert(
       fc.property(fc.array(text, { minLength: 1 }), (texts) => {
-        const rows = new RowSplitter(',').push(`${texts.map(exported).join(',')}\n`);
+        const rows = new CsvParser(',').push(`${texts.map(exported).join(',')}\n`, false);
         expect(rows.map((row) => 'cells' in row && row.cells.map((cell) => cellText(cell)))).toEqual([texts]);
       }),
       { seed: 46, numRuns: 1_000, examples: [[["=O'Neil", '=HYPERLINK("http://x")', '+49 30 1', '01067', "'tis"]]] },
@@ -189,10 +180,10 @@ describe('the rows of a table', () => {
         (rows, size) => {
           const quoted = (text: string): string => (/^[aé]*$/.test(text) ? text : `"${text.replaceAll('"', '""')}"`);
           const file = `${rows.map((cells) => cells.map(quoted).join(',')).join('\n')}\n`;
-          const splitter = new RowSplitter(',');
+          const parser = new CsvParser(',');
           const found = [];
           for (let at = 0; at < file.length; at += size + 1)
-            found.push(...splitter.push(file.slice(at, at + size + 1)));
+            found.push(...parser.push(file.slice(at, at + size + 1), false));
           expect(found.map((row) => 'cells' in row && row.cells)).toEqual(
             parse(file, { relax_column_count: true, skip_empty_lines: false }),
           );
@@ -205,10 +196,10 @@ describe('the rows of a table', () => {
   it('are found again after an unclosed quote, and after a line that is too long', () => {
     const filler = Array.from({ length: 10 }, () => 'x'.repeat(rowCharactersMax / 8));
     for (const broken of ['"open', 'y'.repeat(rowCharactersMax * 2)]) {
-      const splitter = new RowSplitter(',');
+      const parser = new CsvParser(',');
       const file = [broken, ...filler, 'last', ''].join('\n');
       const rows = [];
-      for (let at = 0; at < file.length; at += 10_000) rows.push(...splitter.push(file.slice(at, at + 10_000)));
+      for (let at = 0; at < file.length; at += 10_000) rows.push(...parser.push(file.slice(at, at + 10_000), false));
       expect(rows).toHaveLength(12);
       expect(rows[0]).toMatchObject({ line: 1, error: expect.any(String) });
       expect(rows.at(-1)).toEqual({ line: 12, cells: ['last'] });

@@ -1,70 +1,49 @@
 import {
-  type Column,
   columnName,
-  ColumnProfile,
-  findHeader,
-  headerWithin,
+  type ColumnProfile,
+  CsvParser,
+  type CsvRow,
+  headingOf,
+  headingsIn,
   isBlank,
-  isNameOf,
-  positionsOf,
-  type Row,
-  RowSplitter,
+  sampleCharacters,
 } from '@floodgate/contracts/tables';
-import { ignoredMax, type ListRow, type ListReader } from './list-reader.js';
+import { ColumnMap } from './column-map.js';
+import type { ListReader, ListRow, ListShape } from './list-reader.js';
+import { tableHeader } from './table-header.js';
 
-/** Names of columns have no digits, but most codes have some. */
-const maybeName = /^\D{1,40}$/;
-const otherSeparators = /[,;\t|]/;
-
-/** Why a row is left out, by all its cells; null if it is not. */
-export type RowError = (names: readonly string[], cells: readonly string[]) => string | null;
+/** Headings rarely have digits, but most codes do. */
+const maybeHeading = /^[^\d@]{1,40}$/;
 
 /** Reads the wanted columns of a table that was saved as CSV, whatever program and country it comes from. */
 export class TableReader implements ListReader {
   error: string | null = null;
-  ignored: readonly string[] = [];
-  readonly profiles = new Map<string, ColumnProfile>();
-  /** Where each profiled column is under the current header. */
-  private profiled: (readonly [at: number, profile: ColumnProfile])[] = [];
+  readonly ignored = new Map<string, ColumnProfile>();
   /** The first text, until the header is found. */
   private start = '';
-  private table: { rows: RowSplitter; names: readonly string[]; positions: readonly number[] } | null = null;
+  private table: { parser: CsvParser; headerLine: number; columns: ColumnMap } | null = null;
 
-  /** @param columns the first one is required, and its cells show whether a row is a repeated header */
-  constructor(
-    private readonly columns: readonly [Column, ...Column[]],
-    private readonly rowError?: RowError,
-  ) {}
+  constructor(private readonly list: ListShape) {}
 
   push(text: string, isLast: boolean): ListRow[] {
-    if (this.table) return this.entries(this.table.rows.push(text, isLast));
+    if (this.table) return this.entries(this.table.parser.push(text, isLast));
     this.start += text;
-    if (this.error !== null || (this.start.length < headerWithin && !isLast)) return [];
-    const header = findHeader(this.start, this.columns, isLast);
+    if (this.error !== null || (this.start.length < sampleCharacters && !isLast)) return [];
+    const header = this.start.trim() === '' ? 'is empty' : tableHeader(this.start, this.list);
     if (typeof header === 'string') {
-      this.error = this.start.trim() === '' ? 'is empty' : header;
+      this.error = header;
       return [];
     }
-    const rows = new RowSplitter(header.separator);
-    this.table = { rows, names: header.names, positions: positionsOf(header.names, this.columns)! };
-    const below = rows.push(this.start, isLast).filter(({ line }) => line > header.line);
-    this.start = '';
-    this.ignored = header.titles.filter((title, at) => title !== '' && !this.table!.positions.includes(at));
-    for (const title of this.ignored.slice(0, ignoredMax)) this.profiles.set(title, new ColumnProfile(title));
-    this.locateProfiles();
-    return this.entries(below);
+    const columns = new ColumnMap(this.list, header.headings, this.ignored);
+    this.table = { parser: new CsvParser(header.separator), headerLine: header.line, columns };
+    return this.push(this.start, isLast);
   }
 
-  private locateProfiles(): void {
-    this.profiled = [...this.profiles]
-      .map(([title, profile]) => [this.table!.names.indexOf(columnName(title)), profile] as const)
-      .filter(([at]) => at >= 0);
-  }
-
-  private entries(rows: readonly Row[]): ListRow[] {
+  private entries(rows: readonly CsvRow[]): ListRow[] {
     const entries: ListRow[] = [];
     for (const row of rows) {
-      const entry = 'error' in row ? row : this.read(row.line, row.cells);
+      if (row.line <= this.table!.headerLine) continue;
+      const entry = 'error' in row ? { line: row.line, error: row.error } : this.read(row.line, row.cells);
       if (entry) entries.push(entry);
     }
     return entries;
@@ -72,25 +51,25 @@ export class TableReader implements ListReader {
 
   /** @returns null for a blank row and for a repeated header */
   private read(line: number, cells: readonly string[]): ListRow | null {
-    const { names, positions } = this.table!;
-    const key = cells[positions[0]!] ?? '';
-    if ((key.trim() === '' && isBlank(cells)) || (maybeName.test(key) && this.isHeader(key, cells))) return null;
-    const shape = shapeError(cells, key, names.length) ?? this.rowError?.(names, cells);
-    if (shape) return { line, error: shape };
-    for (const [at, profile] of this.profiled) profile.add(cells[at] ?? '');
-    return { line, cells: positions.map((at) => cells[at] ?? '') };
+    const { columns } = this.table!;
+    const key = cells[columns.positions[0]!] ?? '';
+    if ((key.trim() === '' && isBlank(cells)) || (maybeHeading.test(key) && this.takeHeader(key, cells))) return null;
+    const read = shapeError(cells, key, columns.headings.length) ?? columns.read(cells);
+    return Array.isArray(read) ? { line, cells: read } : { line, error: read };
   }
 
-  /** Whether the row is the header again. Files that were joined from several repeat it, perhaps with other columns. */
-  private isHeader(key: string, cells: readonly string[]): boolean {
-    const { rows, names } = this.table!;
+  /** Files that were joined from several repeat the header, perhaps with other columns. Returns whether this row does. */
+  private takeHeader(key: string, cells: readonly string[]): boolean {
+    const { columns } = this.list;
     const name = columnName(key);
-    if (!names.includes(name) && !isNameOf(this.columns[0], name)) return false;
-    const repeated = cells.map(columnName);
-    const positions = positionsOf(repeated, this.columns);
-    if (!positions) return false;
-    this.table = { rows, names: repeated, positions };
-    this.locateProfiles();
+    const isHeading =
+      this.table!.columns.headings.some((heading) => columnName(heading) === name) ||
+      (cells.length > 1 && headingsIn(columns[0].rule.headings).includes(headingOf(key)));
+    if (!isHeading) return false;
+    const headings = cells.map((cell) => cell.trim());
+    const { positions } = new ColumnMap(this.list, headings);
+    if (columns.some(({ optional }, at) => !optional && positions[at]! < 0)) return false;
+    this.table!.columns = new ColumnMap(this.list, headings, this.ignored);
     return true;
   }
 }
@@ -101,6 +80,6 @@ function shapeError(cells: readonly string[], key: string, width: number): strin
   if (width === 1 && (cells.length > 1 ? !isBlank(cells.slice(1)) : /;\s*$|\t/.test(key)))
     return 'has more than one column';
   if (cells.length > width && !isBlank(cells.slice(width))) return 'has more columns than the header';
-  if (width > 1 && cells.length === 1 && otherSeparators.test(key)) return 'uses a different separator from the header';
+  if (width > 1 && cells.length === 1 && /[,;\t|]/.test(key)) return 'uses a different separator from the header';
   return null;
 }

@@ -4,7 +4,7 @@ import { Upload, type UploadedList } from './upload.js';
 
 it('an upload fails if storing a chunk throws while the next one is still arriving', async () => {
   const list: UploadedList<string> = {
-    columns: [{ name: 'code' }],
+    columns: [{ name: 'code', rule: { headings: 'code' } }],
     read: ([value]) => ({ value: value! }),
     chunkMax: 1_000,
     inFlightMax: 2,

@@ -12,10 +12,9 @@ import {
 } from '@floodgate/contracts';
 import { isRefusal } from '../../services.js';
 import type { StreamedBody } from '../../http/streamed-body.js';
-import type { Column } from '@floodgate/contracts/tables';
 import { JsonReader } from './json-reader.js';
-import { ignoredMax, type ListReader } from './list-reader.js';
-import { TableReader, type RowError } from './table-reader.js';
+import type { ListReader, ListShape } from './list-reader.js';
+import { TableReader } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadRow } from './value-reader.js';
 
@@ -38,15 +37,11 @@ export interface Stored {
 }
 
 /** A kind of list that merchants upload. */
-export interface UploadedList<Item> {
-  readonly columns: readonly [Column, ...Column[]];
-  readonly rowError?: RowError;
-  /** A column whose values get no warning for their look. */
-  readonly uncheckedColumn?: string;
+export interface UploadedList<Item> extends ListShape {
   /** Whether an ignored column of unique codes could be one that this list needs. */
   readonly wantsCodes?: boolean;
-  /** What the merchant should know at the end, for example about the columns that were not used. */
-  warningsAbout?(ignored: readonly string[]): Why[];
+  /** What the merchant should know at the end. */
+  warnings?(): Why[];
   /** Makes an item of the columns' values. */
   read(values: readonly string[]): Read<Item>;
   readonly chunkMax: number;
@@ -77,7 +72,7 @@ export class Upload<Item> {
     { type, encoding }: Pick<StreamedBody, 'type' | 'encoding'>,
   ) {
     this.text = new UploadedText(encoding);
-    this.reader = type === 'text/csv' ? new TableReader(list.columns, list.rowError) : new JsonReader(list.columns);
+    this.reader = type === 'text/csv' ? new TableReader(list) : new JsonReader(list);
     this.values = new ValueReader(list.columns);
   }
 
@@ -87,33 +82,31 @@ export class Upload<Item> {
    */
   async run(stream: AsyncIterable<Buffer>): Promise<Outcome<UploadView>> {
     for await (const bytes of stream) {
-      await this.take(this.text.write(bytes), false);
+      await this.take(bytes, false);
       if (this.failure) break;
     }
-    if (!this.failure) await this.take(this.text.end(), true);
+    if (!this.failure) await this.take(Buffer.alloc(0), true);
     await this.store(1);
     await Promise.all(this.inFlight);
-    const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, nameMax));
-    const ofValues = this.values.warnings.filter(({ params }) => params?.['column'] !== this.list.uncheckedColumn);
-    const ofList = this.list.warningsAbout?.(ignored) ?? [];
-    const warnings = [...ofValues, ...ofList, ...this.ignoredValueWarnings(ofList)];
+    const ignored = [...this.reader.ignored.keys()].map((name) => name.slice(0, nameMax));
+    const warnings = [...(this.list.warnings?.() ?? []), ...this.ignoredValueWarnings()];
     this.view.errors.sort((a, b) => a.line - b.line);
     if (this.failure) return this.failure;
     return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...warningMembers(warnings) });
   }
 
-  /** Points out ignored columns whose values look significant, unless an earlier warning names them. */
-  private ignoredValueWarnings(earlier: readonly Why[]): Why[] {
-    return [...this.reader.profiles].flatMap(([name, profile]): Why[] => {
+  /** Points out ignored columns whose values look significant. */
+  private ignoredValueWarnings(): Why[] {
+    return [...this.reader.ignored].flatMap(([name, profile]): Why[] => {
       const column = name.slice(0, nameMax);
-      if (earlier.some(({ params }) => params?.['column'] === column)) return [];
       if (profile.hasMixedFlags) return [because('flag-column-ignored', { column })];
       const hasCodes = this.list.wantsCodes && profile.hasUniqueCodes && !profile.isReference;
       return hasCodes ? [because('code-column-ignored', { column })] : [];
     });
   }
 
-  private async take(text: string, isLast: boolean): Promise<void> {
+  private async take(bytes: Buffer, isLast: boolean): Promise<void> {
+    const text = this.text.decode(bytes, isLast);
     const entries = this.text.error === null ? this.reader.push(text, isLast) : [];
     for (const entry of this.values.push(entries, isLast)) {
       this.add(entry);
@@ -125,10 +118,8 @@ export class Upload<Item> {
   }
 
   private add(entry: ReadRow): void {
-    const read =
-      'error' in entry ? { error: because('row-unreadable', { problem: entry.error }) } : this.list.read(entry.values);
+    const read = 'error' in entry ? { error: causeOf(entry.error) } : this.list.read(entry.values);
     if (!('error' in read)) {
-      if ('values' in entry) this.values.compare(entry.values, entry.line);
       for (const item of 'value' in read ? [read.value] : read.values) {
         this.view.received++;
         this.items.push(item);
@@ -171,6 +162,9 @@ export class Upload<Item> {
   }
 }
 
+const causeOf = (error: string | Why): Why =>
+  typeof error === 'string' ? because('row-unreadable', { problem: error }) : error;
+
 /** The sentences, and their keys in the same order. */
 const warningMembers = (warnings: readonly Why[]): Pick<UploadView, 'warnings' | 'warningReasons'> =>
   warnings.length === 0
@@ -186,7 +180,7 @@ export async function storeAll<Item>(list: UploadedList<Item>, all: readonly Ite
     if (isRefusal(stored)) return stored;
     count(view, stored);
   }
-  return accept({ ...view, ...warningMembers(list.warningsAbout?.([]) ?? []) });
+  return accept({ ...view, ...warningMembers(list.warnings?.() ?? []) });
 }
 
 function count(view: UploadView, { added, duplicates, errors = [] }: Stored): void {

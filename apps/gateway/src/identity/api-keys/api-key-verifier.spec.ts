@@ -4,7 +4,7 @@ import type { RequestClient } from '@floodgate/platform';
 import { Services } from '../../services.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { hashOf, newSecret } from './api-key-secret.js';
-import { ApiKeyVerifier } from './api-key-verifier.js';
+import { ApiKeyVerifier, orderingOutageMs } from './api-key-verifier.js';
 
 const secret = newSecret();
 const till: ActiveKey = {
@@ -69,6 +69,17 @@ it('neither accepts a key nor calls it wrong while promotion does not answer', a
   client.on('check-api-keys', () => ({ keys: [till] }));
   await jest.advanceTimersByTimeAsync(100);
   expect(await verifier.verify(secret)).toMatchObject(accepted);
+});
+
+it("accepts a key in use for a shop's orders, and for nothing else, during a short outage", async () => {
+  await verifier.verify(secret, ['place-orders']);
+  await verifier.verify(secret, ['report-money']);
+  client.fail('check-api-keys', 'TIMEOUT');
+  await jest.advanceTimersByTimeAsync(orderingOutageMs - 1_000);
+  expect(await verifier.verify(secret, ['place-orders'])).toMatchObject(accepted);
+  expect(await verifier.verify(secret, ['report-money'])).toBe('unavailable');
+  await jest.advanceTimersByTimeAsync(1_000);
+  expect(await verifier.verify(secret, ['place-orders'])).toBe('unavailable');
 });
 
 it('asks nothing about a text that cannot be a key', () => {

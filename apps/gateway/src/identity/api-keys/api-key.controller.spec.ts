@@ -90,6 +90,12 @@ it.each([...keyRights, 'of-a-later-release'])(
   },
 );
 
+it('a key for figures can only read', () => {
+  const permitted = [...operations.values()].filter(({ rights }) => rights.includes('read-figures'));
+  expect(new Set(permitted.map(({ method }) => method.toUpperCase()))).toEqual(new Set(['GET']));
+  expect(permitted.map(({ id }) => id)).toContain('getSaleResult');
+});
+
 it("keys do only merchants' work, and nothing about keys, approvals, refunds, webhooks and partners", () => {
   expect(document.components.schemas['KeyRight']?.['enum']).toEqual(keyRights);
   for (const { path, roles, rights } of operations.values()) {
@@ -97,7 +103,8 @@ it("keys do only merchants' work, and nothing about keys, approvals, refunds, we
     expect(keyRights).toEqual(expect.arrayContaining([...rights]));
     expect([path, roles.includes('merchant')]).toEqual([path, true]);
     // A stream would stay open after its key was revoked.
-    expect(path).not.toMatch(/keys|approve|refund|webhooks|partners|live|\}\/events/);
+    // A shop only reports the refunds of its own orders, which moves no money.
+    expect(path).not.toMatch(/keys|approve|(?<!shop-orders.*)refund|webhooks|partners|live|\}\/events/);
   }
 });
 

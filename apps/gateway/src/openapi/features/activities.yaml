@@ -18,10 +18,10 @@ paths:
         applies to partners' buyers. The sessions must be at least a minute apart, with `latePayment: "refund"` and
         `returns: "line"`. A change, submission or approval that breaks these rules is rejected.
 
-        Unsold units move to the next session (`docs/build/sales.md#activities`), including those that unpaid orders
-        give back later. The old session's quota shrinks, so not even a partner can sell them there. Its ledger has
-        `STOCK_OUT` and the next one's `STOCK_IN`, with the same operation ID, and the audit log of each names the
-        other. Vouchers without a code stay. A copy of a session has the quota that was planned.
+        A session sells only its own quotas, unless it has `leftoversFrom` (`docs/build/sales.md#activities`). When units
+        move, the earlier session's quota shrinks, so not even a partner can sell them there. Its ledger has
+        `STOCK_OUT` and the later one's `STOCK_IN`, with the same operation ID, and the audit log of each names the
+        other. Vouchers without a code stay.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/CreationKey' }]
@@ -137,7 +137,7 @@ components:
     SeenRevision:
       name: revision
       in: query
-      description: The `revision` that you reviewed. Returns 409 if a session has changed since.
+      description: The `revision` that you reviewed. Returns 409 if a session has changed since. Required to approve sessions that were submitted more than once.
       schema: { type: string, minLength: 1, maxLength: 64 }
     ActivityId:
       name: id
@@ -150,6 +150,30 @@ components:
     OneSessionPerBuyer:
       type: boolean
       description: Buyers of one session of the activity cannot buy in another. Defaults to false.
+    LeftoversFrom:
+      type: string
+      pattern: '^[A-Za-z0-9._~-]{1,64}$'
+      maxLength: 64
+      description: The earlier session of the same activity whose unsold units this session takes, and sells at its own prices. Its own quotas may then be 0. Only one session can name a given one, and it can't be approved before it. Fixed by the approval, and dropped by copies.
+    Leftovers:
+      type: object
+      description: Present if the session has `leftoversFrom`.
+      required: [saleId, items]
+      properties:
+        saleId: { $ref: '#/components/schemas/LeftoversFrom' }
+        items:
+          type: array
+          description: The session's items that can get leftovers.
+          items:
+            type: object
+            required: [skuId, title, unitsMax, earlierPrice, price]
+            properties:
+              skuId: { type: string }
+              title: { type: string }
+              unitsMax:
+                { type: integer, description: The units that would arrive if the earlier sessions sold nothing. }
+              earlierPrice: { $ref: 'common.yaml#/components/schemas/Money' }
+              price: { $ref: 'common.yaml#/components/schemas/Money' }
     ActivityRequest:
       type: object
       required: [title]
@@ -165,6 +189,10 @@ components:
           $ref: 'common.yaml#/components/schemas/Id'
           description: 'The sale that is copied for each of the `sessions`, in any state.'
         sessions: { type: array, maxItems: 100, items: { $ref: 'sales.yaml#/components/schemas/SaleCopyRequest' } }
+        units:
+          type: string
+          enum: [planned, left]
+          description: With `left`, the sessions share one stock. Each takes the leftovers of the one before it, and the copies have quotas of 0, except that the earliest gets the remaining stock of a `copyOf` that isn't in `saleIds`. With `planned`, each copy has the full planned quantities. Required with `copyOf`, unless it makes a single session from a sale that was never armed.
         keepExclusions: { $ref: 'exclusions.yaml#/components/schemas/KeepExclusions' }
       additionalProperties: false
     Activity:
@@ -206,4 +234,5 @@ components:
           description: Present if staff ended or cancelled the sale before `closesAt`.
         itemCount: { type: integer }
         units: { type: integer, description: The sum of all quotas. }
+        leftovers: { $ref: '#/components/schemas/Leftovers' }
         rejectionReason: { type: [string, 'null'] }

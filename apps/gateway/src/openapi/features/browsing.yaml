@@ -278,6 +278,7 @@ components:
         oneSessionPerBuyer: { $ref: 'activities.yaml#/components/schemas/OneSessionPerBuyer' }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
+        leftoversFrom: { $ref: 'activities.yaml#/components/schemas/LeftoversFrom' }
         sizeGuideUrl: { type: string }
         shop: { $ref: 'shop.yaml#/components/schemas/Shop' }
         state: { $ref: 'common.yaml#/components/schemas/SaleState' }
@@ -321,6 +322,7 @@ components:
         oneSessionPerBuyer: { $ref: 'activities.yaml#/components/schemas/OneSessionPerBuyer' }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
+        leftoversFrom: { $ref: 'activities.yaml#/components/schemas/LeftoversFrom' }
         sizeGuideUrl: { type: string }
         shop: { $ref: 'shop.yaml#/components/schemas/Shop' }
         merchantId: { $ref: '#/components/schemas/PublicMerchantId' }
@@ -446,7 +448,11 @@ components:
         productLimit: { type: integer, description: The per-person limit across all variants of the product. }
         extra: { type: boolean, description: 'Present if the item is an extra, which never uses up a rank by itself.' }
         remaining: { type: integer, minimum: 0, description: Units that can be reserved now. }
-        soldOut: { type: boolean, description: '`remaining` is 0.' }
+        soldOut:
+          {
+            type: boolean,
+            description: '`remaining` is 0, except before the opening of a session with `leftoversFrom`.',
+          }
         unpaid:
           { type: integer, minimum: 0, description: 'Units held by unpaid orders, which may become available again.' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }

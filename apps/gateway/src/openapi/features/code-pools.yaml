@@ -13,49 +13,44 @@ paths:
         compared in Unicode NFC and without surrounding whitespace, including when they are redeemed or replaced. A PIN
         is encrypted with its code, and staff can redeem the code with or without it.
 
-        With `codes: "all"`, adding units or replacing a buyer's code needs spare codes (`INSUFFICIENT_STOCK`), and the
+        Adding units or replacing a buyer's code needs spare codes (`INSUFFICIENT_STOCK`), and the
         codes of unsold units and later waves cannot be removed.
 
         The following rules apply to all uploads.
 
         **CSV** columns can be in any order, and extra columns are allowed.
 
-        - Encoding: UTF-8 or UTF-16, with or without a byte-order mark. Declare any other, as in
-          `text/csv; charset=windows-1252`.
+        - Encoding: UTF-8, or the one that a byte-order mark or `charset` names, as in `text/csv; charset=gb18030`. A
+          header or value with invalid bytes is rejected.
         - Line breaks: LF, CRLF and CR, even mixed. Empty rows are skipped.
         - Separators: comma, semicolon, tab or `|`. The header decides, or a first line such as `sep=;`.
         - Header: in any letter case, within the first 20 rows. Titles and notes may be above it. A repeated header is
-          skipped.
+          skipped. A plain list of codes or email addresses needs none.
         - Values: with or without double quotes, which may contain separators and line breaks. Spaces around a value and
           zero-width characters are removed. `="0012"` and `'0012` are the text `0012`. The apostrophe that exports put
           before formula-like text is removed. Apostrophes as quotes, as in `'A1'`, are rejected.
 
-        **NDJSON** has an object on each line, or an array of objects: `{"code":"A1"}`. Other properties are ignored. An
-        array of strings is a list with one column. If the list is inside an object, as in `{"data":[…]}`, upload only
+        **NDJSON** has an object on each line, or an array of objects: `{"code":"A1"}`. In an array, `line` is the
+        element's position. An array of strings is a list with one column. If the list is inside an object, as in `{"data":[…]}`, upload only
         the list.
 
-        **Invalid lines** are those that a program has probably changed or added:
+        **Invalid lines** are those that another column marks as unusable, such as a `status` of `redeemed` or a past
+        expiry date, those with an unknown status, and those that a program has changed or added:
 
         | value | cause |
         | --- | --- |
-        | `4.00638E+12`, `4006381333931.00`, `4,006,381,333,931` | text was read as a number |
-        | `21-Mar`, `21.03.2026`, `12:30`, `TRUE` | text was read as a date, a time or a boolean |
-        | `NULL`, `\N`, `nan`, `None`, `n/a`, `-`, `missing`, `TBD` | a missing value |
-        | `Total: 2`, `(2 rows)`, `------`, `EOF`, a sentence or a count at the end | text around the table |
-        | `- ABCD`, `1. ABCD` | a list bullet or number |
-        | `#N/A`, `#REF!`, `#NV`, `Err:502`, `#####` | a spreadsheet error, or a narrow column |
-        | `ObjectId("65a1")`, `\x4142`, `('ABCD')`, `{ABCD}`, `A&amp;B` | programming syntax |
-        | bytes that are not UTF-8 | an old encoding: name it, or save as UTF-8 |
+        | `4.00638E+12`, `4006381333931.00`, `4,006,381`, long numbers that all end in zeros | text was read as a number |
+        | `21-Mar`, `21.03.2026` | text was read as a date |
+        | `NULL`, `n/a`, `-`, `#N/A`, `#####` | a missing value, or a spreadsheet error |
+        | `Total`, `------`, a sentence among codes | text around the table |
         | a no-break space inside a value | copied from a web page; no buyer can type it |
-        | `1.000` or `1,000` as a number | one or a thousand, depending on the country |
+        | `1.000` or `1,000` as a count | one or a thousand, depending on the country |
         | more cells than the header, or another separator | an unquoted separator has shifted the columns |
 
-        The first 500 values show what a column contains. A value that looks like a number or a date is accepted if
-        others have the same form and cannot be damaged: `Mar-21` is a code beside `Xyz-47`. `warnings` lists numbers of
-        more than 15 digits that all end in zeros, values unlike all others, and characters that look like others, such
-        as a long dash.
+        A value that looks like a grouped number or a date is accepted if one of the first 500 has the same form and
+        cannot be damaged: `21-Mar` is a code beside `47-Xyz`.
 
-        **Rejected files** are workbooks (`.xlsx`, `.xls`, `.ods`), compressed files, files without a header, and files
+        **Rejected files** are workbooks (`.xlsx`, `.xls`, `.ods`), compressed files, tables without a header, and files
         with a value of the list above the header.
 
         **Limits**: a row has at most 65,536 characters. A gateway receives 4 files at a time; further uploads get
@@ -157,7 +152,7 @@ components:
     PinColumn:
       name: pin
       in: query
-      description: The name of a column with PINs. Buyers see each PIN after its code.
+      description: The name of the column with PINs, if it isn't a usual one such as `PIN`. Buyers see each PIN after its code.
       schema: { type: string, minLength: 1, maxLength: 200 }
 
   schemas:

@@ -59,7 +59,7 @@ components:
     SeenVersion:
       name: version
       in: query
-      description: The sale `version` that you reviewed. Returns 409 if it has changed since.
+      description: The sale `version` that you reviewed. Returns 409 if it has changed since. Required to approve a sale that was submitted more than once.
       schema: { type: integer, minimum: 1, maximum: 2147483647 }
     AccountFilter:
       name: accountId

@@ -37,11 +37,15 @@ components:
       required: [state, orderId, itemId, skuId, title]
       properties:
         state:
-          { type: string, enum: [valid, redeemed, invalid], description: '`invalid`: refunded, replaced or withdrawn.' }
+          {
+            type: string,
+            enum: [valid, redeemed, invalid],
+            description: '`invalid`: refunded, replaced, withdrawn or on hold.',
+          }
         code: { type: string, description: 'The correct spelling, if `fuzzy` found a different one.' }
         withdrawn:
           type: boolean
-          description: True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it.
+          description: True if the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` or `despiteHold` redeems it.
         hold: { $ref: 'orders.yaml#/components/schemas/OrderHold' }
         redeemedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         orderId: { $ref: 'common.yaml#/components/schemas/Id' }
@@ -60,6 +64,10 @@ components:
           maxLength: 200
           description: The till's own ID for this redemption, unique per scan. It distinguishes a retry from a second use.
         despiteWithdrawal: { $ref: '#/components/schemas/DespiteWithdrawal' }
+        despiteHold: { $ref: '#/components/schemas/DespiteHold' }
+    DespiteHold:
+      type: boolean
+      description: Records what you have already handed over, although the order has a `hold` or its buyer has withdrawn. Without it, such an order gets 409.
     DespiteWithdrawal:
       type: boolean
       description: Redeems a voucher even if the buyer has withdrawn from its purchase. The withdrawal stays open. Without it, such a code gets 409 with the `state` `WITHDRAWN`.

@@ -10,7 +10,7 @@ paths:
       summary: Count the buyers waiting for each item
       description: Available once the sale is approved. After the sale, it counts the entries that got nothing, until they are deleted 30 days after archiving.
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -145,9 +145,6 @@ components:
             properties:
               itemId: { $ref: 'common.yaml#/components/schemas/Id' }
               quota: { type: integer }
-              codesMissing:
-                type: integer
-                description: Only for vouchers. Units that have no code yet, and whose buyers would be refunded.
         preview: { $ref: '#/components/schemas/RestockPreview' }
     RestockPreview:
       type: object

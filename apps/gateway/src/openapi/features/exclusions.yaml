@@ -215,7 +215,7 @@ components:
       description: Makes the same exclusion in each of the activity's later sessions that hasn't ended. Each needs approval only if its own draw's list has closed.
     KeepExclusions:
       type: boolean
-      description: Copies the exclusions too, as `copyExclusions` does. If any are left behind, the response has a warning.
+      description: The original's exclusions are copied unless this is false. If that fails, the request returns 503.
     ExclusionSource:
       type: object
       required: [fromSaleId]

@@ -15,16 +15,16 @@ paths:
 
         Files use the formats of `importCodes`. The order column can also be called `reference` or `order number`, and
         German and Chinese headers work too. Identify each order by its ID, its number (`204-881-537`) or your
-        reference, with or without a leading `#`. Ambiguous values are rejected, as are CSV rows whose status shows a
-        voided or cancelled label.
+        reference, with or without a leading `#`. Ambiguous values are rejected, as are voided, refunded and
+        return labels.
 
         An order can have up to 20 parcels. Use one row per tracking number, or separate several in one cell with
         commas, semicolons or line breaks. Uploading an order export adds no parcels to orders that it lists as shipped.
         The buyer is notified when each parcel ships, when a tracking number is corrected, and when the last parcel
         arrives.
 
-        An order can't be packed or shipped after a full refund or a handover. Cancelling a sale doesn't refund shipped
-        orders, unless you undo their shipping.
+        An order can't be packed or shipped after a full refund or a handover, while it is on hold, or while its buyer's
+        withdrawal is open. Cancelling a sale doesn't refund shipped orders, unless you undo their shipping.
       x-roles: [merchant, operator]
       x-rights: [ship]
       parameters:
@@ -181,13 +181,13 @@ components:
     ShipDespiteWithdrawal:
       name: despiteWithdrawal
       in: query
-      description: Also packs and ships the orders of a file whose buyers have withdrawn, with a warning. Without this, they are rejected. Orders in a JSON body are always processed, with a warning.
+      description: Like `despiteHold`, but only for orders whose buyers have withdrawn.
       schema: { type: boolean, default: false }
     ShipDespiteHold:
       name: despiteHold
       in: query
-      description: Whether orders on hold are packed and shipped with a warning, instead of rejected. Defaults to false for a file and true for JSON, but a `household` hold always needs an explicit true.
-      schema: { type: boolean }
+      description: Records parcels that have already left, although the order has a `hold` or its buyer has withdrawn. Without it, such orders are rejected.
+      schema: { type: boolean, default: false }
     ParcelRows:
       name: rows
       in: query

@@ -15,6 +15,9 @@ components:
         - `price` = `items` + `charges`
         - `taken` = `price` − `discount` + `surplus`, once the order is paid
         - `kept` = `taken` − `returned` − `waiting`
+
+        If your own checkout took another currency, the staff's view of the order and its receipt have `taken`, `returned`,
+        `waiting` and `kept` in that currency. All other figures, and a sale's totals, value the payment at the order's price.
       required: [items, charges, price, discount, surplus, taken, returned, waiting, refunded, kept, left]
       properties:
         items: { $ref: 'common.yaml#/components/schemas/Money', description: What the items cost. }
@@ -35,7 +38,7 @@ components:
         kept:
           $ref: 'common.yaml#/components/schemas/Money'
           description: What the shop keeps after all refunds, which is also the amount still refundable.
-        left: { $ref: 'common.yaml#/components/schemas/Money', description: Equals `kept`. }
+        left: { $ref: 'common.yaml#/components/schemas/Money', description: "`kept`, always in the order's currency." }
         tax: { $ref: 'tax.yaml#/components/schemas/Tax' }
     Charges:
       type: array

@@ -19,8 +19,8 @@ paths:
 
         `search` matches:
 
-        - the ID of an order or payment, a receipt, the shop's reference or an account, in full. Spaces and invisible
-          characters around them do not matter.
+        - the ID of an order or payment, a receipt, the shop's order number or reference, or an account, in full. Spaces
+          and invisible characters around them do not matter.
         - the address that an account's emails go to, in any letter case.
         - the order number that buyers see, as `204-881-537`, `204881537` or `Order #204 881 537`, and the last six
           characters of the ID in any letter case. Two orders can share one, with a chance of 1 in 220 million.

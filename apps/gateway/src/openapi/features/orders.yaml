@@ -36,9 +36,8 @@ paths:
       operationId: setRecipient
       summary: Set an order's shipping address or contact details
       description: |-
-        Call this any time after reserving, before or after payment. Values are stored exactly as sent. Payment doesn't
-        require a recipient, but an order with goods can only ship to the sale's `shipping.countries`, so show those
-        before the buyer pays.
+        Call this after reserving. If the sale asks for an address, the payment can only start once the order has one.
+        Values are stored exactly as sent, and an order with goods can only ship to the sale's `shipping.countries`.
 
         An order link can only add a missing recipient, which is then emailed to the buyer. It gets 403 if there is one.
 
@@ -101,6 +100,9 @@ paths:
 
         An order has one open payment at a time. Calling again with the same provider returns that payment (200).
         Choosing another provider closes it and opens a new one (201), even if the first provider is down.
+
+        If the sale asks for an address, call `setRecipient` first, or you get 409 with the reason `address-needed-to-pay`.
+        That check is skipped while addresses can't be saved. In a sale with `payment: shop`, the reason is `paid-in-shop`.
 
         Returns 400 with an error at `/provider` if the provider doesn't support the amount, and 409 if the order isn't
         `ORDERED`. At the provider's rate limit, it returns 503 `UNAVAILABLE` with the reason `too-many-payments`. Show
@@ -273,6 +275,8 @@ components:
         updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         codes: { type: array, items: { type: string }, description: 'Voucher codes, once issued.', x-open: true }
         reference: { type: [string, 'null'], description: The shop's own reference. }
+        shopOrderNumber:
+          { type: string, description: "The shop's own order number, if it placed the order with `placeShopOrder`." }
         lines:
           type: array
           items: { $ref: '#/components/schemas/OrderLine' }

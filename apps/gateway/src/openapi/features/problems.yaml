@@ -298,7 +298,7 @@ components:
         requestId: { type: string }
       description: An RFC 9457 problem. Branch on `code` and `reason`, which are stable, and never on `detail`.
     InvalidRequestProblem:
-      description: JSON may also be in UTF-16, or have a byte-order mark. If a body is not JSON, the error names line, column and cause.
+      description: JSON must be UTF-8. If a body is not JSON, the error names line, column and cause.
       allOf:
         - { $ref: '#/components/schemas/Problem' }
         - type: object

@@ -92,7 +92,7 @@ paths:
       operationId: getSaleReport
       summary: Get a sale's report
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -126,7 +126,7 @@ paths:
       x-forward: { to: fulfilment }
       summary: Count the units sold per item
       x-roles: [merchant, approver, operator, auditor, support]
-      x-rights: [read-orders, ship, manage-sales]
+      x-rights: [read-orders, ship, manage-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':

@@ -12,7 +12,7 @@ paths:
         The summary that the console, the CLI and digests show, from approval until the sale is purged. It takes no
         locks, but reads the sale's orders, so poll a large sale only every few seconds.
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -54,7 +54,7 @@ paths:
       summary: Get a sale's results
       description: Reports revenue, units and demand, with advice for next time. Available from approval until the sale is purged.
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -71,7 +71,7 @@ paths:
         Responds quickly regardless of the number of orders, because `kept` is cached. Once the cached value is a
         hundred times as old as it took to compute, a request starts a recount and waits up to half a second for it.
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters: [{ $ref: '#/components/parameters/TotalSaleIds' }]
       responses:
         '200':
@@ -267,9 +267,13 @@ components:
     ResultItem:
       type: object
       description: '`units` is `sold + held + left + writtenOff + passedOn`.'
-      required: [itemId, units, sold, left, soldOutAfterMs, missed]
+      required: [itemId, skuId, revenue, units, sold, left, soldOutAfterMs, missed]
       properties:
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        skuId: { type: string }
+        revenue:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: The `sold` units at the prices at which they were ordered. Fees, and refunds that name no item, count only in the sale's `money`.
         units: { type: integer, description: 'All units that were offered, without waves that were not released.' }
         sold:
           type: integer

@@ -177,10 +177,6 @@ components:
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
         delta: { type: integer }
         quota: { type: integer }
-        codesMissing:
-          type: integer
-          minimum: 0
-          description: Only for vouchers. Units for which there is no code yet; their buyers would be refunded.
         unfillableEntries:
           type: integer
           description: After a removal, how many queue entries want more units than the item now has, if any. Their buyers get an email.

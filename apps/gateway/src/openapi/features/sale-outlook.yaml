@@ -9,7 +9,7 @@ paths:
       x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: List vouchers that have more units than codes
       description: |-
-        A buyer who pays for a unit without a code is refunded. Without `saleId`, this checks the first 100 approved
+        A sale isn't armed until each of its vouchers has a code. Without `saleId`, this checks the first 100 approved
         voucher sales that haven't ended, up to 10,000 vouchers. Merchants see only their own sales.
       x-roles: [merchant, approver, operator, auditor, support]
       x-rights: [manage-sales]
@@ -42,7 +42,7 @@ paths:
       summary: Get a sale's remaining units
       description: Shows what would remain if the sale ended now, which `copySale` can use as quotas. Returns 404 for a purged sale.
       x-roles: [merchant, operator]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -127,18 +127,11 @@ components:
                 }
               sold: { type: integer }
               held: { type: integer, description: Units held by unpaid orders. }
-              left: { type: integer, description: 'Available units, plus those in unreleased waves.' }
-        copies:
-          type: array
-          description: The latest five copies that were made with this remaining stock, newest first, except those that were cancelled or ended without opening. Their sales aren't deducted from `left`. Absent if there are none.
-          items: { $ref: '#/components/schemas/SaleCopy' }
-    SaleCopy:
-      type: object
-      required: [id, title, opensAt]
-      properties:
-        id: { $ref: 'common.yaml#/components/schemas/Id' }
-        title: { type: string }
-        opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+              left:
+                {
+                  type: integer,
+                  description: 'Available units, plus those in unreleased waves, but no more than its copies have left of the stock.',
+                }
     WithdrawalPreview:
       type: object
       required: [cancelled, refunded, partlyRefunded, kept, refundByShop]

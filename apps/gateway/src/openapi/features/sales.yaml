@@ -9,7 +9,7 @@ paths:
       x-forward: { to: promotion }
       summary: List sales as staff, or your own as a merchant
       x-roles: [merchant, approver, operator, auditor, support]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, read-figures]
       parameters:
         - { $ref: '#/components/parameters/SaleStateFilter' }
         - { $ref: 'common.yaml#/components/parameters/MerchantIdFilter' }
@@ -65,8 +65,8 @@ paths:
       operationId: updateSale
       summary: Update a sale
       description: |-
-        Replaces the top-level fields that you send. A rejected sale becomes a draft again. `warnings` lists any
-        imported data that the change removes, so use `dryRun` to see them first.
+        Changes only the fields that you send, also within `limits`, `shipping` and each item. Send null to remove a
+        value. Lists are replaced, so `items` must name every item that stays. A rejected sale becomes a draft again.
 
         Once a sale is approved, changes to text, pictures and the closing time apply immediately, as do additions to
         the audience. Other changes either wait for approval in `proposal` or aren't allowed: see
@@ -87,6 +87,7 @@ paths:
         - { $ref: 'common.yaml#/components/parameters/DryRun' }
         - { $ref: 'common.yaml#/components/parameters/SeenVersion' }
         - { $ref: '#/components/parameters/PriceRise' }
+        - { $ref: '#/components/parameters/DiscardImports' }
       requestBody:
         required: true
         x-max-bytes: 4194304
@@ -101,10 +102,12 @@ paths:
       operationId: deleteSale
       x-forward: { to: promotion, timeoutSeconds: 12 }
       summary: Delete a draft or a rejected sale
-      description: Also deletes its audience, presale codes and voucher codes. To cancel an approved sale, use `withdrawSale`.
+      description: To keep its voucher codes, transfer them with `moveCodes` first. To cancel an approved sale, use `withdrawSale`.
       x-roles: [merchant]
       x-rights: [manage-sales]
-      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: '#/components/parameters/DiscardImports' }
       responses:
         '204':
           description: The sale is deleted.
@@ -151,13 +154,12 @@ paths:
       operationId: copySale
       summary: Copy a sale
       description: |-
-        Creates a draft with the same items, limits, texts and pictures, but with new times. Waves move with the
+        Creates a draft with the same items, limits, texts, pictures and exclusions, but with new times. Waves move with the
         opening. `warnings` says if uploaded accounts or presale codes must be uploaded again. Transfer voucher codes
         with `moveCodes`.
 
-        A copy with `units: left` isn't armed while the original or its waitlist is still selling, and `warnings` says so. Units that the
-        original sells in the meantime are deducted from the copy's quotas. Units sold by another such copy are not, so `warnings`
-        names that copy.
+        A sale and all copies made from it with `units: left` share one stock. When such a copy is armed, its quotas shrink
+        to the units that none of the others has sold or still offers. It waits while the original or its waitlist is selling.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:
@@ -177,6 +179,11 @@ paths:
 
 components:
   parameters:
+    DiscardImports:
+      name: discardImports
+      in: query
+      description: Allows the request to remove voucher codes, presale codes and uploaded accounts, which can't be read back. Without it, such a request returns 409.
+      schema: { type: boolean }
     PriceRise:
       name: priceRise
       in: query
@@ -216,8 +223,8 @@ components:
       description: In a `race`, units go to the queue by rank, and otherwise to whoever reserves first. A `lottery` is a raffle, and requires `entriesCloseAt`.
     SalePayment:
       type: string
-      enum: [online, at-pickup]
-      description: With `at-pickup`, buyers pay on collection, by `collectBy`. Anyone who reserves after that gets `paymentWindowSeconds`. Defaults to `online`.
+      enum: [online, at-pickup, shop]
+      description: With `shop`, buyers pay in your own checkout, which confirms each order, and nobody can pay through Floodgate. With `at-pickup`, buyers pay on collection, by `collectBy`. Anyone who reserves after that gets `paymentWindowSeconds`. Defaults to `online`.
     LatePayment:
       type: string
       enum: [refund, reacquire]
@@ -225,7 +232,7 @@ components:
     AfterDecline:
       type: string
       enum: [release, retry]
-      description: What happens when a payment is declined. `release` (the default) cancels the order, and `retry` lets the buyer try again until `payBy`. Raffles always allow retries.
+      description: What happens when a payment is declined. `retry` (the default) lets the buyer try again until `payBy`, and `release` cancels the order. Raffles always allow retries.
     Returns:
       type: string
       enum: [line, list]
@@ -237,15 +244,13 @@ components:
       type: string
       enum: [none, contact, address]
       description: >-
-        The details to collect at checkout: `none` (the default), a `contact` (name, plus email or phone number), or a
-        shipping `address`. If omitted, a sale with goods asks for an `address` when its `shipping` has `countries` or
-        `countryTaxRates`.
+        The details to collect at checkout: `none`, a `contact` (name, plus email or phone number), or a shipping
+        `address`. For the default, see `docs/build/sales.md#defaults`. Absent in a response means `none`.
     ChallengeKind: { type: string, enum: [none, proof-of-work] }
     CodesNeeded:
       type: [string, 'null']
       enum: [all, null]
-      description: >-
-        `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
+      description: Has no effect, because every sale needs a code for each unit of its vouchers.
     ItemKind: { type: string, enum: [goods, voucher] }
     PaymentWindowSeconds: { type: integer, minimum: 1, maximum: 86400 }
     FirstCome:
@@ -315,10 +320,11 @@ components:
           maximum: 100
           description: An account can't reserve while it has this many open or abandoned reservations.
       additionalProperties: false
-      description: Absent or null means no limit.
+      description: Null means no limit. In a new sale, a limit that you leave out gets its default.
     SaleInput:
       type: object
-      required: [title, merchantId, mode, opensAt, closesAt, paymentWindowSeconds, limits, challenge, items]
+      required: [title, opensAt, closesAt, items]
+      description: Terms that you leave out get your shop's saved defaults, and otherwise the built-in ones. A value that you send always wins, including null. See `docs/build/sales.md#defaults`.
       properties:
         title: { type: string, minLength: 1, maxLength: 500 }
         description: { type: [string, 'null'], maxLength: 5000 }
@@ -328,7 +334,7 @@ components:
           { type: [string, 'null'], maxLength: 2048, description: 'An `https://` URL, linked next to the sizes.' }
         merchantId:
           $ref: 'common.yaml#/components/schemas/Account'
-          description: "Must be the caller's `sub`, or the merchant that the token names."
+          description: "Defaults to the caller's merchant, which is the only value allowed."
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         closesAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
@@ -342,6 +348,7 @@ components:
           description: When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default.
         onePerHousehold: { oneOf: [{ $ref: '#/components/schemas/OnePerHousehold' }, { type: 'null' }] }
         firstCome: { oneOf: [{ $ref: '#/components/schemas/FirstCome' }, { type: 'null' }] }
+        leftoversFrom: { oneOf: [{ $ref: 'activities.yaml#/components/schemas/LeftoversFrom' }, { type: 'null' }] }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -350,7 +357,7 @@ components:
         payment: { $ref: '#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/TimestampInput'
-          description: The pickup deadline for `at-pickup`, at most 90 days after `closesAt`. Uncollected units return to this sale if it is open, and otherwise to the next session or another sale.
+          description: The pickup deadline for `at-pickup`, at most 90 days after `closesAt`. Uncollected units return to this sale if it is open, and otherwise to a session that takes its leftovers, or another sale.
         limits: { $ref: '#/components/schemas/LimitsInput' }
         audience: { oneOf: [{ $ref: '#/components/schemas/AudienceInput' }, { type: 'null' }] }
         challenge: { $ref: '#/components/schemas/ChallengeKind' }
@@ -398,7 +405,7 @@ components:
         units:
           type: string
           enum: [planned, left]
-          description: Which `getSaleUnits` figure becomes each item's quota, by default `planned`. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
+          description: Whether the copy sells what is `left` of the original's stock, or the `planned` quantities again (see `getSaleUnits`). Required once the original has been armed. Until then, the copy gets its stock in the same way as the original. With `left`, an item keeps its waves only if all of their units remain, and a purged sale is rejected.
         keepExclusions: { $ref: 'exclusions.yaml#/components/schemas/KeepExclusions' }
       additionalProperties: false
     SalePatch:
@@ -424,6 +431,7 @@ components:
           description: When the waitlist ends, from one `paymentWindowSeconds` to 14 days after `closesAt`. Null restores the default.
         onePerHousehold: { oneOf: [{ $ref: '#/components/schemas/OnePerHousehold' }, { type: 'null' }] }
         firstCome: { oneOf: [{ $ref: '#/components/schemas/FirstCome' }, { type: 'null' }] }
+        leftoversFrom: { oneOf: [{ $ref: 'activities.yaml#/components/schemas/LeftoversFrom' }, { type: 'null' }] }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -462,7 +470,7 @@ components:
         productCount: { $ref: '#/components/schemas/SetByPlatform' }
         units: { $ref: '#/components/schemas/SetByPlatform' }
       additionalProperties: false
-      description: Each given field replaces the old one completely.
+      description: Fields that you leave out keep their values.
     Wave:
       description: A scheduled release of units. Each wave is a `STOCK_IN` ledger entry, and counts towards `quota` in audits and exports once it is released.
       type: object
@@ -517,7 +525,7 @@ components:
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/PriceInput' }, { type: 'null' }] }
         taxRate:
           oneOf: [{ $ref: 'shipping.yaml#/components/schemas/TaxRate' }, { type: 'null' }]
-          description: Omit it to show no tax information. It can't change once the sale is being armed, so orders keep their rates.
+          description: Defaults to your shop's rate. Without one, or with null, no tax information is shown. It can't change once the sale is being armed, so orders keep their rates.
         quota:
           type: integer
           minimum: 0
@@ -532,7 +540,7 @@ components:
           type: [integer, 'null']
           minimum: 1
           maximum: 1000000000
-          description: The limit per person for this item alone. Absent or null means no limit.
+          description: The limit per person for this item alone. Null means no limit. In a new sale, a product that states neither this nor `productLimit` gets the default limit.
         productLimit:
           type: [integer, 'null']
           minimum: 1
@@ -620,6 +628,7 @@ components:
         waitlistUntil: { $ref: '#/components/schemas/RunningWaitlistUntil' }
         onePerHousehold: { $ref: '#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: '#/components/schemas/FirstCome' }
+        leftoversFrom: { $ref: 'activities.yaml#/components/schemas/LeftoversFrom' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -632,7 +641,6 @@ components:
         limits: { $ref: '#/components/schemas/Limits' }
         audience: { oneOf: [{ $ref: '#/components/schemas/Audience' }, { type: 'null' }] }
         challenge: { $ref: '#/components/schemas/ChallengeKind' }
-        codes: { $ref: '#/components/schemas/CodesNeeded' }
         submittedBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
         approvedBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
@@ -776,6 +784,7 @@ components:
         waitlistUntil: { $ref: '#/components/schemas/RunningWaitlistUntil' }
         onePerHousehold: { $ref: '#/components/schemas/OnePerHousehold' }
         firstCome: { $ref: '#/components/schemas/FirstCome' }
+        leftoversFrom: { $ref: 'activities.yaml#/components/schemas/LeftoversFrom' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
@@ -788,7 +797,6 @@ components:
         limits: { $ref: '#/components/schemas/Limits' }
         audience: { oneOf: [{ $ref: '#/components/schemas/Audience' }, { type: 'null' }] }
         challenge: { $ref: '#/components/schemas/ChallengeKind' }
-        codes: { $ref: '#/components/schemas/CodesNeeded' }
         submittedBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
         approvedBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }

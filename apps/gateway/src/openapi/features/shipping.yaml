@@ -37,10 +37,10 @@ components:
           items: { type: string, maxLength: 2, x-text: country, examples: [DE] }
           description: The ISO 3166-1 codes of the countries that you ship to. Defaults to all countries.
         taxRate:
-          $ref: '#/components/schemas/TaxRate'
+          oneOf: [{ $ref: '#/components/schemas/TaxRate' }, { type: 'null' }]
           description: A fixed rate for the fee. By default, the fee is split among the rates of the goods, in proportion to their prices.
         countryTaxRates:
-          type: array
+          type: [array, 'null']
           maxItems: 300
           items: { $ref: '#/components/schemas/CountryTaxRate' }
           description: At most one for each country and `insteadOf`. Other deliveries have the rates of the items.

@@ -44,7 +44,7 @@ paths:
       operationId: saveSaleDefaults
       x-forward: { to: promotion }
       summary: Set your defaults for new sales
-      description: Replaces all defaults. The console uses them to prefill new sales. They don't affect existing sales, and `createSale` doesn't apply them.
+      description: Replaces all defaults. `createSale` applies them to the terms that a request leaves out. They don't affect existing sales or their copies.
       x-roles: [merchant]
       requestBody:
         required: true
@@ -54,8 +54,47 @@ paths:
         '200':
           description: The defaults.
           content: { application/json: { schema: { $ref: '#/components/schemas/SaleDefaults' } } }
+  /v1/admin/shop/default-terms:
+    get:
+      operationId: getDefaultTerms
+      x-forward: { to: promotion }
+      summary: Preview the terms of a new sale
+      description: The terms that `createSale` gives a sale with only a title, times and items. Your saved defaults apply where they fit the sale, and the built-in ones otherwise.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters:
+        - { $ref: '#/components/parameters/NewSaleType' }
+        - { $ref: '#/components/parameters/NewSalePayment' }
+        - { $ref: '#/components/parameters/NewSaleKind' }
+        - { $ref: '#/components/parameters/NewSaleCurrency' }
+      responses:
+        '200':
+          description: The terms.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleDefaults' } } }
 
 components:
+  parameters:
+    NewSaleType:
+      name: type
+      in: query
+      description: The type of sale. Defaults to `queue`.
+      schema: { type: string, enum: [queue, first-come, raffle] }
+    NewSalePayment:
+      name: payment
+      in: query
+      description: How buyers pay.
+      schema: { $ref: 'sales.yaml#/components/schemas/SalePayment' }
+    NewSaleKind:
+      name: kind
+      in: query
+      description: '`voucher` if the sale has no goods. Defaults to `goods`.'
+      schema: { $ref: 'sales.yaml#/components/schemas/ItemKind' }
+    NewSaleCurrency:
+      name: currency
+      in: query
+      description: The currency of the prices.
+      schema: { $ref: 'common.yaml#/components/schemas/Currency' }
+
   schemas:
     SaleDefaultsInput:
       type: object
@@ -66,12 +105,14 @@ components:
           description: The currency of prices. Defaults to that of `shipping`, if set.
         shipping: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/ShippingInput' }, { type: 'null' }] }
         recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind', description: For sales with goods. }
-        limits: { $ref: 'sales.yaml#/components/schemas/LimitsInput' }
+        limits:
+          $ref: 'sales.yaml#/components/schemas/LimitsInput'
+          description: Replaces the built-in limits, including the one per product.
         paymentWindowSeconds:
           { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds', description: Not for raffles. }
         winnersWindowSeconds:
           oneOf: [{ $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }, { type: 'null' }]
-          description: Null turns it off. If it is absent, the console suggests 12 hours.
+          description: Null turns it off. If it is absent, winners who are notified get 12 hours.
         afterDecline: { $ref: 'sales.yaml#/components/schemas/AfterDecline' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
         latePayment: { $ref: 'sales.yaml#/components/schemas/LatePayment' }
@@ -90,7 +131,7 @@ components:
       additionalProperties: false
     SaleDefaults:
       type: object
-      description: What a merchant's new sales start with. Buyers never see it. Fields that the merchant has not set are absent.
+      description: What a merchant's new sales start with. Buyers never see it. Fields without a value are absent.
       properties:
         currency: { $ref: 'common.yaml#/components/schemas/Currency' }
         shipping: { $ref: 'shipping.yaml#/components/schemas/Shipping' }
@@ -99,7 +140,7 @@ components:
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         winnersWindowSeconds:
           oneOf: [{ $ref: 'sales.yaml#/components/schemas/WinnersWindowSeconds' }, { type: 'null' }]
-          description: Null turns it off. If it is absent, the console suggests 12 hours.
+          description: Null if it is turned off.
         afterDecline: { $ref: 'sales.yaml#/components/schemas/AfterDecline' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
         latePayment: { $ref: 'sales.yaml#/components/schemas/LatePayment' }

@@ -113,10 +113,14 @@ paths:
       summary: Report a payment or refund that you handled yourself
       description: |-
         Use this for payments in your own checkout, at a till or through a sales partner. `captured` marks the order as
-        paid. If it can no longer be paid, `refunds` lists what you must return. It is safe to retry. Returns 404 until
-        the reservation has become an order, and 409 `INVALID_TRANSITION` if the order is free.
+        paid. If it can no longer be paid, `refunds` lists what you must return. `refunded` books a full or partial
+        refund, up to what is left of the payment. The order ends once no money is left, unless `items` leaves the buyer
+        only free units.
 
-        If you send `paid`, the order is still recorded at its price, and refunding an item returns its share of `paid`.
+        Reports may repeat and arrive in any order. Returns 404 until the reservation has become an order, and 409
+        `INVALID_TRANSITION` if you capture a free order without `paid`. For a free order, only refunded units are booked.
+
+        If you capture with `paid`, the order is still recorded at its price, and refunding an item returns its share of `paid`.
         If the response has `replaces`, later reports can use either order with the same `reference`.
       x-roles: [merchant]
       x-rights: [report-money]
@@ -159,13 +163,10 @@ paths:
       description: |-
         The order becomes `FULFILLED`. In a sale with `payment: "at-pickup"` this also confirms that the buyer has just
         paid. A retry with the same `reference` gets the same response. Returns 409 `INVALID_TRANSITION` if the order is
-        not paid, has ended, or is waiting for its codes. The error includes `handedOverAt` if the order was already
-        handed over with another `reference`.
+        not paid, has ended, is waiting for its codes, is on hold, or has an open buyer withdrawal. The error includes
+        `handedOverAt` if the order was already handed over with another `reference`.
 
-        Requests without a `reference` cannot be told apart: compare `handedOverAt` in the response. With `missing`, the
-        new order keeps the recipient and reference, and the missing units are written off.
-
-        A `hold` doesn't stop a hand-over, so check the order first. The response repeats it.
+        With `missing`, the new order keeps the recipient and reference, and the missing units are written off.
       x-roles: [merchant]
       x-rights: [hand-over]
       parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
@@ -187,8 +188,8 @@ paths:
       description: |-
         Use this at a till that knows only the codes. It redeems all of them or none, and `errors` identifies any that
         fail. A code with a PIN can be sent alone, or as the buyer sees it. Returns 404 if a code wasn't issued to any
-        of the merchant's buyers. Returns 409 with the `state` `REDEEMED` if it was used, or `BURNED` if it was refunded
-        by item. A retry with the same `reference` gets the same response.
+        of the merchant's buyers. Returns 409 with the `state` `REDEEMED` if it was used, `BURNED` if it was refunded by
+        item, or `FULFILLED` while its payment is disputed. A retry with the same `reference` gets the same response.
       x-roles: [merchant]
       x-rights: [hand-over]
       requestBody:
@@ -267,6 +268,9 @@ components:
                 merchantId: { type: string }
             number: { type: integer, description: The number of the reservation in its sale. }
             version: { type: integer, description: Increases with every state change. }
+            revision:
+              type: integer
+              description: Only in events. Increases with every change, including refunds, addresses and parcels, so keep the document with the highest one.
             reservedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
             paidAt:
               oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
@@ -352,6 +356,7 @@ components:
       additionalProperties: false
       properties:
         codes: { $ref: '#/components/schemas/Codes' }
+        despiteHold: { $ref: 'counter.yaml#/components/schemas/DespiteHold' }
         despiteWithdrawal: { $ref: 'counter.yaml#/components/schemas/DespiteWithdrawal' }
     TillRedemption:
       type: object
@@ -443,7 +448,9 @@ components:
         quantity: { type: integer, minimum: 1 }
     HandOver:
       type: object
+      required: [reference]
       properties:
+        despiteHold: { $ref: 'counter.yaml#/components/schemas/DespiteHold' }
         reference:
           type: string
           minLength: 1
@@ -462,7 +469,7 @@ components:
       properties:
         warning:
           type: string
-          description: Present if the order was on hold, its hold couldn't be checked, or the buyer has an open withdrawal.
+          description: Present if the hand-over is recorded although the order is on hold or its buyer has withdrawn.
         hold: { $ref: 'orders.yaml#/components/schemas/OrderHold' }
         orderId: { $ref: 'common.yaml#/components/schemas/Id' }
         state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
@@ -509,16 +516,35 @@ components:
           description: Your own ID for the payment. Use a different one for each payment of an order.
         paid:
           $ref: 'common.yaml#/components/schemas/MoneyInput'
-          description: What the buyer actually paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored.
+          description: |-
+            The money that moved, in its real currency. With `captured`, it defaults to the order's price. With `refunded`, it is the amount of this
+            refund, and defaults to that of `refundId`, or else to what the buyer paid for `items`, or else to all that is left.
         refundId:
-          $ref: 'common.yaml#/components/schemas/Id'
-          description: With `refunded`, the ID from `refunds` of the refund that you made. Omit it to report a full refund.
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: |-
+            With `refunded`: the ID from `refunds` of a refund that you were asked to make, or else your own ID, which needs `paid` or `items`.
+            Without an ID, reports with the same `paid` and `items` count as one refund.
+        items:
+          type: array
+          minItems: 1
+          maxItems: 100
+          description: With `refunded`, the units that the buyer no longer gets. Units that aren't in the order are skipped.
+          items:
+            type: object
+            required: [skuId, quantity]
+            properties:
+              skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+              quantity: { type: integer, minimum: 1, maximum: 1000000 }
+            additionalProperties: false
         units:
           type: string
-          enum: [missing]
+          enum: [sell, missing]
           description: |-
-            With the first report of a full refund: writes off the order's units, for example because the parcel was lost. Otherwise, units
-            go back on sale unless Floodgate already knows that they were shipped or handed over.
+            With `refunded`, what happens to `items`, or without them to all of the order's units. `sell` puts them back on sale, except those
+            that Floodgate knows were shipped, handed over or redeemed. Otherwise, refunded units are written off. For a refund that staff
+            requested, their choice applies, except that `missing` writes off a full refund's units.
       additionalProperties: false
     ReportedMoney:
       type: object
@@ -527,7 +553,10 @@ components:
         orderId: { $ref: 'common.yaml#/components/schemas/Id' }
         paymentId: { $ref: 'common.yaml#/components/schemas/Id' }
         state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
-        money: { type: string, enum: [CAPTURED, REFUNDED], description: The state of this payment. }
+        money:
+          type: string
+          enum: [CAPTURED, REFUNDED, UNREPORTED]
+          description: The state of this payment. `UNREPORTED` means that no capture has this `reference` yet. The refund is booked as soon as one does.
         replaces:
           $ref: 'common.yaml#/components/schemas/Id'
           description: The order that you reported, if it had ended and the payment went to the replacement in `orderId`.

@@ -38,13 +38,17 @@ components:
         paid:
           $ref: 'common.yaml#/components/schemas/Money'
           description: What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment.
-        refunds:
-          {
-            type: array,
-            items: { $ref: '#/components/schemas/ReceiptRefund' },
-            description: 'Oldest first. Chargebacks are left out here and in `kept` and `tax`, but count in `money`.',
-          }
-        kept: { $ref: 'common.yaml#/components/schemas/Money', description: '`paid` minus refunds.' }
+        refunds: { type: array, items: { $ref: '#/components/schemas/ReceiptRefund' }, description: Oldest first. }
+        chargebacks:
+          type: array
+          description: What the buyer's bank took back, oldest first. Absent if there is none. In `tax`, chargebacks count as `refunded`.
+          items:
+            type: object
+            required: [amount, madeAt]
+            properties:
+              amount: { $ref: 'common.yaml#/components/schemas/Money' }
+              madeAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        kept: { $ref: 'common.yaml#/components/schemas/Money', description: '`paid` minus refunds and chargebacks.' }
         tax: { $ref: '#/components/schemas/Tax' }
         chargeTaxRates:
           type: array

@@ -59,7 +59,7 @@ components:
         order: { $ref: '#/components/schemas/HealthState' }
         pay: { $ref: '#/components/schemas/HealthState' }
         email: { $ref: '#/components/schemas/HealthState' }
-      description: Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails.
+      description: Whether buyers can join a queue or raffle, get their order, pay for it, and receive their emails, judged by what happens to them.
     Health:
       type: object
       required: [at, state, buyers]
@@ -80,7 +80,7 @@ components:
     HealthStageName: { type: string, enum: [gateway, redis, rabbitmq, order, postgres, provider, email] }
     HealthCause:
       type: object
-      required: [code, stage, state, subject, count, sales, since, text, runbook, runbookUrl]
+      required: [code, stage, state, subject, count, error, sales, since, text, runbook, runbookUrl]
       properties:
         code:
           type: string
@@ -90,6 +90,8 @@ components:
             - broker-memory-alarm
             - broker-disk-alarm
             - postgres-down
+            - postgres-out-of-connections
+            - postgres-rejects-writes
             - table-locked
             - redis-down
             - redis-full
@@ -97,29 +99,36 @@ components:
             - service-down
             - consumer-frozen
             - provider-down
+            - provider-failing
+            - webhooks-missing
             - email-server-down
             - switched-off
             - dead-letters
             - messages-failing
             - consumer-stuck
             - outbox-stuck
+            - sale-not-armed
             - stock-not-loaded
             - orders-stalled
             - emails-stalled
+            - unexplained
           description: Later versions may add codes, so fall back to `text`.
-        stage: { $ref: '#/components/schemas/HealthStageName' }
+        stage:
+          $ref: '#/components/schemas/HealthStageName'
+          description: Where it shows. The stage's own `state` says whether the stage is at fault.
         state: { type: string, enum: [degraded, down] }
         subject:
           type: [string, 'null']
-          description: The service, table, RabbitMQ queue, provider, email stream or switch at fault.
+          description: The service, table, RabbitMQ queue, provider, email stream or switch at fault, or the step that is `unexplained`.
         count: { type: [integer, 'null'], description: 'How many messages, instances or winners are involved.' }
+        error: { type: [string, 'null'], description: 'The most common error of what is failing, if one is known.' }
         sales:
           type: array
           items:
             type: object
             required: [id, title]
             properties: { id: { $ref: 'common.yaml#/components/schemas/Id' }, title: { type: string } }
-          description: Up to ten sales whose orders are held up.
+          description: Up to ten sales whose buyers are held up.
         since: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         text: { type: string, description: 'The cause, in English.' }
         runbook: { type: string, description: The runbook's path in the repository. }

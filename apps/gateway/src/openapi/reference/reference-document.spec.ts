@@ -59,7 +59,8 @@ describe('the reference at /docs', () => {
         .map(({ operationId }) => operationId),
     );
     const isForShops = ({ tags, 'x-rights': rights = [] }: ReferenceOperation) =>
-      tags.includes('Events, webhooks and keys') || rights.some((right) => right !== 'manage-sales');
+      tags.includes('Events, webhooks and keys') ||
+      rights.some((right) => right !== 'manage-sales' && right !== 'read-figures');
     const covered = nodes.filter((node) => forBuyers.has(node.operationId) || isForShops(node));
     expect(covered.map(({ operationId }) => operationId)).toEqual(expect.arrayContaining(['getOrder', 'reportMoney']));
 

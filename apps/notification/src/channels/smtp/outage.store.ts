@@ -83,6 +83,10 @@ export class OutageStore {
 export const currentOutagesSql = `
 SELECT stream, (extract(epoch FROM since) * 1000)::bigint AS "sinceMs", last_error AS "lastError" FROM mail_outage WHERE ${isCurrent}`;
 
+/** For how many seconds temporary errors have kept every transactional email from leaving. */
+export const deferredSecondsSql = `
+SELECT coalesce(extract(epoch FROM statement_timestamp() - min(since)), 0)::float8 FROM mail_stall WHERE stream = 'transactional' AND ${isCurrent}`;
+
 const failingSql = `
 SELECT FROM mail_outage WHERE stream = $1 AND ${isCurrent} UNION ALL SELECT FROM mail_stall WHERE stream = $1 AND ${isCurrent}`;
 

@@ -1,7 +1,8 @@
-import { refuse, type Actor, type Refusal } from '@floodgate/contracts';
+import { refuse, respectsWithdrawals, type Actor, type Overrides, type Refusal } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
+import { readHeldOrders } from '../../payment/money-records/held-orders.js';
 import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
 import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { openOf, unrefundedOf } from '../../purchase/order/buyer-withdrawal.js';
@@ -59,13 +60,15 @@ export class CodeRedeemer {
     tx: Transaction,
     { accountId }: Actor,
     picked: readonly PickedCode[],
-    despiteWithdrawal = false,
+    overrides: Overrides,
   ): Promise<{ index: number; refusal: Refusal } | null> {
     const distinct = [...new Map(picked.map((one) => [one.code.codeId, one])).values()];
     const orders = [...new Map(picked.map(({ order }) => [order.rid, order])).values()];
-    const { spare, withdrawn } = await this.check(tx, orders, distinct);
+    const { spare, withdrawn, held } = await this.check(tx, orders, distinct);
     if (spare) return { index: picked.indexOf(spare), refusal: refunded };
-    if (withdrawn && !despiteWithdrawal) return { index: picked.indexOf(withdrawn), refusal: buyerWithdrew };
+    if (held && !overrides.despiteHold) return { index: picked.indexOf(held), refusal: onHold };
+    if (withdrawn && respectsWithdrawals(overrides))
+      return { index: picked.indexOf(withdrawn), refusal: buyerWithdrew };
     for (const [owner, ofOrder] of Map.groupBy(distinct, ({ order }) => order.rid)) {
       const codeIds = ofOrder.map(({ code }) => code.codeId);
       await this.owners.redeem(tx, codeIds);
@@ -74,7 +77,11 @@ export class CodeRedeemer {
         accountId,
         action: 'redeem-codes',
         subject: owner,
-        after: { redeemed: codeIds.length, ...(withdrawn && { despiteWithdrawal }) },
+        after: {
+          redeemed: codeIds.length,
+          ...(withdrawn && { despiteWithdrawal: true }),
+          ...(held && { despiteHold: true }),
+        },
       });
     }
     await this.announcer.changed(tx, orders);
@@ -84,12 +91,13 @@ export class CodeRedeemer {
   /**
    * `spare`: the first code for which no unit is owed. An order has such codes if a unit was refunded before the codes were
    * issued, or by an earlier release. `withdrawn`: the first code beyond the units that the buyer wants to keep.
+   * `held`: the first code of an order on hold.
    */
   async check(
     tx: Transaction,
     orders: readonly OrderRow[],
     picked: readonly PickedCode[],
-  ): Promise<Record<'spare' | 'withdrawn', PickedCode | undefined>> {
+  ): Promise<Record<'spare' | 'withdrawn' | 'held', PickedCode | undefined>> {
     const found = await readOrderLines(tx, orders);
     const items = [...Map.groupBy(picked, ({ order, code }) => `${order.rid} ${code.itemId}`).values()].map((codes) => {
       const { order, code } = codes[0]!;
@@ -98,7 +106,9 @@ export class CodeRedeemer {
       const withdrawn = quantityOf(openOf(order, declared).flatMap(unrefundedOf), code.itemId);
       return { codes, owed, wanted: Math.max(0, owed - withdrawn) };
     });
+    const holds = await readHeldOrders(tx, { rids: orders.map(({ rid }) => rid) });
     return {
+      held: picked.find(({ order }) => holds.some(({ rid }) => rid === order.rid)),
       spare: items.flatMap(({ codes, owed }) => codes.slice(owed)).at(0),
       withdrawn: items.flatMap(({ codes, wanted }) => codes.slice(wanted)).at(0),
     };
@@ -108,4 +118,5 @@ export class CodeRedeemer {
 const refunded = refuse('INVALID_TRANSITION', 'voucher-refunded', {
   state: 'BURNED',
 });
+const onHold = refuse('INVALID_TRANSITION', 'order-on-hold', { state: 'FULFILLED' });
 const buyerWithdrew = refuse('INVALID_TRANSITION', 'voucher-withdrawn', { state: 'WITHDRAWN' });

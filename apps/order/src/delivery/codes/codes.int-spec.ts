@@ -108,10 +108,12 @@ describe('issuing codes', () => {
     );
   });
 
-  it('refunds an order once and writes its units off if there are not enough codes', async () => {
-    const sale = await vouchers.sale(['only-one']);
+  it('refunds an order once and writes its units off if its codes were lost', async () => {
+    const sale = await vouchers.sale(named('lost', 3));
     const before = at.provider.refunds.length;
-    const orders = [await vouchers.paid(sale), await vouchers.paid(sale), await vouchers.paid(sale)];
+    const orders = [await at.order(sale), await at.order(sale), await at.order(sale)];
+    await vouchers.loseCodes(sale, 1);
+    for (const order of orders) await vouchers.pay(order);
     await eventually(async () => {
       const states = await Promise.all(orders.map((order) => at.state(order)));
       expect(states.toSorted()).toEqual(['CLOSED out-of-inventory', 'CLOSED out-of-inventory', 'FULFILLED']);
@@ -238,7 +240,8 @@ describe('changes to issued codes', () => {
   });
 
   it('an operator replaces a code: once per idempotency key, with a record of who and why', async () => {
-    const sale = await vouchers.sale(named('r', 2));
+    const draft = vouchers.draft();
+    const sale = await vouchers.sale(named('r', 2), { ...draft, items: [{ ...draft.items[0]!, quota: 1 }] });
     const order = await vouchers.paid(sale);
     const [old] = await vouchers.fulfilled(order);
     const request = { actor: operator, rid: order.rid, key: 'k-1', codes: [old!], reason: 'does not scan' };

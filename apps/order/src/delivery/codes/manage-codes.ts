@@ -46,12 +46,7 @@ export class ManageCodes {
    * longer valid.
    */
   @Answers('redeem-codes')
-  async redeem({
-    actor,
-    rid,
-    codes,
-    despiteWithdrawal,
-  }: RequestOf<'redeem-codes'>): Promise<ResponseOf<'redeem-codes'>> {
+  async redeem({ actor, rid, codes, ...overrides }: RequestOf<'redeem-codes'>): Promise<ResponseOf<'redeem-codes'>> {
     return this.withOrder(rid, async (tx, order) => {
       const sale = await this.sales.read(tx, order.saleId);
       if (sale?.merchantId !== merchantOf(actor)) return noSuchOrder();
@@ -61,7 +56,7 @@ export class ManageCodes {
         tx,
         actor,
         found.picked.map((code) => ({ order, code })),
-        despiteWithdrawal,
+        overrides,
       );
       if (refused) return refused.refusal;
       const left = found.owned.filter(({ state }) => state === 'ISSUED').length - found.picked.length;

@@ -51,7 +51,7 @@ export class RedeemAtTillController {
       if (bound) return accept(bound.body as View.TillRedemptionView);
       const picked = await this.pick(tx, codes, owners, orders);
       if ('ok' in picked) return picked;
-      const refused = await this.redeemer.redeem(tx, actor, picked, request.despiteWithdrawal);
+      const refused = await this.redeemer.redeem(tx, actor, picked, request);
       if (refused) return refusalAt(refused.index, refused.refusal);
       const view = await this.view(tx, picked);
       if (scope) await this.keys.bind(tx, scope, { fingerprint: '', status: 200, body: view });
@@ -86,8 +86,8 @@ export class RedeemAtTillController {
         return accept({ ...facts, state: 'redeemed', redeemedAt });
       }
       const isRefused = 'ok' in (await this.redeemer.pick(tx, order, [text]));
-      const { spare, withdrawn } = await this.redeemer.check(tx, [order], [{ order, code }]);
-      if (isRefused || spare) return accept({ ...facts, state: 'invalid' });
+      const { spare, withdrawn, held } = await this.redeemer.check(tx, [order], [{ order, code }]);
+      if (isRefused || spare || held) return accept({ ...facts, state: 'invalid' });
       return accept(withdrawn ? { ...facts, state: 'invalid', withdrawn: true } : { ...facts, state: 'valid' });
     });
   }

@@ -69,7 +69,7 @@ describe('a till that has only codes', () => {
     });
   });
 
-  it('learns that the order of a code is on hold', async () => {
+  it('refuses the code of an order on hold, unless it was already accepted', async () => {
     const sale = await vouchers.sale(['held-1']);
     const order = await vouchers.paid(sale);
     await vouchers.fulfilled(order);
@@ -81,8 +81,12 @@ describe('a till that has only codes', () => {
        FROM (TABLE paid UNION SELECT payment_id FROM payment WHERE rid = $2 AND pays) AS paying`,
       [sale.saleId, order.rid],
     );
-    expect(await lookUp(sale, 'held-1')).toMatchObject({ value: { state: 'valid', hold: 'dispute' } });
-    expect(await redeem(sale, ['held-1'])).toMatchObject({ value: { codes: [{ hold: 'dispute' }] } });
+    expect(await lookUp(sale, 'held-1')).toMatchObject({ value: { state: 'invalid', hold: 'dispute' } });
+    const request = { actor: merchantOf(sale), codes: ['held-1'], despiteWithdrawal: true };
+    const send = (despiteHold: boolean) =>
+      vouchers.at.service.client.request('redeem-at-till', { ...request, despiteHold });
+    expect(await send(false)).toMatchObject({ code: 'INVALID_TRANSITION', reason: 'order-on-hold' });
+    expect(await send(true)).toMatchObject({ value: { codes: [{ hold: 'dispute' }] } });
   });
 
   it('finds a code in small letters and without dashes, if it asks for that and only one code matches', async () => {

@@ -5,6 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { Refused } from '../../common/refused.js';
 import { shopPaymentId } from '../../payment/money-records/outside-money.store.js';
+import { undoShopDelivery } from '../../purchase/order/goods-with-shop.js';
 import { standingOuts } from '../../purchase/order/order-lines.js';
 import { addMoves, readOrderLinesOf, undoParcels } from '../../purchase/order/order-lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
@@ -54,11 +55,8 @@ export class HandOverOrder {
     return row ? this.orders.lock(tx, row.newRid) : null;
   }
 
-  /**
-   * When the goods were handed over, or null. Refuses another till: one whose receipt is not that of the hand-over. Requests
-   * without a receipt cannot be told apart.
-   */
-  async handedOverAt(tx: Transaction, order: OrderRow, receipt: string | null): Promise<string | Refusal | null> {
+  /** When the goods were handed over, or null. Refuses another till: one whose receipt is not that of the hand-over. */
+  async handedOverAt(tx: Transaction, order: OrderRow, receipt: string): Promise<string | Refusal | null> {
     const { moves } = await readOrderLinesOf(tx, order);
     const move = standingOuts(moves).find(({ cause }) => cause === 'receipt');
     if (!move) return null;
@@ -70,7 +68,7 @@ export class HandOverOrder {
   }
 
   /** Records that the goods leave. At a pickup this comes before the payment is handled, so that a second till is refused. */
-  async takeOut(tx: Transaction, accountId: string, order: OrderRow, receipt: string | null): Promise<Refusal | null> {
+  async takeOut(tx: Transaction, accountId: string, order: OrderRow, receipt: string): Promise<Refusal | null> {
     const { saleId, rid, state } = order;
     const before = await readOrderLinesOf(tx, order);
     if (state === 'PAID' && before.lines.some(({ kind }) => kind === 'voucher'))
@@ -81,7 +79,7 @@ export class HandOverOrder {
         state,
       });
     // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
-    await addMoves(tx, saleId, undoParcels(rid, before.moves));
+    await addMoves(tx, saleId, [...undoParcels(rid, before.moves), ...undoShopDelivery(rid, before.moves)]);
     const items = state === 'PENDING' ? order.items : owedGoods((await readOrderLinesOf(tx, order)).lines);
     await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);
     // An order with codes is FULFILLED already, so only its lines change.
@@ -108,10 +106,8 @@ export class HandOverOrder {
   }
 
   /** An earlier release has stored the receipt only with the payment. */
-  private async wasPaidWith(tx: Transaction, { rid }: OrderRow, receipt: string | null): Promise<boolean> {
-    return (
-      (await tx.query('SELECT FROM payment WHERE payment_id = $1', [shopPaymentId(rid, receipt ?? '')])).length > 0
-    );
+  private async wasPaidWith(tx: Transaction, { rid }: OrderRow, receipt: string): Promise<boolean> {
+    return (await tx.query('SELECT FROM payment WHERE payment_id = $1', [shopPaymentId(rid, receipt)])).length > 0;
   }
 }
 

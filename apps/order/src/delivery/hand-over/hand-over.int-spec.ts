@@ -32,10 +32,13 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => at.stop());
 
-type Changes = RequestOf<'handOverOrder'>['body'] & { actor?: Actor };
+type Changes = Partial<RequestOf<'handOverOrder'>['body']> & { actor?: Actor };
 
 const handOver = (placed: Pick<Placed, 'rid'>, { actor = merchant, ...body }: Changes = {}) =>
-  at.service.client.request('handOverOrder', callOf({ actor, path: { id: placed.rid }, body }));
+  at.service.client.request(
+    'handOverOrder',
+    callOf({ actor, path: { id: placed.rid }, body: { reference: 'pickup', ...body } }),
+  );
 
 async function handedOver(placed: Pick<Placed, 'rid'>, changes: Changes = {}) {
   return accepted(await handOver(placed, changes));
@@ -90,17 +93,13 @@ describe('goods that are handed over', () => {
     expect(await at.service.client.request('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
-  it('keep their response if a refund follows, but only for a till with a receipt', async () => {
+  it('keep their response if a refund follows, but only for the same till', async () => {
     const placed = await at.orderIn('PAID');
-    const withoutReceipt = await at.orderIn('PAID');
     const response = await handedOver(placed, { reference: 'till-1' });
-    await handedOver(withoutReceipt);
-    for (const { rid } of [placed, withoutReceipt]) {
-      const refund = { actor: merchant, rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
-      expect(await at.service.client.request('refund-order', refund)).toMatchObject({ ok: true });
-    }
+    const refund = { actor: merchant, rid: placed.rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
+    expect(await at.service.client.request('refund-order', refund)).toMatchObject({ ok: true });
     expect(await handOver(placed, { reference: 'till-1' })).toEqual({ ok: true, value: response });
-    expect(await handOver(withoutReceipt)).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect(await handOver(placed, { reference: 'till-2' })).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
   it('are refused for orders that are not paid, that have ended, that get codes, and of other merchants', async () => {
@@ -116,6 +115,15 @@ describe('goods that are handed over', () => {
     const saleId = randomUUID().slice(0, 8);
     const voucher = { itemId: itemId(saleId, 1), skuId: 'v', title: 'V', imageUrl: null, kind: 'voucher' as const };
     const sale = await at.sale({ saleId, items: [{ ...voucher, price, listPrice: null, quota: 1, perAccount: null }] });
+    const codes = {
+      importId: randomUUID(),
+      chunk: 0,
+      actor: merchant,
+      saleId,
+      itemId: voucher.itemId,
+      codes: [saleId],
+    };
+    await at.service.client.request('import-codes', codes);
     expect(await handOver(await at.orderIn('PAID', { sale }))).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 });

@@ -46,13 +46,25 @@ async function mixedSale(codes: number): Promise<SaleDocument> {
   return sale;
 }
 
-async function bought(sale: SaleDocument, quantities: [things: number, vouchers: number], accountId?: string) {
+/** Deletes all but `kept` of the codes, as a restore can do while orders are open. */
+const loseCodes = ({ saleId }: SaleDocument, kept: number) =>
+  at.database.query(
+    'DELETE FROM code WHERE code_id IN (SELECT code_id FROM code JOIN code_pool USING (pool_id) WHERE sale_id = $1 OFFSET $2)',
+    [saleId, kept],
+  );
+
+async function ordered(sale: SaleDocument, quantities: [things: number, vouchers: number], accountId?: string) {
   const placed = at.reserved(sale, accountId);
   placed.reservation.items = quantities.flatMap((quantity, index): ItemQuantity[] =>
     quantity > 0 ? [{ itemId: sale.items[index]!.itemId, quantity }] : [],
   );
   await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   expect(await at.state(placed)).toBe('PENDING');
+  return placed;
+}
+
+async function bought(...order: Parameters<typeof ordered>) {
+  const placed = await ordered(...order);
   await payOrder(at, placed);
   return placed;
 }
@@ -72,9 +84,11 @@ const units = async (sale: SaleDocument) =>
   );
 
 it('refunds an order without all of its codes, writes off only the units that have none, and sells the others again', async () => {
-  const sale = await mixedSale(2);
+  const sale = await mixedSale(3);
   const buyer = randomUUID();
-  const short = await bought(sale, [1, 3], buyer);
+  const short = await ordered(sale, [1, 3], buyer);
+  await loseCodes(sale, 2);
+  await payOrder(at, short);
   await ends(short, 'CLOSED out-of-inventory');
   expect(await units(sale)).toEqual({
     goods: { free: 3, sold: 0, burned: 0 },
@@ -105,15 +119,17 @@ it('refunds an order without all of its codes, writes off only the units that ha
 });
 
 it('keeps one code for each unit that is for sale again, when several orders lack codes at once', async () => {
-  const sale = await mixedSale(1);
-  const [a, b] = await Promise.all([bought(sale, [0, 2]), bought(sale, [0, 1])]);
+  const sale = await mixedSale(3);
+  const [a, b] = await Promise.all([ordered(sale, [0, 2]), ordered(sale, [0, 1])]);
+  await loseCodes(sale, 1);
+  await Promise.all([payOrder(at, a), payOrder(at, b)]);
   const isOver = async (placed: Placed) => /^(FULFILLED|CLOSED)/.test(await at.state(placed));
   await eventually(async () => expect([await isOver(a), await isOver(b)]).toEqual([true, true]), 20_000);
   const { voucher } = await units(sale);
   expect(voucher!.free + voucher!.sold).toBe(1);
 });
 
-it('writes off the units whose codes are lost after a refund at the provider, and sells the others again', async () => {
+it('writes off the goods and vouchers of an order after a refund at the provider, and keeps selling the others', async () => {
   const sale = await mixedSale(4);
   const placed = await bought(sale, [1, 3]);
   await ends(placed, 'FULFILLED');
@@ -123,10 +139,9 @@ it('writes off the units whose codes are lost after a refund at the provider, an
   at.provider.settle(payment!.id, 'refunded');
   const found = await at.provider.read(payment!.id);
   expect(await at.service.get(PaymentWebhookHandler).handleResponse('sandbox', found!)).toBe('end-refunded');
-  // The buyer has seen three codes, and one is left.
   expect(await units(sale)).toEqual({
-    goods: { free: 3, sold: 0, burned: 0 },
-    voucher: { free: 1, sold: 0, burned: 2 },
+    goods: { free: 2, sold: 0, burned: 1 },
+    voucher: { free: 0, sold: 0, burned: 3 },
   });
   expect(await harness.verify(await harness.exported(sale.saleId))).toMatchObject({ code: 0 });
 });
@@ -139,7 +154,7 @@ it('marks an order that costs nothing as paid at once, issues its code, and expo
   for (const { reservation } of [placed, second]) reservation.items = [{ itemId: sale.items[1]!.itemId, quantity: 1 }];
   await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   await ends(placed, 'FULFILLED');
-  // There is no second code, and no money to give back.
+  // There is no second code.
   await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [second.reservation]));
   await ends(second, 'CLOSED out-of-inventory');
   expect((await at.entries(placed)).join(' ')).toBe('HOLD SELL');

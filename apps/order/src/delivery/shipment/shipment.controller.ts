@@ -3,6 +3,7 @@ import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleWithdrawalStore } from '../../payment/closing/sale-withdrawal/sale-withdrawal.store.js';
 import { openOf } from '../../purchase/order/buyer-withdrawal.js';
+import { goodsWithShop } from '../../purchase/order/goods-with-shop.js';
 import { isLive, standingOuts } from '../../purchase/order/order-lines.js';
 import {
   addMoves,
@@ -18,7 +19,7 @@ import { publicState } from '../../purchase/order/order-transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 
-type Noted = Required<ResponseOf<'note-shipments'>>;
+type Noted = ResponseOf<'note-shipments'>;
 
 /** Turns the parcels of fulfilment into moves, and refuses parcels that must not leave. */
 @Controller()
@@ -36,9 +37,7 @@ export class ShipmentController {
     const noted: Noted[] = [];
     for (const [saleId, rids] of Map.groupBy(new Set(request.rids), (rid) => saleOfReservation(rid) ?? ''))
       noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...request, rids })));
-    const refused = noted.flatMap((one) => one.refused);
-    const withBuyerWithdrawal = noted.flatMap((one) => one.withBuyerWithdrawal);
-    return { refused, ...(withBuyerWithdrawal.length > 0 && { withBuyerWithdrawal }) };
+    return { refused: noted.flatMap((one) => one.refused) };
   }
 
   private async move(tx: Transaction, saleId: string, request: RequestOf<'note-shipments'>): Promise<Noted> {
@@ -51,7 +50,9 @@ export class ShipmentController {
       const order = orders.get(rid);
       const own = found.get(rid);
       if (!request.isShipped) return undoParcels(rid, own?.moves ?? []);
-      const state = order && own ? errorOf(order, own, isWithdrawn) : null;
+      let state = order && own ? errorOf(order, own, isWithdrawn) : null;
+      if (state === undefined && request.respectsWithdrawals && openOf(order!, own!.declared).length > 0)
+        state = 'BUYER_WITHDREW';
       if (state !== undefined) refused.push({ rid, state });
       const items = state === undefined ? owedGoods(own!.lines) : [];
       return items.length > 0
@@ -71,8 +72,7 @@ export class ShipmentController {
     await this.announcer.changed(tx, moved, request.isShipped ? { byParcel: true } : {});
     // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
     if (isWithdrawn && moves.length > 0) await this.withdrawals.reopen(tx, saleId);
-    const hasWithdrawn = (order: OrderRow): boolean => openOf(order, found.get(order.rid)!.declared).length > 0;
-    return { refused, withBuyerWithdrawal: [...orders.values()].filter(hasWithdrawn).map(({ rid }) => rid) };
+    return { refused };
   }
 
   /** A withdrawal waits for these locks before it reads the orders. So it sees an undo, or the undo sees the withdrawal. */
@@ -89,6 +89,8 @@ function errorOf(order: OrderRow, { lines, moves }: OrderLines, isWithdrawn: boo
   if (causes.includes('receipt')) return 'HANDED_OVER';
   // The first parcel has taken out all goods, because nobody says what is in which parcel.
   if (causes.includes('parcel')) return undefined;
+  // A shop that delivers by itself may still report its parcels, so that buyers can track them.
+  if (goodsWithShop(moves).length > 0) return undefined;
   if (isWithdrawn) return 'WITHDRAWN';
   // A merchant may send printed vouchers by post.
   const hasGoods = lines.some(({ kind }) => kind === 'goods');

@@ -4,6 +4,7 @@ import { Answers, Database, tracedForOrders } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { isLive, PaymentStore, type PaymentRow } from '../money-records/payment.store.js';
+import { PaymentOutcomes } from '../provider/payment-outcomes.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import QuickLRU from 'quick-lru';
@@ -28,6 +29,7 @@ export class CheckPayment {
     private readonly payments: PaymentStore,
     private readonly providers: PaymentProviders,
     private readonly webhooks: PaymentWebhookHandler,
+    private readonly outcomes: PaymentOutcomes,
   ) {}
 
   @Answers('check-payment')
@@ -64,6 +66,7 @@ export class CheckPayment {
     const found = payment.state === 'STARTING' ? null : await this.providers.of(payment).read(payment.paymentId);
     if (!found || found.state === 'closed') return 'none';
     if (found.state === 'open') return found.isConfirming ? 'confirming' : 'open';
+    if (found.state === 'captured') this.outcomes.noteFoundBy('returns', payment.provider, payment.rid);
     await this.webhooks.handleResponse(payment.provider, found);
     return found.state === 'captured' || found.state === 'declined' ? found.state : 'none';
   }

@@ -2,6 +2,7 @@ import { ProviderBusyError, ProviderUnavailableError, type PaymentProvider } fro
 import { createLogger, errorText, Job, metrics, tracedForOrders } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge } from '@prometheus-io/client';
+import { PaymentOutcomes } from '../provider/payment-outcomes.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { PolledPaymentStore, type PolledPayment } from './polled-payment.store.js';
@@ -36,6 +37,7 @@ export class PaymentPoller {
     private readonly providers: PaymentProviders,
     private readonly webhooks: PaymentWebhookHandler,
     private readonly outages: ProviderOutages,
+    private readonly outcomes: PaymentOutcomes,
   ) {}
 
   /** Each provider separately, so that one that is down does not delay the others. */
@@ -69,7 +71,7 @@ export class PaymentPoller {
   }
 
   /** False: the provider did not answer. */
-  private async pollProvider(provider: PaymentProvider, { paymentId, state }: PolledPayment): Promise<boolean> {
+  private async pollProvider(provider: PaymentProvider, { paymentId, rid, state }: PolledPayment): Promise<boolean> {
     const count = (outcome: string) => pollsCounter.inc({ provider: provider.name, outcome });
     try {
       const found = await provider.read(paymentId);
@@ -84,6 +86,7 @@ export class PaymentPoller {
         // order.
         count(found.state);
       } else {
+        if (state === 'OPEN' && found.state === 'captured') this.outcomes.noteFoundBy('polls', provider.name, rid);
         count(await this.webhooks.handleResponse(provider.name, found));
       }
       return true;

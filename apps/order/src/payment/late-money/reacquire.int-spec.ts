@@ -358,7 +358,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     at.provider.settle(all.paymentId, 'refunded');
     expect(await harness.notify(all, 'refunded')).toBe('end-refunded');
     expect(await at.state(all.renewed)).toBe('CLOSED cancelled-by-buyer');
-    expect(await at.entries(all.renewed)).toEqual(['HOLD', 'SELL', 'RELEASE']);
+    expect(await at.entries(all.renewed)).toEqual(['HOLD', 'SELL', 'BURN']);
     expect(await harness.paymentNow(all.paymentId)).toMatchObject({ state: 'REFUNDED', refund: 'DONE' });
     expect(harness.refundsOf(all.paymentId)).toEqual([]);
   });

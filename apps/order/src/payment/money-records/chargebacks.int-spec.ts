@@ -110,7 +110,7 @@ describe('a lost dispute', () => {
     for (const order of [part, whole]) expect((await documentOf(order)).refund).toBeUndefined();
   });
 
-  it("is not a refund on the buyer's receipt", async () => {
+  it("lowers what the buyer's receipt keeps, but isn't called a refund there", async () => {
     const saleId = randomUUID().slice(0, 8);
     const item = { ...(await harness.at.sale()).items[0]!, itemId: `${saleId}-1`, taxRate: 25 };
     const order = await harness.paid(await harness.at.order(await harness.at.sale({ saleId, items: [item] })));
@@ -123,8 +123,9 @@ describe('a lost dispute', () => {
     expect(accepted(await harness.at.service.client.request('getReceipt', callOf(call)))).toMatchObject({
       paid: { amount: 250 },
       refunds: [{ amount: { amount: 50 } }],
-      kept: { amount: 200 },
-      tax: [{ refunded: { gross: 50 }, kept: { gross: 200 } }],
+      chargebacks: [{ amount: { amount: 100 } }],
+      kept: { amount: 100 },
+      tax: [{ kept: { gross: 100 } }],
     });
   });
 

@@ -1,8 +1,9 @@
 import { keptOf, storedRefundReasons } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { moneyColumns, moneySql, type PaymentMoney } from '../../purchase/money/payment-money.js';
-import { RefundStore } from './refund.store.js';
+import { readPaymentMoney } from '../../purchase/money/paying-payment.js';
+import { moneySql } from '../../purchase/money/payment-money.js';
+import { RefundStore, spread } from './refund.store.js';
 
 /** A provider's totals for one payment, in minor units. `chargedBack` is part of `returned`. */
 export interface ReturnedTotals {
@@ -29,7 +30,7 @@ export class Chargebacks {
    */
   async book(tx: Transaction, paymentId: string, totals: ReturnedTotals): Promise<(Row & { rid: string }) | undefined> {
     if (totals.chargedBack === 0) return undefined;
-    const { taken, returned, waiting, byStaff, chargedBack } = await moneyOf(tx, paymentId);
+    const { taken, returned, waiting, byStaff, chargedBack } = await readPaymentMoney(tx, paymentId);
     // The second limit matters if an earlier release has booked this chargeback as a refund.
     const amount = Math.min(totals.chargedBack - chargedBack, totals.returned - (returned - byStaff));
     if (amount <= 0) return undefined;
@@ -42,7 +43,7 @@ export class Chargebacks {
        WHERE p.payment_id = $1 RETURNING number, rid, amount::float8 AS amount`,
       [paymentId, amount, storedRefundReasons.chargeback, !endsOrder, replaces],
     );
-    await this.shrinkWaiting(tx, paymentId, replaces);
+    await this.refunds.shrinkWaiting(tx, paymentId, replaces);
     return row;
   }
 
@@ -101,19 +102,6 @@ export class Chargebacks {
     return true;
   }
 
-  private async shrinkWaiting(tx: Transaction, paymentId: string, by: number): Promise<void> {
-    const rows = await tx.query<Row>(
-      `SELECT number, amount::float8 AS amount FROM refund WHERE payment_id = $1 AND state = 'WAITING' ORDER BY number DESC`,
-      [paymentId],
-    );
-    for (const { row, share } of spread(by, rows))
-      await tx.query(
-        `UPDATE refund SET amount = amount - $3, state = CASE WHEN amount = $3 THEN 'DONE' ELSE state END, updated_at = clock_timestamp()
-         WHERE payment_id = $1 AND number = $2`,
-        [paymentId, row.number, share],
-      );
-  }
-
   /** Money that pays no order, or an order that was cancelled with its sale, is owed in full, whatever was waiting at the time. */
   private async refundAgain(tx: Transaction, paymentId: string, owed: number): Promise<void> {
     const reason = storedRefundReasons['chargeback-reversed'];
@@ -122,25 +110,7 @@ export class Chargebacks {
       [paymentId],
     );
     if (owedInFull.length > 0) return void (await this.refunds.request(tx, [paymentId], reason));
-    const amount = Math.min(owed, keptOf(await moneyOf(tx, paymentId)));
+    const amount = Math.min(owed, keptOf(await readPaymentMoney(tx, paymentId)));
     if (amount > 0) await this.refunds.requestPart(tx, paymentId, { amount, items: null, isLast: false }, reason);
-  }
-}
-
-async function moneyOf(tx: Transaction, paymentId: string): Promise<PaymentMoney> {
-  const [money] = await tx.query<PaymentMoney>(
-    `SELECT ${moneyColumns} FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1`,
-    [paymentId],
-  );
-  return money!;
-}
-
-/** Takes `total` from the rows in turn, at most its amount from each. */
-function* spread<R extends Row>(total: number, rows: readonly R[]): Iterable<{ row: R; share: number }> {
-  let left = total;
-  for (const row of rows) {
-    const share = Math.min(left, row.amount);
-    left -= share;
-    if (share > 0) yield { row, share };
   }
 }

@@ -52,6 +52,8 @@ const madeColumns = (r: string): string =>
    EXISTS (SELECT FROM refund c WHERE c.payment_id = ${r}.payment_id AND c.reinstated > 0)
      AND EXISTS (SELECT FROM orders o WHERE o.sale_id = ${r}.sale_id AND o.rid = ${r}.rid AND o.state = 'CLOSED') AS "isAfterEnd"`;
 
+const partColumns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
+
 const totalsOf = ({ amount, chargedBack }: RefundUpdate): ReturnedTotals => ({ returned: amount, chargedBack });
 
 const atProviderSql = `'${storedRefundReasons['refunded-at-provider']}'`;
@@ -134,12 +136,17 @@ export class NoteRefunds {
     return chargeback ? [{ ...chargeback, paymentId, items: null, shipping: null }, ...unrequested] : unrequested;
   }
 
-  private async notify(
-    tx: Transaction,
-    saleId: string,
-    paymentId: string,
-    parts: readonly ReturnedPart[],
-  ): Promise<void> {
+  /** Marks waiting refunds as made, and returns those that have changed. */
+  made(tx: Transaction, paymentId: string, refundNumbers: readonly number[]): Promise<ReturnedPart[]> {
+    return tx.query<ReturnedPart>(
+      `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp()
+       WHERE payment_id = $1 AND number = ANY($2::int[]) AND ${stateIs('state', 'WAITING')} RETURNING ${partColumns}`,
+      [paymentId, numbers(refundNumbers)],
+    );
+  }
+
+  /** Tells the buyer and the shop of returned parts, unless the order is ending. */
+  async notify(tx: Transaction, saleId: string, paymentId: string, parts: readonly ReturnedPart[]): Promise<void> {
     const [order] = await this.orders.read(tx, saleId, [...new Set(parts.map(({ rid }) => rid))]);
     if (!order) return;
     // Money of a second payment is no refund of the order.
@@ -165,18 +172,13 @@ export class NoteRefunds {
     // The total of an old notice still contains a refund that has failed since.
     if (confirmed === null && refunds.some(({ failedLater }) => failedLater)) return { requested: [], unrequested: [] };
     const { done, unrequested } = readTotal(refunds, amount, confirmed);
-    const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
-    const made = await tx.query<ReturnedPart>(
-      `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp()
-       WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
-      [paymentId, numbers(done)],
-    );
+    const made = await this.made(tx, paymentId, done);
     if (unrequested === 0) return { requested: made, unrequested: [] };
     const next = refunds.reduce((highest, { number }) => Math.max(highest, number + 1), 0);
     const added = await tx.query<ReturnedPart>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part)
        SELECT payment_id, $2, sale_id, rid, $3, currency, ${atProviderSql}, 'DONE', true FROM payment
-       WHERE payment_id = $1 RETURNING ${columns}`,
+       WHERE payment_id = $1 RETURNING ${partColumns}`,
       [paymentId, next, unrequested],
     );
     return { requested: made, unrequested: added };

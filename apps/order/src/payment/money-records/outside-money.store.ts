@@ -70,6 +70,16 @@ export class OutsideMoneyStore {
     return found?.paymentId ?? null;
   }
 
+  /** The shop's reference of the payment that paid for an order. Null if a provider took that payment, and undefined if there is none. */
+  async payingReferenceOf({ saleId, rid }: OrderRef): Promise<string | null | undefined> {
+    const [row] = await this.database.query<{ reference: string | null }>(
+      `SELECT (SELECT reference FROM outside_money WHERE payment_id = p.payment_id) AS reference
+       FROM payment p WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays`,
+      [saleId, rid],
+    );
+    return row?.reference;
+  }
+
   /**
    * Adds payments to this book and to our payments, before their captures are handled. If this process dies in between, the poller asks
    * about them.
@@ -88,6 +98,16 @@ export class OutsideMoneyStore {
         SELECT payment_id, $2, order_id, 'outside', amount, currency, $3, clock_timestamp() FROM added`,
       values: [JSON.stringify(all), all[0]?.saleId, state],
     });
+  }
+
+  /** Adds the amount to a payment that was reported without one. False: it has one, or a refund already relies on the price. */
+  async addPaid(tx: Transaction, paymentId: string, paid: Money): Promise<boolean> {
+    const rows = await tx.query(
+      `UPDATE outside_money SET paid = $2 WHERE payment_id = $1 AND paid IS NULL
+         AND NOT EXISTS (SELECT FROM refund WHERE payment_id = $1) RETURNING payment_id`,
+      [paymentId, JSON.stringify(paid)],
+    );
+    return rows.length > 0;
   }
 
   /**

@@ -6,6 +6,8 @@ export interface OtherRefund {
   refundId: string | null;
   items?: readonly ItemQuantity[] | undefined;
   plainAmount?: number | undefined;
+  /** `missing`: the units of withdrawals that `plainAmount` settles are written off. */
+  units?: 'missing' | undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { ItemQuantity, ReleaseReason } from '@floodgate/contracts';
+import type { ItemQuantity, Money, ReleaseReason } from '@floodgate/contracts';
 import type { RefundKey } from '@floodgate/payment-providers';
 import { Database, LeasedRows, neverSql, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -104,6 +104,40 @@ export class RefundStore {
       [paymentId, amount, reason, !isLast, items && JSON.stringify(items), shipping ?? null],
     );
     return key!;
+  }
+
+  /**
+   * Adds a refund that a shop has already made.
+   * @param part.paid what the shop paid back, if that was in another currency
+   */
+  async addMade(
+    tx: Transaction,
+    paymentId: string,
+    part: RefundedPart & { isLast: boolean; paid: Money | null },
+    reason: string,
+  ): Promise<RefundKey> {
+    const key = await this.requestPart(tx, paymentId, part, reason);
+    await tx.query(`UPDATE refund SET state = 'DONE', paid = $3 WHERE payment_id = $1 AND number = $2`, [
+      paymentId,
+      key.number,
+      part.paid && JSON.stringify(part.paid),
+    ]);
+    return key;
+  }
+
+  /** The buyer has got this much of the waiting refunds in another way. The refund numbered `first` shrinks first, then the newest. */
+  async shrinkWaiting(tx: Transaction, paymentId: string, by: number, first?: number): Promise<void> {
+    const rows = await tx.query<{ number: number; amount: number }>(
+      `SELECT number, amount::float8 AS amount FROM refund WHERE payment_id = $1 AND state = 'WAITING'
+       ORDER BY number = $2 DESC, number DESC`,
+      [paymentId, first ?? null],
+    );
+    for (const { row, share } of spread(by, rows))
+      await tx.query(
+        `UPDATE refund SET amount = amount - $3, state = CASE WHEN amount = $3 THEN 'DONE' ELSE state END, updated_at = clock_timestamp()
+         WHERE payment_id = $1 AND number = $2`,
+        [paymentId, row.number, share],
+      );
   }
 
   /**
@@ -241,5 +275,18 @@ export class RefundStore {
       text: `SELECT count(*)::int AS count FROM refund WHERE state = 'WAITING' AND next_attempt_at = ${neverSql} AND failed_at IS NOT NULL`,
     });
     return rows[0]?.count ?? 0;
+  }
+}
+
+/** Takes `total` from the rows in turn, at most its amount from each. */
+export function* spread<R extends { amount: number }>(
+  total: number,
+  rows: readonly R[],
+): Iterable<{ row: R; share: number }> {
+  let left = total;
+  for (const row of rows) {
+    const share = Math.min(left, row.amount);
+    left -= share;
+    if (share > 0) yield { row, share };
   }
 }

@@ -193,17 +193,23 @@ describe('a payment that the shop reports', () => {
     expect(await at.state(placed)).toBe('PAID');
   });
 
-  it('of another merchant, of an unknown order or of a free one is refused', async () => {
+  it('of another merchant or of an unknown order is refused', async () => {
     const placed = await at.order(sale);
     const stranger = { accountId: 'm-2', roles: ['merchant', 'operator'] };
     expect(await report(placed, { actor: stranger })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await report({ ...placed, rid: 'Sale1.AAAAAAAAAAAAAAAAAAAAAA' })).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await report(placed, { state: 'refunded' })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await at.state(placed)).toBe('PENDING');
+  });
+
+  it("of a free order may name the shop's own fee, and its refund ends the order", async () => {
     const free = await at.sale({ items: [{ ...sale.items[0]!, itemId: 'free-1', price: 0 }] });
     const order = at.reserved(free);
     await at.database.transaction((tx) => at.purchaseService.place(tx, free.saleId, 0, [order.reservation]));
-    expect(await report(order)).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect(await report(order)).toMatchObject({ code: 'INVALID_TRANSITION', reason: 'order-is-free' });
+    const paid = { amount: 499, currency };
+    expect(await reported(order, { paid })).toMatchObject({ state: 'PAID', money: 'CAPTURED', refunds: [] });
+    expect(await reported(order, { state: 'refunded', paid })).toMatchObject({ state: 'PAID' });
+    expect(await reported(order, { state: 'refunded', units: 'sell' })).toMatchObject({ state: 'RELEASED' });
   });
 
   it('cannot be started by a buyer', async () => {

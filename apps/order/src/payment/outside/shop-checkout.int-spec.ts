@@ -176,10 +176,12 @@ describe('a checkout hold', () => {
 
 describe("a shop's refund", () => {
   const lost = { state: 'refunded', units: 'missing' } as const;
+  const restocked = { state: 'refunded', units: 'sell' } as const;
 
   it.each([
-    ['restocks a unit that never left', false, { state: 'refunded' }, 10],
-    ['writes off a shipped unit', true, { state: 'refunded' }, 9],
+    ['restocks a unit if it says so', false, restocked, 10],
+    ['writes off a unit that may have left', false, { state: 'refunded' }, 9],
+    ['writes off a shipped unit, whatever it says', true, restocked, 9],
     ['writes off a lost parcel once', true, lost, 9],
     ['writes off a lost parcel whose shipment was never reported', false, lost, 9],
   ] as const)('%s', async (_, isShipped, refund, free) => {
@@ -196,10 +198,12 @@ describe("a shop's refund", () => {
     expect(await report(placed, { units: 'missing' })).toMatchObject({ code: 'INVALID_REQUEST' });
     accepted(await report(placed));
     const { refunds } = accepted(await report(placed, { reference: 'web-2' }));
-    const second = { ...lost, reference: 'web-2' };
-    expect(await report(placed, { ...second, refundId: refunds[0]!.id })).toMatchObject({ code: 'INVALID_REQUEST' });
-    expect(accepted(await report(placed, second)).state).toBe('PAID');
-    accepted(await report(placed, { state: 'refunded' }));
+    expect(refunds).toHaveLength(1);
+    expect(accepted(await report(placed, { ...lost, reference: 'web-2' }))).toMatchObject({
+      state: 'PAID',
+      refunds: [],
+    });
+    accepted(await report(placed, restocked));
     expect((await at.units(placed)).free).toBe(10);
   });
 });

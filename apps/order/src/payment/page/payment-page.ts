@@ -96,7 +96,7 @@ export class PaymentPage {
       // No checkout opens at an address inside WeChat. WeChat Pay's address there is only its login.
       const isCheckout = (way: Awaited<typeof opening>): boolean =>
         way !== null && (device !== 'wechat' || way.kind !== 'address');
-      const way = await this.monitor.watch(provider, payment.paymentId, opening, isCheckout);
+      const way = await this.monitor.watch(provider, payment, opening, isCheckout);
       return accept(this.view(await this.readAgain(payment), way));
     } catch (error) {
       if (error instanceof PaymentRefusedError)

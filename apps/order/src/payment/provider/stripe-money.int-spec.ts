@@ -20,14 +20,14 @@ const refundOf = async (paymentId: string) =>
   (await harness.at.database.query('SELECT state, failures, reason FROM refund WHERE payment_id = $1', [paymentId]))[0];
 
 describe('a refund made in the dashboard of Stripe', () => {
-  it('ends the order once, gives its units back, and tells the buyer', async () => {
+  it('ends the order once, writes its units off, and tells the buyer', async () => {
     const { placed, paymentId, session } = await harness.paid();
     const event = stripe.refundByHand(session);
     expect(await harness.outcomeOf(event)).toBe('end-refunded');
     expect(await harness.outcomeOf(event)).toBe('repeated');
     expect(await harness.outcomeOf(stripe.event('charge.refunded', stripe.chargeOf(session)))).toBe('old-news');
     expect(await harness.at.state(placed)).toBe('CLOSED cancelled-by-buyer');
-    expect(await harness.at.entries(placed)).toEqual(['HOLD', 'SELL', 'RELEASE']);
+    expect(await harness.at.entries(placed)).toEqual(['HOLD', 'SELL', 'BURN']);
     expect(await harness.at.units(placed)).toMatchObject({ held: 0, sold: 0 });
     expect(await refundOf(paymentId)).toEqual({ state: 'DONE', failures: 0, reason: 'made at the provider' });
     await eventually(() =>

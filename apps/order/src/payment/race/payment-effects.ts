@@ -2,6 +2,7 @@ import { storedRefundReasons } from '@floodgate/contracts';
 import { refundIdOf } from '@floodgate/payment-providers';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { DropUnits } from '../../purchase/ending/drop-units.js';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
 import { standingOuts } from '../../purchase/order/order-lines.js';
 import { readOrderLines, refundedByItem } from '../../purchase/order/order-lines.store.js';
@@ -33,6 +34,7 @@ export class PaymentEffects {
     private readonly reacquisitions: ReacquisitionStore,
     private readonly replaced: ReplacedPaymentStore,
     private readonly credits: RefundCredits,
+    private readonly units: DropUnits,
   ) {}
 
   /**
@@ -46,12 +48,12 @@ export class PaymentEffects {
     }
   }
 
-  /** Staff have returned a part at the provider, or in the shop's own checkout. It counts for the buyer's open withdrawals. */
+  /** Staff have returned a part at the provider. It counts for the buyer's open withdrawals. */
   async applyUnrequestedPart(tx: Transaction, saleId: string, part: ReturnedPart): Promise<void> {
     const { rid, paymentId, amount } = part;
     // Money of a second payment is no refund of the order.
     if ((await readPayingPayments(tx, [{ saleId, rid }])).get(rid)?.paymentId !== paymentId) return;
-    await this.credits.credit(tx, rid, { refundId: refundIdOf(part), plainAmount: amount });
+    await this.credits.credit(tx, rid, { refundId: refundIdOf(part), plainAmount: amount, units: 'missing' });
   }
 
   private async applyOne(tx: Transaction, saleId: string, action: RaceAction, payments: Standings): Promise<void> {
@@ -113,7 +115,10 @@ export class PaymentEffects {
     await this.purchaseService.ending.begin(tx, saleId, ending, 'sale-withdrawn');
   }
 
-  /** Ends orders whose payment was refunded without our request. */
+  /**
+   * Ends orders whose payment was refunded without our request. Nobody has said whether their goods have left, so the units are written off:
+   * staff can add stock again, but can't take back a second sale.
+   */
   private async endRefunded(tx: Transaction, saleId: string, refunded: Standings): Promise<void> {
     const goingOn = await refundedByItem(
       tx,
@@ -121,6 +126,7 @@ export class PaymentEffects {
     );
     const payments = refunded.filter(({ paymentId }) => !goingOn.has(paymentId));
     const rids = ridsOf(payments);
+    for (const rid of rids) await this.units.dropAll(tx, rid);
     for (const [isShop, group] of Map.groupBy(payments, ({ provider }) => provider === outsideName)) {
       const cause = isShop ? 'refunded-by-shop' : 'refunded-at-provider';
       await this.purchaseService.ending.begin(tx, saleId, ridsOf(group), cause, group[0]!.saleWithdrawn);

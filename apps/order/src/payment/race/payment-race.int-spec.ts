@@ -192,7 +192,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     }),
     'end-refunded': (before) => ({
       order: { state: 'CLOSED', reason: 'cancelled-by-buyer', version: before.order.version + 2 },
-      entries: ['HOLD', 'SELL', 'RELEASE'],
+      entries: ['HOLD', 'SELL', 'BURN'],
     }),
     report: () => ({}),
     keep: () => ({}),

@@ -39,7 +39,7 @@ export const raceActions = {
   close: 'the order is released for the reason for which it is already being closed',
   'finish-refund': 'the refund is complete: the order is closed, and the units that have not left are free again',
   'end-refunded':
-    "the money went back without our request, by a refund in the provider's dashboard or by a chargeback: the order is closed, its codes are no longer valid, and the units that have not left are free again. If staff have refunded all money by item, the order goes on with its other units",
+    "the money went back without our request, by a refund in the provider's dashboard or by a chargeback: the order is closed, its codes are no longer valid, and its units are written off. If staff have refunded all money by item, the order goes on with its other units",
   'note-part': 'the refund is recorded, and the buyer is notified. The order stays as it is',
   'reopen-refund': 'the buyer did not get the refund: staff must give the money back in another way',
   report: 'unexpected or impossible: recorded, counted and logged, for people to look at',

@@ -158,7 +158,7 @@ describe('concurrent webhooks of one lane', () => {
       'end-refunded',
       'mark-paid',
     ]);
-    expect(await harness.units(sale)).toEqual({ held: 8, sold: 16, free: 16 });
+    expect(await harness.units(sale)).toEqual({ held: 8, sold: 16, free: 8 });
     const states = await Promise.all(placed.slice(0, 5).map(({ order }) => harness.state(order)));
     expect(states).toEqual(['PAID', 'CLOSED payment-declined', 'PENDING', 'PAID', 'CLOSED cancelled-by-buyer']);
   });
@@ -222,7 +222,7 @@ describe('money that no order can use', () => {
 });
 
 describe('a payment that was refunded at the provider', () => {
-  it('ends its order once, and the units are free again', async () => {
+  it('ends its order once, and writes its units off', async () => {
     const sale = await harness.sale();
     const placed = await harness.order(sale);
     const { paymentId } = await harness.payment(placed);
@@ -232,7 +232,7 @@ describe('a payment that was refunded at the provider', () => {
     expect(await handle(paymentWebhook(placed, paymentId, 'refunded', { id: randomUUID() }))).toBe('old-news');
     expect(await harness.state(placed)).toBe('CLOSED cancelled-by-buyer');
     expect(await harness.units(placed)).toMatchObject({ held: 0, sold: 0 });
-    expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL', 'RELEASE']);
+    expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL', 'BURN']);
     expect(harness.provider.refunds.filter((id) => id.includes(paymentId))).toEqual([]);
   });
 

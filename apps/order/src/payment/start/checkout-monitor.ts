@@ -9,6 +9,7 @@ import {
 import { counter, createLogger, errorText, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { ProviderCheckStore } from '../preflight/provider-check.store.js';
+import { PaymentOutcomes, type Checkout } from '../provider/payment-outcomes.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { ProviderOutages } from '../provider/provider-outages.js';
 
@@ -35,6 +36,7 @@ export class CheckoutMonitor {
     providers: PaymentProviders,
     private readonly checks: ProviderCheckStore,
     private readonly outages: ProviderOutages,
+    private readonly tallies: PaymentOutcomes,
   ) {
     // Start at 0: increase() misses a first sample of 1.
     for (const provider of providers.choices) for (const outcome of outcomes) checkouts.inc({ provider, outcome }, 0);
@@ -46,7 +48,7 @@ export class CheckoutMonitor {
    */
   async watch<T>(
     provider: PaymentProvider,
-    paymentId: string,
+    checkout: Checkout,
     opening: Promise<T>,
     isCheckout: (result: T) => boolean = () => true,
   ): Promise<T> {
@@ -57,12 +59,19 @@ export class CheckoutMonitor {
       if (!isCheckout(result)) return result;
       checkouts.inc({ provider: provider.name, outcome: 'opened' });
       this.outages.noteCheckout(provider, 'opened');
+      this.tallies.noteOpened(checkout);
       this.openedAtMs.set(provider, performance.now());
       if (provider.refusesInBrowser) this.dueForTrial.add(provider);
       return result;
     } catch (error) {
       if (error instanceof ProviderUnavailableError && !(error instanceof ProviderBusyError)) {
-        this.report(provider, error instanceof PaymentRefusedError ? 'refused' : 'unavailable', error, paymentId);
+        this.report(
+          provider,
+          error instanceof PaymentRefusedError ? 'refused' : 'unavailable',
+          error,
+          checkout.paymentId,
+        );
+        this.tallies.noteFailed(checkout, error);
         this.outages.noteCheckout(provider, 'failed');
         if (provider.credentialsHash !== null) this.dueForTrial.add(provider);
       }

@@ -206,9 +206,10 @@ const isOwn = ({ request }: PaymentStart, order: OrderToPay | undefined): order 
  * Why no new payment of this order can begin at the chosen provider, or null. Whether the time to pay is over is
  * checked later, by the database's clock.
  */
-function refusalOf({ provider }: PaymentStart, order: OrderToPay): Refusal | null {
+function refusalOf({ request, provider }: PaymentStart, order: OrderToPay): Refusal | null {
   if (!isPayable(order)) return notPayable(order);
   if (order.isInShopCheckout) return beingPaid();
+  if (request.lacksAddress) return refuse('INVALID_TRANSITION', 'address-needed-to-pay', { state: 'ORDERED' });
   const error = amountError(provider, moneyOf(order));
   return error === null ? null : refuseField('/provider', because('amount-not-payable', { problem: error }));
 }

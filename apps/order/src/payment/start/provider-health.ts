@@ -2,6 +2,7 @@ import type { ProviderReading } from '@floodgate/contracts';
 import { ProviderBusyError, ProviderUnavailableError, type PaymentProvider } from '@floodgate/payment-providers';
 import { Jobs, measured, Rate } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { PaymentOutcomes } from '../provider/payment-outcomes.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { ProviderOutages } from '../provider/provider-outages.js';
 import { CheckoutMonitor, checkouts } from './checkout-monitor.js';
@@ -26,6 +27,7 @@ export class ProviderHealth {
     private readonly providers: PaymentProviders,
     private readonly outages: ProviderOutages,
     private readonly monitor: CheckoutMonitor,
+    private readonly outcomes: PaymentOutcomes,
     private readonly jobs: Jobs,
   ) {}
 
@@ -45,6 +47,7 @@ export class ProviderHealth {
           downSeconds: downMs === null ? null : downMs / 1_000,
           isResponding: this.silentMs(provider) < pingEveryMs + graceMs,
           checkouts: this.monitor.backlogOf(provider),
+          outcomes: this.outcomes.read(name),
         };
       }),
     );

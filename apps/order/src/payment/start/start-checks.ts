@@ -2,7 +2,7 @@ import { because, refuse, refuseField, saleOfReservation, type RequestOf, type R
 import { WalletProvider } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { PickupSales } from '../../stock/sale/pickup-sales.js';
+import { SalePayments } from '../../stock/sale/sale-payments.js';
 import { moneyOf } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { takersOf } from './amount-error.js';
@@ -16,13 +16,14 @@ export class StartChecks {
     private readonly orders: OrderStore,
     private readonly providers: PaymentProviders,
     private readonly returnAddresses: ReturnAddresses,
-    private readonly pickups: PickupSales,
+    private readonly sales: SalePayments,
   ) {}
 
   /** Also chooses the provider, if the buyer has named none. */
   async check(requested: RequestOf<'start-payment'>): Promise<PaymentStart | Refusal> {
-    if (await this.pickups.has(saleOfReservation(requested.rid) ?? ''))
-      return refuse('INVALID_TRANSITION', 'paid-at-pickup', { state: 'ORDERED' });
+    const payment = await this.sales.of(saleOfReservation(requested.rid) ?? '');
+    if (payment === 'at-pickup') return refuse('INVALID_TRANSITION', 'paid-at-pickup', { state: 'ORDERED' });
+    if (payment === 'shop') return refuse('INVALID_TRANSITION', 'paid-in-shop', { state: 'ORDERED' });
     const { choices } = this.providers;
     const request = { ...requested, provider: requested.provider || (await this.usualProvider(requested.rid)) };
     const provider = choices.includes(request.provider) ? this.providers.find(request.provider) : null;

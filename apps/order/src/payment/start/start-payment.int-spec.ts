@@ -183,6 +183,23 @@ describe('start-payment', () => {
     },
   );
 
+  it('is refused in a sale whose shop takes the payment', async () => {
+    const placed = await harness.order(await harness.sale({ payment: 'shop' }));
+    expect(await harness.startPayment(placed)).toMatchObject({ code: 'INVALID_TRANSITION', reason: 'paid-in-shop' });
+    expect(await paymentsOf(placed)).toEqual([]);
+  });
+
+  it('is refused until the order has its address, which only its buyer learns', async () => {
+    const placed = await harness.order();
+    const [key, lacksAddress] = [randomUUID(), true];
+    expect(await harness.startPayment(placed, { key, lacksAddress })).toMatchObject({
+      reason: 'address-needed-to-pay',
+    });
+    expect(await harness.startPayment(placed, { accountId: 'eve', lacksAddress })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await paymentsOf(placed)).toEqual([]);
+    expect(await harness.startPayment(placed, { key })).toMatchObject({ value: { status: 201 } });
+  });
+
   it('refuses an unknown provider', async () => {
     const placed = await harness.order();
     expect(await harness.startPayment(placed, { provider: 'cash' })).toMatchObject({

@@ -52,7 +52,7 @@ export class StartPayment {
     if (claim.kind === 'opened') crashPoint('payment.after-commit');
     if (claim.kind !== 'payment') return responseOf(claim.bound, fingerprint, claim.kind === 'bound');
     const { payment } = claim;
-    const redirectUrl = payment.redirectUrl ?? (await this.openAtProvider(payment));
+    const redirectUrl = payment.redirectUrl ?? (await this.openAtProvider(payment, request.accountId));
     if (typeof redirectUrl !== 'string') return redirectUrl;
     const binding = await this.opened.store({ scope: scopeOf(request), payment, redirectUrl, fingerprint });
     crashPoint('payment.after-commit');
@@ -65,12 +65,12 @@ export class StartPayment {
    * calls for now. Then the payment stays STARTING: the next start opens it again, and closing the order closes it. A
    * payment that the provider refuses for good ends at once.
    */
-  private async openAtProvider(payment: PaymentRow): Promise<string | Refusal> {
+  private async openAtProvider(payment: PaymentRow, accountId: string): Promise<string | Refusal> {
     try {
       crashPoint('payment.before-provider');
       const provider = this.providers.of(payment);
       const opening = provider.open(paymentOrderOf(payment));
-      const { redirectUrl } = await this.monitor.watch(provider, payment.paymentId, opening);
+      const { redirectUrl } = await this.monitor.watch(provider, { ...payment, accountId }, opening);
       crashPoint('payment.after-provider');
       return redirectUrl;
     } catch (error) {

@@ -3,7 +3,7 @@ import { isFreeWin } from '../order/free-wins.js';
 import type { OrderRow } from '../order/order-row.js';
 
 /*
- * The codes of a declined order go to the next buyer only if nobody has seen them (ADR 0113). Earlier releases kept no record of that, so
+ * The codes of a declined order go to the next buyer only if nobody has seen them. Earlier releases kept no record of that, so
  * the codes of an order without a `watched` event count as seen.
  */
 

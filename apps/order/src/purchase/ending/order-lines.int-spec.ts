@@ -74,7 +74,10 @@ const client = () => vouchers.at.service.client;
 const ship = async ({ rid }: Placed, isShipped = true) =>
   (await client().request('note-shipments', { rids: [rid], isShipped })).refused.map(({ state }) => state);
 const handOver = ({ sale, rid }: Bought) =>
-  client().request('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: rid }, body: {} }));
+  client().request(
+    'handOverOrder',
+    callOf({ actor: merchantOf(sale), path: { id: rid }, body: { reference: 'till-1' } }),
+  );
 const redeem = ({ sale }: Bought, codes: string[]) =>
   client().request('redeem-at-till', { actor: merchantOf(sale), codes });
 const refund = ({ sale, rid }: Bought, request: Pick<RequestOf<'refund-order'>, 'items' | 'units'>) =>
@@ -118,7 +121,7 @@ describe('units that have left', () => {
       [1, 1, 0],
       [1, 0, 0],
     ]);
-    expect(await free(order)).toEqual([9, 9]);
+    expect(await free(order)).toEqual([8, 9]);
     expect(await ship(order)).toEqual(['RELEASED']);
   });
 

@@ -33,12 +33,7 @@ interface Facts extends ChargeAmounts {
   amount: number;
   country: string | null;
   taken: number;
-  refunds: { amount: number; items: ItemQuantity[] | null; shipping: number | null; isChargeback: boolean }[] | null;
-}
-
-interface ReceiptTax {
-  tax: TaxRow[];
-  chargeTaxRates: { kind: string; rate: number }[];
+  refunds: { amount: number; items: ItemQuantity[] | null; shipping: number | null }[] | null;
 }
 
 interface SaleRates extends ChargeTerms {
@@ -65,19 +60,15 @@ export async function taxOfOrders(from: From, orders: readonly Order[]): Promise
   return found;
 }
 
-/**
- * The tax on an order's receipt, where a chargeback isn't a refund, and the rates of its charges. A charge that follows the goods
- * can have several. Null if the order has no rate.
- */
-export async function receiptTaxOf(from: From, order: Omit<Order, 'paidAt'>): Promise<ReceiptTax | null> {
-  const [taxed] = await readTaxed(from, order.saleId, [order]);
-  if (!taxed) return null;
-  const { facts, lines } = taxed;
-  const refunds = facts.refunds?.filter(({ isChargeback }) => !isChargeback) ?? null;
-  const chargeTaxRates = chargeKinds.flatMap((kind) =>
+/** The tax rates of a paid order's charges. A charge that follows the goods can have several. */
+export async function chargeTaxRatesOf(
+  from: From,
+  order: Omit<Order, 'paidAt'>,
+): Promise<{ kind: string; rate: number }[]> {
+  const lines = (await readTaxed(from, order.saleId, [order]))[0]?.lines ?? [];
+  return chargeKinds.flatMap((kind) =>
     lines.flatMap(({ itemId, rate }) => (itemId === kind && rate !== null ? [{ kind, rate }] : [])),
   );
-  return { tax: taxFrom({ ...facts, refunds }, lines), chargeTaxRates };
 }
 
 /** Empty if none of these orders can have a rate. */
@@ -146,8 +137,7 @@ async function ratesOf(from: From, saleId: string, itemIds: readonly string[] | 
 const factsSql = (orders: string): string =>
   `SELECT o.rid, ${pricedLinesSql('o')} AS lines, o.amount, ${chargeColumnsSql('o')}, ${countrySql('o')} AS country,
      coalesce(m.taken, o.amount) AS taken,
-     (SELECT jsonb_agg(jsonb_build_object('amount', r.amount, 'items', r.items, 'shipping', r.shipping,
-         'isChargeback', r.is_chargeback) ORDER BY r.number)
+     (SELECT jsonb_agg(jsonb_build_object('amount', r.amount, 'items', r.items, 'shipping', r.shipping) ORDER BY r.number)
        FROM refund r WHERE r.payment_id = p.payment_id) AS refunds
    FROM ${orders} LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}`;
 

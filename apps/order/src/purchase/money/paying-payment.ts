@@ -27,3 +27,15 @@ export async function readPayingPayments(
   });
   return new Map(rows.map((row) => [row.rid, row]));
 }
+
+/** The money of any payment, its order, and whether it pays that order. */
+export async function readPaymentMoney(
+  tx: Transaction,
+  paymentId: string,
+): Promise<PaymentMoney & { rid: string; pays: boolean }> {
+  const [row] = await tx.query<PaymentMoney & { rid: string; pays: boolean }>(
+    `SELECT p.rid, p.pays, ${moneyColumns} FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1`,
+    [paymentId],
+  );
+  return row!;
+}

@@ -14,7 +14,7 @@ export interface PaymentMoney extends PaymentFacts {
   reinstated: number;
 }
 
-/** What the buyer paid with the payment `p`. A shop's amount in another currency cannot be compared, so the price counts then. */
+/** What the buyer paid with the payment `p`. A shop's amount in another currency is worth the price. */
 export const takenSql = `CASE WHEN p.state NOT IN ('CAPTURED', 'REFUNDED') THEN 0 WHEN p.provider <> 'outside' THEN p.amount ELSE coalesce(
   (SELECT (paid->>'amount')::bigint FROM outside_money WHERE payment_id = p.payment_id AND paid->>'currency' = p.currency), p.amount) END`;
 
@@ -51,3 +51,18 @@ export const returnedInStatementSql = `CASE WHEN p.provider = 'outside'
 
 /** The public id of a refund (`refundIdOf`) in SQL, for `refund` with the alias r. */
 export const refundIdSql = `CASE r.number WHEN 0 THEN r.payment_id ELSE r.payment_id || '~' || r.number END`;
+
+/** What a shop took for the payment of the refund `r`, if that was in another currency than the order's. */
+const foreignPaymentSql = `SELECT (paid->>'amount')::numeric AS paid, paid->>'currency' AS currency, amount AS price
+  FROM outside_money WHERE payment_id = r.payment_id AND paid->>'currency' <> currency`;
+
+/**
+ * The refund `r` as `Money`, in the currency in which the buyer gets it. Of a payment in another currency, a part returns its share, and the
+ * last refund returns all that the parts have left.
+ */
+export const refundMoneySql = `coalesce(r.paid,
+  (SELECT jsonb_build_object('currency', s.currency, 'amount', CASE WHEN r.is_part THEN round(r.amount * s.paid / s.price)
+      ELSE greatest(0, s.paid - (SELECT coalesce(sum(CASE WHEN f.paid->>'currency' = s.currency THEN (f.paid->>'amount')::numeric
+        ELSE round(f.amount * s.paid / s.price) END), 0) FROM refund f WHERE f.payment_id = r.payment_id AND f.number <> r.number)) END)
+    FROM (${foreignPaymentSql}) AS s),
+  jsonb_build_object('amount', r.amount, 'currency', r.currency))`;

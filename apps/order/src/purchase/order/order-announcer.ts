@@ -120,7 +120,7 @@ export class OrderAnnouncer {
   async notify(
     tx: Transaction,
     orders: readonly OrderRow[],
-    more: Pick<OrderEvent, 'handedOver' | 'replacedBy' | 'won' | 'passesOn' | 'fromQueue' | 'soldOut'> = {},
+    more: Pick<OrderEvent, 'handedOver' | 'byShop' | 'replacedBy' | 'won' | 'passesOn' | 'fromQueue' | 'soldOut'> = {},
   ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));
@@ -367,6 +367,7 @@ function orderEvent(
     items: order.items,
     number: order.number,
     ...(order.reference === null ? {} : { reference: order.reference }),
+    ...(order.shopOrderNumber === null ? {} : { shopOrderNumber: order.shopOrderNumber }),
     ...(order.terms && (order.state === 'PENDING' || order.state === 'PAID') ? { terms: order.terms } : {}),
     ...(isPaidBack(order) ? { paidBack: true } : {}),
     ...(isRefunded(order) ? { refunded: true } : {}),

@@ -9,8 +9,11 @@ export interface Move {
   quantity: number;
   /** `out`: the buyer has the units. `undone`: takes back one `out`. `dropped`: the buyer no longer gets them. */
   kind: 'out' | 'undone' | 'dropped';
-  /** `missing`: the units do not exist, or staff have written them off. `withdrawal`: free goods of a withdrawn sale. */
-  cause: 'parcel' | 'receipt' | 'code' | 'refund' | 'missing' | 'withdrawal';
+  /**
+   * `shop`: the shop that took the payment delivers the goods. `missing`: the units do not exist, or staff have written them off.
+   * `withdrawal`: free goods of a withdrawn sale.
+   */
+  cause: 'parcel' | 'receipt' | 'shop' | 'code' | 'refund' | 'missing' | 'withdrawal';
   /** The number of the parcel, the till's receipt, or the id of the code, the refund or the replacing order. */
   causeId: string | null;
   /** For `undone`: the number of the `out`. */

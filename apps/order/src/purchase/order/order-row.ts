@@ -51,6 +51,8 @@ export interface OrderRow extends ChargeAmounts {
   refundedUnits: RefundedUnits | null;
   /** The shop's own reference. */
   reference: string | null;
+  /** Set if a shop's server has placed the order. Unlike `reference`, it is unique and never changes. */
+  shopOrderNumber: string | null;
   /** When the buyer saw the offer, which names its version (stock/offer). Null: at `reservedAt`. */
   offeredAt: Date | null;
   /** When its items had their names, if they were renamed while the buyer waited. Null: as in the offer. */
@@ -66,7 +68,7 @@ export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id 
   o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, ${chargeColumnsSql('o')}, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
   o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference,
   o.refunded_units AS "refundedUnits", o.offered_at AS "offeredAt", o.priced_at AS "pricedAt", o.terms,
-  o.named_at AS "namedAt", o.max_total::float8 AS "maxTotal"`;
+  o.named_at AS "namedAt", o.max_total::float8 AS "maxTotal", o.shop_order_number AS "shopOrderNumber"`;
 
 /** What the start of a payment needs of its order. */
 export type OrderToPay = Pick<

@@ -35,7 +35,7 @@ interface Step {
 const charges = {
   columns: chargeKinds.map(chargeColumn).join(', '),
   values: chargeKinds.map((kind) => `nullif(n.${chargeColumn(kind)}, -1)`).join(', '),
-  arrays: chargeKinds.map((_, index) => `$${21 + index}::bigint[]`).join(', '),
+  arrays: chargeKinds.map((_, index) => `$${22 + index}::bigint[]`).join(', '),
 };
 
 /**
@@ -133,15 +133,16 @@ export class OrderStore {
     await tx.query({
       name: 'orders-insert',
       text: `INSERT INTO orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number,
-          items, state, reason, amount, pay_by, reserved_at, terms, offered_at, priced_at, cause, max_total, named_at, ${charges.columns})
+          items, state, reason, amount, pay_by, reserved_at, terms, offered_at, priced_at, cause, max_total, named_at,
+          shop_order_number, ${charges.columns})
         SELECT $1, $2, $3, $3, n.rid, n.lane, n.account_id, n.ip_hash, n.number, n.items, n.state, n.reason, n.amount,
           CASE WHEN n.pay_by_ms > 0 THEN to_timestamp(n.pay_by_ms / 1000) END, to_timestamp(n.reserved_at_ms / 1000), n.terms,
-          n.offered_at, n.priced_at, n.cause, nullif(n.max_total, -1), n.named_at, ${charges.values}
+          n.offered_at, n.priced_at, n.cause, nullif(n.max_total, -1), n.named_at, n.shop_order_number, ${charges.values}
         FROM unnest($4::text[], $5::int[], $6::text[], $7::text[], $8::bigint[], $9::jsonb[], $10::text[], $11::text[],
           $12::bigint[], $13::float8[], $14::float8[], $15::jsonb[],
-            $16::timestamptz[], $17::timestamptz[], $18::text[], $19::bigint[], $20::timestamptz[], ${charges.arrays})
+            $16::timestamptz[], $17::timestamptz[], $18::text[], $19::bigint[], $20::timestamptz[], $21::text[], ${charges.arrays})
           AS n (rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by_ms, reserved_at_ms, terms,
-            offered_at, priced_at, cause, max_total, named_at, ${charges.columns})`,
+            offered_at, priced_at, cause, max_total, named_at, shop_order_number, ${charges.columns})`,
       values: [
         first.saleId,
         first.currency,
@@ -164,6 +165,7 @@ export class OrderStore {
         texts(orders.some((o) => o.cause) ? orders.map((o) => o.cause) : []),
         optionalAmounts(orders, 'maxTotal'),
         optionalTimes(orders.map((o) => o.namedAt)),
+        texts(orders.some((o) => o.shopOrderNumber) ? orders.map((o) => o.shopOrderNumber) : []),
         ...chargeKinds.map((kind) => optionalAmounts(orders, kind)),
       ],
     });

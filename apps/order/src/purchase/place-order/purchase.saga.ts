@@ -31,6 +31,7 @@ export class PurchaseSaga {
       { name: 'mark paid',       run: (w, p) => order.pay(w, p).then(() => stock.sell(w, p))                         }, // point of no return
       { name: 'issue codes',     run: (w, p) => codes.claim(w, p)                                                    }, // code-issuer.ts issues what is claimed here
       { name: 'tell buyer',      run: (w, p) => order.notify(w, p)                                                     },
+      { name: 'hand to shop',    run: (w, p) => order.handToShop(w, p)                                               }, // only if the shop takes the payment
     ];
   }
 }

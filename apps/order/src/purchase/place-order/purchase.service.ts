@@ -9,6 +9,7 @@ import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order-transitions.js';
 import { CombinedSync } from '../order/stock-sync.js';
 import { SagaRunner } from '../saga/saga-runner.js';
+import { claimOrderNumbers } from '../shop-order/claim-order-numbers.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
 import {
   markIfTooExpensive,
@@ -243,7 +244,10 @@ export class PurchaseService {
     if (free.length > 0) await this.runner.happened('payment.captured', work, free);
   }
 
-  /** Runs the saga for new reservations. Those that cost more than their buyers accept, or fail a step, get a CLOSED order with the reason. */
+  /**
+   * Runs the saga for new reservations. Those that cost more than their buyers accept, can't have their shop's order number, or fail a
+   * step get a CLOSED order with the reason.
+   */
   private async decide(
     work: SagaWork,
     lane: number,
@@ -253,13 +257,15 @@ export class PurchaseService {
   ): Promise<Purchase[]> {
     for (const { items } of reservations) for (const { itemId } of items) work.stock.get(lane, itemId); // throws for an unknown item
     const purchases = reservations.map((reservation) => newPurchase(work, lane, reservation, origin, state));
-    const tooExpensive = new Set(purchases.filter((purchase, at) => markIfTooExpensive(purchase, reservations[at]!)));
+    const refused = new Map<Purchase, Closing>();
+    for (const { subject, reason } of await claimOrderNumbers(work, purchases)) refused.set(subject, reason);
+    for (const [at, purchase] of purchases.entries())
+      if (!refused.has(purchase) && markIfTooExpensive(purchase, reservations[at]!)) refused.set(purchase, rejected);
     const { undone } = await this.runner.start(
       work,
-      purchases.filter((purchase) => !tooExpensive.has(purchase)),
+      purchases.filter((purchase) => !refused.has(purchase)),
     );
-    const refused = [...tooExpensive].map((subject) => ({ subject, reason: rejected }));
-    await this.saga.order.refuse(work, [...refused, ...undone]);
+    await this.saga.order.refuse(work, [...[...refused].map(([subject, reason]) => ({ subject, reason })), ...undone]);
     return purchases;
   }
 
@@ -274,6 +280,10 @@ export class PurchaseService {
       subject: newPurchase(work, lane, reservation, origin),
       reason,
     }));
+    await claimOrderNumbers(
+      work,
+      refused.map(({ subject }) => subject),
+    );
     await this.saga.order.refuse(work, refused);
     return refused.map(({ subject }) => subject.order);
   }

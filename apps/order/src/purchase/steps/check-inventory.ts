@@ -4,34 +4,43 @@ import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import type { SkuUnits } from '../../stock/warehouse/warehouse.js';
 import type { OrderRow } from '../order/order-row.js';
 import type { Failure } from '../saga/saga.js';
+import { CheckCodes } from './check-codes.js';
 import type { Closing, Purchase, PurchaseWork } from './purchase.js';
 
 const outOfInventory: Closing = { reason: 'out-of-inventory' };
 
 /**
- * The saga's step `check inventory`. It refuses orders for which the merchant's real stock has too few units. A running
- * sale has set its units aside, so its orders need this check only if an operator has counted fewer units than sales
- * have set aside. Orders after the end of their sale always need it. There is nothing to undo: the real stock is
+ * The saga's step `check inventory`. It refuses orders for which the merchant's real stock has too few units, and
+ * vouchers that have no code. A running sale has set its units aside, so its stock is only checked if an operator has
+ * counted fewer units than sales have set aside. Orders after the end of their sale always need the check.
+ * There is nothing to undo: the real stock is
  * calculated from what `hold stock` writes.
  */
 @Injectable()
 export class CheckInventory {
-  constructor(private readonly inventory: InventoryStore) {}
+  constructor(
+    private readonly inventory: InventoryStore,
+    private readonly codes: CheckCodes,
+  ) {}
 
-  /** Returns the purchases for which the real stock has too few units. */
+  /** Returns the purchases for which there are too few units or codes. */
   async check(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, Closing>[]> {
     const unverified = purchases.filter(({ origin }) => origin.kind !== 'remainder');
     const needs = unverified.map(({ order }) => doubtfulUnits(work, order));
-    if (needs.every((need) => need.size === 0)) return [];
-    const short = await this.inventory.lacking(work.tx, work.sale, needs);
-    return unverified.filter((_, index) => short.has(index)).map((subject) => ({ subject, reason: outOfInventory }));
+    const short = needs.some((need) => need.size > 0) ? await this.inventory.lacking(work.tx, work.sale, needs) : null;
+    const withoutUnits = unverified.filter((_, index) => short?.has(index));
+    const withoutCodes = await this.codes.lacking(
+      work,
+      unverified.filter((_, index) => !short?.has(index)),
+    );
+    return [...withoutUnits, ...withoutCodes].map((subject) => ({ subject, reason: outOfInventory }));
   }
 
-  /** Which of these free units the merchant really has, by item. All items are of one lane. */
+  /** Which of these free units the merchant really has, with a code for each voucher, by item. All items are of one lane. */
   async existing(work: PurchaseWork, lane: number, units: ReadonlyMap<string, number>): Promise<Map<string, number>> {
     const skuOf = (itemId: string) => work.stock.get(lane, itemId);
     const skuIds = [...units.keys()].map(skuOf).filter((item) => item.scarce || work.sale.stockFreed);
-    if (skuIds.length === 0) return new Map(units);
+    if (skuIds.length === 0) return this.codes.withCodes(work, lane, units);
     const spare = await this.inventory.spare(work.tx, work.sale, [...new Set(skuIds.map(({ skuId }) => skuId))]);
     const existing = new Map<string, number>();
     for (const [itemId, quantity] of units) {
@@ -41,7 +50,7 @@ export class CheckInventory {
       if (found > 0) existing.set(itemId, found);
       spare.set(skuId, left - Math.max(0, found));
     }
-    return existing;
+    return this.codes.withCodes(work, lane, existing);
   }
 
   /** Call it before held units of one lane are written off, because staff did not find them on the shelf. */

@@ -1,8 +1,10 @@
+import { owedGoods } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { addUnemailedWins } from '../deadline/unemailed-wins.js';
 import { payByOf } from '../deadline/first-deadline.js';
 import { countedIn } from '../order/abandoned.js';
 import { OrderAnnouncer } from '../order/order-announcer.js';
+import { addMoves, readOrderLines, type NewMove } from '../order/order-lines.store.js';
 import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import { forgiveUnseen } from '../order/unseen-orders.js';
@@ -67,6 +69,32 @@ export class CreateOrder {
   async notify(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
     const arePaidExactly = purchases.every(({ origin }) => origin.kind === 'exact-payment');
     await this.announcer.paid(work.tx, ordersOf(purchases), arePaidExactly);
+  }
+
+  /**
+   * A shop that takes the payment also delivers, and doesn't have to tell us when. So the goods count as delivered from now on. An
+   * order with vouchers is fulfilled once it has its codes.
+   */
+  async handToShop(work: SagaWork, purchases: readonly Purchase[]): Promise<void> {
+    const { tx, sale } = work;
+    if (!sale.isPaidInShop) return;
+    const orders = ordersOf(purchases);
+    const found = await readOrderLines(tx, orders);
+    const linesOf = ({ rid }: OrderRow) => found.get(rid)!.lines;
+    const moves = orders.map((order): NewMove => ({
+      rid: order.rid,
+      kind: 'out',
+      cause: 'shop',
+      items: owedGoods(linesOf(order)),
+    }));
+    await addMoves(tx, sale.saleId, moves);
+
+    const hasOnlyGoods = (order: OrderRow): boolean => linesOf(order).every(({ kind }) => kind === 'goods');
+    const rids = orders.filter(hasOnlyGoods).map(({ rid }) => rid);
+    if (rids.length === 0) return;
+    const fulfilled = await this.orders.fulfil(tx, sale.saleId, rids);
+    await this.sync(work, fulfilled);
+    await this.announcer.notify(tx, fulfilled, { byShop: true });
   }
 
   /**

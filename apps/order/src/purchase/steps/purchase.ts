@@ -88,6 +88,7 @@ export function newPurchase(
     missing: null,
     refundedUnits: null,
     reference: null,
+    shopOrderNumber: reservation.shopOrderNumber ?? null,
   };
   return { order, origin, queueWin: reservation.queueWin, hasRow: false, holdsStock: 'no' };
 }

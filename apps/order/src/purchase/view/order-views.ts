@@ -105,6 +105,7 @@ export function orderView(
     createdAt: isoTime(order.createdAt.getTime()),
     updatedAt: isoTime(order.updatedAt.getTime()),
     reference: order.reference,
+    ...(order.shopOrderNumber === null ? {} : { shopOrderNumber: order.shopOrderNumber }),
     ...(offer.isWithdrawn ? { saleWithdrawn: true } : {}),
     ...(offer.isPickup ? { atPickup: true } : {}),
     ...(cause ? { cause } : {}),

@@ -1,7 +1,7 @@
 import { accept, may, refuse, type Actor, type Refusal, type RequestOf, type ResponseOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { Restock } from '../../stock/stock-change/restock.js';
+import { restockView, Restock } from '../../stock/stock-change/restock.js';
 import { impactOf } from '../edits/edit-impact.js';
 import { QueueSales, saleOfDocument, type QueueSale } from '../state/queue-sales.js';
 import { countWaiting, readDemand } from './read-demand.js';
@@ -44,7 +44,7 @@ export class DemandController {
     const request = { ...body, sale: copy, ridSecret, accountId: actor.accountId, key: headers['idempotency-key']! };
     if (query.dryRun) return this.preview.run(sale, request);
     const added = await this.database.transaction((tx) => this.stock.add(tx, request));
-    return added.ok ? accept(await this.stock.viewOf(sale.saleId, added.value)) : added;
+    return added.ok ? accept(restockView(added.value)) : added;
   }
 
   private async findSale(saleId: string, actor: Actor): Promise<QueueSale | null> {

@@ -3,7 +3,7 @@ import { accept, type ItemQuantity, type Outcome, type View } from '@floodgate/c
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { priceAt } from '../../stock/offer/offer-history.js';
-import { Restock, type RestockRequest } from '../../stock/stock-change/restock.js';
+import { Restock, restockView, type RestockRequest } from '../../stock/stock-change/restock.js';
 import { CheckInventory } from '../../purchase/steps/check-inventory.js';
 import { quoteOf } from '../../purchase/steps/order-offer.js';
 import type { PurchaseWork } from '../../purchase/steps/purchase.js';
@@ -50,7 +50,7 @@ export class RestockPreview {
       return accept({ added: added.value, preview });
     });
     if (!tried.ok) return tried;
-    return accept({ ...(await this.restock.viewOf(saleId, tried.value.added)), preview: tried.value.preview });
+    return accept({ ...restockView(tried.value.added), preview: tried.value.preview });
   }
 
   private async allocate(

@@ -18,7 +18,7 @@ export interface RoundStock {
   pending: Grant[];
   /** The units of every item that are neither ordered nor granted. Negative if an operator has removed granted ones. */
   free: Map<string, number>;
-  /** The units that `free` leaves out because the real inventory lacks them. */
+  /** The units that `free` leaves out because the real inventory lacks them, or their voucher codes. */
   lacking: Record<string, number>;
   /** The items with unpaid units. */
   mayReturn: Set<string>;

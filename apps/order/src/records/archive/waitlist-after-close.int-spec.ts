@@ -123,8 +123,8 @@ describe('the waitlist of a closed sale', () => {
     expect(await isFreed(saleId)).toBe(true);
   });
 
-  it('keeps a code for every unit of a sale that promises one', async () => {
-    const saleId = await closedAgo(1, { needsAllCodes: true });
+  it('keeps a code for every unit', async () => {
+    const saleId = await closedAgo(1);
     const needed = (): Promise<number> => at.tx((tx) => new MissingCodesStore().needed(tx, saleId, `${saleId}-2`));
     expect(await needed()).toBe(10);
     await queues.leave(saleId, 'bob');
@@ -132,10 +132,21 @@ describe('the waitlist of a closed sale', () => {
     expect(await needed()).toBe(0);
   });
 
+  it('keeps running beside a session that takes no leftovers', async () => {
+    const activity = { id: 'A000000003', title: 'Series' };
+    const first = await closedAgo(1, { activity });
+    await at.sale({ items: [{ skuId: 'socks' }], more: { activity, opensAtMs: Date.now() + 45_000 } });
+    await runJobs();
+    expect(await phaseOf(first)).toBe('ranked');
+  });
+
   it('hands over to the next session just before it opens, for good', async () => {
     const activity = { id: 'A000000001', title: 'Series', oneSessionPerBuyer: true };
     const first = await closedAgo(1, { activity });
-    const next = await at.sale({ items: [{ skuId: 'socks' }], more: { activity, opensAtMs: Date.now() + 600_000 } });
+    const next = await at.sale({
+      items: [{ skuId: 'socks' }],
+      more: { activity, leftoversFrom: first, opensAtMs: Date.now() + 600_000 },
+    });
     await at.tx((tx) => at.sales.noteLoaded(tx, next, 0, 1));
     const handOver = async (): Promise<unknown[]> => {
       await runJobs();
@@ -195,7 +206,10 @@ describe('the end of the selling', () => {
     const activity = { id: 'A000000002', title: 'Series' };
     const first = await closedAgo(1, { ...plain, activity });
     await handOver(first);
-    const next = await at.sale({ items: [{ skuId: 'socks' }], more: { activity, opensAtMs: Date.now() + 600_000 } });
+    const next = await at.sale({
+      items: [{ skuId: 'socks' }],
+      more: { activity, leftoversFrom: first, opensAtMs: Date.now() + 600_000 },
+    });
     await at.tx((tx) => at.sales.noteLoaded(tx, next, 0, 1));
     await runJobs();
     expect(await at.database.query('SELECT allotment FROM lane_item WHERE sale_id = $1', [next])).toEqual([

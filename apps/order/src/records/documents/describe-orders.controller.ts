@@ -15,6 +15,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { Standby } from '../standby/standby.js';
 import { OrderDocumentStore, type SaleOfOrder } from './order-document.store.js';
+import { inPaidCurrency } from './paid-currency.js';
 import { receiptOf } from './receipt.js';
 
 /** The stores of one server. */
@@ -66,8 +67,9 @@ export class DescribeOrdersController {
     const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
     if (order?.accountId !== accountId) return noSuchOrder();
     const receipt = receiptOf(order, await this.documents.seller(order));
-    if (receipt) return accept({ ...receipt, ...(order.tax && (await this.documents.receiptTax(order))) });
-    return refuse('INVALID_TRANSITION', 'unpaid-order-has-no-receipt', { state: order.state });
+    if (!receipt) return refuse('INVALID_TRANSITION', 'unpaid-order-has-no-receipt', { state: order.state });
+    const { tax } = order;
+    return accept({ ...receipt, ...(tax && { tax, chargeTaxRates: await this.documents.chargeTaxRates(order) }) });
   }
 }
 
@@ -109,7 +111,7 @@ async function describe(
       refunding: order.state === 'REFUNDING',
       ...holds.get(order.rid),
       payments: payments.get(order.rid) ?? [],
-      money: views[at]!.money!,
+      money: inPaidCurrency(views[at]!.money!, payments.get(order.rid), refunds.get(order.rid)),
       refunds: refunds.get(order.rid) ?? [],
       ...(views[at]!.money!.tax && { tax: views[at]!.money!.tax }),
     })),

@@ -11,10 +11,10 @@ import {
 import { Database, isoTime, neverSql, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readHeldOrders } from '../../payment/money-records/held-orders.js';
-import { refundIdSql } from '../../purchase/money/payment-money.js';
+import { refundIdSql, refundMoneySql } from '../../purchase/money/payment-money.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { keptUnits } from '../../purchase/order/refunded-units.js';
-import { receiptTaxOf } from '../../purchase/money/order-tax.js';
+import { chargeTaxRatesOf } from '../../purchase/money/order-tax.js';
 import { sellerSql } from '../../stock/offer/offer-sql.js';
 import { readOffers, readSeller, termsOf } from '../../stock/offer/read-offers.js';
 
@@ -42,6 +42,7 @@ type PaymentRow = MoneyRow &
   };
 type RefundRow = MoneyRow &
   Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & {
+    money: Money;
     madeAt: Date | null;
     failedAt: Date | null;
     shipping: number | null;
@@ -63,8 +64,8 @@ export class OrderDocumentStore {
     return new Map(rows.map((sale) => [sale.id, sale]));
   }
 
-  receiptTax({ sale, id, items }: OrderDocumentView): ReturnType<typeof receiptTaxOf> {
-    return receiptTaxOf(this.database, { saleId: sale.id, rid: id, items });
+  chargeTaxRates({ sale, id, items }: OrderDocumentView): ReturnType<typeof chargeTaxRatesOf> {
+    return chargeTaxRatesOf(this.database, { saleId: sale.id, rid: id, items });
   }
 
   held(request: RequestOf<'find-held-orders'>): ReturnType<typeof readHeldOrders> {
@@ -120,7 +121,7 @@ export class OrderDocumentStore {
     const rows = await this.database.query<RefundRow>({
       name: 'document-refunds',
       text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.shipping::float8 AS shipping,
-          r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt", r.is_chargeback AS "isChargeback", r.reinstated,
+          r.amount::float8 AS amount, r.currency, ${refundMoneySql} AS money, r.reason, r.created_at AS "createdAt", r.is_chargeback AS "isChargeback", r.reinstated,
           CASE WHEN r.state = 'DONE' THEN r.updated_at END AS "madeAt", CASE WHEN ${hasFailedSql} THEN r.failed_at END AS "failedAt"
         FROM ${paymentsOfOrders} JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id OFFSET 0) AS r ON true
         ORDER BY r.created_at, r.number`,
@@ -129,7 +130,7 @@ export class OrderDocumentStore {
     return byOrder(rows, ({ id, paymentId, items, shipping, reason, createdAt, madeAt, failedAt, ...row }) => ({
       id,
       paymentId,
-      amount: amountOf(row),
+      amount: row.money,
       items,
       ...(shipping === null ? {} : { shipping: amountOf({ ...row, amount: shipping }) }),
       reason,
@@ -167,7 +168,7 @@ const paymentView = ({
 }: PaymentRow): OrderPaymentView => ({
   id,
   provider,
-  amount: amountOf(row),
+  amount: paid && paid.currency !== row.currency ? paid : amountOf(row),
   ...(reference === null ? {} : { reference }),
   ...(paid === null ? {} : { paid }),
   state,

@@ -1,7 +1,7 @@
 import type { OrderDocumentView, Seller, View } from '@floodgate/contracts';
 
 /**
- * What the buyer of an order may print, except for its tax. It leaves out chargebacks, and what staff have written about refunds.
+ * What the buyer of an order may print, except for its tax. It leaves out what staff have written about refunds.
  * Null: the order was never paid.
  */
 export function receiptOf(order: OrderDocumentView, seller: Seller | null): View.Schema<'Receipt'> | null {
@@ -9,7 +9,9 @@ export function receiptOf(order: OrderDocumentView, seller: Seller | null): View
   if (paidAt === null) return null;
   const paymentId = order.payments.find(({ pays }) => pays)?.id;
   const returned = order.refunds.filter((refund) => refund.paymentId === paymentId && refund.amount.amount > 0);
-  const chargedBack = returned.reduce((sum, refund) => sum + (refund.chargeback ? refund.amount.amount : 0), 0);
+  const chargebacks = returned
+    .filter(({ chargeback }) => chargeback)
+    .map((one) => ({ amount: one.amount, madeAt: one.createdAt }));
   const refunds = returned
     .filter(({ chargeback }) => !chargeback)
     .map((refund) => ({
@@ -29,7 +31,8 @@ export function receiptOf(order: OrderDocumentView, seller: Seller | null): View
     money,
     paid: money.taken,
     refunds,
-    kept: { ...money.kept, amount: money.kept.amount + chargedBack },
+    ...(chargebacks.length > 0 && { chargebacks }),
+    kept: money.kept,
     ...(shipping && { shipping }),
     ...(seller && { seller }),
   };

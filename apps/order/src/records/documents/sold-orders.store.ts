@@ -42,7 +42,7 @@ export class SoldOrdersStore {
     private readonly unpaid: UnpaidOrdersStore,
   ) {}
 
-  /** The newest orders of a person, the order of a payment or a code, or unpaid orders, which fulfilment has no copy of. */
+  /** The newest orders of a person, the order of a payment, a code or a shop's order number, or unpaid orders, which fulfilment has no copy of. */
   async find({
     text,
     accountIds: known = [],
@@ -53,6 +53,8 @@ export class SoldOrdersStore {
     const accountIds = [...spellings, ...known, ...(await this.accountsOf(withoutBlanks(text)))];
     const rows = await this.database.query<{ rid: string }>(
       `SELECT rid FROM payment WHERE payment_id = ANY ($1::text[])
+       UNION SELECT rid FROM shop_order WHERE order_number = ANY ($1::text[]) AND rid IS NOT NULL
+         AND ($3::text IS NULL OR merchant_id = $3) AND ($4::text IS NULL OR sale_id = $4)
        UNION (SELECT o.rid FROM orders o JOIN sale s USING (sale_id) WHERE o.account_id = ANY ($2::text[]) AND o.paid_at IS NOT NULL
          AND ($3::text IS NULL OR s.merchant_id = $3) AND ($4::text IS NULL OR s.sale_id = $4)
          ORDER BY o.created_at DESC LIMIT ${ordersMax})`,

@@ -2,7 +2,8 @@ import { soldStatesSql } from '../../purchase/order/order-transitions.js';
 import { refundedUnitsSql } from '../../purchase/order/refunded-units.js';
 
 /**
- * By `item_id`, the `units` that earlier releases have refunded by item. The ledger has them as sold until their order ends, and then
+ * By `item_id`, the `units` that earlier releases have refunded by item, or whose refund a shop has yet to report.
+ * The ledger has them as sold until their order ends, and then
  * writes them off. No buyer keeps them and none can buy them, so they are shown as written off at once.
  * @param saleId SQL
  */

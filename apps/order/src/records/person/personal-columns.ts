@@ -28,6 +28,7 @@ const ofPlaces = '(t.sale_id, t.pseudonym) IN (SELECT * FROM unnest(:lineSaleIds
 const provesQueue =
   "the proof of a queue needs every rank and request; only the sale's secret connects them to the account";
 const partnerNumber = 'a sales partner asks about its orders, and refunds them, by its own numbers';
+const shopNumber = 'a shop reports refunds by its own order numbers, and must not reuse them';
 
 /** Whether the dead letter `t` is about the person. */
 export const isDeadLetterOfPerson = `(t.reservation_ids && :rids OR ${namesPerson(`encode(t.body, 'escape')`, inScope)}
@@ -43,7 +44,12 @@ const purchases: Declaration = {
         set: { account_id: pseudonymOfOrder, ip_hash: `''`, reference: 'NULL' },
         stays: 'bookkeeping and the proof of a sale need its orders, with their payments, refunds and ledger entries',
       },
+      { rows: `${ofOrders} AND t.shop_order_number IS NOT NULL`, keeps: 'shop_order_number', because: shopNumber },
     ],
+  },
+  shop_order: {
+    plain: 'merchant_id sale_id rid',
+    rules: [{ rows: ofOrders, keeps: 'order_number', because: shopNumber }],
   },
   account_usage: {
     plain: 'sale_id item_id',
@@ -215,7 +221,7 @@ const money: Declaration = {
     ],
   },
   refund: {
-    plain: 'payment_id sale_id rid currency state last_error items',
+    plain: 'payment_id sale_id rid currency state last_error items paid',
     staff: 'settled_by',
     rules: [
       // A withdrawal finds its refunds by their reason.
@@ -230,6 +236,7 @@ const money: Declaration = {
   purged_payment: { plain: 'payment_id provider' },
   reacquisition: { plain: 'payment_id sale_id rid new_rid state reason last_error' },
   replaced_payment: { plain: 'payment_id last_error' },
+  reported_refund: { plain: 'payment_id key sale_id report' },
   settlement: { plain: 'id provider trigger state problem' },
   settlement_difference: { plain: 'settlement_id order_id payment_id kind here there' },
   settlement_entry: { plain: 'settlement_id payment_id order_id currency' },
@@ -334,7 +341,7 @@ const stock: Declaration = {
 const sales: Declaration = {
   sale: {
     plain:
-      'sale_id state title late_payment currency rid_secret person_rule after_decline returns versions edits activity_id shop_name shipping',
+      'sale_id state title late_payment currency rid_secret person_rule after_decline returns versions edits activity_id leftovers_from shop_name shipping',
     staff: 'merchant_id',
   },
   attempt_tally: { plain: 'sale_id refused missed' },

@@ -47,6 +47,13 @@ describe('units that have left', () => {
     expect(await evaluated(placed.saleId)).toEqual({ oversold: 1, findings });
   });
 
+  it('can be taken back from the shop that delivers them', async () => {
+    const { refunded } = await exportableSale(at);
+    await move(refunded, { kind: 'out', cause: 'shop' });
+    await move(refunded, { kind: 'undone', cause: 'shop', undoes: 1 });
+    expect(await evaluated(refunded.saleId)).toEqual(right);
+  });
+
   it('cannot be taken back after a hand-over', async () => {
     const { paid } = await exportableSale(at);
     await move(paid, { kind: 'out', cause: 'receipt' });
@@ -72,7 +79,10 @@ describe('two sessions of an activity', () => {
       items: [{ ...first.items[0]!, itemId: `${saleId}-1` }],
     });
     const [from, to] = [first, second].map(({ saleId, items }) => ({ saleId, itemId: items[0]!.itemId, lanes: 1 }));
-    expect(await at.service.get(PassOnUnitsJob).passOn({ ...second, from: from!, to: to!, kind: 'goods' })).toBe(2);
+    const { skuId } = first.items[0]!;
+    expect(await at.service.get(PassOnUnitsJob).passOn({ ...second, from: from!, to: to!, kind: 'goods', skuId })).toBe(
+      2,
+    );
     return [first, second];
   }
 

@@ -58,6 +58,13 @@ describe('a purged sale', () => {
     });
   });
 
+  it('needs no parcel reports for orders that were paid in the shop', async () => {
+    const { saleId, rid } = await at.order(await at.sale({ payment: 'shop' }));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, saleId, [rid]));
+    await harness.archive(saleId);
+    expect(await harness.outcome({ saleId, ...(await harness.export(saleId)) })).toBe('purging');
+  });
+
   it('leaves the stock of its products as it was', async () => {
     const sale = await harness.ended();
     const skuId = `sku-${sale.saleId}`;

@@ -50,12 +50,14 @@ const freeCodes = `DELETE FROM code
 /** These rows are deleted first. Until its order is deleted, a late payment is refunded like any other. */
 const withOrders: readonly string[] = [
   ofSale('partner_order'),
+  ofSale('shop_order'),
   rowsOf(
     'payment_event',
     `t.received_at >= (SELECT min(created_at) FROM payment WHERE sale_id = $1)
       AND t.received_at < (SELECT max(updated_at) + interval '1 hour' FROM payment WHERE sale_id = $1) AND ${ofPayments}`,
   ),
   rowsOf('replaced_payment', ofPayments),
+  ofSale('reported_refund'),
   ofSale('reacquisition', ` AND t.state <> 'WAITING'`),
   rowsOf('refund', `t.state = 'DONE' AND ${ofPayments}`),
   payments,

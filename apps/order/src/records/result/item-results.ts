@@ -7,7 +7,7 @@ import { readFigures, type Figures } from '../overview/read-figures.js';
 import { ReportStore } from '../report/report.store.js';
 import { AttemptTallyStore } from '../report/attempt-tally.store.js';
 
-export interface ItemResult extends Omit<View.Schema<'ResultItem'>, keyof ItemUnits>, ItemUnits {
+export interface ItemResult extends Omit<View.Schema<'ResultItem'>, keyof ItemUnits | 'skuId' | 'revenue'>, ItemUnits {
   /** The item sold out, got more units, and did not sell out again. */
   hasUnsoldRestock?: boolean;
   /** Absent if nobody queued for the item. */

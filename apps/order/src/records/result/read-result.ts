@@ -5,6 +5,7 @@ import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { ReportStore } from '../report/report.store.js';
 import { adviceFor } from './advice.js';
 import { AttemptTallyStore } from '../report/attempt-tally.store.js';
+import { readItemRevenues } from './item-revenues.js';
 import { ordersWithoutCodes, readItemResults } from './item-results.js';
 
 type Result = View.Schema<'SaleResult'>;
@@ -22,15 +23,19 @@ export async function readResult(from: Database, sale: SaleCopy): Promise<Result
     new AttemptTallyStore(from).attempts(sale),
   ]);
   const orders = { reserved, paid, open, expired: closed['payment-timeout'] ?? 0 };
-  const [items, withoutCodes] = await Promise.all([
+  const [items, withoutCodes, revenues] = await Promise.all([
     readItemResults(from, sale, attempts),
     ordersWithoutCodes(from, saleId),
+    readItemRevenues(from, sale),
   ]);
   const curve = perSecond
     .filter((row) => row.reserved + row.paid > 0)
     .map((row) => ({ second: row.second, reserved: row.reserved, paid: row.paid }));
   const { advice, obstacles } = adviceFor({ orders, attempts, items, withoutCodes });
-  const shown = items.map(({ hasUnsoldRestock: _restock, queue: _queue, ...item }) => item);
+  const shown = items.map(({ hasUnsoldRestock: _restock, queue: _queue, ...item }) => ({
+    ...item,
+    ...revenues.get(item.itemId)!,
+  }));
   return { saleId, money, orders, waited, attempts, items: shown, curve, advice, obstacles };
 }
 

@@ -86,7 +86,17 @@ describe('the result of a sale', () => {
     expect(result).toMatchObject({
       money: { taken: money(2 * price), waiting: money(0), kept },
       orders: { reserved: 3, paid: 2, expired: 1, open: 0 },
-      items: [{ units: 2, sold: 2, left: 0, missed: 310, soldOutAfterMs: expect.any(Number) }],
+      items: [
+        {
+          skuId: sale.items[0]!.skuId,
+          revenue: money(2 * price),
+          units: 2,
+          sold: 2,
+          left: 0,
+          missed: 310,
+          soldOutAfterMs: expect.any(Number),
+        },
+      ],
       advice: [{ kind: 'item-sold-out', count: 310 }],
     });
     expect(result.curve.reduce((all, { paid }) => all + paid, 0)).toBe(2);
@@ -206,7 +216,7 @@ describe('the units of a result', () => {
     const { at } = harness;
     const activity = { id: newId(), title: 'Hours' };
     const sale = await saleOf({ skuId: activity.id }, { activity });
-    await saleOf({ skuId: activity.id }, { activity, opensAtMs: Date.now() + 60_000 });
+    await saleOf({ skuId: activity.id }, { activity, leftoversFrom: sale.saleId, opensAtMs: Date.now() + 60_000 });
     const { rid } = await orderOf(sale, 10);
     await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, sale.saleId, [rid], 'cancelled-by-buyer'));
     await at.database.query('UPDATE sale SET armed = true, stock_freed = (sale_id = $1) WHERE activity_id = $2', [
@@ -274,8 +284,10 @@ describe('the units of a result', () => {
   });
 
   it('are not blamed on the price if codes were missing', async () => {
-    const sale = await harness.sale([]);
-    const placed = await harness.paid(sale);
+    const sale = await harness.sale(['lost']);
+    const placed = await harness.at.order(sale);
+    await harness.loseCodes(sale);
+    await harness.pay(placed);
     await eventually(async () => expect(await harness.at.state(placed)).toBe('CLOSED out-of-inventory'), 20_000);
     await expectUnits(sale, { left: 9, writtenOff: 1 });
     expect(await resultOf(sale)).toMatchObject({

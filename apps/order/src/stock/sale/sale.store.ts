@@ -57,6 +57,8 @@ export interface SaleCopy extends ChargeTerms {
   personRule: PersonRule;
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: number | null;
+  /** The shop takes the payment and delivers the goods. */
+  isPaidInShop: boolean;
   /** With `list`, the queue still gets returned units for a day after the sale closes. */
   returns: NonNullable<SaleDocument['returns']>;
   armed: boolean;
@@ -83,7 +85,7 @@ const hasQueueSql = (sale: string): string =>
   `EXISTS (SELECT FROM queue WHERE sale_id = ${sale}.sale_id OFFSET 0) AS "hasQueue"`;
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  ${modeSql('entries_close_at_ms')} AS mode, entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
+  ${modeSql('entries_close_at_ms')} AS mode, entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", is_paid_in_shop AS "isPaidInShop", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
   late_payment AS "latePayment", winners_window_seconds AS "winnersWindowSeconds", waitlist_ends_at_ms::float8 AS "waitlistEndsAtMs",
   ${termsHistorySql} AS "termsHistory", ${hasQueueSql('sale')},
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
@@ -134,11 +136,11 @@ export class SaleStore {
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
          unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms,
-           needs_all_codes, one_session_per_buyer, shop_name, entries_close_at_ms,
-         person_rule, winners_window_seconds, one_per_household, first_come, waitlist_ends_at_ms, has_audience,
-         ${chargeKinds.map(chargeColumn).join(', ')})
+           one_session_per_buyer, shop_name, entries_close_at_ms,
+         person_rule, winners_window_seconds, one_per_household, first_come, waitlist_ends_at_ms, has_audience, leftovers_from,
+         is_paid_in_shop, ${chargeKinds.map(chargeColumn).join(', ')})
        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-         $26, $27, $28, $29, ${chargeKinds.map((_, index) => `$${30 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         $26, $27, $28, $29, $30, ${chargeKinds.map((_, index) => `$${31 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -159,7 +161,6 @@ export class SaleStore {
         sale.returns ?? termDefaults.returns,
         sale.activity?.id ?? null,
         sale.collectByMs ?? null,
-        sale.needsAllCodes ?? false,
         sale.activity?.oneSessionPerBuyer ?? false,
         sale.shop?.name ?? null,
         isRaffle(sale) ? (sale.entriesCloseAtMs ?? sale.closesAtMs) : null,
@@ -169,6 +170,8 @@ export class SaleStore {
         isFirstCome(sale),
         sale.waitlistEndsAtMs ?? null,
         Boolean(sale.audience),
+        sale.leftoversFrom ?? null,
+        sale.payment === 'shop',
         ...chargeKinds.map((kind) => (sale[kind] ? JSON.stringify(sale[kind]) : null)),
       ],
     );

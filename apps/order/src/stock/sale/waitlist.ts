@@ -1,5 +1,6 @@
 import { allocatesUntilMs } from '@floodgate/contracts';
 import type { Database, Transaction } from '@floodgate/platform';
+import { leftoverSourcesSql } from './leftovers-sql.js';
 import { saleColumns, type SaleCopy } from './sale.store.js';
 
 /** A waitlist ends this long before the next session opens, so that session starts with the leftover units and knows who has bought. */
@@ -9,7 +10,7 @@ const beforeNextSessionMs = 60_000;
 export interface WaitlistFacts {
   onePerHousehold?: boolean | undefined;
   firstCome?: boolean | undefined;
-  /** When the next session of its activity opens. Null until that session is armed. */
+  /** When the next session opens that takes its leftovers, or must know its buyers. Null until that session is armed. */
   nextSessionAtMs: number | null;
   /** The queue has ended for good, and its buyers are being told. */
   isQueueClosed: boolean;
@@ -19,7 +20,8 @@ export interface WaitlistFacts {
 /** For the sale `$1`. */
 export const waitlistFactsSql = `one_per_household AS "onePerHousehold", first_come AS "firstCome", archived_at IS NOT NULL AS "isArchived",
   (SELECT min(opens_at_ms) FROM sale later
-   WHERE activity_id = sale.activity_id AND opens_at_ms > sale.opens_at_ms AND state <> 'WITHDRAWN') AS "nextSessionAtMs",
+   WHERE activity_id = sale.activity_id AND opens_at_ms > sale.opens_at_ms AND state <> 'WITHDRAWN'
+     AND (one_session_per_buyer OR sale.sale_id = ANY (${leftoverSourcesSql('later')}))) AS "nextSessionAtMs",
   EXISTS (SELECT FROM queue WHERE sale_id = $1 AND closed_at IS NOT NULL) AS "isQueueClosed"`;
 
 /** When the queue stops allocating units. A waitlist that nobody is on ends sooner. */

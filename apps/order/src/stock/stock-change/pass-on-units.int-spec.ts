@@ -1,7 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { RequestOf, SaleDocument } from '@floodgate/contracts';
-import { callOf, eventually } from '@floodgate/platform/testing';
+import { beforeMigration, callOf, eventually } from '@floodgate/platform/testing';
+import { addLeftoversFrom } from '../../migrations/add-leftovers-from.migration.js';
+import { migrations } from '../../migrations/migrations.js';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price } from '../../support/order-harness.js';
@@ -22,20 +24,21 @@ const hour = 3_600_000;
 const run = () => job.run(new AbortController().signal);
 const newId = () => randomBytes(5).toString('hex');
 
-/** Two sessions of an activity with 10 units of the same SKU each. The first is open, and the second is armed. */
-async function sessions(changes: Partial<SaleDocument> = {}, kind: 'goods' | 'voucher' = 'goods') {
+/** Armed sessions of an activity with 10 units of the same SKU each. The first is open, and each later one names the one before it. */
+async function sessions(changes: Partial<SaleDocument> = {}, kind: 'goods' | 'voucher' = 'goods', count = 2) {
   const activity = { id: newId(), title: 'Hours' };
   const skuId = `sku-${newId()}`;
   const made: SaleDocument[] = [];
-  for (const number of [0, 1]) {
+  for (let number = 0; number < count; number++) {
     const saleId = newId();
     const item = { itemId: `${saleId}-1`, skuId, title: 'Item', imageUrl: null, kind, price, listPrice: null };
     const opensAtMs = Date.now() + number * hour - 1_000;
     const items = [{ ...item, quota: 10, perAccount: null }];
-    made.push(await at.sale({ saleId, activity, opensAtMs, closesAtMs: opensAtMs + hour, items, ...changes }));
+    const terms = { opensAtMs, closesAtMs: opensAtMs + hour, leftoversFrom: made.at(-1)?.saleId };
+    made.push(await at.sale({ saleId, activity, items, ...terms, ...changes }));
     await at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [saleId]);
   }
-  return { first: made[0]!, second: made[1]!, skuId };
+  return { first: made[0]!, second: made[1]!, third: made[2]!, skuId };
 }
 
 /** Ends the sale, as if its units were free already. */
@@ -134,7 +137,7 @@ describe('the units that are left of a session', () => {
   it.each([0, 3])(
     'leave it later if an older version has passed them on, except %i that it sold again',
     async (sold) => {
-      const { first, second } = await sessions();
+      const { first, second, skuId } = await sessions();
       for (let count = 0; count < sold; count++) await at.order(first);
       const [from, to] = [first, second].map(({ saleId }) => ({ saleId, itemId: `${saleId}-1`, lanes: 1 }));
       const rid = `${second.saleId}.old`;
@@ -144,7 +147,7 @@ describe('the units that are left of a session', () => {
         await at.service.get(StockRecorder).add(tx, change, 1);
         await tx.query('UPDATE sale_item SET passed_on = 10 WHERE sale_id = $1', [first.saleId]);
       });
-      expect(await job.passOn({ ...second, from: from!, to: to!, kind: 'goods' })).toBe(0);
+      expect(await job.passOn({ ...second, from: from!, to: to!, kind: 'goods', skuId })).toBe(0);
       await end(first);
       const upgrade = new OneSidedPassesJob(at.database, at.service.get(StockRecorder));
       for (const each of [upgrade, job, upgrade]) await each.run(new AbortController().signal);
@@ -153,27 +156,43 @@ describe('the units that are left of a session', () => {
     },
   );
 
-  it('stay there as long as a late payment or a waitlist entry can still buy them', async () => {
-    for (const changes of [{ latePayment: 'reacquire' }, { returns: 'list' }] as const) {
-      const { first, second } = await sessions(changes);
-      await end(first);
-      await run();
-      expect([changes, await quota(second)]).toEqual([changes, 10]);
-      await end(first, ', archived_at = clock_timestamp()');
-      await run();
-      expect([changes, await quota(second)]).toEqual([changes, 20]);
-    }
-  });
-
-  it('are free for every sale if the SKU is counted', async () => {
-    const { first, second, skuId } = await sessions();
-    const actor = { accountId: 'operator', roles: ['operator'] };
-    await at.service.client.request('setInventory', callOf({ actor, path: { skuId }, body: { units: 20 } }));
+  it('stay there unless a later session names it', async () => {
+    const { first, second } = await sessions({ leftoversFrom: undefined });
     await end(first);
     await run();
-    expect(await quota(second)).toBe(10);
+    expect([await quota(first), await quota(second)]).toEqual([10, 10]);
+  });
+
+  it('get past a cancelled session, whose own units stay', async () => {
+    const { first, second, third } = await sessions({}, 'goods', 3);
+    await end(second, ", state = 'WITHDRAWN'");
+    await end(first);
+    await run();
+    expect([await quota(first), await quota(second), await quota(third)]).toEqual([0, 10, 20]);
+  });
+
+  it.each([
+    [{ returns: 'list' }, 10],
+    [{ latePayment: 'reacquire' }, 20],
+  ] as const)('wait for a waitlist, but not for late payments: %j', async (changes, quotaAfterEnd) => {
+    const { first, second } = await sessions(changes);
+    await end(first);
+    await run();
+    expect(await quota(second)).toBe(quotaAfterEnd);
+    await end(first, ', archived_at = clock_timestamp()');
+    await run();
+    expect(await quota(second)).toBe(20);
+  });
+
+  it('move only as far as the inventory still has them', async () => {
+    const { first, second, skuId } = await sessions();
+    const actor = { accountId: 'operator', roles: ['operator'] };
+    await at.service.client.request('setInventory', callOf({ actor, path: { skuId }, body: { units: 14 } }));
+    await end(first);
+    await run();
+    expect([await quota(first), await quota(second)]).toEqual([6, 14]);
     expect(await at.service.client.request('getInventory', callOf({ path: { skuId } }))).toMatchObject({
-      value: { free: 10 },
+      value: { free: 0 },
     });
   });
 
@@ -188,5 +207,21 @@ describe('the units that are left of a session', () => {
     await end(over.first);
     await run();
     for (const { second } of [vouchers, withdrawn, over]) expect(await quota(second)).toBe(10);
+  });
+});
+
+it('stored sessions keep rolling over, except into a lower price', async () => {
+  const [same, cheaper] = [await sessions({}, 'goods', 3), await sessions({}, 'goods', 3)];
+  const ids = [same, cheaper].flatMap(({ first, second, third }) => [first, second, third].map(({ saleId }) => saleId));
+  await beforeMigration(addLeftoversFrom, { migrations, present: at.database }, async (earlier) => {
+    await earlier.copy(['sale', 'sale_item'], 'sale_id = ANY ($1)', [ids]);
+    await earlier.database.query(`UPDATE sale SET state = 'WITHDRAWN' WHERE sale_id = $1`, [ids[1]]);
+    await earlier.database.query('UPDATE sale_item SET price = 1 WHERE sale_id = ANY ($1)', [ids.slice(4)]);
+    await earlier.upgrade();
+    const rows = await earlier.database.query<{ source: string | null }>(
+      'SELECT leftovers_from AS source FROM sale ORDER BY array_position($1::text[], sale_id)',
+      [ids],
+    );
+    expect(rows.map(({ source }) => source)).toEqual([null, null, ids[0], null, null, ids[4]]);
   });
 });

@@ -2,8 +2,10 @@ import { Database, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { UnsoldCodeStore } from '../codes/unsold/unsold-code.store.js';
 import { CodeTarget } from '../codes/unsold/unsold-codes.js';
+import { InventoryStore } from '../inventory/inventory.store.js';
 import { unlessLocked } from '../ledger/lane-lock.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
+import { leftoverSourcesSql } from '../sale/leftovers-sql.js';
 import { keepsWaitlistSql } from '../sale/waitlist-sql.js';
 import { changeId } from './stock-change.store.js';
 import { StockRecorder } from './stock-recorder.js';
@@ -15,11 +17,12 @@ interface EndedItem {
   lanes: number;
 }
 
-/** An item with unsold units, and the same SKU in the next session. */
+/** An item with unsold units, and the same SKU in the session that takes them. */
 interface LeftUnits {
   from: EndedItem;
   to: { saleId: string; itemId: string };
   kind: 'goods' | 'voucher';
+  skuId: string;
   merchantId: string;
   ridSecret: string;
   lanes: number;
@@ -39,14 +42,15 @@ const itemsMax = 200;
 const codesMax = 1_000;
 
 /**
- * Moves the unsold units of an ended session to the next session of its activity, vouchers with their codes. One transaction writes
- * STOCK_IN there and STOCK_OUT here, with the same operation id.
+ * Moves the unsold units of an ended session to the session that takes its leftovers, vouchers with their codes. One transaction
+ * writes STOCK_IN there and STOCK_OUT here, with the same operation id.
  */
 @Injectable()
 export class PassOnUnitsJob {
   constructor(
     private readonly database: Database,
     private readonly recorder: StockRecorder,
+    private readonly inventory: InventoryStore,
     private readonly unsoldCodes: UnsoldCodeStore,
     private readonly codes: CodeTarget,
   ) {}
@@ -71,7 +75,9 @@ export class PassOnUnitsJob {
       const [counts] = await tx.query<Counts>(countsSql, [from.saleId, from.itemId]);
       // The records of the session were deleted meanwhile.
       if (!counts) return 0;
-      const free = counts.free - (counts.passedOn - counts.passedOut);
+      await lockAllLanes(tx, { saleId: to.saleId, lanes: left.lanes }, [to.itemId]);
+      const unsold = counts.free - (counts.passedOn - counts.passedOut);
+      const free = Math.min(unsold, await this.inInventory(tx, left));
       if (free <= 0) return 0;
       const units = left.kind === 'voucher' ? await this.moveCodes(tx, left, free) : free;
       if (units === 0) return 0;
@@ -96,6 +102,12 @@ export class PassOnUnitsJob {
     });
   }
 
+  /** An ended session's units are back in the inventory, where another sale may have taken them. A warehouse can deliver them again. */
+  private async inInventory(tx: Transaction, { merchantId, skuId }: LeftUnits): Promise<number> {
+    if (this.inventory.returnsFreedUnits) return Infinity;
+    return (await this.inventory.spare(tx, { merchantId, stockFreed: true }, [skuId])).get(skuId)!;
+  }
+
   private async moveCodes(tx: Transaction, { from, to, merchantId }: LeftUnits, units: number): Promise<number> {
     const codes = await this.unsoldCodes.take(tx, { ...from, limit: Math.min(codesMax, units) });
     return codes.length === 0 ? 0 : this.codes.add(tx, to, merchantId, codes);
@@ -109,24 +121,23 @@ SELECT CASE WHEN s.stock_handed_over THEN 0
 FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id = $2`;
 
 /**
- * Left out are counted SKUs, whose units are free for every sale. While late payments or waitlist entries can still buy
- * units of the ended session, they stay there: at the latest until it leaves Redis.
+ * While waitlist entries can still buy units of the ended session, they stay there: at the latest until it leaves Redis. A late
+ * payment doesn't hold them back, and is refunded if they are gone.
  */
 const leftSql = `
 SELECT DISTINCT ON (i.sale_id, i.item_id) json_build_object('saleId', i.sale_id, 'itemId', i.item_id, 'lanes', e.lanes) AS "from",
-  json_build_object('saleId', n.sale_id, 'itemId', t.item_id) AS "to", i.kind,
+  json_build_object('saleId', n.sale_id, 'itemId', t.item_id) AS "to", i.kind, i.sku_id AS "skuId",
   n.merchant_id AS "merchantId", n.rid_secret AS "ridSecret", n.lanes
-FROM sale n JOIN sale e ON e.activity_id = n.activity_id AND e.opens_at_ms < n.opens_at_ms
+FROM sale n JOIN sale e ON e.sale_id = ANY (${leftoverSourcesSql('n')})
   JOIN sale_item i ON i.sale_id = e.sale_id
   JOIN sale_item t ON t.sale_id = n.sale_id AND t.sku_id = i.sku_id AND t.kind = i.kind
   CROSS JOIN LATERAL (SELECT sum(allotment - held - sold - burned)::int AS units FROM lane_item
     WHERE sale_id = i.sale_id AND item_id = i.item_id) AS free
 WHERE n.activity_id IS NOT NULL AND n.armed AND NOT n.stock_freed AND n.state NOT IN ('ENDED', 'WITHDRAWN')
   AND n.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 + 10000
-  AND e.stock_freed AND e.state <> 'WITHDRAWN' AND (e.archived_at IS NOT NULL OR e.late_payment = 'refund' AND e.returns = 'line')
+  AND e.stock_freed AND e.state <> 'WITHDRAWN' AND (e.archived_at IS NOT NULL OR e.returns = 'line')
   AND NOT ${keepsWaitlistSql('e')} AND NOT e.stock_handed_over
   AND free.units > i.passed_on - i.passed_out
   AND (i.kind = 'goods' OR EXISTS (SELECT FROM code c JOIN code_pool p USING (pool_id)
       WHERE p.sale_id = i.sale_id AND p.item_id = i.item_id AND c.state = 'FREE'))
-  AND NOT EXISTS (SELECT FROM stock_count c WHERE c.merchant_id IN (e.merchant_id, '') AND c.sku_id = i.sku_id)
 ORDER BY i.sale_id, i.item_id, n.opens_at_ms LIMIT ${itemsMax}`;

@@ -11,7 +11,6 @@ import {
 } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { CodePoolStore } from '../codes/pool/code-pool.store.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
 import { readPricedItems } from '../offer/present-prices.js';
 import type { SaleCopy } from '../sale/sale.store.js';
@@ -35,7 +34,6 @@ export class Restock {
   constructor(
     private readonly changes: StockChangeStore,
     private readonly recorder: StockRecorder,
-    private readonly codes: CodePoolStore,
   ) {}
 
   /** A refusal leaves the transaction without changes. The caller checks the rights. */
@@ -63,16 +61,6 @@ export class Restock {
     return accept(added);
   }
 
-  /** Counts the codes of vouchers, so call it after the locks are released. */
-  async viewOf(saleId: string, added: readonly StockChangeView[]): Promise<View.Schema<'Restock'>> {
-    const items: View.Schema<'Restock'>['items'] = [];
-    for (const { itemId, quota, kind } of added) {
-      const pool = kind === 'voucher' ? await this.codes.view(saleId, itemId) : null;
-      items.push({ itemId, quota, ...(pool && { codesMissing: Math.max(0, quota - (pool.total - pool.burned)) }) });
-    }
-    return { items };
-  }
-
   /** The result of an earlier request with this key, or null if there was none. */
   private async replay(tx: Transaction, request: RestockRequest): Promise<Outcome<StockChangeView[]> | null> {
     const { sale, items, reason } = request;
@@ -89,6 +77,10 @@ export class Restock {
     return added.length === items.length ? accept(added) : reused;
   }
 }
+
+export const restockView = (added: readonly StockChangeView[]): View.Schema<'Restock'> => ({
+  items: added.map(({ itemId, quota }) => ({ itemId, quota })),
+});
 
 /** Depends on the position instead of the item, so that reusing a key for other items is noticed. */
 const ridOf = ({ sale, ridSecret, accountId, key }: RestockRequest, index: number): string =>

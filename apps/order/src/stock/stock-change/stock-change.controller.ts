@@ -1,7 +1,6 @@
 import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { CodePoolStore } from '../codes/pool/code-pool.store.js';
 import { ChangeStock } from './change-stock.js';
 import { countUnfillable } from './removed-units-sql.js';
 import { StockRecorder } from './stock-recorder.js';
@@ -14,11 +13,10 @@ export class StockChangeController {
     private readonly changeStock: ChangeStock,
     private readonly recorder: StockRecorder,
     private readonly transfers: TransferRecorder,
-    private readonly codes: CodePoolStore,
     private readonly database: Database,
   ) {}
 
-  /** Also says how many queue entries can no longer be filled and, for a voucher, how many codes are missing. */
+  /** Also says how many queue entries can no longer be filled. */
   @Answers('change-stock')
   async change(request: RequestOf<'change-stock'>): Promise<ResponseOf<'change-stock'>> {
     const changed = await this.changeStock.change(request);
@@ -26,10 +24,6 @@ export class StockChangeController {
     const { saleId, itemId, delta } = request;
     const unfillableEntries = delta < 0 ? await countUnfillable(this.database, saleId, itemId) : 0;
     const change = { ...changed.value.change, ...(unfillableEntries > 0 && { unfillableEntries }) };
-    if (change.kind === 'voucher') {
-      const { total, burned } = await this.codes.view(saleId, itemId);
-      change.codesMissing = Math.max(0, change.quota - (total - burned));
-    }
     return accept({ ...changed.value, change });
   }
 

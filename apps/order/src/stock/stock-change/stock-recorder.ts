@@ -9,7 +9,7 @@ import { QuotaRecorder } from './quota-recorder.js';
 import { noteRemoval, requestEntryReview } from './removed-units-sql.js';
 import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } from './stock-change.store.js';
 
-/** Thrown if added units would have no code, in a sale that needs one for every unit. */
+/** Thrown if added units would have no code. */
 export class CodesShortError extends Error {
   override name = 'CodesShortError';
   readonly why: Why;
@@ -37,7 +37,7 @@ export class StockRecorder {
   /**
    * Adds units to all lanes in equal shares. A repeated call with the same id changes nothing and returns the stored
    * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside
-   * already. Throws CodesShortError if the sale needs a code for every unit, and lacks some.
+   * already. Throws CodesShortError if a voucher would have fewer codes than units.
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid, delta } = change;

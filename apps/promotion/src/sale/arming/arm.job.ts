@@ -7,9 +7,10 @@ import { PreflightFacts } from '../preflight/preflight-facts.js';
 import { armError } from '../preflight/preflight.js';
 import type { Sale } from '../sale.js';
 import { SaleEntity } from '../sale.entity.js';
-import { saleOf, type SaleRepository } from '../sale-rows.js';
+import { saleOf, sessionsOf, type SaleRepository } from '../sale-rows.js';
 import { saleDocument } from '../sale-view.js';
 import { RemainingStock } from '../selling/remaining-stock.js';
+import { armedSourceOf } from '../sessions/leftovers.js';
 
 const everyMs = 1_000;
 
@@ -80,12 +81,18 @@ export class ArmJob {
   private async requestArming(tx: Transaction, sales: readonly Sale[], nowMs: number): Promise<void> {
     const requested = { armAskedAtMs: nowMs, armAsks: () => 'arm_asks + 1', heldBackAtMs: null };
     await tx.with(this.rows).update({ id: In(sales.map(({ id }) => id)) }, requested);
-    await this.outbox.add(tx, 'sale.approved', sales.map(saleDocument));
+    for (const sale of sales) {
+      const sessions = sale.leftoversFrom ? await sessionsOf(tx.with(this.rows), sale) : [];
+      const leftoversFrom = armedSourceOf(sale, sessions, nowMs);
+      await this.outbox.add(tx, 'sale.approved', [saleDocument({ ...sale, leftoversFrom })]);
+    }
   }
 
   private async errorOf(sale: Sale, nowMs: number): Promise<string | null> {
     // Taking the stock over changes the sale's version, so it is checked in the next round.
     if (sale.remainingStock?.length) return this.remainingStock.takeOver(sale, nowMs);
+    const givenAway = await this.remainingStock.givenAway(sale);
+    if (givenAway) return givenAway;
     return armError(sale, await this.facts.gather(sale, 'before'), nowMs, 'before')?.slice(0, 500) ?? null;
   }
 }

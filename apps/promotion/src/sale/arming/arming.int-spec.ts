@@ -21,11 +21,11 @@ const submitted = async (): Promise<string> => (await at.submitted({ opensAt: fr
 const approve = (saleId: string) => at.move(saleId, 'approve', approver);
 
 /** Writes values into a sale's row that the API would refuse, to show that the checklist finds them. */
-async function spoil(saleId: string, { mode, items, codes, limits, ...moreTerms }: Partial<Sale>): Promise<void> {
+async function spoil(saleId: string, { mode, items, limits, ...moreTerms }: Partial<Sale>): Promise<void> {
   await at.service.get(Database).query(
-    `UPDATE sale SET mode = coalesce($2, mode), items = coalesce($3, items), codes = coalesce($4, codes), limits = coalesce($5, limits),
-       more_terms = more_terms || $6::jsonb WHERE id = $1`,
-    [saleId, mode, items && JSON.stringify(items), codes, limits && JSON.stringify(limits), JSON.stringify(moreTerms)],
+    `UPDATE sale SET mode = coalesce($2, mode), items = coalesce($3, items), limits = coalesce($4, limits),
+       more_terms = more_terms || $5::jsonb WHERE id = $1`,
+    [saleId, mode, items && JSON.stringify(items), limits && JSON.stringify(limits), JSON.stringify(moreTerms)],
   );
 }
 
@@ -105,7 +105,9 @@ describe('arming is blocked by', () => {
   const dueMs = () => Date.now() + 6 * minuteMs;
 
   // The check `window` has its own test below, because a sale whose window has passed cannot be approved, and the job skips it.
-  it.each(checks.filter(({ when, check }) => when === 'before' && check !== 'window').map(({ check }) => check))(
+  // The check `payments` refuses the request to publish instead.
+  const earlier = ['window', 'payments'];
+  it.each(checks.filter(({ when, check }) => when === 'before' && !earlier.includes(check)).map(({ check }) => check))(
     '%s',
     async (check) => {
       for (const error of errors[check]!) {

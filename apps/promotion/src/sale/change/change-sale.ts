@@ -22,7 +22,7 @@ import {
 import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { patchedContent } from '../draft/sale-input.js';
-import type { FieldChange, Sale, SaleItem } from '../sale.js';
+import type { FieldChange, Proposal, Sale, SaleItem } from '../sale.js';
 import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { hasRunningWaitlist } from '../selling/selling.js';
 import { applied, changedFields } from './changed-fields.js';
@@ -67,8 +67,23 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
   );
   // Gateways have loaded the audience, but they ask for accounts that join later with a code.
   const grown = atOnce.audience && { audience: { ...atOnce.audience, byCode: true } };
-  const proposal = { by: authorOf(actor), atMs: nowMs, changes: proposed };
-  return accept({ ...atOnce, ...grown, ...(proposed.length > 0 ? { proposal } : {}) });
+  if (proposed.length === 0) return accept({ ...atOnce, ...grown });
+  const proposal = extendedProposal(sale, { by: authorOf(actor), atMs: nowMs, changes: proposed });
+  return proposal.ok ? accept({ ...atOnce, ...grown, proposal: proposal.value }) : proposal;
+}
+
+/**
+ * Keeps the waiting changes that a new proposal doesn't replace. A proposal has one author, who may not approve it, so a colleague's
+ * changes have to be decided first.
+ */
+function extendedProposal(sale: Sale, next: Proposal): Outcome<Proposal> {
+  const keyOf = ({ field, skuId = '' }: FieldChange): string => `${field} ${skuId}`;
+  const replaced = new Set(next.changes.map(keyOf));
+  const kept = sale.proposal?.changes.filter((change) => !replaced.has(keyOf(change))) ?? [];
+  if (kept.length === 0) return accept(next);
+  return sale.proposal?.by === next.by
+    ? accept({ ...sale.proposal, ...next, changes: [...kept, ...next.changes] })
+    : refuse('INVALID_TRANSITION', 'other-change-waits', { state: saleStateAt(sale, next.atMs) });
 }
 
 /**

@@ -32,16 +32,17 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
   limits: 'per-entry',
   onePerHousehold: ({ after }) => (after.onePerHousehold ? 'household' : endsAtClose(after) && 'waitlist'),
   challenge: 'none', // A rank needs no second solution.
+  payment: 'none', // Winners are told where to pay when they win.
   collectByMs: (sale) =>
     !!sale.after.collectByMs && movedMs(sale, 'collectByMs') !== movedMs(sale, 'opensAtMs') && 'pickup',
   shipping: fewerCountries, // A higher fee shows in the totals.
   latePayment: 'none',
   afterDecline: 'none',
   returns: ({ after }) => endsAtClose(after) && 'waitlist',
-  codes: 'none',
   merchantId: 'none',
   mode: 'none',
   firstCome: 'none',
+  leftoversFrom: 'none',
   'items.title': renamed,
   'items.product': renamed,
   'items.options': renamed,

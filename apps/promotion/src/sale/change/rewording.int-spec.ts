@@ -21,7 +21,7 @@ it('the order service gets only the words that have changed, and each seller', a
   const [lamp, other] = saleInput().items;
   const options = [{ name: 'Size', value: '44' }];
   await patch(id, { description: 'No order shows this.' });
-  await patch(id, { items: [{ ...lamp, title: undefined, product: 'Runner', options }, other] });
+  await patch(id, { items: [{ ...lamp, title: 'Runner', product: 'Runner', options }, other] });
   await patch(id, { title: 'Shoes' });
   await at.client.request('saveShop', callOf({ actor: merchant, body: { ...seller, accentColor: '#000000' } }));
   await eventually(() => {

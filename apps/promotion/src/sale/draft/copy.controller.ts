@@ -6,9 +6,10 @@ import { SaleStore } from '../sale.store.js';
 import { isOwner } from '../sale-transitions.js';
 import { RemainingStock } from '../selling/remaining-stock.js';
 import { SaleUnits } from '../units/sale-units.js';
+import { sharingStock } from '../units/shared-stock.js';
 import { notAMerchant } from './draft.controller.js';
 import { notFound } from './edit-sale.js';
-import { keepExclusions } from './kept-exclusions.js';
+import { keepExclusions, needsExclusions } from './kept-exclusions.js';
 import { LostData } from './lost-data.js';
 import { copiedContent, createdView, newDraft } from './new-draft.js';
 
@@ -24,8 +25,8 @@ export class CopyController {
   ) {}
 
   /**
-   * Makes a draft with everything that the merchant has set in the sale, but with new times. Refuses with `NOT_FOUND`, and like
-   * `create-sale`.
+   * Makes a draft with everything that the merchant has set in the sale, but with new times. Refuses with `NOT_FOUND`,
+   * `UNAVAILABLE`, and like `create-sale`.
    */
   @Answers('copy-sale')
   async copy({
@@ -50,7 +51,10 @@ export class CopyController {
       ...(entriesCloseAt && { entriesCloseAt }),
       ...(waitlistEndsAt && { waitlistEndsAt }),
     };
-    const counted = units === 'left' ? await this.units.of(original) : undefined;
+    if (units === undefined && original.isCopied) return refuseField('/units', 'units-choice-required');
+    // A copy of a copy that is still waiting for its units has none of its own either.
+    const isShared = units === undefined ? Boolean(original.stockOf) : units === 'left';
+    const counted = isShared ? await this.units.of(original) : undefined;
     if (counted === null) return refuseField('/units', 'units-purged');
     const content = copiedContent(
       original,
@@ -61,16 +65,17 @@ export class CopyController {
     const choices = [...Object.values(times), ...(counted ? ['left'] : [])];
     const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], choices);
     const draft = newDraft(content.value, actor, original);
-    if (counted && original.isCopied)
-      draft.remainingStock = draft.items.map(({ skuId, quota }) => ({ skuId, left: quota }));
-    const stored = await this.sales.insert(draft, request);
+    const excludes = await needsExclusions(this.client, saleId, draft.id, isWanted);
+    if (!excludes.ok) return excludes;
+    const stored = await this.sales.insert(isShared ? sharingStock(draft, original) : draft, request);
     if (!stored.ok) return stored;
     const view = createdView(stored.value);
+    const failure = excludes.value && (await keepExclusions(this.client, actor, saleId, [view.id]));
+    if (failure) return failure;
     const warnings = [
       ...(view.warnings ?? []),
       ...(await this.remainingStock.warnings(stored.value.sale, Date.now())),
       ...(await this.lostData.notCopied(original)),
-      ...(await keepExclusions(this.client, { actor, isWanted }, saleId, [view.id])),
     ];
     return accept({ ...view, ...(warnings.length > 0 ? { warnings } : {}) });
   }

@@ -18,11 +18,11 @@ const gift = { ...star, skuId: 'Gift / 10 €', kind: 'voucher' as const };
 const ofSale = (saleId: string, actor = merchant) => ({ actor, saleId, nowMs: Date.now() });
 const create = (input: unknown) => at.client.request('create-sale', { actor: merchant, input });
 const patch = (saleId: string, change: unknown) =>
-  at.client.request('update-sale', { ...ofSale(saleId), patch: change }).then(valueOf);
+  at.client.request('update-sale', { ...ofSale(saleId), patch: change, discardImports: true }).then(valueOf);
 const preview = (saleId: string, change: unknown) =>
   at.client.request('preview-sale-update', { ...ofSale(saleId), patch: change }).then(valueOf);
 const remove = (saleId: string, actor = merchant) =>
-  at.client.request('deleteSale', callOf({ actor, path: { id: saleId } }));
+  at.client.request('deleteSale', callOf({ actor, path: { id: saleId }, query: { discardImports: true } }));
 const shown = async (saleId: string) => valueOf(await at.get(saleId, merchant));
 const rejected = async (): Promise<SaleView> =>
   valueOf(await at.move((await at.submitted()).id, 'reject', approver, { reason: 'too dear' }));
@@ -210,9 +210,9 @@ describe('a sale that a client sends back exactly as it was returned', () => {
     expect(warnings).toEqual([
       {
         check: 'lost-data',
-        detail: expect.stringContaining('4 accounts and 1 presale codes'),
+        detail: expect.stringContaining('2 accounts and 1 presale codes'),
         reason: 'audience-removed',
-        params: { accounts: 4, codes: 1 },
+        params: { accounts: 2, codes: 1 },
       },
     ]);
     expect(await counts()).toEqual({ accounts: 0, codes: 0 });
@@ -233,7 +233,8 @@ describe('a rejected sale', () => {
     expect(await at.move(id, 'submit', merchant)).toMatchObject({
       value: { state: 'SUBMITTED', rejectionReason: null },
     });
-    expect(await at.move(id, 'approve', approver)).toMatchObject({ ok: true });
+    const { version: seenVersion } = await shown(id);
+    expect(await at.move(id, 'approve', approver, { seenVersion })).toMatchObject({ ok: true });
   });
 
   it('is a draft again when accounts are added to its audience', async () => {

@@ -19,6 +19,7 @@ import type { Sale } from '../sale.js';
 import { isOwner } from '../sale-transitions.js';
 import { hasRunningWaitlist } from '../selling/selling.js';
 import { withFormerTitles } from '../variants.js';
+import { completePatch } from './complete-patch.js';
 import { keepHiddenAudience } from './hidden-audience.js';
 import { numberItems } from './item-numbers.js';
 import { patchedContent } from './sale-input.js';
@@ -36,7 +37,7 @@ export const notFound = (): Refusal => refuse('NOT_FOUND', 'sale-not-found');
  * Refuses with `NOT_FOUND`, `INVALID_TRANSITION` and `state`, or `INVALID_REQUEST` and `errors`.
  */
 export function editSale(sale: Sale, given: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
-  const patch = keepHiddenAudience(given, sale, actor);
+  const patch = completePatch(keepHiddenAudience(given, sale, actor), sale);
   if (isRunningFor(sale, actor, nowMs) || changesWaitlist(sale, patch, actor, nowMs))
     return changeSale(sale, patch, actor, nowMs);
   const editable = checkEditor(sale, actor, nowMs);

@@ -1,5 +1,5 @@
 import { accept, refuse } from '@floodgate/contracts';
-import { Database, RequestClient } from '@floodgate/platform';
+import { Database, RequestClient, RequestError } from '@floodgate/platform';
 import { afterAll, beforeAll, beforeEach, expect, it, jest } from '@jest/globals';
 import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
 import { AudienceMembers } from '../audience-members.js';
@@ -12,6 +12,7 @@ let original: string;
 /** The sales that have the order service's one exclusion. */
 let excluding: Set<string>;
 let isRefusing: boolean;
+let isDown: boolean;
 
 beforeAll(async () => {
   at = await PromotionFixture.start();
@@ -29,14 +30,16 @@ beforeAll(async () => {
       return accept({ copied: 1 });
     },
   };
-  jest
-    .spyOn(client, 'request')
-    .mockImplementation(async (name, ...rest) => (order[name]?.(rest[0]) as never) ?? request(name, ...rest));
+  jest.spyOn(client, 'request').mockImplementation(async (name, ...rest) => {
+    if (isDown && order[name]) throw new RequestError('TIMEOUT', name);
+    return (order[name]?.(rest[0]) as never) ?? request(name, ...rest);
+  });
 });
 beforeEach(async () => {
   original = (await at.draft()).id;
   excluding = new Set([original]);
   isRefusing = false;
+  isDown = false;
 });
 afterAll(() => at?.service.stop());
 
@@ -68,16 +71,44 @@ async function warnedAbout(saleId: string): Promise<unknown[]> {
   );
 }
 
-it('a copy keeps the exclusions on request, and otherwise warns until it has them', async () => {
-  const [kept, plain] = [await copy(true), await copy()];
+it('a copy keeps the exclusions unless that is declined', async () => {
+  const [kept, plain] = [await copy(), await copy(false)];
   expect([kept.reasons, await warnedAbout(kept.id)]).toEqual([[], []]);
-  expect([plain.reasons, await warnedAbout(plain.id)]).toEqual([['exclusions-not-copied'], [original]]);
+  expect([plain.reasons, await warnedAbout(plain.id)]).toEqual([[], [original]]);
+});
+
+const notCopied = { code: 'UNAVAILABLE', reason: 'exclusions-copy-failed' };
+
+it('no copy or session is stored while the exclusions are unavailable', async () => {
+  const stored = () => at.service.get(Database).query('SELECT id FROM sale ORDER BY id');
+  const before = await stored();
+  isDown = true;
+  const request = { actor: merchant, saleId: original, ...times(1) };
+  expect(await at.client.request('copy-sale', request)).toMatchObject(notCopied);
+  const input = { title: 'Tour', copyOf: original, sessions: [1, 2].map(times), units: 'planned' };
+  const activity = await at.client.request('create-activity', { actor: merchant, input, nowMs: Date.now() });
+  expect(activity).toMatchObject(notCopied);
+  expect(await stored()).toEqual(before);
+  expect(await at.client.request('copy-sale', { ...request, keepExclusions: false })).toMatchObject({ ok: true });
+});
+
+it('a copy whose exclusions failed is refused, and its repeat completes it', async () => {
+  const request = { actor: merchant, saleId: original, ...times(1), key: 'weekly' };
   isRefusing = true;
-  expect((await copy(true)).reasons).toEqual(['exclusions-copy-failed']);
+  expect(await at.client.request('copy-sale', request)).toMatchObject(notCopied);
+  isRefusing = false;
+  expect(await at.client.request('copy-sale', request)).toMatchObject({ value: { replayed: true } });
+  expect(excluding.size).toBe(2);
 });
 
 it('sessions keep them too, and warn about those of an earlier session', async () => {
-  const input = { title: 'Tour', copyOf: original, sessions: [1, 2, 3].map(times), keepExclusions: true };
+  const input = {
+    title: 'Tour',
+    copyOf: original,
+    sessions: [1, 2, 3].map(times),
+    units: 'planned',
+    keepExclusions: true,
+  };
   const created = await at.client.request('create-activity', { actor: merchant, input, nowMs: Date.now() });
   if (!created.ok) throw new Error(created.detail);
   const ids = created.value.sessions.map(({ saleId }) => saleId);

@@ -1,8 +1,16 @@
-import { because, type Actor, type Cause, type RequestOf, type SaleWarning } from '@floodgate/contracts';
+import {
+  accept,
+  because,
+  refuse,
+  type Actor,
+  type Cause,
+  type Outcome,
+  type Refusal,
+  type RequestOf,
+} from '@floodgate/contracts';
 import { unlessSilent, type RequestClient } from '@floodgate/platform';
-import { warningOf } from '../preflight/check-rows.js';
 
-/** Short enough that the caller still gets its draft, with a warning, while the order service hangs. */
+/** Short enough that the caller learns the cause of its refusal while the order service hangs. */
 const timeoutMs = 2_000;
 
 /** Warns about the first of the other sales whose exclusions this one lacks. Null if there is none, or the order service is down. */
@@ -18,17 +26,30 @@ export async function missingExclusions(
   return missing?.sales[0] ? because('exclusions-not-copied', missing.sales[0]) : null;
 }
 
-/** Gives stored drafts their original's exclusions if the merchant has asked for that, and warns about any that are left behind. */
+/**
+ * Whether a copy must get its original's exclusions. Ask before storing the copy, so that an outage of the order service leaves no draft
+ * that excluded buyers could enter. Refuses with `UNAVAILABLE`.
+ */
+export async function needsExclusions(
+  client: RequestClient,
+  fromSaleId: string,
+  draftId: string,
+  isWanted: boolean | undefined,
+): Promise<Outcome<boolean>> {
+  if (isWanted === false) return accept(false);
+  const missing = await unlessSilent(
+    client.request('count-missing-exclusions', { saleId: draftId, fromSaleIds: [fromSaleId] }, { timeoutMs }),
+  );
+  return missing ? accept(missing.sales.length > 0) : notCopied(fromSaleId);
+}
+
+/** Gives stored drafts their original's exclusions. Refuses with `UNAVAILABLE`, and a repeat with the same key finishes the work. */
 export async function keepExclusions(
   client: RequestClient,
-  { actor, isWanted }: { actor: Actor; isWanted: boolean | undefined },
+  actor: Actor,
   fromSaleId: string,
   draftIds: readonly string[],
-): Promise<SaleWarning[]> {
-  if (!isWanted) {
-    const cause = draftIds[0] ? await missingExclusions(client, draftIds[0], [fromSaleId]) : null;
-    return cause ? [warningOf('exclusions', cause)] : [];
-  }
+): Promise<Refusal | null> {
   const call = { actor, nowMs: Date.now(), query: {}, headers: {}, body: { fromSaleId } };
   const results = await Promise.all(
     draftIds.map((id) =>
@@ -37,7 +58,7 @@ export async function keepExclusions(
       ),
     ),
   );
-  return results.every((result) => result?.ok)
-    ? []
-    : [warningOf('exclusions', because('exclusions-copy-failed', { saleId: fromSaleId }))];
+  return results.every((result) => result?.ok) ? null : notCopied(fromSaleId);
 }
+
+const notCopied = (saleId: string): Refusal => refuse('UNAVAILABLE', because('exclusions-copy-failed', { saleId }));

@@ -2,11 +2,11 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ResponseOf } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf, neverStopping } from '@floodgate/platform/testing';
+import { NewSaleController } from '../../new-sale/new-sale.controller.js';
 import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
 import { saleInput } from '../../support/sale-samples.js';
 import { SaleWords } from '../search/sale-words.store.js';
 import { CopyController } from './copy.controller.js';
-import { DraftController } from './draft.controller.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {
@@ -57,7 +57,7 @@ describe('a copy of a sale', () => {
       afterDecline: 'retry',
       recipient: 'address',
     });
-    const copied = await copy(original.id);
+    const copied = await copy(original.id, merchant, { units: 'planned' });
     const made = await at.get(idOf(copied), merchant);
     const own = (sale: object) => ({
       ...sale,
@@ -78,7 +78,7 @@ describe('a copy of a sale', () => {
   // It calls the controllers, because a request's deadline would test the speed of the machine.
   it('keeps all of 2,000 items', async () => {
     const input = saleInput({ items: itemsOf(2_000) });
-    const saleId = idOf(await at.service.get(DraftController).create({ actor: merchant, input }));
+    const saleId = idOf(await at.service.get(NewSaleController).create({ actor: merchant, input }));
     const copied = await at.service.get(CopyController).copy({ actor: merchant, saleId, ...times });
     expect(copied).toMatchObject({ value: { items: input.items } });
   });

@@ -20,8 +20,6 @@ const ignoredInItems = { id: ignored, stockVersion: ignored } satisfies Record<
 
 const saleFields = {
   ...inputShape(saleTerms),
-  /** It is not stored, because it must agree with `collectBy`. */
-  payment: z.enum(['online', 'at-pickup']).optional(),
   items: z
     .array(z.strictObject({ ...itemFields, ...ignoredInItems }))
     .min(1)
@@ -54,8 +52,11 @@ const ignoredInSale = {
   units: ignored,
 } satisfies Record<Exclude<keyof SaleSummaryView, keyof typeof saleFields>, typeof ignored>;
 
+/** Every sale needs a code for each of its vouchers, so there is nothing to store. */
+const codes = z.enum(['all']).nullish();
+
 /** The request body of a sale in the public API. */
-export const saleInputSchema = z.strictObject({ ...saleFields, ...ignoredInSale });
+export const saleInputSchema = z.strictObject({ ...saleFields, ...ignoredInSale, codes });
 export type SaleInput = z.infer<typeof saleInputSchema>;
 
 /** The sale that a request changes. */

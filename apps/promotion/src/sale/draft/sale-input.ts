@@ -42,7 +42,7 @@ export function readSaleInput(raw: unknown, merchantId: string, stored?: StoredI
 
 /**
  * Replaces top-level fields of a draft, and checks the result like a new body. If the opening moves, waves, `entriesCloseAt` and
- * `collectBy` move with it, unless the patch names them.
+ * `collectBy` move with it, unless the patch names them. A sale that loses its queue also loses its winners' window.
  * @param draft the stored draft, converted by {@link inputOf}
  * @param stored the draft with the facts that no request can set
  */
@@ -65,6 +65,7 @@ export function readSalePatch(
     ...movedTimes(draft, movedByMs),
     ...(isPickup ? {} : { collectBy: undefined }),
     ...(staysRaffle ? {} : { entriesCloseAt: undefined }),
+    ...(staysRaffle || others['firstCome'] === true ? { winnersWindowSeconds: undefined } : {}),
   };
   // A sale that gets `shipping` also gets the default recipient of such sales.
   const recipient = !draft.shipping && draft.recipient === 'none' ? undefined : draft.recipient;
@@ -120,7 +121,7 @@ function contentOf(input: SaleInput, stored?: SaleInput): SaleContent {
 /**
  * The top-level fields that are valid by themselves. So rules that concern several fields can be checked even if another field is invalid.
  */
-function wellFormedPart(raw: unknown): Partial<SaleInput> {
+export function wellFormedPart(raw: unknown): Partial<SaleInput> {
   if (typeof raw !== 'object' || raw === null) return {};
   const given = raw as Record<string, unknown>;
   return Object.fromEntries(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { draftSale, saleInput } from '../../support/sale-samples.js';
-import { addressWarning, taxWarning } from '../preflight/delivery-checks.js';
+import { taxWarning } from '../preflight/delivery-checks.js';
 import { unpayable } from '../preflight/payable-prices.js';
 import { inputOf, readSaleInput, readSalePatch } from './sale-input.js';
 
@@ -50,14 +50,6 @@ describe('the terms of shipping', () => {
     ];
     const requested = outcomes.map((outcome) => outcome.ok && outcome.value.recipient);
     expect(requested).toEqual(['address', 'address', 'none', 'none', 'none', 'none']);
-  });
-
-  it('cause a warning if the sale asks for no address', () => {
-    const shipping = { fee: gbp(390), freeFrom: null, countries: null };
-    expect(addressWarning(draftSale({ shipping, recipient: 'contact' }))?.detail).toContain(
-      'does not ask buyers for an address',
-    );
-    expect(addressWarning(draftSale({ shipping, recipient: 'address' }))).toBeNull();
   });
 
   it.each<[string[] | null, (typeof irish)[], string]>([

@@ -20,7 +20,7 @@ import { hasRunningWaitlist } from '../selling/selling.js';
 
 const salesMax = 100;
 
-/** Finds the sales whose buyers could pay for a voucher and get no code. */
+/** Finds the sales that can't sell all of their vouchers, because codes are missing. */
 @Controller()
 export class CodeShortageController {
   constructor(

@@ -1,15 +1,8 @@
-import { because, countryList, isRehearsal, type Why } from '@floodgate/contracts';
+import { because, countryList, type Why } from '@floodgate/contracts';
 import type { Sale } from '../sale.js';
 
 export const addressNote = ({ recipient }: Sale): string =>
   recipient === 'address' ? 'Buyers are asked for an address.' : 'Buyers are not asked for an address.';
-
-/** A merchant may collect addresses elsewhere, so this is no error. Virtual buyers have no address. */
-export function addressWarning({ id, shipping, recipient, items, onePerHousehold }: Sale): Why | null {
-  if (onePerHousehold) return because('household-hold-external');
-  if (!shipping || recipient === 'address' || isRehearsal(id)) return null;
-  return items.some(({ kind }) => kind === 'goods') ? because('address-not-asked') : null;
-}
 
 export function taxNote(sale: Sale): string {
   if (deliveredRates(sale).length === 0) return 'No goods have a tax rate.';

@@ -1,8 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   because,
-  isRaffle,
-  isRehearsal,
   itemLimitOf,
   productLimitsOf,
   type Cause,
@@ -29,14 +27,6 @@ export function limitError(sale: Sale, stock: StockCheck | null): Cause | null {
     sale.items.filter((item) => enforced.get(idOfItem(sale, item)) !== itemLimitOf(item)),
   );
   return items && because('item-limits-not-enforced', items);
-}
-
-/** A raffle needs no limit, because each entry is for one unit. */
-export function limitWarning(sale: Sale): Cause | null {
-  const { perAccount, perIp } = sale.limits;
-  const isLimited =
-    Boolean(perAccount ?? perIp) || sale.items.some((item) => Boolean(item.perAccount ?? item.productLimit));
-  return isLimited || isRaffle(sale) || isRehearsal(sale.id) ? null : 'no-purchase-limit';
 }
 
 export function enforcedLimits(sale: Sale): string {

@@ -31,8 +31,8 @@ function costFigures(sale: Sale, item: SaleItem): Cost {
   return { cost: { ...item.price, amount: price.amount }, charges: names };
 }
 
-/** If buyers pay when they collect the goods, the shop takes the money itself. */
-export const isPaidOnline = ({ collectByMs }: Sale): boolean => collectByMs === null;
+/** At a pickup or in its own checkout, the shop takes the money itself. */
+export const isPaidOnline = ({ collectByMs, payment }: Sale): boolean => collectByMs === null && payment !== 'shop';
 
 /** Names the items whose price no provider accepts. Null if there are none. */
 export function unpayable(sale: Sale, amounts: Amounts): Why | null {

@@ -12,9 +12,9 @@ import {
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts, ServerFacts } from './preflight-facts.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
-import { declineWarning } from './decline-check.js';
-import { addressNote, addressWarning, taxNote, taxWarning } from './delivery-checks.js';
-import { enforcedLimits, limitError, limitWarning } from './limit-check.js';
+import { isPublic } from '../sale-updates.js';
+import { addressNote, taxNote, taxWarning } from './delivery-checks.js';
+import { enforcedLimits, limitError } from './limit-check.js';
 import { named } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
@@ -36,8 +36,6 @@ export interface Check {
   fine: (sale: Sale, facts: Facts, nowMs: number) => string;
   /** A problem that the merchant should know about, although the sale can be armed. Null if there is none. */
   warning?: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
-  /** The warning is about a choice that many merchants make on purpose, so the response to a submission does not have it. */
-  isAdvice?: true;
 }
 
 /**
@@ -62,12 +60,12 @@ export const checks: readonly Check[] = [
   {
     check: 'quotas',
     when: 'before',
-    error: (sale) => (unitsOf(sale) === 0 ? 'no-units' : null),
+    error: (sale) => (unitsOf(sale) === 0 && !sale.leftoversFrom ? 'no-units' : null),
     fine: (sale) =>
       `${unitsOf(sale)} units of ${sale.items.length} items${noteOn(
-        sale.items.filter((item) => item.quota === 0),
+        sale.items.filter((item) => item.quota === 0 && !sale.leftoversFrom),
         'without units',
-      )}${laterNote(sale)}.`,
+      )}${laterNote(sale)}${leftoversNote(sale)}.`,
   },
   {
     check: 'distinct-skus',
@@ -85,9 +83,12 @@ export const checks: readonly Check[] = [
   {
     check: 'payments',
     when: 'before',
-    error: (sale, { stock }) => unpayable(sale, stock?.amounts ?? null),
-    fine: () => 'Every price can be paid.',
-    warning: (sale, { stock }) => partlyPayable(sale, stock?.amounts ?? null),
+    // Publishing refuses such prices. If a provider is removed after that, the sale still opens on time.
+    error: (sale, { stock }) => (isPublic(sale) ? null : unpayable(sale, stock?.amounts ?? null)),
+    fine: (sale, { stock }) =>
+      unpayable(sale, stock?.amounts ?? null) ? 'The sale will still open.' : 'Every price can be paid.',
+    warning: (sale, { stock }) =>
+      unpayable(sale, stock?.amounts ?? null) ?? partlyPayable(sale, stock?.amounts ?? null),
   },
   {
     check: 'payment-providers',
@@ -98,20 +99,10 @@ export const checks: readonly Check[] = [
     warning: (sale, { stock }) => uncheckedProviders(sale, stock),
   },
   {
-    check: 'declined-payments',
-    when: 'before',
-    error: () => null,
-    fine: () => "A declined card doesn't cut a long payment window short.",
-    warning: declineWarning,
-    isAdvice: true,
-  },
-  {
     check: 'limits',
     when: 'before',
     error: (sale, { stock }) => limitError(sale, stock),
     fine: enforcedLimits,
-    warning: limitWarning,
-    isAdvice: true,
   },
   {
     check: 'features',
@@ -120,19 +111,13 @@ export const checks: readonly Check[] = [
     fine: modeNote,
     warning: raffleWarning,
   },
-  { check: 'address', when: 'before', error: () => null, fine: addressNote, warning: addressWarning },
+  { check: 'address', when: 'before', error: () => null, fine: addressNote },
   { check: 'tax', when: 'before', error: () => null, fine: taxNote, warning: taxWarning },
   {
     check: 'codes',
     when: 'before',
     error: codeError,
-    // An item needs at least one code. More codes can be imported during the sale, and buyers without a code get a refund. So fewer codes
-    // than units prevent the arming only if the merchant has chosen `codes: all`.
-    warning: (sale, { stock }) => stock && missingCodes(sale, stock),
-    fine: (sale, { stock }) =>
-      vouchersOf(sale).length === 0
-        ? 'No vouchers.'
-        : `Codes for every voucher${noteOn(stock ? shortOfCodes(sale, stock) : [], 'with fewer codes than units')}.`,
+    fine: (sale) => (vouchersOf(sale).length === 0 ? 'No vouchers.' : 'Every voucher has a code.'),
   },
   {
     check: 'audience',
@@ -185,11 +170,7 @@ const silent = (service: string): Why => because('check-unanswered', { service }
 const serverError = (problem: string | null): Why | null =>
   problem === null ? null : because('server-not-ready', { problem });
 
-function about(
-  reason: 'skus-repeated' | 'vouchers-without-codes' | 'stock-not-loaded',
-  sale: Sale,
-  invalid: readonly SaleItem[],
-): Why | null {
+function about(reason: 'skus-repeated' | 'stock-not-loaded', sale: Sale, invalid: readonly SaleItem[]): Why | null {
   const items = named(sale, invalid);
   return items && because(reason, items);
 }
@@ -208,20 +189,13 @@ const laterNote = ({ items, opensAtMs }: Sale): string => {
     ? ''
     : `; ${unitsOfWaves(later)} of them come after the opening, the last ones at ${isoTime(opensAtMs + last)}`;
 };
+const leftoversNote = ({ leftoversFrom }: Sale): string =>
+  leftoversFrom ? `, plus the unsold units of session ${leftoversFrom}` : '';
 const vouchersOf = (sale: Sale): SaleItem[] => sale.items.filter((item) => item.kind === 'voucher');
 
 function codeError(sale: Sale, { stock }: Facts): Why | null {
   if (vouchersOf(sale).length === 0) return null;
-  if (!stock) return silent('order');
-  return sale.codes === 'all'
-    ? missingCodes(sale, stock)
-    : about('vouchers-without-codes', sale, shortOfCodes(sale, stock, 1));
-}
-
-/** Vouchers with too few codes. A voucher needs a code for every unit, but at most `enough` codes. */
-function shortOfCodes(sale: Sale, stock: Stock, enough = Infinity): SaleItem[] {
-  const codesOf = codeCounts(sale, stock);
-  return vouchersOf(sale).filter((item) => codesOf(item) < Math.min(item.quota, enough));
+  return stock ? missingCodes(sale, stock) : silent('order');
 }
 
 function codeCounts(sale: Sale, { codes }: Stock): (item: SaleItem) => number {
@@ -231,8 +205,8 @@ function codeCounts(sale: Sale, { codes }: Stock): (item: SaleItem) => number {
 
 /** The number of missing codes, in total and for the first few items. Null if there is a code for every unit. */
 function missingCodes(sale: Sale, stock: Stock): Why | null {
-  const short = shortOfCodes(sale, stock);
   const codesOf = codeCounts(sale, stock);
+  const short = vouchersOf(sale).filter((item) => codesOf(item) < item.quota);
   const missing = short.reduce((sum, item) => sum + item.quota - codesOf(item), 0);
   const items = named(sale, short, (item) => ({ has: codesOf(item), needs: item.quota }), 5);
   return items && because('codes-missing', { missing, ...items });

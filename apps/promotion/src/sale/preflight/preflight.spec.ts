@@ -93,43 +93,14 @@ describe('the checklist before arming', () => {
     });
   });
 
-  it('says how many codes are missing, and blocks the sale only if it needs all codes', () => {
-    const codesRow = (codes: Sale['codes'], count: number) => {
-      const sale = draftSale({ codes, items: [{ ...draftSale().items[0]!, kind: 'voucher' }] });
+  it('blocks the sale until every voucher has a code, and says how many are missing', () => {
+    const codesRow = (count: number) => {
+      const sale = draftSale({ items: [{ ...draftSale().items[0]!, kind: 'voucher' }] });
       const stock = { ...soundFacts(sale).stock!, codes: [{ itemId: `${sale.id}-1`, codes: count }] };
-      const facts = soundFacts(sale, { stock });
-      const row = preflight(sale, facts, beforeMs).rows.find(({ check }) => check === 'codes')!;
-      return { row, warning: checks.find(({ check }) => check === 'codes')!.warning!(sale, facts, beforeMs) };
+      return preflight(sale, soundFacts(sale, { stock }), beforeMs).rows.find(({ check }) => check === 'codes');
     };
-    const missing = '1 code is missing: 21730 (row 1: 499 for 500 units).';
-    expect(codesRow(null, 499)).toMatchObject({
-      row: { ok: true, detail: expect.stringContaining('fewer codes than units') },
-      warning: { detail: missing, params: { missing: 1, items: [{ skuId: '21730', row: 1, has: 499, needs: 500 }] } },
-    });
-    expect(codesRow('all', 499)).toMatchObject({ row: { ok: false, detail: missing } });
-    expect(codesRow('all', 500)).toMatchObject({ row: { ok: true }, warning: null });
-    expect(codesRow(null, 501)).toMatchObject({ row: { ok: true }, warning: null });
-  });
-
-  it('warns of a race without any purchase limit, but not in the response to its submission', () => {
-    const item = { ...draftSale().items[0]!, perAccount: null };
-    const open = draftSale({ limits: {}, items: [item] });
-    const reasonOf = (changes: Partial<Sale>) => {
-      const sale = { ...open, ...changes };
-      const stock = { ...soundFacts(sale).stock!, copy: null };
-      return preflight(sale, soundFacts(sale, { stock }), beforeMs).rows.find(({ check }) => check === 'limits')
-        ?.reason;
-    };
-    expect(reasonOf({})).toBe('no-purchase-limit');
-    const limited: Partial<Sale>[] = [
-      { limits: { perAccount: 1 } },
-      { limits: { perIp: 5 } },
-      { items: [{ ...item, perAccount: 1 }] },
-      { items: [{ ...item, productLimit: 1 }] },
-      { mode: 'lottery', entriesCloseAtMs: open.opensAtMs + 1 },
-    ];
-    expect(limited.map(reasonOf)).toEqual(limited.map(() => 'passed'));
-    expect(warnings(open, soundFacts(open), beforeMs)).toEqual([]);
+    expect(codesRow(499)).toMatchObject({ ok: false, detail: '1 code is missing: 21730 (row 1: 499 for 500 units).' });
+    expect(codesRow(500)).toMatchObject({ ok: true });
   });
 
   it('passes free items, with or without other items', () => {

@@ -70,8 +70,8 @@ export function warnings(sale: Sale, ofSale: SaleFacts, nowMs: number): SaleWarn
   const facts = { ...unrequested, ...ofSale };
   return checks
     .filter(({ when, about }) => when === 'before' && about !== 'platform')
-    .flatMap(({ check, error, warning, isAdvice }) => {
-      const cause = error(sale, facts, nowMs) ?? (isAdvice ? null : warning?.(sale, facts, nowMs));
+    .flatMap(({ check, error, warning }) => {
+      const cause = error(sale, facts, nowMs) ?? warning?.(sale, facts, nowMs);
       return cause ? [warningOf(check, cause)] : [];
     })
     .concat(ofSale.missingExclusions ? [warningOf('exclusions', ofSale.missingExclusions)] : []);

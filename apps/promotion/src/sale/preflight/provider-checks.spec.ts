@@ -37,6 +37,7 @@ describe('the last checks of the payment providers', () => {
   it.each([
     ['the provider has passed', last('ok'), {}, `alipay passed ${checked}.`],
     ['there is only the sandbox', [], {}, 'needs a check'],
+    ['the shop takes the payment', last('missing'), { payment: 'shop' as const }, 'needs a check'],
     ['buyers pay when they collect the goods', last('missing'), { collectByMs: nowMs + 86_400_000 }, 'needs a check'],
     ['everything is free', last('missing'), { items: freeItems }, 'needs a check'],
   ])('are no warning if %s', (_, providerChecks, changes, detail) => {

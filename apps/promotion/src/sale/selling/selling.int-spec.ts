@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { ResponseOf, SaleView } from '@floodgate/contracts';
 import { Database, RequestClient } from '@floodgate/platform';
-import { callOf, eventually } from '@floodgate/platform/testing';
+import { eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
 import { draftSale } from '../../support/sale-samples.js';
 import { ArmJob } from '../arming/arm.job.js';
-import { withoutSold } from './remaining-stock.js';
+import { withoutSold } from '../units/shared-stock.js';
 
 let at: PromotionFixture;
 /** What the order service says about the original. */
@@ -102,39 +102,6 @@ describe('a copy with the remaining stock', () => {
     ['units came back', 5, 6, 5],
   ])('of 5 units, if %s: a quota of %d with %d left becomes %d', (_, quota, left, expected) => {
     expect(withoutSold({ ...draftSale().items[0]!, quota }, 5, left).quota).toBe(expected);
-  });
-
-  it('is warned about another such copy, even one that has taken the stock over, until that is cancelled or deleted', async () => {
-    Object.assign(order, { left: 3, isOver: true });
-    const { id: originalId } = await closed({});
-    await copyOf(originalId, 'planned');
-    const first = await copyOf(originalId);
-    expect(first.warnings ?? []).not.toContainEqual(expect.objectContaining({ reason: 'stock-in-another-copy' }));
-    await at.move(first.id, 'submit', merchant);
-    await at.move(first.id, 'approve', approver);
-    await eventually(() => expect(at.messagesOf('sale.approved', first.id)).not.toEqual([]));
-
-    const { title, opensAt } = first;
-    const warning = { reason: 'stock-in-another-copy', params: { saleId: first.id, title, opensAt } };
-    const second = await copyOf(originalId);
-    const about = (id: string) => ({ actor: merchant, path: { id } });
-    const quotasRow = async () => {
-      const response = await at.client.request('getPreflight', callOf(about(second.id)));
-      return response.ok && response.value.rows.find(({ check }) => check === 'quotas');
-    };
-    const copies = async () => {
-      const response = await at.client.request('getSaleUnits', callOf(about(originalId)));
-      return response.ok && response.value.copies?.map(({ id }) => id);
-    };
-    expect(second.warnings).toContainEqual(expect.objectContaining(warning));
-    expect(await quotasRow()).toMatchObject({ ok: true, ...warning });
-    expect(await copies()).toEqual([second.id, first.id]);
-
-    valueOf(await at.move(first.id, 'withdraw', { accountId: 'operator-1', roles: ['operator'] }));
-    expect(await quotasRow()).not.toMatchObject({ reason: warning.reason });
-    expect(await copies()).toEqual([second.id]);
-    expect(await at.client.request('deleteSale', callOf(about(second.id)))).toMatchObject({ ok: true });
-    expect(await copies()).toBeUndefined();
   });
 
   it('loses units from its last waves', () => {

@@ -18,8 +18,6 @@ export class SaleUnitsController {
     const sale = await this.sales.find(path.id);
     if (!sale || !maySee(sale, actor)) return notFound();
     const items = await this.units.of(sale);
-    if (!items) return refuse('NOT_FOUND', 'units-purged');
-    const copies = await this.sales.copiesWithRemainingStock(sale, Date.now());
-    return accept({ items, ...(copies.length > 0 && { copies }) });
+    return items ? accept({ items }) : refuse('NOT_FOUND', 'units-purged');
   }
 }

@@ -10,11 +10,11 @@ import {
   UseFilters,
 } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
+import iconv from 'iconv-lite';
 import { CheckoutUrls } from '../../checkout/checkout-urls.js';
 import { ProblemPageFilter } from '../../checkout/problem-page.filter.js';
 import { AlipayAccount } from './alipay-account.js';
 import { AlipayTrades, type PageRequest } from './alipay-trades.js';
-import { inGbk } from './gbk.js';
 
 type Form = Record<string, string>;
 
@@ -37,7 +37,7 @@ export class AlipayPageController {
   open(@Query() form: Form, @Res() reply: FastifyReply): void {
     const request = this.requestOf(form);
     if (!this.account.products.some((product) => form['method'] === `alipay.trade.${product}.pay`))
-      return void reply.type('text/html;charset=GBK').send(inGbk(missingProductPage));
+      return void reply.type('text/html;charset=GBK').send(iconv.encode(missingProductPage, 'gbk'));
     const refusal = this.trades.refusalOf(request);
     if (refusal !== null) throw new BadRequestException(refusal);
     const url = this.urls.at(`/checkout/alipay/${request.out_trade_no}?${new URLSearchParams(form).toString()}`);

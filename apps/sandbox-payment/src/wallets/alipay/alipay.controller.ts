@@ -1,9 +1,9 @@
 import { Body, Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
+import iconv from 'iconv-lite';
 import { AlipayAccount } from './alipay-account.js';
 import { AlipayMethods, type MethodResponse } from './alipay-methods.js';
 import { AlipaySigner } from './alipay-signer.js';
-import { inGbk } from './gbk.js';
 
 type Form = Record<string, string>;
 const outage: MethodResponse = {
@@ -33,7 +33,8 @@ export class AlipayController {
     const isUtf8 = query['charset']?.toLowerCase() === 'utf-8';
     const response = await this.responseTo(form, isUtf8);
     const charset = isUtf8 && response !== outage ? 'utf-8' : 'GBK';
-    const content = charset === 'GBK' ? inGbk(JSON.stringify(response)) : Buffer.from(JSON.stringify(response));
+    const content =
+      charset === 'GBK' ? iconv.encode(JSON.stringify(response), 'gbk') : Buffer.from(JSON.stringify(response));
     const serial = this.account.serialNumbers?.alipayCertSn;
     const signature = `${serial ? `,"alipay_cert_sn":"${serial}"` : ''},"sign":"${this.signer.signed(content)}"`;
     const head = `{"${(form['method'] ?? 'error').replaceAll('.', '_')}_response":`;

@@ -13,7 +13,7 @@ local function commit()
     if count > 0 then redis.call('HSET', key, unpack(args)) end
   end
 
-  local rids, accountIds, records, maxTotals, stockFields = {}, {}, {}, {}, {}
+  local rids, accountIds, records, notes, stockFields = {}, {}, {}, {}, {}
   for i, new in ipairs(newReservations) do rids[i], accountIds[i] = new.rid, new.accountId end
   -- The relay stream is an outbox: if the caller dies before it publishes these reservations, the relay finds them here.
   local relayId = redis.call('XADD', keys.relay, '*', 'rids', table.concat(rids, ' '))
@@ -21,7 +21,7 @@ local function commit()
   for _, new in ipairs(newReservations) do
     -- A record starts at version 0, holds its units, and is not settled yet.
     records[new.rid] = table.concat({ '0|1|0', new.number, nowText, lane.load, relayId, new.accountId, new.ipHash, new.items }, '|')
-    if new.maxTotal ~= '' then maxTotals[new.rid] = new.maxTotal end
+    if new.note ~= '' then notes[new.rid] = new.note end
   end
   for id, item in pairs(stock) do
     if item then
@@ -31,7 +31,7 @@ local function commit()
   end
   setAll(keys.stock, stockFields)
   setAll(keys.resv, records)
-  setAll(keys.maxTotals, maxTotals)
+  setAll(keys.notes, notes)
   setAll(keys.buyer, buyerCounts)
   setAll(keys.ip, ipCounts)
   redis.call('RPUSH', keys.admitted, unpack(accountIds))

@@ -8,13 +8,13 @@ local function readRecords(first, width)
   return redis.call('HMGET', keys.resv, unpack(rids))
 end
 
-local function addReservation(rid, accountId, ipHash, gate, items, maxTotal)
+local function addReservation(rid, accountId, ipHash, gate, items, note)
   -- Numbers are unique across the sale: with three lanes, the first hands out 1, 4, 7 and so on.
   -- No buyer waits behind a transfer, so it reuses the lane's first number.
   if not gate.isTransfer then lane.lastNumber = lane.lastNumber + lane.laneCount end
   local number = string.format('%d', gate.isTransfer and (lane.lastNumber - 1) % lane.laneCount + 1 or lane.lastNumber)
-  -- maxTotal is only passed along: Postgres knows the prices, and checks it.
-  local reservation = { rid = rid, number = number, accountId = accountId, ipHash = ipHash, items = items, maxTotal = maxTotal or '' }
+  -- The note is only passed along. It has the accepted total and the shop's order number, both of which Postgres checks.
+  local reservation = { rid = rid, number = number, accountId = accountId, ipHash = ipHash, items = items, note = note or '' }
   newReservations[#newReservations + 1] = reservation
   newByRid[rid] = reservation
   return 'reserved|' .. number .. '|' .. nowText
@@ -37,13 +37,13 @@ local function replay(record, rid, accountId, items)
   local original = newByRid[rid]
   if original then
     if original.accountId ~= accountId or not isSameItems(original.items, items) then return 'key-reused' end
-    return 'replayed|' .. original.number .. '|' .. nowText .. '|1|' .. original.ipHash .. '|' .. original.maxTotal
+    return 'replayed|' .. original.number .. '|' .. nowText .. '|1|' .. original.ipHash .. '|' .. original.note
   end
   local version, number, reservedAtMs, relayId, storedAccountId, ipHash, storedItems =
     string.match(record, '^(%d+)|[01]|[01]|(%d+)|(%d+)|[^|]*|([^|]*)|([^|]*)|([^|]*)|(.*)$')
   if storedAccountId ~= accountId or not isSameItems(storedItems, items) then return 'key-reused' end
   -- The relay entry exists until RabbitMQ confirms the message. A version from Postgres also proves that it arrived.
   local unconfirmed = version == '0' and relayId ~= '' and #redis.call('XRANGE', keys.relay, relayId, relayId) > 0
-  local maxTotal = unconfirmed and redis.call('HGET', keys.maxTotals, rid) or ''
-  return 'replayed|' .. number .. '|' .. reservedAtMs .. (unconfirmed and '|1|' or '|0|') .. ipHash .. '|' .. maxTotal
+  local note = unconfirmed and redis.call('HGET', keys.notes, rid) or ''
+  return 'replayed|' .. number .. '|' .. reservedAtMs .. (unconfirmed and '|1|' or '|0|') .. ipHash .. '|' .. note
 end

@@ -6,7 +6,8 @@ import { laterIn } from '../choice.js';
 import { quantitiesOf } from '../limits.js';
 import { refusalIn } from '../refusal-in.js';
 import type { Purchase } from '../request/use-purchase.js';
-import { cartOf, isCartAttempt, setInCart } from '../request/cart.js';
+import { cartChange, cartOf, isCartAttempt, type CartChange } from '../request/cart.js';
+import { useSecondScript } from '../../scripts/scripts.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords, type Words } from '../../texts/words.js';
@@ -47,15 +48,18 @@ export function BuyRow(props: Props): JSX.Element {
   // On a product page, the selection is just the variant that is shown.
   const chosen = (hasOthers ? cartOf(state) : state.request)?.find(({ itemId }) => itemId === id)?.quantity ?? 0;
   const quantity = Math.max(1, Math.min(chosen || wanted, left));
-  const toggle = (): void => setInCart(purchase, id, chosen ? 0 : quantity);
-  const usual: MainButton = item ? mainButton(item, props, quantity, words) : { text: t.unavailable };
+  const { propose, question } = useReplaceQuestion(purchase, id);
+  const toggle = (): void => propose(cartChange(purchase, id, chosen ? 0 : quantity));
+  const resize = (units: number): void => {
+    setWanted(units);
+    if (chosen) propose(cartChange(purchase, id, units));
+  };
+  const usual: MainButton = item ? mainButton(item, { ...props, propose }, quantity, words) : { text: t.unavailable };
   const orders = !!usual.press && usual.press !== props.askForAnother;
   const binds = !!item && (orders || !!usual.isEarly) && isBinding(sale, item.price.amount);
   const main: MainButton =
     binds && orders && item.price.amount > 0 ? { ...usual, text: t.orderToPay, name: undefined } : usual;
   const press = state.isBusy ? undefined : main.press && (askForOption ?? main.press);
-  const isPressed = wasPressed(props);
-  const refusal = isPressed && refusalBelow(props);
   return (
     <div class="row buy">
       {main.reserves && hasOthers && isSelectable(props, chosen) && (
@@ -67,10 +71,7 @@ export function BuyRow(props: Props): JSX.Element {
         <select
           aria-label={t.quantity(title)}
           value={quantity}
-          onChange={({ currentTarget }) => {
-            setWanted(Number(currentTarget.value));
-            if (chosen) setInCart(purchase, id, Number(currentTarget.value));
-          }}
+          onChange={({ currentTarget }) => resize(Number(currentTarget.value))}
         >
           {quantityOptions(left, words)}
         </select>
@@ -93,17 +94,44 @@ export function BuyRow(props: Props): JSX.Element {
       {binds && (
         <TermsLinks shop={sale.shop} lead={main.text === usual.text || usual.text === t.buy ? undefined : usual.text} />
       )}
+      {question}
+      <BuyNotes {...props} reached={reached} />
+    </div>
+  );
+}
+
+/** What the buyer should know about the item, and about the last press. */
+function BuyNotes(props: Props & { reached: number | null }): JSX.Element {
+  const { item, view, sale, purchase, hasOthers, reached } = props;
+  const words = useWords();
+  const { t } = words;
+  const isPressed = wasPressed(props);
+  const refusal = isPressed && refusalBelow(props);
+  return (
+    <>
       {hasOthers && item?.soldOut && item.nextUnitsAt && <p>{t.moreAt(words.time(item.nextUnitsAt))}</p>}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
-      {state.isRetrying && isPressed && <p role="status">{t.retrying}</p>}
+      {purchase.state.isRetrying && isPressed && <p role="status">{t.retrying}</p>}
       {view.repeated !== null && isPressed && <p role="status">{t.repeated}</p>}
       {refusal && (
         <p class="fault" role="alert" ref={showAtOnce}>
           {refusalIn(sale, refusal, words)}
         </p>
       )}
-    </div>
+    </>
   );
+}
+
+/** Makes a change of the cart at once, unless it would drop an item. Its question lapses if the cart or the shown variant changes. */
+function useReplaceQuestion({ state }: Purchase, itemId: string) {
+  const second = useSecondScript();
+  const [asked, setAsked] = useState<{ change: CartChange; about: string } | null>(null);
+  const about = JSON.stringify([itemId, state.name, cartOf(state)]);
+  if (asked && asked.about !== about) setAsked(null);
+  return {
+    propose: (change: CartChange): void => (change.dropped[0] ? setAsked({ change, about }) : change.apply()),
+    question: asked && second && <second.ReplaceQuestion change={asked.change} onAnswered={() => setAsked(null)} />,
+  };
 }
 
 const quantityOptions = (max: number, { t }: Words): JSX.Element[] =>

@@ -1,7 +1,7 @@
 import { offerFor, variantName, type Offer, type SaleItem, type SaleView } from '@floodgate/client';
 import type { Words } from '../../texts/words.js';
 import { awaitsResult, laterIn, ofSameProduct } from '../choice.js';
-import { setInCart } from '../request/cart.js';
+import { cartChange, entryReplacement, type CartChange } from '../request/cart.js';
 import { sidePurchase } from '../request/side-purchase.js';
 import type { Purchase } from '../request/use-purchase.js';
 import { sentencePlaces } from '../state/sentence-places.js';
@@ -36,8 +36,13 @@ export interface MainButton {
 export const notYet = ({ phase }: SaleView, t: Words['t']): string => (phase === 'paused' ? t.phases.paused : t.notYet);
 
 /** Draws what the session offers for an item. It steps back while a card above the sale has the buyer's next step. */
-export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number, { t }: Words): MainButton {
-  const { purchase, hasOthers, askForAnother } = props;
+export function mainButton(
+  item: SaleItem,
+  props: ButtonFacts & { propose: (change: CartChange) => void },
+  quantity: number,
+  { t }: Words,
+): MainButton {
+  const { purchase, hasOthers, askForAnother, propose } = props;
   const { session, view, state } = purchase;
   const later = laterIn(view);
   const items = [{ itemId: item.id, quantity }];
@@ -45,7 +50,11 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
   const isRequested = !!view.wanted?.some(ofSameProduct(item, view.sale!));
   const side = view.wanted && !item.soldOut && sidePurchase(items, view);
   const waits = !side && (!!later || item.soldOut);
-  const press = (): void => (hasOthers && waits ? setInCart(purchase, item.id, quantity) : void session.buy(items));
+  const press = (): void => {
+    if (hasOthers && waits) propose(cartChange(purchase, item.id, quantity));
+    else if (side === 'instead') propose(entryReplacement(purchase, items[0]!));
+    else void session.buy(items);
+  };
   const buying = (text: string): MainButton => ({ text, press, reserves: true });
   const another = hasSizes(item) ? t.chooseSize : t.chooseAnother;
   const hasAlternative = !hasOthers && state.name === 'size-gone' && view.phase === 'open';
@@ -76,7 +85,8 @@ export function mainButton(item: SaleItem, props: ButtonFacts, quantity: number,
     (one) => one.state !== 'RELEASED' && one.items.some(({ itemId }) => itemId === item.id),
   );
   if (side) buttons.request = buttons[side === 'beside' ? 'reserve' : isHeld ? 'limit-reached' : 'change-request'];
-  else if (isRequested && view.phase === 'open') buttons.request = buttons['change-request'];
+  else if (isRequested && (item.id || view.phase === 'open')) buttons.request = buttons['change-request'];
+  if (isRequested && item.id) buttons['join-waitlist'] = { ...buttons['join-waitlist'], ...buttons['change-request'] };
   // Until a size is picked, the item has no ID, and there is nothing to change a request to. A first-come sale has no waitlist to offer.
   const mustChoose = hasAlternative && (!item.id || view.sale?.firstCome);
   const button = buttons[mustChoose ? 'choose-another' : offerFor(view, [item], hasOthers || !item.id)];

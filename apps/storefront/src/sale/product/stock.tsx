@@ -17,7 +17,8 @@ export function Stock({ item, view }: { item: SaleItem | undefined; view: Purcha
   const { t } = useWords();
   if (!item) return <p class="stock">{t.unavailable}</p>;
   const { remaining, quota, unpaid, nextUnitsAt } = item;
-  if (awaitsResult(view)) return <p class="stock" />;
+  const awaitsLeftovers = remaining === 0 && !item.soldOut;
+  if (awaitsResult(view) || awaitsLeftovers) return <p class="stock" />;
   const hasCounts = showsCounts(view.sale);
   // A refusal may know better than the last poll.
   if (remaining === 0 || offerFor(view, [item]) === 'sold-out')

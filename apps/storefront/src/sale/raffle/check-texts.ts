@@ -1,7 +1,6 @@
 import { formatCount as n } from '@floodgate/client';
+import { counted } from '@floodgate/contracts/counted';
 import { buyerTextsOf } from '@floodgate/pages';
-
-const counted = (count: number, one: string, other: string): string => `${n(count)} ${count === 1 ? one : other}`;
 
 export const useCheckTexts = buyerTextsOf('raffleCheck', {
   en: {

@@ -1,8 +1,8 @@
 import { formatCount } from '@floodgate/client';
+import { counted } from '@floodgate/contracts/counted';
 import { buyerTextsOf } from '@floodgate/pages';
 
 const n = formatCount;
-const counted = (count: number, one: string, other: string): string => `${n(count)} ${count === 1 ? one : other}`;
 
 export const useRaffleTexts = buyerTextsOf('raffle', {
   en: {

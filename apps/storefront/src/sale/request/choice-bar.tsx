@@ -10,7 +10,7 @@ import { IncludedCharges } from '../../money/money-lines.js';
 import { useWords } from '../../texts/words.js';
 import { InclTax } from '../incl-tax.js';
 import type { Purchase } from './use-purchase.js';
-import { cartOf, clearCart, setInCart } from './cart.js';
+import { cartChange, cartOf, clearCart } from './cart.js';
 import { useChoiceBarTexts } from './choice-bar-texts.js';
 
 addStyles(dockCss);
@@ -124,7 +124,7 @@ function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): 
   return (
     <div class="short" role="group" aria-label={title}>
       {remaining > 0 ? (
-        <button onClick={() => setInCart(purchase, id, remaining)}>{own.take(remaining)}</button>
+        <button onClick={() => cartChange(purchase, id, remaining).apply()}>{own.take(remaining)}</button>
       ) : (
         <button onClick={({ currentTarget }) => remove(id, purchase, currentTarget, true)}>{t.chooseAnother}</button>
       )}
@@ -138,7 +138,7 @@ function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): 
 /** Takes an item out of the choice. Its button disappears, so the focus goes to the rest of the choice, or to what can still be bought. */
 function remove(id: string, purchase: Purchase, button: HTMLElement, isForAnother: boolean): void {
   const sale = button.closest('.sale');
-  setInCart(purchase, id, 0);
+  cartChange(purchase, id, 0).apply();
   const free = 'button:not([aria-disabled="true"], :disabled)';
   const places = [`[data-items~="${id}"] :is(input:not(:disabled), ${free})`, `.item :is(a, ${free})`];
   if (!isForAnother && cartOf(purchase.state).length > 1) places.unshift('.choice .dock-row button:last-of-type');

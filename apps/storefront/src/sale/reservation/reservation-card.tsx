@@ -23,6 +23,7 @@ import { PayDeadline, TimeToPay } from '../../checkout/pay-deadline.js';
 import { useTotalTexts } from '../../checkout/total-texts.js';
 import { payingLabel, PaymentWait } from '../../checkout/payment-wait.js';
 import { ProviderLink } from '../../checkout/provider-link.js';
+import { ShopCheckout } from '../../checkout/shop-checkout.js';
 import { OrderedUnits } from './ordered-units.js';
 import { PickupCard } from '../../pickup/pickup-card.js';
 import { ReceiptButton } from '../../receipt/receipt-button.js';
@@ -267,10 +268,13 @@ function ToPay(props: Props): JSX.Element {
   const busy = view.busy && attempt ? attempt.kind : null;
   const { id, amount, payBy, payment } = reservation;
   const isPickup = payment === 'at-pickup';
+  // A page that embeds the sale with its own checkout gets the button's event instead.
+  const leavesForShop = sale.payment === 'shop' && !isPaidInShop;
   const payLabel = (sale.shop?.termsUrl ? t.orderAndPay : t.pay)(amount ? formatMoney(amount, language) : '');
   return (
     <>
-      {!isPickup && (
+      {leavesForShop && <ShopCheckout sale={sale} orderId={id} />}
+      {!isPickup && !leavesForShop && (
         <button class="primary pay" aria-disabled={busy !== null} onClick={() => busy ?? void session.checkOut(id)}>
           {busy === 'pay' ? payingLabel(view.paymentWaitMs, words) : isPaidInShop ? t.checkout : payLabel}
         </button>

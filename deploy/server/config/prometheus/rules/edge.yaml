@@ -1,4 +1,4 @@
-# The proxy and the machine of the one-server installation. Each alert has a page in docs/runbooks.
+# The proxy and the machine of the one-server installation.
 groups:
   - name: floodgate-edge
     rules:
@@ -18,7 +18,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'the proxy is not responding, so visitors may be unable to reach the shop'
-          runbook: docs/runbooks/edge-down.md
+          runbook: docs/runbooks/proxy.md#the-proxy-is-down
       # nginx starts closing idle connections at 15/16 of its limit, which also has to cover its connections to the gateway.
       - alert: EdgeNearlyFull
         expr: |
@@ -27,7 +27,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: 'the proxy is using {{ $value | humanizePercentage }} of its connections'
-          runbook: docs/runbooks/edge-nearly-full.md
+          runbook: docs/runbooks/proxy.md#connections-are-running-out
       # Shedding streams and slowing down a single address are routine. The label `service` lets the gateway's ServiceDown mute this.
       - alert: EdgeRefusesRequests
         expr: |
@@ -36,7 +36,7 @@ groups:
         labels: { severity: warn, role: effect, service: gateway }
         annotations:
           summary: 'the proxy refuses {{ $value | humanize }} requests per second ({{ $labels.class }}, {{ $labels.reason }})'
-          runbook: docs/runbooks/edge-refuses-requests.md
+          runbook: docs/runbooks/proxy.md#requests-are-refused
       # Caddy renews with a third of the lifetime left. Lifetimes range from 12 hours to 90 days, so no fixed number of days would fit.
       - alert: EdgeCertificateExpires
         expr: |
@@ -49,4 +49,4 @@ groups:
           summary: >-
             the certificate for {{ $labels.name }}
             {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}
-          runbook: docs/runbooks/edge-certificate-expires.md
+          runbook: docs/runbooks/certificates.md#on-one-server

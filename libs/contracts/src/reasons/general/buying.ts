@@ -28,6 +28,8 @@ export const buyerReasons = {
     ({ provider }) => `${provider} cannot accept this payment. Choose another way to pay.`,
   ),
   'paid-at-pickup': 'This order is paid for at pickup.',
+  'paid-in-shop': "This order is paid for in the shop's own checkout.",
+  'address-needed-to-pay': 'This order needs a shipping address before it can be paid.',
   'provider-not-offered': withParams({ providers: ['stripe', 'alipay'] }, ({ providers }) => [
     `must be ${providers.join(' or ')}`,
     'This payment provider is not available.',
@@ -54,7 +56,7 @@ export const buyerReasons = {
     ({ problem }) => problem,
   ),
   'payment-window-over': 'The payment deadline has passed.',
-  'units-need-full-refund': ['needs the state refunded and no refundId', 'Only a full refund can write off units.'],
+  'field-needs-refund': ['needs the state refunded', 'Only the report of a refund can have this field.'],
   'order-not-payable': 'This order is not awaiting payment.',
   'return-url-invalid': withParams({ problem: 'must be https' }, ({ problem }) => [
     problem,

@@ -14,6 +14,8 @@ export const missingReasons = {
   'staff-login-off': 'Email login for staff is off. Set STAFF_OPERATORS on the gateway to enable it.',
   'path-not-found': 'Nothing was found at this path.',
   'picture-not-found': 'There is no such picture.',
+  'sku-not-in-sale': withParams({ skuId: 'MUG-1' }, ({ skuId }) => `The sale has no item with the SKU ${skuId}.`),
+  'order-number-unknown': 'No order has this order number. If you are still placing it, repeat that call first.',
   'item-not-in-sale': 'The sale has no such item.',
   'item-without-units': 'The raffle has no units of this item.',
   'account-has-no-entry': 'This account has no entry.',
@@ -35,10 +37,6 @@ export const missingReasons = {
   'withdrawal-not-found': withParams(
     { number: 2 },
     ({ number }) => `This order has no withdrawal with the number ${number}.`,
-  ),
-  'payment-reference-not-found': withParams(
-    { reference: 'pay-17' },
-    ({ reference }) => `This order has no payment with the reference ${reference}.`,
   ),
   'payment-not-found': 'There is no such payment.',
   'provider-not-found': 'There is no such payment provider.',

@@ -63,6 +63,7 @@ export const unavailableReasons = {
   'too-many-logouts': 'Too many accounts have logged out everywhere. Ask support to log you out.',
   'too-many-resizes': 'Too many pictures are waiting to be resized.',
   'resize-timed-out': 'The platform is too busy to resize the picture.',
+  'codes-uncounted': "This sale's imported codes can't be counted right now, so nothing was changed. Try again.",
   'codes-not-removed-yet': "This sale's imported codes have not been removed yet. Send the request again.",
   'redis-unknown': 'No Redis server is available right now.',
   'redis-unavailable': 'Redis is unavailable.',

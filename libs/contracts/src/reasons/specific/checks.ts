@@ -35,7 +35,6 @@ export const checkReasons = {
         ({ price, listPrice }) => `${moneyText(price)} instead of ${moneyText(listPrice)}`,
       ),
   ),
-  'vouchers-without-codes': withParams(sampleItems({}), (named) => itemSentence(named, 'without a code')),
   'inventory-too-small': withParams(sampleItems({ has: 5, needs: 20 }), (named) =>
     itemSentence(named, 'with less inventory than units for sale', ({ has, needs }) => `${has} of ${needs}`),
   ),
@@ -53,8 +52,11 @@ export const checkReasons = {
     (named) =>
       `${named.missing} ${named.missing === 1 ? 'code is' : 'codes are'} missing: ${itemList(named, ({ has, needs }) => `${has} for ${needs} units`)}.`,
   ),
-  'prices-unpayable': withParams({ ...sampleCosts, ranges: [sampleRange] }, (named) =>
-    itemSentence(named, `at a price that no payment provider accepts${rangesText(named.ranges)}`, costText),
+  'prices-unpayable': withParams(
+    { ...sampleCosts, ranges: [sampleRange] },
+    (named) =>
+      itemSentence(named, `at a price that no payment provider accepts${rangesText(named.ranges)}`, costText) +
+      (named.ranges.length === 0 ? ' If your shop takes the payment, set `payment` to "shop".' : ''),
   ),
   'prices-partly-payable': withParams({ providers: [{ ...sampleCosts, range: sampleRange }] }, ({ providers }) =>
     providers
@@ -86,9 +88,6 @@ export const checkReasons = {
     { reminders: { room: 500, needed: 800 }, results: { room: 500, needed: 900 } },
     mailRoomText,
   ),
-  'decline-ends-win':
-    "One declined card cancels a winner's order, however much time is left to pay. Set `afterDecline` to `retry` to let winners try again.",
-  'no-purchase-limit': 'Neither the sale nor any item has a limit, so one buyer can buy all units.',
   'check-unanswered': withParams({ service: 'order' }, ({ service }) => `The ${service} service is not responding.`),
   'server-not-ready': withParams({ problem: 'Redis: it is still loading its data.' }, ({ problem }) => problem),
   'arming-failed': withParams(
@@ -102,24 +101,22 @@ export const checkReasons = {
   ),
   'exclusions-copy-failed': withParams(
     { saleId: 'Hq3vT8xKpa' },
-    ({ saleId }) => `The exclusions of sale ${saleId} could not be copied. Copy them before you publish this sale.`,
+    ({ saleId }) => `The exclusions of sale ${saleId} could not be copied. Repeat the request in a moment.`,
   ),
   'audience-not-copied': withParams(
     { accounts: 120, codes: 30 },
     ({ accounts, codes }) =>
       `Upload the audience again: ${accounts} uploaded accounts and ${codes} presale codes were not copied.`,
   ),
-  'removed-codes-uncounted':
-    "The removed items' imported codes cannot be counted because the order service is not responding.",
   'audience-removed': withParams(
     { accounts: 120, codes: 30 },
     ({ accounts, codes }) =>
-      `This removes the audience, including ${accounts} accounts and ${codes} presale codes, so anyone can buy.`,
+      `This removes the audience, including ${accounts} accounts and ${codes} presale codes, so anyone can buy. It needs discardImports=true.`,
   ),
   'codes-removed': withParams(
     { skuId: 'GIFT-10', row: 2, codes: 50 },
     ({ skuId, row, codes }) =>
-      `This removes ${skuId} (row ${row}) and its ${codes} imported codes. Add this SKU again to restore them.`,
+      `This removes ${skuId} (row ${row}) and its ${codes} imported codes, which needs discardImports=true. Add this SKU again to restore them.`,
   ),
   'opening-far-ahead': withParams(
     { days: 366, opensAt: sampleTime },
@@ -142,10 +139,6 @@ export const checkReasons = {
     ({ drawAt, closesAt }) =>
       `Nobody could win this raffle: it is drawn at ${drawAt}, and the sale closes at ${closesAt}.`,
   ),
-  'household-hold-external':
-    'Orders that share a household are held for review. If a warehouse ships from exports or events, it must skip orders that have a `hold`.',
-  'address-not-asked':
-    'This sale ships goods, but does not ask buyers for an address. Set `recipient` to `address`, unless your shop collects it.',
   'sale-limits-not-enforced': "The sale's limits differ from those that would be enforced.",
   'product-limits-not-enforced': 'The product limits differ from those that would be enforced.',
   'alerts-have-no-channel': 'Alerts are not being delivered: no channel has been added.',
@@ -173,12 +166,7 @@ export const checkReasons = {
   'original-still-sells': withParams(
     { saleId: sampleId },
     ({ saleId }) =>
-      `Sale ${saleId} or its waitlist can still sell this stock. This copy won't open until that ends, and units sold in the meantime are deducted from it. To end it now, close that sale.`,
-  ),
-  'stock-in-another-copy': withParams(
-    { saleId: sampleId, title: 'Autumn drop', opensAt: sampleTime },
-    ({ saleId, title, opensAt }) =>
-      `Sale ${saleId} ("${title}", opening time ${opensAt}) was copied with the same remaining stock, so both copies could sell the same units. Split the stock between them, or copy that sale instead.`,
+      `Sale ${saleId} or its waitlist can still sell this stock. This copy waits for those units, and gets only what that sale leaves. To free them now, close that sale.`,
   ),
   'no-units': 'There is nothing to sell: every quota is 0.',
   'audience-empty': 'Nobody can buy: the audience has no accounts or codes.',

@@ -29,7 +29,7 @@ export const fieldReasons = {
   'line-needed': 'must be one line of text',
   'mail-address-invalid': 'must be an email address',
   'accounts-unreadable':
-    'could not be read completely: write each person as ann@shop.example or Ann Lee <ann@shop.example>',
+    'could not be read completely: write each person as ann@shop.example or Ann Lee <ann@shop.example>, and give each account ID separately (put exact: before an ID that only looks like a list)',
   'one-account-needed': 'must be one account, such as ann@shop.example or Ann Lee <ann@shop.example>',
   'exact-account-needed': 'must be only the account ID or email address, without a name',
   'country-invalid': 'must be a two-letter country code (ISO 3166-1), such as DE',
@@ -126,6 +126,18 @@ export const fieldReasons = {
   'session-has-errors': withParams(
     { opensAt: sampleTime, problem: '/latePayment: must be "refund"' },
     ({ opensAt, problem }) => `the session at ${opensAt}: ${problem}`,
+  ),
+  'session-units-required':
+    'is required: "left" if the sessions share one stock, or "planned" if each has the full quantities of its own',
+  'leftovers-need-earlier-session': 'must be a session of the same activity that opens earlier',
+  'leftovers-taken': withParams(
+    { opensAt: sampleTime },
+    ({ opensAt }) => `names a session whose leftovers already go to the session at ${opensAt}`,
+  ),
+  'leftovers-source-unapproved': 'names a session that must be approved first, or together with this one',
+  'opens-after-leftovers-taker': withParams(
+    { opensAt: sampleTime },
+    ({ opensAt }) => `must be before ${opensAt}, when the session that takes its leftovers opens`,
   ),
   'session-repeated': 'is already in the list',
   'session-times-needed': 'must list the times for the copies',

@@ -48,6 +48,10 @@ export const orderReasons = {
   'voucher-refunded': 'This voucher was refunded, so its code is no longer valid.',
   'voucher-withdrawn':
     'The buyer has withdrawn from this purchase and is waiting for a refund. To redeem the voucher anyway, send `despiteWithdrawal`.',
+  'order-on-hold': 'This order is on hold. If you have already handed it over, send `despiteHold` to record that.',
+  'order-buyer-withdrew':
+    'The buyer has withdrawn from this purchase. If you have already handed it over, send `despiteHold` to record that.',
+  'order-hold-unknown': 'Whether this order is on hold could not be checked. Try again in a moment.',
   'order-has-no-codes': 'The order has no usable codes.',
   'order-codes-refunded': 'The order has been refunded, so its codes are no longer valid.',
   'code-not-in-order': 'One of these codes does not belong to this order.',

@@ -4,29 +4,19 @@ import { sampleId, withParams, type Catalogue } from '../entry.js';
 export const rowReasons = {
   'code-invalid': 'is not a valid code: use 1 to 200 printable characters',
   'row-unreadable': withParams({ problem: 'the code is missing' }, ({ problem }) => problem),
-  'values-unlike-others': withParams(
-    { column: 'code', lines: '3, 17' },
-    ({ column, lines }) =>
-      `Nearly all values in the column \`${column}\` look alike, except in these lines: ${lines}. Check that they belong in the file.`,
+  'row-marked-unusable': withParams(
+    { column: 'Status' },
+    ({ column }) =>
+      `was skipped, because the column \`${column}\` marks it as used, expired, voided or returned: to import it anyway, remove that column`,
   ),
-  'values-have-lookalikes': withParams(
-    { column: 'code', lines: '3, 17' },
-    ({ column, lines }) =>
-      `The column \`${column}\` has lookalike characters, such as a long dash instead of \`-\`, in these lines: ${lines}. Check that buyers can type them.`,
-  ),
-  'values-rounded': withParams(
-    { column: 'code', digits: 15 },
-    ({ column, digits }) =>
-      `Every long number in the column \`${column}\` ends in zeros after its first ${digits} digits. If a spreadsheet rounded them, format the column as text and enter the values again.`,
+  'row-status-unknown': withParams(
+    { column: 'Status' },
+    ({ column }) =>
+      `was skipped, because its value in the column \`${column}\` is not a known status, and may mean used or voided: to import it anyway, empty that cell or remove the column`,
   ),
   'account-invalid': 'is not a valid account id: use 1 to 255 printable ASCII characters',
   'invitation-code-invalid': 'is not a valid presale code: use 8 to 100 printable characters',
   'uses-out-of-range': withParams({ max: 1_000_000 }, ({ max }) => `must have 1 to ${max} uses`),
-  'pin-column-ignored': withParams(
-    { column: 'PIN' },
-    ({ column }) =>
-      `Buyers will not get the column \`${column}\`. If they need it, remove these codes and import them again with the \`pin\` option.`,
-  ),
   'pin-invalid': 'needs a printable PIN, with at most 200 characters for the code and PIN together',
   'flag-column-ignored': withParams(
     { column: 'Redeemed' },
@@ -61,17 +51,13 @@ export const rowReasons = {
   'parcel-has-no-address': 'has no address yet',
   'tracking-number-missing': 'has no tracking number, but other rows do: to ship it anyway, use the `untracked` option',
   'parcel-buyer-withdrew': 'has an open buyer withdrawal',
-  'parcel-held-back': 'has an open buyer withdrawal: settle it, or ship anyway with the `despiteWithdrawal` option',
+  'parcel-held-back':
+    'has an open buyer withdrawal: settle it, or use the `despiteHold` option if the parcel has already left',
   'parcel-household-review': 'is on hold because it shares a home or phone number with another order',
   'parcel-order-disputed': 'is on hold because its payment is disputed',
   'parcel-order-unknown': 'is not one of your paid orders',
   'parcel-order-unpaid': 'is not paid',
   'order-name-ambiguous': 'matches several orders: use the order id',
-  'tracking-column-ignored': withParams(
-    { column: 'Tracking' },
-    ({ column }) =>
-      `No tracking numbers were found. If they are in the column \`${column}\`, send the file again with the \`tracking\` option.`,
-  ),
   'order-name-invalid': 'is not an order number',
   'parcel-text-invalid': withParams(
     { field: 'carrier', max: 100 },
@@ -82,6 +68,7 @@ export const rowReasons = {
     { orderId: sampleId },
     ({ orderId }) => `The order ${orderId} has no address yet.`,
   ),
+  'moved-despite-hold': withParams({ orderId: sampleId }, ({ orderId }) => `The order ${orderId} is on hold.`),
   'moved-despite-withdrawal': withParams(
     { orderId: sampleId },
     ({ orderId }) => `The order ${orderId} has an open buyer withdrawal.`,

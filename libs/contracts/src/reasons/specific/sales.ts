@@ -142,6 +142,17 @@ export const saleReasons = {
   ),
   'raffle-payment-window-fixed':
     'The time to pay can no longer be shortened: the raffle has opened, and entrants are relying on it.',
+  'sale-resubmitted':
+    'This sale was submitted more than once, so it may have changed since you read it. Review it, and name its version in your approval.',
+  'session-resubmitted':
+    "A session was submitted more than once, so it may have changed since you read it. Review it, and name the activity's revision in your approval.",
+  'other-change-waits':
+    "A colleague's change is waiting for approval. Have it approved or discard it before you propose another.",
+  'draft-has-imports': withParams(
+    { codes: 50, accounts: 120 },
+    ({ codes, accounts }) =>
+      `This sale has ${codes} codes and ${accounts} uploaded accounts that can't be read back. Move its voucher codes to another sale, or delete it with discardImports=true.`,
+  ),
   'sale-changed': withParams(
     { version: 4, seenVersion: 3 },
     ({ version, seenVersion }) =>

@@ -7,7 +7,8 @@ const terms = {
   opensAt,
   closesAt,
   paymentWindowSeconds: 600,
-  limits: { perAccount: 1 },
+  winnersWindowSeconds: 43_200,
+  limits: { unpaidReservations: 3 },
   challenge: 'none',
   recipient: 'address',
 };
@@ -26,14 +27,18 @@ const items = sizes.map((size, index) => ({
   imageUrl: null,
   listPrice: null,
   perAccount: null,
+  productLimit: 1,
 }));
 
-const input = { merchantId, ...terms, items: sizes };
+// Without the bot check, so that readers can try the examples with curl.
+const input = { title, opensAt, closesAt, challenge: 'none', items: sizes };
 const draft = {
   id: saleId,
   state: 'DRAFT',
   version: 1,
-  ...input,
+  merchantId,
+  ...terms,
+  afterDecline: 'retry',
   items,
   submittedBy: null,
   approvedBy: null,
@@ -42,6 +47,7 @@ const draft = {
   armError: null,
   rejectionReason: null,
 };
+const { winnersWindowSeconds: _window, ...withoutQueue } = draft;
 const submitted = { ...draft, state: 'SUBMITTED', version: 2, submittedBy: merchantId, updatedAt: at('08:05:00') };
 const approved = { ...submitted, state: 'APPROVED', version: 3, updatedAt: at('08:20:00') };
 const stock = { remaining: 112, unpaid: 138 };
@@ -49,7 +55,7 @@ const stock = { remaining: 112, unpaid: 138 };
 export const saleExamples: Examples = {
   createSale: [
     { title: 'Queue', request: input, response: draft },
-    { title: 'First come', request: { ...input, firstCome: true }, response: { ...draft, firstCome: true } },
+    { title: 'First come', request: { ...input, firstCome: true }, response: { ...withoutQueue, firstCome: true } },
   ],
   submitSale: { response: { ...submitted, warnings: [] } },
   approveSale: { response: { ...approved, approvedBy: 'grace' } },

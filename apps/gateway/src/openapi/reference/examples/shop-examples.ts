@@ -6,14 +6,17 @@ import {
   itemId,
   order,
   orderDocument,
+  orderedAt,
   orderId,
   pageOf,
+  pair,
   paidAt,
   payBy,
   paymentId,
   price,
   reviewId,
   saleId,
+  shopOrderNumber,
   title,
 } from './story.js';
 
@@ -49,6 +52,23 @@ const voucher = {
 const atTill = at('15:30:00');
 
 export const shopExamples: Examples = {
+  placeShopOrder: {
+    request: {
+      saleId,
+      customer: { id: accountId, ip: '203.0.113.7' },
+      items: [{ skuId: pair.skuId, quantity: 1 }],
+      maxTotal: price,
+    },
+    response: { ...order, shopOrderNumber, state: 'ORDERED', payBy, updatedAt: orderedAt },
+  },
+  confirmShopOrder: { request: { paid: price }, response: { ...order, shopOrderNumber } },
+  releaseShopOrder: { response: { orderNumber: shopOrderNumber, state: 'RELEASED' } },
+  refundShopOrder: {
+    request: { refundId: 'NS-R-771', items: [{ skuId: pair.skuId, quantity: 1 }], units: 'sell' },
+    response: { orderId, paymentId, state: 'RELEASED', money: 'REFUNDED', refunds: [] },
+  },
+  getShopOrder: { response: { ...orderDocument, shopOrderNumber } },
+
   listSoldOrders: { response: pageOf(orderDocument) },
   getStaffOrder: { response: orderDocument },
   listSaleOrders: { response: pageOf({ ...order, accountId }) },

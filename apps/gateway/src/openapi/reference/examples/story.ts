@@ -25,6 +25,7 @@ export const accountId = 'ada@example.com';
 export const saleId = '5Fq';
 export const itemId = '5Fq-1';
 export const orderId = '5Fq.dM3kT8vRzYw1LhQ0c2bXoA';
+export const shopOrderNumber = 'NS-10482';
 export const paymentId = '7b1e4c52-9a0d-4f36-8c71-2d5e6f80a913';
 export const exportId = 'c41d9e07-63b8-4a25-b0f4-8e17a2d95c60';
 export const reviewId = 'f09a7c31-5e42-4d8b-a6c9-13b7d0e4258f';
@@ -114,6 +115,7 @@ export const parameterExamples: Readonly<Record<string, string>> = {
   ItemId: itemId,
   OrderId: orderId,
   ReservationId: orderId,
+  ShopOrderNumber: shopOrderNumber,
   OpenPaymentId: paymentId,
   ExportId: exportId,
   ReviewId: reviewId,

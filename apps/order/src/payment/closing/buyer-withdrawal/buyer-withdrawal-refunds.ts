@@ -85,7 +85,7 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
     return started;
   }
 
-  async credit(tx: Transaction, rid: string, { refundId, items, plainAmount }: OtherRefund): Promise<void> {
+  async credit(tx: Transaction, rid: string, { refundId, items, plainAmount, units }: OtherRefund): Promise<void> {
     const order = (await this.orders.lock(tx, rid))!;
     const declared = (await readOrderLinesOf(tx, order)).declared.filter(({ refundedAtMs }) => refundedAtMs === null);
     if (declared.length === 0) return;
@@ -95,7 +95,7 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
     }
     if (items) await this.creditUnits(tx, order, assignUnits(declared, items), refundId);
     const amount = plainAmount && (await withoutSurplus(tx, order, plainAmount));
-    if (amount) await this.creditAmount(tx, order, amount, refundId);
+    if (amount) await this.creditAmount(tx, order, amount, { refundId, units });
     await this.announcer.changed(tx, [order]);
   }
 
@@ -116,7 +116,8 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
   }
 
   /** Settles the oldest open withdrawal that the amount covers, and then the next. The rest lowers what the oldest one asks for. */
-  private async creditAmount(tx: Transaction, order: OrderRow, amount: number, refundId: string | null): Promise<void> {
+  private async creditAmount(tx: Transaction, order: OrderRow, amount: number, refund: OtherRefund): Promise<void> {
+    const { refundId, units } = refund;
     const owed: { withdrawal: Declared; due: Due }[] = [];
     for (const withdrawal of openOf(order, (await readOrderLinesOf(tx, order)).declared)) {
       const due = await this.dueOf(tx, order, withdrawal);
@@ -130,9 +131,9 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
     const { withdrawal, due } = covered;
     await recordRefund(tx, order, withdrawal, { refundId, credit: due.forItems, isComplete: false });
     const sale = (await this.sales.read(tx, order.saleId))!;
-    const settled = await this.settle(tx, { order, sale }, withdrawal, { ...due, amount: 0 });
+    const settled = await this.settle(tx, { order, sale }, withdrawal, { ...due, amount: 0 }, units);
     if ('ok' in settled) throw new Error(settled.detail);
-    if (amount > due.forItems) await this.creditAmount(tx, order, amount - due.forItems, refundId);
+    if (amount > due.forItems) await this.creditAmount(tx, order, amount - due.forItems, refund);
   }
 }
 

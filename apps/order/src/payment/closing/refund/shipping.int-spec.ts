@@ -72,6 +72,14 @@ const errorsOf = async ({ saleId }: { saleId: string }) =>
 describe('the shipping fee', () => {
   it('is charged once for an order with goods, unless its items reach the threshold', async () => {
     const sale = await saleWith(terms);
+    await at.service.client.request('import-codes', {
+      importId: randomUUID(),
+      chunk: 0,
+      actor: { accountId: sale.merchantId, roles: ['merchant'] },
+      saleId: sale.saleId,
+      itemId: itemsOf(sale, { ticket: 1 })[0]!.itemId,
+      codes: ['first', 'second'],
+    });
     const baskets: Basket[] = [
       { cup: 3, sticker: 1 },
       { cup: 4 },

@@ -18,7 +18,8 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { DropUnits } from '../../../purchase/ending/drop-units.js';
 import { readPayingPayments, type PayingPayment } from '../../../purchase/money/paying-payment.js';
-import { isLive } from '../../../purchase/order/order-lines.js';
+import { goodsWithShop } from '../../../purchase/order/goods-with-shop.js';
+import { isLive, type Move } from '../../../purchase/order/order-lines.js';
 import { readOrderLinesOf } from '../../../purchase/order/order-lines.store.js';
 import type { OrderRow } from '../../../purchase/order/order-row.js';
 import { publicState } from '../../../purchase/order/order-transitions.js';
@@ -78,9 +79,9 @@ export class StartRefund {
   ): Promise<StartedRefund | Refusal> {
     const { order } = found;
     if (part.amount > 0 && (await hasOpenDispute(tx, order))) return disputed(order);
-    const { lines } = await readOrderLinesOf(tx, order);
+    const { lines, moves } = await readOrderLinesOf(tx, order);
     const items = part.items ?? [];
-    if (units === 'sell' && hasGoodsOut(lines.filter(({ itemId, owed }) => quantityOf(items, itemId) > owed)))
+    if (restocksNow(units, moves) && hasGoodsOut(lines.filter(({ itemId, owed }) => quantityOf(items, itemId) > owed)))
       return shipped('units-shipped');
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;
@@ -135,8 +136,8 @@ export class StartRefund {
   private async startWhole(tx: Transaction, found: FoundOrder, units: UnitsChoice): Promise<StartedRefund | Refusal> {
     const { order } = found;
     if (await hasOpenDispute(tx, order)) return disputed(order);
-    const { lines } = await readOrderLinesOf(tx, order);
-    if (units === 'sell' && hasGoodsOut(lines)) return shipped('order-shipped');
+    const { lines, moves } = await readOrderLinesOf(tx, order);
+    if (restocksNow(units, moves) && hasGoodsOut(lines)) return shipped('order-shipped');
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;
     if (units === 'missing') await this.units.dropAll(tx, order.rid);
@@ -210,6 +211,10 @@ function sharesOf(basis: RefundBasis, items: readonly ItemQuantity[], withFee: b
 
 const paymentOf = async (tx: Transaction, order: OrderRow): Promise<PayingPayment | undefined> =>
   (await readPayingPayments(tx, [order])).get(order.rid);
+
+/** For goods that a shop delivers, `sell` leaves the decision to the shop's report of the refund. */
+const restocksNow = (units: UnitsChoice | undefined, moves: readonly Move[]): boolean =>
+  units === 'sell' && goodsWithShop(moves).length === 0;
 
 const hasGoodsOut = (lines: readonly OrderLineView[]): boolean =>
   lines.some(({ kind, out }) => kind === 'goods' && out > 0);

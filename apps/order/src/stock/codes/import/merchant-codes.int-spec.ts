@@ -95,8 +95,9 @@ describe('codes that the released version has stored', () => {
     const orders: Placed[] = [];
     for (const draft of drafts) {
       const sale = await vouchers.sale([], draft);
-      orders.push(await vouchers.paid(sale), await vouchers.paid(sale));
+      orders.push(await vouchers.at.order(sale), await vouchers.at.order(sale));
     }
+    for (const order of orders) await vouchers.pay(order);
     await eventually(async () => {
       const seen = await Promise.all(orders.map((order) => vouchers.seen(order)));
       expect(seen.filter(({ state }) => state === 'RELEASED')).toHaveLength(2);

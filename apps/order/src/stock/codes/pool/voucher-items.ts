@@ -1,5 +1,6 @@
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import QuickLRU from 'quick-lru';
 
 /** Sales are copied once and their items never change, so a cached result stays valid. The limit only bounds memory. */
 const salesKeptMax = 1_000;
@@ -12,7 +13,7 @@ interface Items {
 /** Which items are vouchers, so that their orders need codes, and which have a tax rate. Cached, because every payment asks for it. */
 @Injectable()
 export class VoucherItems {
-  private readonly known = new Map<string, Items>();
+  private readonly known = new QuickLRU<string, Items>({ maxSize: salesKeptMax });
 
   constructor(private readonly database: Database) {}
 
@@ -36,7 +37,6 @@ export class VoucherItems {
     };
     // No items: the sale has not been copied yet.
     if (rows.length === 0) return items;
-    if (this.known.size >= salesKeptMax) this.known.clear();
     this.known.set(saleId, items);
     return items;
   }

@@ -40,9 +40,8 @@ export class UnsoldCodeStore {
   async take(
     tx: Transaction,
     { saleId, itemId, limit }: { saleId: string; itemId: string; limit: number },
-    coversFreeUnits = false,
   ): Promise<(SealedCode & { poolId: number })[]> {
-    const needed = await this.missing.needed(tx, saleId, itemId, coversFreeUnits);
+    const needed = await this.missing.needed(tx, saleId, itemId);
     const free = await this.pools.countFree(tx, saleId, itemId, needed + limit);
     if (free <= needed) return [];
     return tx.query(

@@ -27,11 +27,13 @@ describe('codes that no buyer has', () => {
     const sale = await vouchers.sale(named('r', 5));
     const [had] = await vouchers.fulfilled(await vouchers.paid(sale));
     const open = await vouchers.at.order(sale);
+    expect(await remove(sale)).toEqual({ removed: 0, isDone: true });
+    await vouchers.close(sale);
     expect(await remove(sale)).toEqual({ removed: 3, isDone: true });
     expect(await vouchers.pool(sale)).toMatchObject({ total: 2, free: 1, issued: 1 });
     expect(await vouchers.import(sale, named('r', 5))).toMatchObject({ added: 3, duplicates: 2 });
     expect((await vouchers.seen(open)).state).toBe('ORDERED');
-    const got = await vouchers.fulfilled(await vouchers.paid(sale));
+    const got = await vouchers.fulfilled(await vouchers.pay(open));
     expect(got).not.toEqual([had]);
   });
 
@@ -40,6 +42,7 @@ describe('codes that no buyer has', () => {
     const [had] = await vouchers.fulfilled(await vouchers.paid(ended));
     await vouchers.at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [ended.saleId]);
     const next = await vouchers.sale([], vouchers.draft(ended.merchantId));
+    await vouchers.close(ended);
     expect(await move(ended, next)).toEqual({ moved: 3, isDone: true });
     expect(pools.items.get(itemOf(ended))?.free).toEqual([]);
     expect([await vouchers.pool(ended), await vouchers.pool(next)]).toMatchObject([
@@ -83,6 +86,7 @@ describe('codes that no buyer has', () => {
     const cards = ['a', 'b'].map((name) => ({ code: `${name} PIN card`, pin: '4711' }));
     const ended = await vouchers.sale(cards);
     const next = await vouchers.sale([], vouchers.draft(ended.merchantId));
+    await vouchers.close(ended);
     await move(ended, next);
     expect(
       await vouchers.import(
@@ -112,7 +116,13 @@ describe('codes that no buyer has', () => {
     await vouchers.import(ended, named('s', 8));
     await vouchers.fulfilled(await vouchers.paid(ended));
     const items = later.items.map((item) => ({ ...item, skuId: draft.items[0]!.skuId }));
-    const next = await vouchers.at.sale({ ...later, merchantId: draft.merchantId, items, activity });
+    const next = await vouchers.at.sale({
+      ...later,
+      merchantId: draft.merchantId,
+      items,
+      activity,
+      leftoversFrom: ended.saleId,
+    });
     const { database } = vouchers.at;
     await database.query('UPDATE sale SET armed = true WHERE activity_id = $1', [activity.id]);
     await database.query('UPDATE sale SET closes_at_ms = opens_at_ms + 1, stock_freed = true WHERE sale_id = $1', [
@@ -131,7 +141,7 @@ describe('codes that no buyer has', () => {
     const [first, second, next] = drafts as [CodeSale, CodeSale, CodeSale];
     for (const draft of [first, second]) {
       await vouchers.importOld(draft, ['twice']);
-      await vouchers.at.sale({ ...draft });
+      await vouchers.close(await vouchers.at.sale({ ...draft }));
     }
     expect(await move(first, next)).toMatchObject({ moved: 0 });
     expect(await move(second, next)).toMatchObject({ moved: 1 });
@@ -139,14 +149,13 @@ describe('codes that no buyer has', () => {
   });
 });
 
-describe('a sale that needs a code for every unit', () => {
+describe('a sale that is open', () => {
   /** One unit is on sale, and one comes in a later wave. */
   async function withWave(codes: number) {
     const draft = vouchers.draft();
     const waves = [0, 300_000].map((afterMs) => ({ afterMs, units: 1 }));
     const sale = await vouchers.at.sale({
       ...draft,
-      needsAllCodes: true,
       items: [{ ...draft.items[0]!, quota: 2, waves }],
     });
     await vouchers.at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [sale.saleId]);

@@ -2,7 +2,6 @@ import { codesWithPin, merchantOf, type ResponseOf, type RequestOf, type Importe
 import { Answers, createLogger, Database, errorText, type Transaction } from '@floodgate/platform';
 import { Controller, Injectable } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
-import { readRunningWaitlist } from '../../sale/waitlist.js';
 import { AddCodes } from '../import/add-codes.js';
 import { CodeCipher, type SealedCode } from '../pool/code-cipher.js';
 import { CodeDispenser } from '../pool/code-dispenser.js';
@@ -72,9 +71,7 @@ export class UnsoldCodes {
   async move(request: RequestOf<'move-codes'>): Promise<ResponseOf<'move-codes'>> {
     const { actor, from, to } = request;
     const { taken, moved } = await this.database.transaction(async (tx) => {
-      // Anyone who is waiting can still switch to a free unit, and would pay for a voucher without a code.
-      const isAwaited = (await readRunningWaitlist(tx, from.saleId))?.hasEntries;
-      const codes = await this.unsold.take(tx, { ...from, limit: movedMax }, isAwaited);
+      const codes = await this.unsold.take(tx, { ...from, limit: movedMax });
       const added = await this.target.add(tx, to, merchantOf(actor), codes);
       await this.note(tx, request, 'move-codes', from.itemId, { from: from.saleId, to, firstPart: added });
       return { taken: codes.length, moved: added };

@@ -1,0 +1,71 @@
+import type { SaleView } from '@floodgate/contracts';
+import { callOf } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { merchant, PromotionFixture } from '../support/promotion-fixture.js';
+
+const pounds = (amount: number) => ({ amount, currency: 'GBP' });
+const mug = { skuId: 'mug', title: 'Mug', kind: 'goods' as const, price: pounds(900), quota: 50 };
+const cup = { ...mug, skuId: 'cup', title: 'Cup' };
+const dinner = { ...mug, skuId: 'dinner', title: 'Dinner', kind: 'voucher' as const };
+const size = (value: string) => ({
+  ...mug,
+  skuId: value,
+  title: `Runner ${value}`,
+  product: 'Runner',
+  options: [{ name: 'Size', value }],
+});
+const limits = { unpaidReservations: 3 };
+
+let at: PromotionFixture;
+beforeAll(async () => {
+  at = await PromotionFixture.start();
+  const body = { currency: 'GBP', taxRate: 20, shipping: { fee: pounds(400) } };
+  expect(await at.client.request('saveSaleDefaults', callOf({ actor: merchant, body }))).toMatchObject({ ok: true });
+});
+afterAll(() => at?.service.stop());
+
+async function patched(draft: Parameters<PromotionFixture['draft']>[0], patch: object): Promise<SaleView> {
+  const { id: saleId } = await at.draft(draft);
+  const response = await at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value;
+}
+
+it('an added item gets the default tax rate and limit, and the others keep theirs', async () => {
+  const draft = { limits, items: [{ ...mug, taxRate: 5, perAccount: null }] };
+  expect((await patched(draft, { items: [mug, cup] })).items).toMatchObject([
+    { taxRate: 5, perAccount: null },
+    { taxRate: 20, perAccount: 1 },
+  ]);
+});
+
+it('an added item gets no default that the patch or the draft has declined', async () => {
+  const declined = await patched({ limits, items: [mug] }, { items: [{ ...cup, taxRate: null, perAccount: null }] });
+  expect([declined.items[0]!.taxRate, declined.items[0]!.perAccount]).toEqual([undefined, null]);
+  const unlimited = await patched({ limits: {}, items: [mug] }, { items: [cup] });
+  expect(unlimited.items).toMatchObject([{ taxRate: 20, perAccount: null }]);
+});
+
+it('an added variant follows its product', async () => {
+  const own = { taxRate: 5, productLimit: 2 };
+  const sale = await patched({ limits, items: [{ ...size('42'), ...own }] }, { items: [size('42'), size('43')] });
+  expect(sale.items).toMatchObject([own, own]);
+});
+
+it('the first shipping fee asks for an address, unless the patch says otherwise or the shop takes the payment', async () => {
+  const draft = { shipping: null, recipient: 'none' } as const;
+  const shipping = { fee: pounds(500) };
+  const sales = [
+    await patched(draft, { shipping }),
+    await patched(draft, { shipping, recipient: 'none' }),
+    await patched({ ...draft, payment: 'shop' }, { shipping }),
+  ];
+  expect(sales.map(({ recipient }) => recipient)).toEqual(['address', 'none', 'none']);
+});
+
+it('the first goods of a voucher sale get the default delivery terms', async () => {
+  expect(await patched({ items: [dinner] }, { items: [dinner, mug] })).toMatchObject({
+    recipient: 'address',
+    shipping: { fee: pounds(400) },
+  });
+});

@@ -1,0 +1,27 @@
+import { detect } from 'jschardet';
+
+/**
+ * The encodings that are guessed, as the detector and TextDecoder name them. Big5 and Windows-1250 have to be chosen by
+ * hand: with them in this list, a GBK file headed `订单号,运单号` and a French price list were both misread.
+ */
+const labels: Readonly<Record<string, string>> = {
+  ascii: 'utf-8',
+  'utf-8': 'utf-8',
+  'utf-8-sig': 'utf-8',
+  'utf-16': 'utf-16le',
+  'utf-16-le': 'utf-16le',
+  'utf-16-be': 'utf-16be',
+  'windows-1252': 'windows-1252',
+  'windows-1251': 'windows-1251',
+  gb18030: 'gb18030',
+  cp932: 'shift_jis',
+};
+
+/**
+ * Guesses the encoding of a text file, for the console and the CLI. The gateway doesn't guess, because loading the
+ * detector blocks the event loop for 0.2 s and takes 60 MB.
+ */
+export function guessEncoding(bytes: Uint8Array): string {
+  const { encoding } = detect(bytes, { detectEncodings: Object.keys(labels) });
+  return labels[encoding?.toLowerCase() ?? ''] ?? 'utf-8';
+}

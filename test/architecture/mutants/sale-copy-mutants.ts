@@ -1,0 +1,121 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+const sale = 'apps/promotion/src/sale';
+const stockTest = `${sale}/selling/shared-stock.int-spec.ts`;
+const lossTest = `${sale}/draft/unnamed-losses.int-spec.ts`;
+
+/** Copying, editing and approving a sale never sells a unit twice, publishes an unseen price, or loses what nobody named. */
+export const saleCopyMutants: readonly Mutant[] = [
+  {
+    name: 'draft-sells-the-stock-of-its-copy',
+    guard: 'a draft whose stock has gone to its copy is never armed',
+    file: 'apps/promotion/src/sale/arming/arm.job.ts',
+    find: 'if (givenAway) return givenAway;',
+    replace: '',
+    test: { path: 'apps/promotion/src/sale/selling/shared-stock.int-spec.ts', name: 'has gone to its copy' },
+  },
+  {
+    name: 'second-copy-sells-the-same-units',
+    guard: 'units that one copy has taken are not free for another',
+    file: `${sale}/units/shared-stock.ts`,
+    find: 'add(skuId, -units);',
+    replace: 'add(skuId, 0 * units);',
+    test: { path: stockTest, name: 'only one of several copies' },
+  },
+  {
+    name: 'copies-take-units-at-once',
+    guard: 'copies take from a stock one after the other',
+    file: `${sale}/units/stock-holders.store.ts`,
+    find: 'pg_advisory_xact_lock(',
+    replace: 'pg_advisory_xact_lock_shared(',
+    test: { path: stockTest, name: 'only one of several copies' },
+  },
+  {
+    name: 'copy-of-a-copy-has-its-own-stock',
+    guard: "a copy of a copy shares the first sale's stock",
+    file: `${sale}/units/shared-stock.ts`,
+    find: 'original.stockOf ?? original.id',
+    replace: 'original.id',
+    test: { path: stockTest, name: 'a copy of a copy' },
+  },
+  {
+    name: 'plain-copy-offers-sold-units',
+    guard: 'a copy of an armed sale says which stock it means',
+    file: `${sale}/draft/copy.controller.ts`,
+    find: 'units === undefined && original.isCopied',
+    replace: 'units === undefined && !original.id',
+    test: { path: stockTest, name: 'must say which stock' },
+  },
+  {
+    name: 'copy-drops-exclusions',
+    guard: 'a copy keeps the exclusions by default',
+    file: `${sale}/draft/kept-exclusions.ts`,
+    find: 'isWanted === false',
+    replace: '!isWanted',
+    test: { path: `${sale}/draft/kept-exclusions.int-spec.ts`, name: 'a copy keeps the exclusions' },
+  },
+  {
+    name: 'outage-drops-the-exclusions',
+    guard: 'no copy is made while its exclusions are unavailable',
+    file: `${sale}/draft/kept-exclusions.ts`,
+    find: 'missing ? accept(missing.sales.length > 0) : notCopied(fromSaleId)',
+    replace: 'accept(Boolean(missing?.sales.length))',
+    test: { path: `${sale}/draft/kept-exclusions.int-spec.ts`, name: 'no copy or session is stored' },
+  },
+  {
+    name: 'list-of-ids-excludes-nobody',
+    guard: 'a value that may list several IDs is refused',
+    file: 'libs/contracts/src/people/pasted-accounts.ts',
+    find: 'if (mayListIds(text)) return null;',
+    replace: 'if (mayListIds(text)) return [value];',
+    test: { path: 'libs/contracts/src/people/pasted-accounts.spec.ts', name: 'one ID or several' },
+  },
+  {
+    name: 'unseen-price-is-approved',
+    guard: 'the approval of a resubmitted sale names its version',
+    file: `${sale}/sale-transitions.ts`,
+    find: 'submissions > 1',
+    replace: 'submissions > 2',
+    test: { path: `${sale}/resubmission.int-spec.ts`, name: 'a resubmitted sale' },
+  },
+  {
+    name: 'unseen-session-is-approved',
+    guard: 'the approval of a resubmitted session names the revision',
+    file: 'apps/promotion/src/activity/validate-sessions.ts',
+    find: 'sales.some(isResubmitted)',
+    replace: 'sales.every(isResubmitted)',
+    test: { path: `${sale}/resubmission.int-spec.ts`, name: 'a resubmitted session' },
+  },
+  {
+    name: 'patch-drops-other-limits',
+    guard: 'a patch keeps the limits and item fields that it leaves out',
+    file: `${sale}/draft/complete-patch.ts`,
+    find: '{ ...stored, ...fields }',
+    replace: '{ ...fields }',
+    test: { path: lossTest, name: 'keeps what it leaves out' },
+  },
+  {
+    name: 'proposal-drops-waiting-changes',
+    guard: "a second proposal keeps the first one's other changes",
+    file: `${sale}/change/change-sale.ts`,
+    find: 'if (kept.length === 0) return accept(next);',
+    replace: 'if (kept.length >= 0) return accept(next);',
+    test: { path: lossTest, name: 'a second proposal' },
+  },
+  {
+    name: 'patch-removes-imports',
+    guard: 'a patch removes imported codes only on request',
+    file: `${sale}/change/sale-editor.ts`,
+    find: '!request.discardImports',
+    replace: 'request.discardImports === false',
+    test: { path: lossTest, name: 'imports are only removed' },
+  },
+  {
+    name: 'deleted-draft-loses-codes',
+    guard: 'a draft is deleted with its codes only on request',
+    file: `${sale}/draft/lost-data.ts`,
+    find: 'codes + accounts === 0',
+    replace: 'codes + accounts >= 0',
+    test: { path: lossTest, name: 'imports are only removed' },
+  },
+];
