@@ -59,6 +59,10 @@ export const intendedBreaks: readonly IntendedBreak[] = [
     http: [/\/rights\/\* may now be "(place-orders|read-figures)"$/],
   },
   {
+    gain: 'A nightly job can publish and steer sales with a key, so nobody has to hand out a signing secret.',
+    http: [/\/rights\/\* may now be "publish-sales"$/],
+  },
+  {
     gain: 'The health verdict turns bad whenever buyers are harmed, and says so if it knows no cause.',
     http: [/^GET \/v1\/admin\/health: answer 200: \/causes\/\*\/code may now be "[\w-]+"$/],
   },

@@ -2525,10 +2525,10 @@ export interface components {
             after: number;
         };
         /**
-         * @description Each operation lists the rights that permit it in `x-rights`.
+         * @description Each operation lists the rights that permit it in `x-rights`. `publish-sales` is valid only while the merchant can self-publish (`allowSelfPublishing`), which is checked at every call.
          * @enum {string}
          */
-        KeyRight: "place-orders" | "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales" | "read-figures";
+        KeyRight: "place-orders" | "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales" | "publish-sales" | "read-figures";
         ApiKeyInput: {
             /** @description A name for the server or till that uses the key. */
             name: string;

@@ -330,9 +330,9 @@ export const rightsMutants: readonly Mutant[] = [
   },
   {
     name: 'key-publishes-alone',
-    guard: 'a key always needs a second person',
+    guard: 'a key without the right to publish needs a second person',
     file: 'apps/promotion/src/sale/self-publisher.store.ts',
-    find: 'actor.key || ',
+    find: 'onlyPrepares || ',
     replace: '',
     test: { path: 'apps/promotion/src/staff/self-publishing.int-spec.ts', name: 'has keys that only prepare' },
   },

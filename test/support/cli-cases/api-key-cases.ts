@@ -17,7 +17,7 @@ export function apiKeyCases(stage: () => Pick<RecordsStage, 'ended'>): Record<st
       key = { id: out.split(' ', 1)[0]!, secret: /shown only now: (\S+)/.exec(out)![1]! };
       await ended(0, 'events', withKey());
       expect((await ended(1, 'sale list', withKey())).err).toMatch(
-        /needs the manage-sales or read-figures permission\. \(request/,
+        /needs the manage-sales or publish-sales or read-figures permission\. \(request/,
       );
     },
     'keys list': async () => {

@@ -20,6 +20,7 @@ export const useApiKeyTexts = textsOf({
       'hand-over': 'Hand over and redeem',
       ship: 'Ship',
       'manage-sales': 'Manage sales',
+      'publish-sales': 'Publish sales',
       'read-figures': 'Read sales figures',
     },
     rightHints: {
@@ -29,6 +30,8 @@ export const useApiKeyTexts = textsOf({
       'hand-over': 'For tills: look up orders, confirm pickups and redeem vouchers.',
       ship: 'For warehouses: ship and export orders. Includes names and addresses.',
       'manage-sales': 'Create, edit and submit sales, with their codes, audiences and exclusions.',
+      'publish-sales':
+        'For scheduled jobs: publish, change, restock and pause sales without approval. Works only while you have self-publishing, and can’t cancel a sale.',
       'read-figures': 'For dashboards: units, revenue and demand. Read-only, without names or addresses.',
     },
     noRight: 'Choose at least one permission.',
@@ -70,6 +73,7 @@ export const useApiKeyTexts = textsOf({
       'hand-over': '交付与核销',
       ship: '发货',
       'manage-sales': '管理活动',
+      'publish-sales': '发布活动',
       'read-figures': '读取销售数据',
     },
     rightHints: {
@@ -79,6 +83,7 @@ export const useApiKeyTexts = textsOf({
       'hand-over': '适用于收银机：查找订单、交付商品、核销券码。',
       ship: '适用于仓库：包裹和订单文件。包含姓名和地址。',
       'manage-sales': '创建、编辑和提交活动及其券码、受众和排除名单。',
+      'publish-sales': '适用于定时任务：无需审批即可发布、修改、补货和暂停活动。仅在您可自行发布时有效，不能取消活动。',
       'read-figures': '适用于数据看板：销量、销售额和需求。只读，不含姓名和地址。',
     },
     noRight: '请至少选择一项权限。',

@@ -3,6 +3,7 @@ import {
   actorFor,
   because,
   hash32,
+  publishingRight,
   refuse,
   type Actor,
   type Refusal,
@@ -214,6 +215,7 @@ export class Admission {
     // Public operations and the log of refusals need only the account.
     request.actor = actor ?? { ...identity, roles: [] };
     if (actor?.shopMerchantIds) return this.shops.refusalFor(actor.shopMerchantIds, request);
+    if (actor?.key?.rights.includes(publishingRight)) return this.callers.confirmPublishing(request);
     if (actor || roles.length === 0) return null;
     if (!identity.key) return refuse('FORBIDDEN', this.callers.whyForbidden(request, roles));
     const cause = rights.length > 0 ? because('key-needs-right', { rights }) : 'person-needed';

@@ -8,6 +8,7 @@ import {
   withoutStaffRoles,
   type Actor,
   type Cause,
+  type Refusal,
 } from '@floodgate/contracts';
 import { StaffHosts } from './console-host.js';
 import type { Incoming } from '../http/incoming.js';
@@ -47,6 +48,14 @@ export class Callers {
       : this.tokens.verify(token, Date.now());
     if (!this.hosts.isMerchantHost(request)) return identity;
     return identity instanceof Promise ? identity.then(asMerchant) : asMerchant(identity);
+  }
+
+  /** Takes the right to publish from the request's key if it isn't valid now. @returns the refusal, if any */
+  async confirmPublishing(request: Incoming): Promise<Refusal | null> {
+    const confirmed = await this.keys.confirmPublishing(request.actor);
+    if (!confirmed.ok) return confirmed;
+    request.actor = confirmed.value;
+    return null;
   }
 
   /** What to tell a caller whose token or key was refused. */

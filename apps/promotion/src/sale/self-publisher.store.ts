@@ -1,4 +1,4 @@
-import { hasRight, merchantOf, type Actor, type View } from '@floodgate/contracts';
+import { hasRight, merchantOf, publishingRight, type Actor, type View } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -19,10 +19,11 @@ export class SelfPublisherStore {
 
   /**
    * Adds whether the actor needs a second person. Nothing is cached, so a permission that was taken back ends with the next request.
-   * A key always needs one: it was made to prepare sales, and must not gain the power to set prices or to refund all buyers.
+   * A key without the right to publish always needs one: it was made to prepare sales, and must not gain the power to set prices.
    */
   async check(actor: Actor): Promise<CheckedActor> {
-    if (actor.key || !hasRight(actor, 'sell')) return actor;
+    const onlyPrepares = actor.key && !actor.key.rights.includes(publishingRight);
+    if (onlyPrepares || !hasRight(actor, 'sell')) return actor;
     const rows = await this.database.query('SELECT 1 FROM self_publisher WHERE merchant_id = $1', [merchantOf(actor)]);
     return { ...actor, publishesAlone: rows.length > 0 };
   }

@@ -119,6 +119,13 @@ describe('a merchant who publishes alone', () => {
     expect((await actionsAbout(id)).at(-1)).toBe(`${merchantId} change-alone`);
   });
 
+  it('has keys that publish and change prices by themselves, and the audit log names the key', async () => {
+    const job: Actor = { ...key, key: { rights: ['publish-sales'], createdBy: merchantId } };
+    const sale = valueOf(await at.move((await at.draft(later())).id, 'publish', job));
+    expect(valueOf(await setPrice(sale, 7, job)).items[0]!.price.amount).toBe(7);
+    expect((await actionsAbout(sale.id)).slice(1)).toEqual(['key-1 publish', 'key-1 change-alone']);
+  });
+
   it("decides nothing about another merchant's sale, also with a role that approves it", async () => {
     await allow('merchant-2');
     const other: Actor = { accountId: 'merchant-2', roles: ['merchant', 'auditor'] };

@@ -6,9 +6,13 @@ export const keyRights = [
   'hand-over',
   'ship',
   'manage-sales',
+  'publish-sales',
   'read-figures',
 ] as const;
 export type KeyRight = (typeof keyRights)[number];
+
+/** The right that is valid only while the key's merchant may publish without a second person. */
+export const publishingRight: KeyRight = 'publish-sales';
 
 /** Every key begins with this, so that people and secret scanners recognise it. */
 export const apiKeyPrefix = 'fgk_';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ActiveKey, Actor } from '@floodgate/contracts';
+import { accept, publishingRight, refuse, type ActiveKey, type Actor, type Outcome } from '@floodgate/contracts';
 import QuickLRU from 'quick-lru';
 import { isRefusal, Services, NoResponseError } from '../../services.js';
 import type { Identity } from '../jwt.js';
@@ -44,6 +44,19 @@ export class ApiKeyVerifier {
     let hash = this.orderingHashes.get(secret);
     if (hash === undefined) this.orderingHashes.set(secret, (hash = hashOf(secret)));
     return this.orderingKeys.verify(hash);
+  }
+
+  /**
+   * The actor of a key, without the right to publish unless its merchant may self-publish. Nothing is cached, so a revoked permission
+   * ends with the next call, in every service. Refuses with `FORBIDDEN` if no other right of the key permits the operation.
+   */
+  async confirmPublishing(actor: Actor): Promise<Outcome<Actor>> {
+    const isAllowed = await this.services.request('check-self-publishing', { actor });
+    if (!isAllowed.ok) return isAllowed;
+    if (isAllowed.value) return accept(actor);
+    const rights = actor.key!.rights.filter((right) => right !== publishingRight);
+    if (rights.length === 0) return refuse('FORBIDDEN', 'key-needs-self-publishing');
+    return accept({ ...actor, key: { ...actor.key!, rights } });
   }
 
   /** Makes the next request with this key ask promotion again. */

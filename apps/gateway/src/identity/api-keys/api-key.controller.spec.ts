@@ -90,6 +90,25 @@ it.each([...keyRights, 'of-a-later-release'])(
   },
 );
 
+it('the right to publish ends with the next call once its merchant may no longer self-publish', async () => {
+  const key = keyWith('publish-sales');
+  gateway.client.on('check-self-publishing', () => accept(true));
+  const permitted = Object.keys((await callOperation(gateway.app, 'getMe', key)).json.operations);
+  expect(permitted).toEqual(expect.arrayContaining(['publishSale', 'updateSale', 'changeStock', 'pauseSale']));
+  gateway.client.on('check-self-publishing', () => accept(false));
+  for (const id of permitted) {
+    const { status, json } = await callOperation(gateway.app, id, key);
+    expect([id, status, json.reason]).toEqual([id, 403, 'key-needs-self-publishing']);
+  }
+  const { json } = await callOperation(gateway.app, 'getMe', keyWith('manage-sales', 'publish-sales'));
+  expect(json.operations).toHaveProperty('updateSale');
+  expect(json.operations).not.toHaveProperty('pauseSale');
+});
+
+it('no key can end or cancel a sale', () => {
+  expect(['closeSale', 'withdrawSale'].map((id) => operations.get(id)!.rights)).toEqual([[], []]);
+});
+
 it('a key for figures can only read', () => {
   const permitted = [...operations.values()].filter(({ rights }) => rights.includes('read-figures'));
   expect(new Set(permitted.map(({ method }) => method.toUpperCase()))).toEqual(new Set(['GET']));

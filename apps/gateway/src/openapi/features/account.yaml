@@ -9,7 +9,7 @@ paths:
       summary: Get the current account
       description: Works for every role. Use it to decide which actions to show.
       x-roles: [buyer, merchant, approver, operator, auditor, support]
-      x-rights: [place-orders, read-orders, report-money, hand-over, ship, manage-sales, read-figures]
+      x-rights: [place-orders, read-orders, report-money, hand-over, ship, manage-sales, publish-sales, read-figures]
       responses:
         '200':
           description: The caller.

@@ -23,7 +23,7 @@ paths:
         `STOCK_OUT` and the later one's `STOCK_IN`, with the same operation ID, and the audit log of each names the
         other. Vouchers without a code stay.
       x-roles: [merchant]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/CreationKey' }]
       requestBody:
         required: true
@@ -43,7 +43,7 @@ paths:
       x-forward: { to: promotion }
       summary: Get an activity with its sessions
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters: [{ $ref: '#/components/parameters/ActivityId' }]
       responses:
         '200':
@@ -105,6 +105,7 @@ paths:
       summary: Publish all sessions of an activity that are not approved yet, or none
       description: Works like `publishSale` on all draft, submitted and rejected sessions.
       x-roles: [merchant]
+      x-rights: [publish-sales]
       parameters:
         - { $ref: '#/components/parameters/ActivityId' }
         - { $ref: '#/components/parameters/SeenRevision' }

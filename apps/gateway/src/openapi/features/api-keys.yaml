@@ -74,8 +74,8 @@ components:
   schemas:
     KeyRight:
       type: string
-      enum: [place-orders, read-orders, report-money, hand-over, ship, manage-sales, read-figures]
-      description: Each operation lists the rights that permit it in `x-rights`.
+      enum: [place-orders, read-orders, report-money, hand-over, ship, manage-sales, publish-sales, read-figures]
+      description: Each operation lists the rights that permit it in `x-rights`. `publish-sales` is valid only while the merchant can self-publish (`allowSelfPublishing`), which is checked at every call.
     ApiKeyInput:
       type: object
       required: [name, rights]
@@ -88,7 +88,7 @@ components:
             x-text: line,
             description: A name for the server or till that uses the key.,
           }
-        rights: { type: array, minItems: 1, maxItems: 7, items: { $ref: '#/components/schemas/KeyRight' } }
+        rights: { type: array, minItems: 1, maxItems: 8, items: { $ref: '#/components/schemas/KeyRight' } }
         expiresAt:
           oneOf: [{ $ref: 'common.yaml#/components/schemas/TimestampInput' }, { type: 'null' }]
           description: By default, the key is valid until it is revoked.

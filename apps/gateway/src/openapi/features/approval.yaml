@@ -85,7 +85,7 @@ paths:
       summary: Run a sale's preflight checks
       description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the `installation` check.
       x-roles: [merchant, approver, operator, auditor]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
         - { $ref: '#/components/parameters/ExpectedVisitors' }

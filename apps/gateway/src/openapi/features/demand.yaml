@@ -30,6 +30,7 @@ paths:
         A dry run makes the same checks and returns a `preview`, without changing anything or using up the key. It briefly locks the
         sale's stock, so do not poll it.
       x-roles: [merchant, operator]
+      x-rights: [publish-sales]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
         - { $ref: 'common.yaml#/components/parameters/DryRun' }

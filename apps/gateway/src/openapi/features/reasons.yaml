@@ -208,6 +208,7 @@ components:
         key-made-other: [kind]
         key-name-taken: []
         key-needs-right: [rights]
+        key-needs-self-publishing: []
         key-not-found: []
         key-not-of-member: [id]
         key-reused: []

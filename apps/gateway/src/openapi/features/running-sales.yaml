@@ -42,6 +42,7 @@ paths:
       summary: Pause a sale
       description: Takes effect at all gateways within a second. An operator can also pause a sale that its merchant has paused, after which only operators can resume it.
       x-roles: [merchant, operator]
+      x-rights: [publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -56,6 +57,7 @@ paths:
       summary: Resume a paused sale
       description: Takes effect at all gateways within a second. The merchant gets 403 unless `pausedBy` is `merchant`.
       x-roles: [merchant, operator]
+      x-rights: [publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -109,6 +111,7 @@ paths:
         Merchants can add units to their own sales, at the approved price and without another approval. They get 403 for
         removing units. The audit log records each change, with its author and reason.
       x-roles: [merchant, operator]
+      x-rights: [publish-sales]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
         - { $ref: 'common.yaml#/components/parameters/ItemId' }

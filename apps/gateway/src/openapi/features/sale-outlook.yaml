@@ -27,7 +27,7 @@ paths:
       summary: List a sale's fields that are locked or need approval
       description: Use this to build an edit form. `updateSale` can still reject other fields because of their values, such as a time that is too soon.
       x-roles: [merchant]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -42,7 +42,7 @@ paths:
       summary: Get a sale's remaining units
       description: Shows what would remain if the sale ended now, which `copySale` can use as quotas. Returns 404 for a purged sale.
       x-roles: [merchant, operator]
-      x-rights: [manage-sales, read-figures]
+      x-rights: [manage-sales, publish-sales, read-figures]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':

@@ -9,7 +9,7 @@ paths:
       x-forward: { to: promotion }
       summary: List sales as staff, or your own as a merchant
       x-roles: [merchant, approver, operator, auditor, support]
-      x-rights: [manage-sales, read-figures]
+      x-rights: [manage-sales, publish-sales, read-figures]
       parameters:
         - { $ref: '#/components/parameters/SaleStateFilter' }
         - { $ref: 'common.yaml#/components/parameters/MerchantIdFilter' }
@@ -28,7 +28,7 @@ paths:
       summary: Create a draft sale
       description: You can send a sale exactly as the API returned it, because read-only fields are ignored. See `docs/build/sales.md#make-a-sale`.
       x-roles: [merchant]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/CreationKey' }]
       requestBody:
         required: true
@@ -54,7 +54,7 @@ paths:
       summary: Get a sale as staff
       description: Here and in every other admin operation, merchants get 404 for another merchant's sale.
       x-roles: [merchant, approver, operator, auditor, support]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -70,8 +70,8 @@ paths:
 
         Once a sale is approved, changes to text, pictures and the closing time apply immediately, as do additions to
         the audience. Other changes either wait for approval in `proposal` or aren't allowed: see
-        `docs/reference/sale-changes.md`. A `closesAt` sent with a new `opensAt` waits too. People whose merchant can
-        self-publish (`allowSelfPublishing`) need no approval. A change that comes too late returns 409, with the
+        `docs/reference/sale-changes.md`. A `closesAt` sent with a new `opensAt` waits too. If the merchant can
+        self-publish (`allowSelfPublishing`), its people and its keys with `publish-sales` need no approval. A change that comes too late returns 409, with the
         deadline in `detail`.
 
         Items are matched by SKU, so an item keeps its ID and codes if you reorder it, or remove it and add it back. The
@@ -81,7 +81,7 @@ paths:
         their next poll, which takes from a few seconds in a quiet, open sale to just over two minutes before a drop.
         See `docs/build/waiting-room.md`.
       x-roles: [merchant]
-      x-rights: [manage-sales]
+      x-rights: [manage-sales, publish-sales]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
         - { $ref: 'common.yaml#/components/parameters/DryRun' }

@@ -25,7 +25,8 @@ paths:
       summary: Allow a merchant to publish without approval
       description: |-
         Every person who works for this merchant can then publish, change, end and cancel its sales, and draw a raffle
-        without its beacon. Its API keys cannot. It is safe to retry. See `docs/operate/publish-alone.md`.
+        without its beacon. Its API keys with `publish-sales` can publish and change sales, but not end or cancel them.
+        It is safe to retry. See `docs/operate/publish-alone.md`.
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/SelfPublisherId' }]
       responses:
@@ -61,6 +62,7 @@ paths:
         Combines `submitSale` and `approveSale` for a draft or submitted sale, and returns the same `warnings`. Returns
         403 unless an operator has called `allowSelfPublishing` for the merchant.
       x-roles: [merchant]
+      x-rights: [publish-sales]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
         - { $ref: 'common.yaml#/components/parameters/SeenVersion' }

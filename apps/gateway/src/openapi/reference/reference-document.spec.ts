@@ -60,7 +60,7 @@ describe('the reference at /docs', () => {
     );
     const isForShops = ({ tags, 'x-rights': rights = [] }: ReferenceOperation) =>
       tags.includes('Events, webhooks and keys') ||
-      rights.some((right) => right !== 'manage-sales' && right !== 'read-figures');
+      rights.some((right) => !['manage-sales', 'publish-sales', 'read-figures'].includes(right));
     const covered = nodes.filter((node) => forBuyers.has(node.operationId) || isForShops(node));
     expect(covered.map(({ operationId }) => operationId)).toEqual(expect.arrayContaining(['getOrder', 'reportMoney']));
 

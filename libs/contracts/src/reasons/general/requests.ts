@@ -144,6 +144,8 @@ export const requestReasons = {
     { roles: ['operator'] as readonly string[] },
     ({ roles }) => `This requires the ${roles.join(' or ')} role.`,
   ),
+  'key-needs-self-publishing':
+    "This API key's publish-sales permission works only while its merchant has self-publishing. Ask an operator to enable it.",
   'key-needs-right': withParams(
     { rights: ['read-orders'] as readonly string[] },
     ({ rights }) => `This API key needs the ${rights.join(' or ')} permission.`,
