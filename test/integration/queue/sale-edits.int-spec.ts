@@ -163,7 +163,7 @@ const rows: Record<TermName, 'fixed' | [Row, ...Row[]]> = {
     ],
   ],
   'items.kind': 'fixed',
-  'items.skuId': 'fixed',
+  'items.skuId': [[{ item: { skuId: 'OTHER', number: 3 } }, { ann: 'unavailable' }]],
 };
 
 it.each(namesOf(allTerms))(
@@ -205,6 +205,22 @@ it.each([true, false])('a waiting cart follows when an item gets extra: %s, and 
   await queue.open(id);
   await queue.settle(id);
   expect((await queue.winners(id)).includes('cat')).toBe(!extra);
+});
+
+it('a cart wins its other items after one of them is dropped', async () => {
+  const id = await announce();
+  expect(await queue.put(id, 'cat', [1, 1], { allowPartial: true })).toBe('ok');
+  const { title } = sales.get(id)!.items[0]!;
+  await edit(id, { item: { skuId: 'OTHER', number: 3 } });
+  expect((await queue.entry(id, 'cat'))!.changes).toEqual([
+    { kind: 'unavailable', itemId: `${id}-1`, title, units: 0 },
+  ]);
+  await arm(id);
+  await queue.open(id);
+  await queue.settle(id);
+  expect((await queue.winners(id)).toSorted()).toEqual(['bob', 'cat']);
+  expect((await queue.entry(id, 'cat'))!.orderedItems).toEqual([{ itemId: `${id}-2`, quantity: 1 }]);
+  expect(await findingsOf(await exportOf(at.database, id))).toBe('');
 });
 
 it('several changes are one email, stay up to date, and mean nothing to later buyers', async () => {

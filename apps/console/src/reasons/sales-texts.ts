@@ -94,8 +94,8 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
       : ['One of these settings is locked for this sale.', '其中一项设置在此活动中已不能修改。'];
   },
   'variants-fixed': ({ skuId }) => [
-    `${skuId} belongs to a product with a purchase limit, so variants can’t be added or removed after approval. To rename the product, rename all its variants.`,
-    `${skuId} 所属商品设有限购，审批后不能增减规格。如需改名，请同时修改所有规格。`,
+    `${skuId} belongs to a product with a purchase limit, so items can’t move into or out of it after approval. To rename the product, rename all its variants.`,
+    `${skuId} 所属商品设有限购，审批后不能将规格移入或移出。如需改名，请同时修改所有规格。`,
   ],
   'variant-limits-would-differ': ({ skuId }) => [
     `${skuId} must have the same limit as the product’s other variants.`,

@@ -47,6 +47,8 @@ export interface FieldChange {
   skuId?: string;
   from?: {} | null;
   to?: {} | null;
+  /** An item that joins the sale, and its index in the merchant's list. */
+  added?: { item: OfferedItem; at: number };
 }
 
 export interface Proposal {
@@ -60,7 +62,7 @@ export interface Sale extends SaleContent {
   id: string;
   /** The items, in the order of the merchant's list. */
   items: SaleItem[];
-  /** The items that were removed from the draft. Their numbers are not given to other SKUs. */
+  /** The items that were removed from the sale. Their numbers are not given to other SKUs. */
   formerItems: { skuId: string; number: number }[];
   /** The stored state. The public state follows from it and the clock (`saleStateAt`). */
   state: StoredSaleState;

@@ -54,7 +54,7 @@ describe('the limit of a product', () => {
   it('keeps its variants after the approval, but not its name', () => {
     const items = [shoe(41, one), shoe(42, one), shoe(43, { ...one, ...court }), shoe(44, { ...one, ...court })];
     const sale: Sale = { ...saleWith(...items), state: 'ARMED' };
-    const refused = { code: 'INVALID_TRANSITION', detail: expect.stringContaining('cannot add or remove variants') };
+    const refused = { code: 'INVALID_TRANSITION', detail: expect.stringContaining('cannot move into or out of it') };
     expect(edit(sale, {}, { product: 'Racer' })).toMatchObject(refused);
     expect(edit(sale, {}, court, {}, { product: 'Runner' })).toMatchObject(refused);
     expect(edit(sale, { product: 'Racer' }, { product: 'Racer' })).toMatchObject({ ok: true });

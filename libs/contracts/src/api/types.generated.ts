@@ -1739,7 +1739,7 @@ export interface Schemas {
         waves?: Schemas["WaveInput"][] | null;
         /** @description The limit per person for this item alone. Null means no limit. In a new sale, a product that states neither this nor `productLimit` gets the default limit. */
         perAccount?: number | null;
-        /** @description The per-person limit across all variants of the product, which must all have the same value. After approval, a product with this limit can't gain or lose variants. */
+        /** @description The per-person limit across all variants of the product, which must all have the same value. After approval, no item can move into or out of a product with this limit. */
         productLimit?: number | null;
         /** @description Marks an add-on, such as socks with shoes. A queue entry that also asks for a main item never wins only extras. All variants of a product must have the same value. */
         extra?: boolean | null;

@@ -133,5 +133,6 @@ export const itemTerms = {
   /** When the units are released. Absent: all at the opening. They move with the opening, which is no change of this term. */
   waves: itemTerm(kind.waves, beforeArming, { ...rehearsedAs(undefined), copy: 'moves' }),
   kind: itemTerm(kind.oneOf(['goods', 'voucher']), onlyInDraft, rehearsedAs('goods')),
-  skuId: itemTerm(kind.plain(skuSchema, skuSchema), onlyInDraft, kept),
+  /** Items are matched by it, so its rule says when one can be added or dropped. */
+  skuId: itemTerm(kind.plain(skuSchema, skuSchema), beforeArming, kept),
 } satisfies Terms;

@@ -545,7 +545,7 @@ components:
           type: [integer, 'null']
           minimum: 1
           maximum: 1000000000
-          description: The per-person limit across all variants of the product, which must all have the same value. After approval, a product with this limit can't gain or lose variants.
+          description: The per-person limit across all variants of the product, which must all have the same value. After approval, no item can move into or out of a product with this limit.
         extra:
           type: [boolean, 'null']
           description: Marks an add-on, such as socks with shoes. A queue entry that also asks for a main item never wins only extras. All variants of a product must have the same value.

@@ -58,16 +58,17 @@ export class EntryCheck {
     return { total, skipReason: mustAccept ? 'price-changed' : otherReason, changes };
   }
 
-  /** The items that were cut to fewer units than the entry wants, so that not even a returned unit would help. */
+  /** The items that were dropped, or cut to fewer units than the entry wants, so that not even a returned unit would help. */
   private shortagesOf({ items, madeAtMs }: CheckedEntry): Change[] {
     return items.flatMap(({ itemId, quantity }) => {
       const item = this.offer.itemOf(itemId);
-      if (!item || quantity <= item.units) return [];
-      const cutAtMs = item.reducedAtMs ?? this.notices.get(itemId)?.find(({ kind }) => kind === 'unavailable')?.atMs;
+      const units = item?.units ?? 0;
+      if (quantity <= units) return [];
+      const cutAtMs = item?.reducedAtMs ?? this.notices.get(itemId)?.find(({ kind }) => kind === 'unavailable')?.atMs;
       const wasWaiting = cutAtMs !== undefined && madeAtMs <= cutAtMs + editLagMs;
       // Notices have the item's current name, whereas an armed sale keeps the one it was copied with.
-      const title = this.notices.get(itemId)?.[0]?.title ?? item.title;
-      return wasWaiting ? { kind: 'unavailable', itemId, title, units: item.units } : [];
+      const title = this.notices.get(itemId)?.[0]?.title ?? item?.title;
+      return wasWaiting ? { kind: 'unavailable', itemId, title, units } : [];
     });
   }
 }

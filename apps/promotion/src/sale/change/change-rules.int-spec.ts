@@ -22,17 +22,9 @@ describe('what a form may offer', () => {
     expect(await rulesOf((await at.draft()).id)).toEqual({ refused: ['merchantId'], consent: [] });
     const approved = await rulesOf((await at.approved({ opensAt: inDays(1), closesAt: inDays(2) })).id);
     expect(approved?.consent).toEqual(expect.arrayContaining(['opensAt', 'limits', 'items.quota']));
-    expect(approved?.refused).toEqual([
-      'audience',
-      'merchantId',
-      'mode',
-      'firstCome',
-      'leftoversFrom',
-      'items.kind',
-      'items.skuId',
-    ]);
+    expect(approved?.refused).toEqual(['audience', 'merchantId', 'mode', 'firstCome', 'leftoversFrom', 'items.kind']);
     const open = await rulesOf((await at.armed()).id);
-    expect(open?.refused).toEqual(expect.arrayContaining(['opensAt', 'limits', 'items.quota']));
+    expect(open?.refused).toEqual(expect.arrayContaining(['opensAt', 'limits', 'items.quota', 'items.skuId']));
     expect(open?.consent).toContain('items.price');
   });
 });

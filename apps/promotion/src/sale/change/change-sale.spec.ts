@@ -57,6 +57,7 @@ const patches = {
   'items.options': ofItem(variant),
   'items.moreImageUrls': ofItem({ moreImageUrls: ['/other.webp'] }),
   'items.price': ofItem({ price }),
+  'items.skuId': { items: [second!] },
   'items.listPrice': ofItem({ listPrice: price }),
   'items.waves': ofItem({ waves: [{ at: iso(opensAtMs + minuteMs), units: first!.quota }] }),
 };

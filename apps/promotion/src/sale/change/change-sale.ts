@@ -25,7 +25,7 @@ import { patchedContent } from '../draft/sale-input.js';
 import type { FieldChange, Proposal, Sale, SaleItem } from '../sale.js';
 import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { hasRunningWaitlist } from '../selling/selling.js';
-import { applied, changedFields } from './changed-fields.js';
+import { applied, changedFields, keptItems } from './changed-fields.js';
 import { nameOf } from './proposal-view.js';
 import { regroupingError } from './regrouped-variants.js';
 import { worseForEntrants } from './worse-for-entrants.js';
@@ -113,9 +113,9 @@ export function approveProposal(
 
 /** Notes from when changed prices apply. If the order service has no copy of the sale yet, it will get only the new ones. */
 function datePrices(sale: Sale, items: readonly SaleItem[], nowMs: number): SaleItem[] {
-  return items.map((item, at) => {
-    const { price, listPrice } = sale.items[at]!;
-    if (!sale.isCopied || isDeepStrictEqual([price, listPrice], [item.price, item.listPrice])) return item;
+  if (!sale.isCopied) return [...items];
+  return keptItems(sale.items, items).map(({ before: { price, listPrice }, after: item }) => {
+    if (isDeepStrictEqual([price, listPrice], [item.price, item.listPrice])) return item;
     return { ...item, priceFromMs: nowMs + (item.price.amount > price.amount ? leadTimeMs.higherPrice : 0) };
   });
 }

@@ -1,4 +1,4 @@
-import { allTerms, apiName, type Money, type SaleProposalView } from '@floodgate/contracts';
+import { allTerms, apiName, itemTerms, namesOf, type Money, type SaleProposalView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { FieldChange, Proposal, Sale } from '../sale.js';
 import { applied, changedFields } from './changed-fields.js';
@@ -11,8 +11,20 @@ export const proposalView = (sale: Sale, { by, atMs, changes, priceRise }: Propo
   proposedBy: by,
   proposedAt: isoTime(atMs),
   ...(priceRise && { priceRise }),
-  changes: differences(sale, { ...sale, ...applied(sale, changes) }),
+  changes: [...differences(sale, { ...sale, ...applied(sale, changes) }), ...termsOfAdded(sale, changes)],
 });
+
+/** An approver has to see what an added item is and costs, not only its SKU. */
+const termsOfAdded = (sale: Sale, changes: readonly FieldChange[]): SaleProposalView['changes'] =>
+  changes
+    .flatMap(({ added }) => added?.item ?? [])
+    .flatMap((item) =>
+      namesOf(itemTerms).flatMap((name) => {
+        const change: FieldChange = { field: `items.${name}` };
+        const to = name === 'skuId' ? null : shown(change, item[name], sale);
+        return to === null ? [] : { field: nameOf(change), skuId: item.skuId, from: null, to };
+      }),
+    );
 
 /** What differs between two versions of a sale, or between two sales. */
 export const differences = (before: Sale, after: Sale): SaleProposalView['changes'] =>

@@ -59,7 +59,7 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
   'items.quota': (_, { before, after }) => after.quota < before.quota && 'unavailable',
   'items.waves': 'none', // Entries wait for later waves, and their sum is the quota.
   'items.kind': 'none',
-  'items.skuId': 'none',
+  'items.skuId': () => 'unavailable', // For a dropped item. Nobody waits for an added one.
 };
 
 export const windowOf = (sale: Sale): number => Math.max(sale.winnersWindowSeconds ?? 0, sale.paymentWindowSeconds);

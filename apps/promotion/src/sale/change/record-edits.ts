@@ -3,7 +3,7 @@ import { isoTime } from '@floodgate/platform';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { isPublic } from '../sale-updates.js';
 import { lastWinAtMs } from '../selling/selling.js';
-import { changedFields } from './changed-fields.js';
+import { changedFields, keptItems } from './changed-fields.js';
 import { queueEffects, windowOf } from './queue-effects.js';
 
 /** Whether anyone could be waiting, and the edit could matter to them. */
@@ -28,15 +28,20 @@ export function withEdits(
 }
 
 function noticesAfter(before: Sale, after: Sale, nowMs: number): SaleEdits['notices'] {
-  const bySku = new Map(before.items.map((item, at) => [item.skuId, { before: item, after: after.items[at]! }]));
-  const added = changedFields(before, after).flatMap(({ field, skuId = '' }) => {
+  const current = new Map(after.items.map((item) => [item.skuId, item]));
+  const bySku = new Map(
+    before.items.map((item) => [item.skuId, { before: item, after: current.get(item.skuId) ?? item }]),
+  );
+  const changes = changedFields(before, after).filter((change) => !change.added);
+  const added = changes.flatMap(({ field, skuId = '' }) => {
     const effect = queueEffects[field];
     const item = bySku.get(skuId);
     const kind = typeof effect === 'function' && effect({ before, after }, item!);
     return kind ? { kind, ...(item && { itemId: idOfItem(after, item.after) }), atMs: nowMs } : [];
   });
   const latest = new Map([...(before.edits?.notices ?? []), ...added].map((one) => [`${one.kind} ${one.itemId}`, one]));
-  const byId = new Map(after.items.map((item) => [idOfItem(after, item), item]));
+  // A dropped item keeps its last name, by which its entries know it.
+  const byId = new Map([...before.items, ...after.items].map((item) => [idOfItem(after, item), item]));
   return [...latest.values()].flatMap((notice) => {
     const details = detailsOf(notice.kind, after, byId.get(notice.itemId ?? ''));
     return details ? { ...notice, ...details } : [];
@@ -74,13 +79,16 @@ const nameOf = ({ title, options = [] }: SaleItem): string =>
 /** While any price is honoured, cuts are recorded too, because an order takes all of its prices from one moment. */
 function honouredPrices(before: Sale, after: Sale, nowMs: number, priceRise: PriceRise): SaleEdits['prices'] {
   const prices = { ...before.edits?.prices };
-  const rises = before.items.map(({ price }, at) => after.items[at]!.price.amount - price.amount);
+  const kept = keptItems(before.items, after.items);
+  const rises = kept.map((item) => item.after.price.amount - item.before.price.amount);
   const isHonouring = Object.keys(prices).length > 0 || (priceRise === 'honour' && rises.some((rise) => rise > 0));
-  for (const [at, item] of before.items.entries()) {
+  for (const [at, { before: item }] of kept.entries()) {
     const itemId = idOfItem(before, item);
     const former = { version: before.version, price: item.price.amount, untilMs: nowMs };
     if (rises[at]! > 0 && priceRise === 'ask') delete prices[itemId];
     else if (rises[at] !== 0 && isHonouring) prices[itemId] = [...(prices[itemId] ?? []), former];
   }
-  return prices;
+  // An item that is dropped and added again is a new offer.
+  const offered = new Set(after.items.map((item) => idOfItem(after, item)));
+  return Object.fromEntries(Object.entries(prices).filter(([itemId]) => offered.has(itemId)));
 }

@@ -34,7 +34,13 @@ type Request = RequestOf<'update-sale'> & { actor: CheckedActor };
 type Findings = Pick<SaleView, 'warnings' | 'queueImpact'>;
 
 /** The terms that decide what a buyer pays, and whether through one of our providers. */
-const paymentFields = new Set<FieldChange['field']>(['items.price', 'shipping', 'payment', 'collectByMs']);
+const paymentFields = new Set<FieldChange['field']>([
+  'items.price',
+  'items.skuId',
+  'shipping',
+  'payment',
+  'collectByMs',
+]);
 
 /** What a patch does to a sale. */
 interface Update {
@@ -101,11 +107,11 @@ export class SaleEditor {
       (await this.waiting.refusal(sale, proposed, request.nowMs));
     if (error) return error;
     const changed = { ...sale, ...changes };
-    const lost = await this.lostData.ofChange(sale, changed);
+    const wanted = { ...changed, ...applied(changed, proposal?.changes ?? []) };
+    const lost = await this.lostData.ofChange(sale, wanted);
     if (!lost.ok) return lost;
     if (lost.value[0] && !request.discardImports)
       return refuse('INVALID_TRANSITION', lost.value[0], { state: sale.state });
-    const wanted = { ...changed, ...applied(changed, proposal?.changes ?? []) };
     const queueImpact = await this.waiting.impact(sale, wanted, request.nowMs, request.priceRise);
     const similar = similarNames(changed);
     const warnings = [

@@ -1,5 +1,6 @@
 import { because, isRaffle, type Cause } from '@floodgate/contracts';
 import type { Sale } from '../sale.js';
+import { keptItems } from './changed-fields.js';
 
 /**
  * Why a change would make a raffle worse for its entrants; null if it would not. An entry keeps its price, so a price can rise while new
@@ -9,7 +10,9 @@ export function worseForEntrants(sale: Sale, changes: Partial<Sale>, nowMs: numb
   if (!isRaffle(sale) || nowMs < sale.opensAtMs) return null;
   if ((changes.paymentWindowSeconds ?? Infinity) < sale.paymentWindowSeconds) return 'raffle-payment-window-fixed';
   if (nowMs < sale.entriesCloseAtMs!) return null;
-  const dearer = changes.items?.find((item, at) => item.price.amount > sale.items[at]!.price.amount);
-  if (dearer) return because('raffle-price-fixed', { skuId: dearer.skuId });
+  const dearer = keptItems(sale.items, changes.items).find(
+    ({ before, after }) => after.price.amount > before.price.amount,
+  );
+  if (dearer) return because('raffle-price-fixed', { skuId: dearer.after.skuId });
   return null;
 }

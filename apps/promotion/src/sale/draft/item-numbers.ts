@@ -3,9 +3,9 @@ import type { OfferedItem, Sale } from '../sale.js';
 type Numbered = Pick<Sale, 'items' | 'formerItems'>;
 
 /**
- * Numbers the items of a draft. The item's id contains the number, and imported codes are stored by this id. So a SKU keeps its number as
+ * Numbers the items of a sale. The item's id contains the number, and codes and queue entries are stored by it. So a SKU keeps its number as
  * long as the sale exists, even if the list is reordered, or the SKU is removed and added again.
- * @param before the stored draft; absent for a new sale
+ * @param before the stored sale; absent for a new sale
  */
 export function numberItems(
   items: readonly OfferedItem[],

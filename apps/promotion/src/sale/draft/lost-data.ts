@@ -22,7 +22,7 @@ export class LostData {
     private readonly members: AudienceMembers,
   ) {}
 
-  /** What a change of a draft removes. Refuses with `UNAVAILABLE` if the codes can't be counted. */
+  /** What a change of a sale removes. Refuses with `UNAVAILABLE` if the codes can't be counted. */
   async ofChange(before: Sale, after: Sale): Promise<Outcome<Cause[]>> {
     const kept = new Set(after.items.map(({ number }) => number));
     const removed = before.items.filter(({ number, kind }) => kind === 'voucher' && !kept.has(number));

@@ -120,7 +120,7 @@ export const saleReasons = {
   'variants-fixed': withParams(
     { skuId: 'SHOE-42' },
     ({ skuId }) =>
-      `SKU ${skuId} belongs to a product with a limit across its variants, so you cannot add or remove variants after approval. To rename the product, rename all its variants.`,
+      `SKU ${skuId} belongs to a product with a limit across its variants, so items cannot move into or out of it after approval. To rename the product, rename all its variants.`,
   ),
   'variant-limits-would-differ': withParams(
     { skuId: 'SHOE-42' },
