@@ -18,9 +18,12 @@ CREATE TABLE activity (
   request_key text,
   request_body text,
   one_session_per_buyer boolean NOT NULL DEFAULT false,
+  merchant_id text,
+  reference text,
   PRIMARY KEY (id),
   UNIQUE (request_key)
 );
+CREATE UNIQUE INDEX activity_by_reference ON activity (merchant_id, reference) WHERE reference IS NOT NULL;
 
 -- Hashed API keys and their rights. Revoked keys stay for the audit log.
 CREATE TABLE api_key (
@@ -272,6 +275,7 @@ CREATE TABLE sale (
   stock_of text,
   taken_stock jsonb,
   submissions integer NOT NULL DEFAULT 0,
+  reference text,
   PRIMARY KEY (id),
   UNIQUE ("position"),
   FOREIGN KEY (activity_id) REFERENCES activity(id),
@@ -285,6 +289,7 @@ CREATE INDEX sale_of_activity ON sale (activity_id) WHERE activity_id IS NOT NUL
 CREATE INDEX sale_of_merchant ON sale (merchant_id, "position");
 CREATE INDEX sale_published ON sale (closes_at) WHERE state <> ALL (ARRAY['DRAFT', 'SUBMITTED', 'REJECTED']);
 CREATE INDEX sale_to_arm ON sale (opens_at) WHERE state = 'APPROVED';
+CREATE UNIQUE INDEX sale_by_reference ON sale (merchant_id, reference) WHERE reference IS NOT NULL;
 CREATE UNIQUE INDEX sale_of_request ON sale (request_key) WHERE request_key IS NOT NULL;
 CREATE TRIGGER sale_changed_in BEFORE INSERT OR UPDATE ON sale FOR EACH ROW EXECUTE FUNCTION note_change();
 

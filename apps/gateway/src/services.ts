@@ -26,6 +26,7 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'copy-sale': 10_000,
   'update-sale': 10_000,
   'preview-sale-update': 10_000,
+  'apply-sales': 60_000,
   'create-activity': 10_000,
   'move-activity': 10_000,
   'store-picture': 60_000,

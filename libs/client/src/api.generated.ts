@@ -1623,6 +1623,7 @@ export interface components {
             queueImpact?: components["schemas"]["SetByPlatform"];
             purgedAt?: components["schemas"]["SetByPlatform"];
             proposal?: components["schemas"]["SetByPlatform"];
+            reference?: components["schemas"]["SetByPlatform"];
             activityId?: components["schemas"]["SetByPlatform"];
             activityTitle?: components["schemas"]["SetByPlatform"];
             itemCount?: components["schemas"]["SetByPlatform"];
@@ -1696,6 +1697,7 @@ export interface components {
             queueImpact?: components["schemas"]["SetByPlatform"];
             purgedAt?: components["schemas"]["SetByPlatform"];
             proposal?: components["schemas"]["SetByPlatform"];
+            reference?: components["schemas"]["SetByPlatform"];
             activityId?: components["schemas"]["SetByPlatform"];
             activityTitle?: components["schemas"]["SetByPlatform"];
             itemCount?: components["schemas"]["SetByPlatform"];
@@ -1769,6 +1771,8 @@ export interface components {
             /** @description Present if the sale is a session of an activity. */
             activityId?: components["schemas"]["Id"];
             activityTitle?: string;
+            /** @description Present if `applySales` created the sale. */
+            reference?: string;
             description?: string;
             imageUrls?: string[];
             sizeGuideUrl?: string;
@@ -1899,6 +1903,8 @@ export interface components {
             /** @description Present if the sale is a session of an activity. */
             activityId?: components["schemas"]["Id"];
             activityTitle?: string;
+            /** @description Present if `applySales` created the sale. */
+            reference?: string;
             description?: string;
             imageUrls?: string[];
             sizeGuideUrl?: string;
@@ -1954,6 +1960,65 @@ export interface components {
         SalePage: {
             items: components["schemas"]["SaleSummary"][];
             nextCursor: components["schemas"]["NextCursor"];
+        };
+        /** @description Your own name, such as `daily-2027-03-28-10`. It is case-sensitive, and never shown to buyers. */
+        OwnReference: string;
+        SalesFile: {
+            sales: components["schemas"]["DeclaredSale"][];
+            stock?: components["schemas"]["CountedStock"];
+        };
+        DeclaredSale: {
+            reference: components["schemas"]["OwnReference"];
+            /** @description The activity that the sale is a session of. It is created on first use, and keeps that title. A sale can't join or change its activity later. */
+            activity?: {
+                reference: components["schemas"]["OwnReference"];
+                title: string;
+            };
+            /** @description The reference of an earlier session of the activity, whose unsold units this one takes. */
+            leftoversFrom?: components["schemas"]["OwnReference"];
+            terms: components["schemas"]["SaleInput"];
+        };
+        /** @description Lowers the quotas in this request to what is left of your stock, serving earlier sales first. Each of your sales that could sell at `countedAt` or later is deducted, up to 500 of them: in full while it can still sell, and after that without its unsold units. SKUs that you don't list aren't limited, and an item with `waves` is refused instead of lowered. */
+        CountedStock: {
+            countedAt: components["schemas"]["TimestampInput"];
+            items: {
+                skuId: components["schemas"]["Sku"];
+                /** @description The units that were on hand at `countedAt`, and not part of an order. */
+                units: number;
+            }[];
+        };
+        AppliedSales: {
+            /** @description In the order of the request. */
+            sales: components["schemas"]["AppliedSale"][];
+        };
+        AppliedSale: {
+            reference: string;
+            /**
+             * @description A sale is `over` once it has closed or was cancelled, and is then left as it is.
+             * @enum {string}
+             */
+            outcome: "created" | "updated" | "unchanged" | "over";
+            /** @description Null if a dry run would create the sale. */
+            saleId: string | null;
+            /** @description Null if the sale has no activity, or a dry run would create the sale. */
+            activityId: string | null;
+            opensAt: components["schemas"]["Timestamp"];
+            itemCount: number;
+            units: number;
+            /** @description Up to 1,000 changes of an updated sale, large ones first. An added or dropped item is a change of `skuId`. */
+            changes: components["schemas"]["FieldChange"][];
+            /** @description The number of changes not listed. */
+            more: number;
+            /** @description The items whose quota isn't the one that you asked for. */
+            quotas: {
+                skuId: components["schemas"]["Sku"];
+                requested: number;
+                quota: number;
+                /** @enum {string} */
+                limitedBy: "stock" | "arming";
+            }[];
+            /** @description A dry run doesn't run the preflight checks of new sales, so it can miss some. */
+            warnings: components["schemas"]["SaleWarning"][];
         };
         EarlierProductList: {
             items: components["schemas"]["EarlierProduct"][];

@@ -106,7 +106,7 @@ export type { EarlierLine, EarlierPlace } from './requests/earlier-line-requests
 export { reserveWords } from './requests/reserve-requests.js';
 export type { Attempt, AttemptResult, BuyerAttempt, Gate, SaleAttempts } from './requests/reserve-requests.js';
 export type { SoldOrder, SoldSale, SoldSum } from './requests/sold-order-requests.js';
-export type { CreatedSale } from './requests/sale-requests.js';
+export type { CreatedSale, DeclaredSale } from './requests/sale-requests.js';
 export { audienceChunkMax, foundMax, saleActions } from './requests/sale-requests.js';
 export * from './version.js';
 export * from './sales/waves.js';

@@ -31,6 +31,7 @@ const elsewhere: Record<string, string> = {
   listEvents: byProgram,
   startShopCheckout: byProgram,
   reportMoney: byProgram,
+  applySales: byProgram,
   placeShopOrder: byProgram,
   getShopOrder: byProgram,
   confirmShopOrder: byProgram,

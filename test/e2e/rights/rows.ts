@@ -229,6 +229,10 @@ const written: Record<string, Row> = {
   // Both the owner and the strangers may publish alone.
   publishSale: draft(),
   publishActivity: activity(),
+  applySales: {
+    aim: (theirs) => ({ query: { dryRun: 'true' }, body: { sales: [{ reference: 'a', terms: theirs.saleInput() }] } }),
+    strangers: 400,
+  },
   drawRaffleWithoutBeacon: on(({ raffleId }) => raffleId)(() => ({ reason })),
 };
 

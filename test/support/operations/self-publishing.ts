@@ -1,4 +1,7 @@
 import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api } from '../api.js';
 import { some, type AdminOperation } from './draft-operations.js';
@@ -15,6 +18,15 @@ const draft = async (api: Api): Promise<string> =>
   expectStatus(201, await post(api, '/sales', api.saleInput([{}], { ...times, merchantId }))).id;
 const activityOf = async (api: Api, saleId: string): Promise<string> =>
   expectStatus(201, await post(api, '/activities', { title: 'Hours', saleIds: [saleId] })).id;
+
+const salesFile = (api: Api, reference: string, amount = 500) => ({
+  sales: [
+    {
+      reference,
+      terms: api.saleInput([{ skuId: 'mug', price: { amount, currency: 'EUR' } }], { ...times, merchantId }),
+    },
+  ],
+});
 
 const publishing = (pathOf: (api: Api, saleId: string) => Promise<string> | string): AdminOperation => ({
   role: 'merchant',
@@ -39,6 +51,11 @@ export const selfPublishingOperations: Record<string, AdminOperation> = {
   },
   publishSale: publishing((_, saleId) => `/sales/${saleId}`),
   publishActivity: publishing(async (api, saleId) => `/activities/${await activityOf(api, saleId)}`),
+  applySales: {
+    role: 'merchant',
+    act: async ({ api }) => expectStatus(200, await post(api, '/sales/apply', salesFile(api, 'api'))).sales[0].saleId,
+    entry: { accountId: merchantId, action: 'publish', after: some({ state: 'APPROVED', approvedBy: merchantId }) },
+  },
   forbidSelfPublishing: {
     role: 'operator',
     act: async ({ api }) => {
@@ -69,6 +86,20 @@ export function selfPublishingCases(
       const { api, ended } = stage();
       const id = await activityOf(api, await draft(api));
       expect((await ended(0, `activity publish ${id}`, asMerchant())).out).toContain(' APPROVED ');
+    },
+    'sale apply': async () => {
+      const { api, ended } = stage();
+      const folder = mkdtempSync(join(tmpdir(), 'sales-'));
+      const apply = async (text: string, flags = '', code = 0) => {
+        writeFileSync(join(folder, 'sales.json'), text);
+        return ended(code, `sale apply ${join(folder, 'sales.json')}${flags}`, asMerchant());
+      };
+      const priced = (amount: number): string => JSON.stringify(salesFile(api, 'cli', amount));
+      expect((await apply(priced(500))).out).toContain('cli: created (sale ');
+      expect((await apply(priced(600), ' --dry-run')).out).toMatch(/~ mug price: .*5\.00.* -> .*6\.00/);
+      expect((await apply(priced(500))).out).toContain('cli: unchanged');
+      expect((await apply('{', '', 2)).err).toContain('is not valid JSON');
+      rmSync(folder, { recursive: true });
     },
     'staff forbid-publishing': async () => {
       const { api, ended } = stage();

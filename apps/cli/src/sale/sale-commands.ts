@@ -6,6 +6,7 @@ import { usageFailure } from '../failure.js';
 import { pagedTable } from '../output/list.js';
 import { pairs, table } from '../output/table.js';
 import { checkWarnings } from '../output/warnings.js';
+import { applyCommand } from './apply-command.js';
 import { armSale, armSeconds, reviewedVersion } from './arm-sale.js';
 import { exclusionOptions, keepsExclusions } from './exclusion-options.js';
 import { keepsWaitlist } from './keeps-waitlist.js';
@@ -58,6 +59,7 @@ export const saleCommands: readonly Command[] = [
       return { value, lines: [...pairs(Object.entries(counts)), ...hint] };
     },
   }),
+  applyCommand,
   command({
     name: 'sale copy',
     about: "copy a sale's items, limits, text and images into a draft with new dates",
@@ -255,6 +257,7 @@ const saleLines = (sale: SaleView): string[] =>
   pairs([
     ['sale', sale.id],
     ['title', sale.title],
+    ...(sale.reference ? [['reference', sale.reference] as const] : []),
     ['state', sale.state],
     ['paused by', sale.pausedBy ?? null],
     ['not armed because', sale.armError],

@@ -49,6 +49,15 @@ export class SaleAdminController {
     );
   }
 
+  /** Answers after this gateway's catalogue has the sales, so that the caller's next request finds them. */
+  @Operation('applySales')
+  async applySales({ actor, query, body }: Call<'applySales'>): Promise<OperationResult> {
+    const request = { actor, ...query, ...body, nowMs: this.clock.nowOrLocalMs() };
+    const applied = await this.services.request('apply-sales', request);
+    if (applied.ok && !query.dryRun) await this.catalogue.refresh();
+    return applied;
+  }
+
   @Operation('approveProposal')
   approveProposal(call: Call<'approveProposal'>): Promise<OperationResult> {
     return this.decideProposal({ proposedAtMs: Date.parse(call.body.proposedAt) }, call);

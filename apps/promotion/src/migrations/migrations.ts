@@ -50,6 +50,7 @@ import { leftoversFrom } from './1799172286249-leftovers-from.migration.js';
 import { sharedStock } from './1799172539017-shared-stock.migration.js';
 import { submissions } from './1799172539018-submissions.migration.js';
 import { dropSaleCodes } from './1799174124728-drop-sale-codes.migration.js';
+import { references } from './1799183945569-references.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -104,4 +105,5 @@ export const migrations: readonly Migration[] = [
   sharedStock,
   submissions,
   dropSaleCodes,
+  references,
 ];

@@ -1,4 +1,4 @@
-import type { ShopFacts } from '@floodgate/contracts';
+import type { Shop, ShopFacts } from '@floodgate/contracts';
 import { RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SaleDefaultsStore } from '../shop/sale-defaults.store.js';
@@ -21,6 +21,11 @@ export class ShopFactsReader {
     const [shop, saved] = await Promise.all([this.shops.find(merchantId), this.defaults.find(merchantId)]);
     const notifiesWinners = Boolean(shop?.notifiesWinners) || (needsWindow && (await this.sendsEmails()));
     return { saved, hasOwnCheckout: Boolean(shop?.checkoutUrl), notifiesWinners };
+  }
+
+  /** The profile that the merchant's sales get once they are stored. */
+  async profile(merchantId: string): Promise<Shop | undefined> {
+    return (await this.shops.find(merchantId)) ?? undefined;
   }
 
   /** True during an outage of the notification service, because too short a window costs winners their orders. */

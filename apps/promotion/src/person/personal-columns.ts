@@ -56,7 +56,7 @@ export const accountColumns: Declaration = {
   sale: {
     plain: `id state title mode late_payment limits challenge items rid_secret person_rule arm_error former_items after_decline
       description image_urls request_key request_body returns activity_id recipient copied_from remaining_stock
-      stock_of taken_stock more_terms draw_terms edits`,
+      stock_of taken_stock more_terms draw_terms edits reference`,
     staff: 'merchant_id submitted_by approved_by edited_by',
     rules: [
       {
@@ -79,7 +79,7 @@ export const accountColumns: Declaration = {
   audience_member: { plain: 'sale_id', rules: [{ rows: inAudience, deletes: 'hash' }] },
   audience_guest: { plain: 'sale_id', rules: [{ rows: inAudience, deletes: 'hash' }] },
   outbox: outboxDeclaration,
-  activity: { plain: 'id title request_key request_body' },
+  activity: { plain: 'id title request_key request_body reference', staff: 'merchant_id' },
   api_key: { plain: 'id name rights hash ending', staff: 'merchant_id created_by' },
   audience_code: { plain: 'sale_id code plain' },
   blocked_picture: { plain: 'name' },

@@ -31,6 +31,7 @@ export function copySale(sale: Sale, random: string, secretHex: string, plan: Re
     ...original,
     ...rehearsedTerms(saleTerms, sale),
     id,
+    reference: undefined,
     state: 'APPROVED',
     version: 1,
     opensAtMs,

@@ -85,6 +85,7 @@ export function saleOf(row: SaleEntity): Sale {
     shop: row.shop ?? undefined,
     publicMerchantId: row.publicMerchantId ?? undefined,
     activity: row.activity ?? undefined,
+    reference: row.reference ?? undefined,
     copiedFrom: row.copiedFrom ?? undefined,
     remainingStock: row.remainingStock ?? undefined,
     sellingEndedAtMs: row.sellingEndedAtMs ?? undefined,

@@ -24,6 +24,7 @@ export function saleView(sale: Sale, nowMs: number): SaleView {
     ...earlyEndOf(sale),
     ...sellingView(sale, nowMs),
     version: sale.version,
+    ...(sale.reference && { reference: sale.reference }),
     ...termsOf(sale),
     ...(sale.activity ? { activityId: sale.activity.id, activityTitle: sale.activity.title } : {}),
     items: sale.items.map((item) => ({

@@ -2,7 +2,6 @@ import { Controller, Inject } from '@nestjs/common';
 import {
   accept,
   hasRight,
-  isRaffle,
   merchantOf,
   refuse,
   refuseCursor,
@@ -15,6 +14,7 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
 import { SelfPublisherStore } from './self-publisher.store.js';
+import { approvedTerms } from './approved-terms.js';
 import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight-facts.js';
 import { PublishingChecks } from './preflight/publishing-checks.js';
@@ -23,7 +23,7 @@ import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
 import { isPublic } from './sale-updates.js';
 import type { Sale } from './sale.js';
-import { lanesMaxToken, lanesFor } from './sale-lanes.js';
+import { lanesMaxToken } from './sale-lanes.js';
 import { SaleStore } from './sale.store.js';
 import { approves, isInReach, isResubmitted, checkAction, loggedAction, maySee } from './sale-transitions.js';
 import { briefView, saleDocument, saleView } from './sale-view.js';
@@ -75,7 +75,6 @@ export class SaleController {
     // Other services are asked before the sale is locked.
     const seen = approves(action) ? await this.sales.find(saleId) : null;
     const [draw, refusal] = await Promise.all([seen && this.facts.drawOf(seen), seen && this.checks.refusalOf(seen)]);
-    const drawTerms = draw?.terms;
     const change = { accountId: actor.accountId, action: loggedAction(action, actor), reason };
     const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!isInReach(sale, action, actor)) return notFound();
@@ -84,9 +83,8 @@ export class SaleController {
       if (action === 'approve' && seenVersion === undefined && isResubmitted(sale))
         return refuse('INVALID_TRANSITION', 'sale-resubmitted', { state: sale.state });
       if (refusal) return refusal;
-      const approved = { ...validated.value, lanes: lanesFor(sale, this.lanesMax) };
-      if (!isRaffle(sale)) return accept(approved);
-      return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', 'draw-round-unavailable');
+      const terms = approvedTerms(sale, this.lanesMax, draw?.terms);
+      return terms.ok ? accept({ ...validated.value, ...terms.value }) : terms;
     });
     // Starts the job now, because a sale that is approved after its opening time should sell as soon as possible.
     if (outcome.ok && approves(action)) this.jobs.wake('arm-sales');

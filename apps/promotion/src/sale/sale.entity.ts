@@ -85,6 +85,7 @@ export class SaleEntity {
   @Column(time('purged_at', { nullable: true })) purgedAtMs: number | null;
 
   @Column('text', { nullable: true, select: false }) activityId?: string | null;
+  @Column({ type: 'text', nullable: true, update: false }) reference: string | null;
   @Column({ type: 'text', nullable: true, update: false }) copiedFrom: string | null;
   @Column('jsonb', { nullable: true }) remainingStock: NonNullable<Sale['remainingStock']> | null;
   @Column({ type: 'text', nullable: true, update: false }) stockOf: string | null;

@@ -186,25 +186,33 @@ export class SaleStore {
    * changes. Refuses with `NOT_FOUND` if there is no such sale.
    */
   async change(id: string, change: Change, decide: (sale: Sale) => Outcome<Partial<Sale>>): Promise<Outcome<Sale>> {
-    return this.database.transaction(async (tx) => {
-      const sale = await lockSale(tx.with(this.rows), id);
-      if (!sale) return notFound();
-      const decision = decide(sale);
-      if (!decision.ok) return decision;
-      // Rows are locked before the activity, as in a change of the source itself.
-      const sources = await this.lockSources(tx, sale, { ...sale, ...decision.value });
-      // Two sessions that change at the same moment must see each other.
-      if (sale.activity)
-        await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
-      const refusal = await this.decide(sale, decision.value, tx);
-      if (refusal) return refusal;
-      const after = await this.write(tx, sale, change, decision.value);
-      for (const source of sources) {
-        const moved = movedHandOver(source, sale, after, Date.now());
-        if (moved) await this.write(tx, source, { accountId: change.accountId, action: 'update' }, moved);
-      }
-      return accept(after);
-    });
+    return this.database.transaction((tx) => this.changeWithin(tx, id, change, decide));
+  }
+
+  /** As {@link change}, in the caller's transaction. */
+  async changeWithin(
+    tx: Transaction,
+    id: string,
+    change: Change,
+    decide: (sale: Sale) => Outcome<Partial<Sale>>,
+  ): Promise<Outcome<Sale>> {
+    const sale = await lockSale(tx.with(this.rows), id);
+    if (!sale) return notFound();
+    const decision = decide(sale);
+    if (!decision.ok) return decision;
+    // Rows are locked before the activity, as in a change of the source itself.
+    const sources = await this.lockSources(tx, sale, { ...sale, ...decision.value });
+    // Two sessions that change at the same moment must see each other.
+    if (sale.activity)
+      await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
+    const refusal = await this.decide(sale, decision.value, tx);
+    if (refusal) return refusal;
+    const after = await this.write(tx, sale, change, decision.value);
+    for (const source of sources) {
+      const moved = movedHandOver(source, sale, after, Date.now());
+      if (moved) await this.write(tx, source, { accountId: change.accountId, action: 'update' }, moved);
+    }
+    return accept(after);
   }
 
   private async lockSources(tx: Transaction, before: Sale, after: Sale): Promise<Sale[]> {

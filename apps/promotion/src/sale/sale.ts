@@ -104,6 +104,8 @@ export interface Sale extends SaleContent {
   drawTerms?: DrawTerms;
   /** The key that signs the ids of reservations (HMAC), as hex digits. It must never leave the platform. */
   ridSecret: string;
+  /** The merchant's own name for the sale, which is unique among its sales and never changes. */
+  reference?: string;
   /** The activity to which the sale belongs as a session. */
   activity?: Activity;
   /** The sale of which this one is a copy. */

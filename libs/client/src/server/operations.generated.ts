@@ -451,6 +451,23 @@ export interface Operations {
         /** @constant */
         answerName: "Sale";
     };
+    applySales: {
+        input: {
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+                /** @enum {string} */
+                priceRise?: "honour" | "ask";
+                forceDrop?: boolean;
+            };
+            body: Schemas["SalesFile"];
+        };
+        answer: Schemas["AppliedSales"];
+        /** @constant */
+        answerName: "AppliedSales";
+        /** @enum {unknown} */
+        defaulted: "dryRun";
+    };
     listEarlierProducts: {
         input: {
             query?: {
@@ -2268,6 +2285,7 @@ export const routes = {
   approveProposal: ["POST","/v1/admin/sales/{id}/proposal/approve"],
   rejectProposal: ["POST","/v1/admin/sales/{id}/proposal/reject"],
   copySale: ["POST","/v1/admin/sales/{id}/copy"],
+  applySales: ["POST","/v1/admin/sales/apply"],
   listEarlierProducts: ["GET","/v1/admin/products"],
   createActivity: ["POST","/v1/admin/activities"],
   getActivity: ["GET","/v1/admin/activities/{id}"],

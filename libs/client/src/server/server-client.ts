@@ -39,6 +39,7 @@ const repeatablePosts: readonly OperationName[] = [
   'startShopCheckout',
   'reportMoney',
   'handOverOrder',
+  'applySales',
 ];
 
 export function createServerClient({ key, ...options }: ServerClientOptions): ServerClient {

@@ -1620,6 +1620,7 @@ export interface Schemas {
         queueImpact?: Schemas["SetByPlatform"];
         purgedAt?: Schemas["SetByPlatform"];
         proposal?: Schemas["SetByPlatform"];
+        reference?: Schemas["SetByPlatform"];
         activityId?: Schemas["SetByPlatform"];
         activityTitle?: Schemas["SetByPlatform"];
         itemCount?: Schemas["SetByPlatform"];
@@ -1693,6 +1694,7 @@ export interface Schemas {
         queueImpact?: Schemas["SetByPlatform"];
         purgedAt?: Schemas["SetByPlatform"];
         proposal?: Schemas["SetByPlatform"];
+        reference?: Schemas["SetByPlatform"];
         activityId?: Schemas["SetByPlatform"];
         activityTitle?: Schemas["SetByPlatform"];
         itemCount?: Schemas["SetByPlatform"];
@@ -1766,6 +1768,8 @@ export interface Schemas {
         /** @description Present if the sale is a session of an activity. */
         activityId?: Schemas["Id"];
         activityTitle?: string;
+        /** @description Present if `applySales` created the sale. */
+        reference?: string;
         description?: string;
         imageUrls?: string[];
         sizeGuideUrl?: string;
@@ -1896,6 +1900,8 @@ export interface Schemas {
         /** @description Present if the sale is a session of an activity. */
         activityId?: Schemas["Id"];
         activityTitle?: string;
+        /** @description Present if `applySales` created the sale. */
+        reference?: string;
         description?: string;
         imageUrls?: string[];
         sizeGuideUrl?: string;
@@ -1951,6 +1957,65 @@ export interface Schemas {
     SalePage: {
         items: Schemas["SaleSummary"][];
         nextCursor: Schemas["NextCursor"];
+    };
+    /** @description Your own name, such as `daily-2027-03-28-10`. It is case-sensitive, and never shown to buyers. */
+    OwnReference: string;
+    SalesFile: {
+        sales: Schemas["DeclaredSale"][];
+        stock?: Schemas["CountedStock"];
+    };
+    DeclaredSale: {
+        reference: Schemas["OwnReference"];
+        /** @description The activity that the sale is a session of. It is created on first use, and keeps that title. A sale can't join or change its activity later. */
+        activity?: {
+            reference: Schemas["OwnReference"];
+            title: string;
+        };
+        /** @description The reference of an earlier session of the activity, whose unsold units this one takes. */
+        leftoversFrom?: Schemas["OwnReference"];
+        terms: Schemas["SaleInput"];
+    };
+    /** @description Lowers the quotas in this request to what is left of your stock, serving earlier sales first. Each of your sales that could sell at `countedAt` or later is deducted, up to 500 of them: in full while it can still sell, and after that without its unsold units. SKUs that you don't list aren't limited, and an item with `waves` is refused instead of lowered. */
+    CountedStock: {
+        countedAt: Schemas["TimestampInput"];
+        items: {
+            skuId: Schemas["Sku"];
+            /** @description The units that were on hand at `countedAt`, and not part of an order. */
+            units: number;
+        }[];
+    };
+    AppliedSales: {
+        /** @description In the order of the request. */
+        sales: Schemas["AppliedSale"][];
+    };
+    AppliedSale: {
+        reference: string;
+        /**
+         * @description A sale is `over` once it has closed or was cancelled, and is then left as it is.
+         * @enum {string}
+         */
+        outcome: "created" | "updated" | "unchanged" | "over";
+        /** @description Null if a dry run would create the sale. */
+        saleId: string | null;
+        /** @description Null if the sale has no activity, or a dry run would create the sale. */
+        activityId: string | null;
+        opensAt: Schemas["Timestamp"];
+        itemCount: number;
+        units: number;
+        /** @description Up to 1,000 changes of an updated sale, large ones first. An added or dropped item is a change of `skuId`. */
+        changes: Schemas["FieldChange"][];
+        /** @description The number of changes not listed. */
+        more: number;
+        /** @description The items whose quota isn't the one that you asked for. */
+        quotas: {
+            skuId: Schemas["Sku"];
+            requested: number;
+            quota: number;
+            /** @enum {string} */
+            limitedBy: "stock" | "arming";
+        }[];
+        /** @description A dry run doesn't run the preflight checks of new sales, so it can miss some. */
+        warnings: Schemas["SaleWarning"][];
     };
     EarlierProductList: {
         items: Schemas["EarlierProduct"][];
@@ -5521,6 +5586,23 @@ export interface Operations {
         answer: Schemas["Sale"];
         /** @constant */
         answerName: "Sale";
+    };
+    applySales: {
+        input: {
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+                /** @enum {string} */
+                priceRise?: "honour" | "ask";
+                forceDrop?: boolean;
+            };
+            body: Schemas["SalesFile"];
+        };
+        answer: Schemas["AppliedSales"];
+        /** @constant */
+        answerName: "AppliedSales";
+        /** @enum {unknown} */
+        defaulted: "dryRun";
     };
     listEarlierProducts: {
         input: {

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { priceRiseSchema } from '../sales/sale-edits.js';
 import { saleDocumentSchema } from '../messages.js';
 import { saleTransitions, type SaleAction } from '../sales/sale-state.js';
+import { skuSchema } from '../sales/sku.js';
 import type { ShopProfile } from '../shop/shop.js';
 import type * as View from '../views/views.js';
 import { accountId, actor, listOf, nowMs, saleId } from './fields.js';
@@ -19,6 +20,19 @@ const seenVersion = z.int().min(1).optional();
 const idempotencyKey = z.string().min(1).max(64).optional();
 /** `replayed`: an earlier request with the same key has made this sale. */
 export type CreatedSale = View.SaleView & { replayed?: true };
+
+const declaredSale = z.object({
+  reference: z.string().min(1),
+  activity: z.object({ reference: z.string().min(1), title: z.string().min(1) }).optional(),
+  leftoversFrom: z.string().min(1).optional(),
+  terms: z.record(z.string(), z.unknown()),
+});
+export type DeclaredSale = z.infer<typeof declaredSale>;
+
+const countedStock = z.object({
+  countedAt: z.string(),
+  items: z.array(z.object({ skuId: skuSchema, units: z.int().min(0) })),
+});
 
 /** Sales and their audiences, from the draft to the published sale. */
 export const saleRequests = {
@@ -70,6 +84,16 @@ export const saleRequests = {
     approves: z.object({ proposedAtMs: z.int() }).nullable(),
     nowMs,
   }).outcome<View.SaleView>(),
+  /** Creates or updates sales by their references, all or none. A repetition changes nothing. */
+  'apply-sales': toPromotion({
+    actor,
+    sales: listOf(declaredSale, 100),
+    stock: countedStock.optional(),
+    dryRun: z.boolean().optional(),
+    forceDrop: z.boolean().optional(),
+    priceRise: priceRiseSchema.optional(),
+    nowMs,
+  }).outcome<View.Schema<'AppliedSales'>>(),
   'get-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.SaleView>(),
   /** Which of these accounts are in the waiting line of the sale. Null if it has none. Only promotion can compute the line's pseudonyms. */
   'find-in-line': toPromotion({ saleId, accountIds: listOf(accountId, 1_000) }).outcome<{

@@ -4,6 +4,7 @@ import type { OperationName } from '../api/api.js';
 export const selfPublishingOperations = [
   'publishSale',
   'publishActivity',
+  'applySales',
   'approveProposal',
   'approveExclusion',
   'closeSale',

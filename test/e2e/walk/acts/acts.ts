@@ -51,6 +51,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['publishSale', 'publishActivity'],
     ...['savePartner', 'changePartnerSecret'],
   ],
+  'it only creates, publishes and changes sales by the rules of operations that walks send': ['applySales'],
   'walks send it at their end': ['startOrderExport', 'purgeSale'],
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
   'it only reads': ['previewExclusion', 'lookUpEntrant', 'queryForPartner', 'loginDeveloper', 'checkPaymentProvider'],

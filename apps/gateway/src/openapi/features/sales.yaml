@@ -381,6 +381,7 @@ components:
         queueImpact: { $ref: '#/components/schemas/SetByPlatform' }
         purgedAt: { $ref: '#/components/schemas/SetByPlatform' }
         proposal: { $ref: '#/components/schemas/SetByPlatform' }
+        reference: { $ref: '#/components/schemas/SetByPlatform' }
         activityId: { $ref: '#/components/schemas/SetByPlatform' }
         activityTitle: { $ref: '#/components/schemas/SetByPlatform' }
         itemCount: { $ref: '#/components/schemas/SetByPlatform' }
@@ -464,6 +465,7 @@ components:
         queueImpact: { $ref: '#/components/schemas/SetByPlatform' }
         purgedAt: { $ref: '#/components/schemas/SetByPlatform' }
         proposal: { $ref: '#/components/schemas/SetByPlatform' }
+        reference: { $ref: '#/components/schemas/SetByPlatform' }
         activityId: { $ref: '#/components/schemas/SetByPlatform' }
         activityTitle: { $ref: '#/components/schemas/SetByPlatform' }
         itemCount: { $ref: '#/components/schemas/SetByPlatform' }
@@ -611,6 +613,7 @@ components:
         activityId:
           { $ref: 'common.yaml#/components/schemas/Id', description: Present if the sale is a session of an activity. }
         activityTitle: { type: string }
+        reference: { type: string, description: Present if `applySales` created the sale. }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
         sizeGuideUrl: { type: string }
@@ -767,6 +770,7 @@ components:
         activityId:
           { $ref: 'common.yaml#/components/schemas/Id', description: Present if the sale is a session of an activity. }
         activityTitle: { type: string }
+        reference: { type: string, description: Present if `applySales` created the sale. }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
         sizeGuideUrl: { type: string }

@@ -51,6 +51,12 @@ interface Update {
   isAlone: boolean;
 }
 
+interface Preview extends Update {
+  sale: Sale;
+  changed: Sale;
+  findings: Findings;
+}
+
 /** Lets merchants change their sales, before and after the approval. */
 @Injectable()
 export class SaleEditor {
@@ -93,7 +99,8 @@ export class SaleEditor {
     return accept({ ...saleView(changed, request.nowMs), ...findings, preview });
   }
 
-  private async preview(request: Request): Promise<Outcome<{ sale: Sale; changed: Sale; findings: Findings }>> {
+  /** Runs every check of `update` without locking the sale, and writes nothing. */
+  async preview(request: Request): Promise<Outcome<Preview>> {
     if (!hasRight(request.actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(request.saleId);
     if (!sale) return notFound();
@@ -120,7 +127,7 @@ export class SaleEditor {
       ...pictureWarnings(changed),
       ...(similar ? [warningOf('distinct-skus', similar)] : []),
     ];
-    return accept({ sale, changed, findings: { warnings, ...(queueImpact && { queueImpact }) } });
+    return accept({ ...update.value, sale, changed, findings: { warnings, ...(queueImpact && { queueImpact }) } });
   }
 
   /** A merchant who needs no second person approves the proposal of this patch at once, by the same rules as an approver. */

@@ -45,6 +45,7 @@ const ignoredInSale = {
   queueImpact: ignored,
   purgedAt: ignored,
   proposal: ignored,
+  reference: ignored,
   activityId: ignored,
   activityTitle: ignored,
   itemCount: ignored,

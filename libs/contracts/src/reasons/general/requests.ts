@@ -235,6 +235,20 @@ export const requestReasons = {
   'code-of-other-order': 'does not belong to this order',
   'field-not-in-contract': 'is not a known field',
   'merchant-differs': "must match the caller's merchant ID",
+  'listed-twice': 'must not be listed twice',
+  'reference-unknown': 'must be the reference of an earlier sale',
+  'activity-fixed': "can't be added or changed once the sale is published",
+  'too-many-items-in-file': withParams({ max: 20_000 }, ({ max }) => `must have at most ${max} items in total`),
+  'stock-count-too-old': withParams(
+    { max: 500 },
+    ({ max }) => `must be more recent, because over ${max} sales could sell since then`,
+  ),
+  'dropped-product-wanted': withParams(
+    { entries: 12 },
+    ({ entries }) =>
+      `The queue has ${entries} entries for products that would no longer be offered. To drop them anyway, use forceDrop (--force-drop).`,
+  ),
+  'sales-keep-changing': 'These sales kept changing while the request was checked. Nothing was applied, so try again.',
   'copy-of-needed': 'must name the sale to copy for the sessions',
   passed: 'The check found no problems.',
 } satisfies Catalogue;

@@ -53,6 +53,35 @@ const approved = { ...submitted, state: 'APPROVED', version: 3, updatedAt: at('0
 const stock = { remaining: 112, unpaid: 138 };
 
 export const saleExamples: Examples = {
+  applySales: {
+    request: {
+      sales: [
+        {
+          reference: 'daily-2026-11-27-10',
+          activity: { reference: 'daily', title: 'Daily deals' },
+          terms: { title, opensAt, closesAt, items: sizes },
+        },
+      ],
+      stock: { countedAt: at('03:00:00'), items: [{ skuId: 'AURORA-42', units: 200 }] },
+    },
+    response: {
+      sales: [
+        {
+          reference: 'daily-2026-11-27-10',
+          outcome: 'created',
+          saleId,
+          activityId: 'Dq7nW2xKpL',
+          opensAt,
+          itemCount: 2,
+          units: 450,
+          changes: [],
+          more: 0,
+          quotas: [{ skuId: 'AURORA-42', requested: 250, quota: 200, limitedBy: 'stock' }],
+          warnings: [],
+        },
+      ],
+    },
+  },
   createSale: [
     { title: 'Queue', request: input, response: draft },
     { title: 'First come', request: { ...input, firstCome: true }, response: { ...withoutQueue, firstCome: true } },

@@ -1,0 +1,34 @@
+import type { Actor, DeclaredSale, Refusal, RequestOf, SaleWarning, Schema } from '@floodgate/contracts';
+import type { InputError } from '../../sale/draft/sale-input-schema.js';
+import type { Sale } from '../../sale/sale.js';
+
+export type ApplyRequest = RequestOf<'apply-sales'> & { actor: Actor & { publishesAlone: true } };
+
+/** The stored sales that a plan depends on. It is carried out only if none of them has changed, and none has joined them. */
+export interface Snapshot {
+  /** The sales that the file names, by their references. */
+  named: ReadonlyMap<string, Sale>;
+  /** The sales that could sell since the stock was counted. Empty if the file has no stock. */
+  selling: readonly Sale[];
+}
+
+/** What has to happen to one sale of the file. */
+export interface Step extends Pick<Schema<'AppliedSale'>, 'outcome' | 'quotas'> {
+  declared: DeclaredSale;
+  /** The position in the file. */
+  at: number;
+  /** The stored sale, or the draft of a new one. */
+  sale: Sale;
+  /** The fields to write, and their action in the audit log. Null if there is nothing to do. */
+  write: { changes: Partial<Sale>; action: string } | null;
+  warnings: SaleWarning[];
+}
+
+/** Says which sale of the file was refused, and points its errors at that sale's terms. */
+export function refusalOfSale(refusal: Refusal, { declared, at }: Pick<Step, 'declared' | 'at'>): Refusal {
+  const named = { ...refusal, detail: `Sale ${declared.reference}: ${refusal.detail}` };
+  const { errors } = (refusal.extra ?? {}) as { errors?: InputError[] };
+  if (!errors) return named;
+  const moved = errors.map((error) => ({ ...error, path: `/sales/${at}/terms${error.path}` }));
+  return { ...named, extra: { ...refusal.extra, errors: moved } };
+}
