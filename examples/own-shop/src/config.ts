@@ -10,6 +10,8 @@ export const config = z
     FLOODGATE_KEY: z.string(),
     WEBHOOK_SECRET: z.string(),
     SALE_ID: z.string(),
+    /** The activity that the nightly job fills. Without it, the home page has no widget. */
+    CHANNEL_ID: z.string().optional(),
   })
   .parse(process.env);
 

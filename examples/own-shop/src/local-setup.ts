@@ -4,8 +4,10 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
 import { createServerClient, unwrap, type Schemas, type ServerClient } from '@floodgate/client/server';
+import { localDay, sessionsOn } from './daily-sessions.js';
 
 const settingsFile = '.data/settings.env';
+const jobFile = '.data/nightly.env';
 const runFile = path.join(process.env.FLOODGATE_DATA ?? '../../.floodgate', 'run.json');
 if (!existsSync(runFile)) {
   console.error("Floodgate isn't running. Start it with `npm run up` in the repository's root.");
@@ -14,15 +16,37 @@ if (!existsSync(runFile)) {
 const url: string = JSON.parse(readFileSync(runFile, 'utf8')).gatewayUrl;
 const merchant = await logIn('own-shop', 'merchant');
 
-const saved = existsSync(settingsFile) ? parseEnv(readFileSync(settingsFile, 'utf8')) : {};
-const isSetUp = saved.SALE_ID && (await merchant.call('getAdminSale', { path: { id: saved.SALE_ID } })).ok;
-const settings = { ...(isSetUp ? saved : await setUp()), FLOODGATE_URL: url, WEBHOOK_SECRET: await saveWebhook() };
-const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
-mkdirSync('.data', { recursive: true, mode: 0o700 });
-writeFileSync(settingsFile, lines.join(''));
+const saved = read(settingsFile);
+const isSetUp = saved.CHANNEL_ID && (await merchant.call('getAdminSale', { path: { id: saved.SALE_ID! } })).ok;
+const settings = isSetUp ? saved : { ...(await setUpSale()), CHANNEL_ID: await setUpChannel() };
+// The job has a key of its own, so that the shop's server can't change prices.
+write(jobFile, isSetUp ? read(jobFile) : { FLOODGATE_KEY: await createKey('Nightly job', 'publish-sales') });
+write(settingsFile, { ...settings, WEBHOOK_SECRET: await saveWebhook() });
 
-async function setUp(): Promise<object> {
-  const key = unwrap(await merchant.call('createApiKey', { body: { name: 'Own shop', rights: ['place-orders'] } }));
+function read(file: string): NodeJS.Dict<string> {
+  return existsSync(file) ? parseEnv(readFileSync(file, 'utf8')) : {};
+}
+
+function write(file: string, values: object): void {
+  const lines = Object.entries({ ...values, FLOODGATE_URL: url }).map(([name, value]) => `${name}=${value}\n`);
+  mkdirSync('.data', { recursive: true, mode: 0o700 });
+  writeFileSync(file, lines.join(''));
+}
+
+/** Names are unique, and the keys of an earlier setup may still exist. @returns its secret */
+async function createKey(purpose: string, right: Schemas['KeyRight']): Promise<string> {
+  const body = { name: `${purpose}, ${new Date().toISOString()}`, rights: [right] };
+  return unwrap(await merchant.call('createApiKey', { body })).secret;
+}
+
+/** Has an operator allow self-publishing, and publishes the rest of today. @returns the channel's ID */
+async function setUpChannel(): Promise<string | null> {
+  const operator = await logIn('operator', 'operator');
+  unwrap(await operator.call('allowSelfPublishing', { path: { merchantId: 'own-shop' } }));
+  return unwrap(await merchant.call('applySales', { body: sessionsOn(localDay(0)) })).sales[0].activityId;
+}
+
+async function setUpSale(): Promise<object> {
   const { id } = unwrap(
     await merchant.call('createSale', {
       body: {
@@ -53,7 +77,11 @@ async function setUp(): Promise<object> {
     if (tries === 120) throw new Error(`The sale hasn't opened. See why at ${url}/console/`);
     await delay(500);
   }
-  return { FLOODGATE_KEY: key.secret, SALE_ID: id, DATABASE_FILE: `.data/${id}.sqlite` };
+  return {
+    FLOODGATE_KEY: await createKey('Own shop', 'place-orders'),
+    SALE_ID: id,
+    DATABASE_FILE: `.data/${id}.sqlite`,
+  };
 }
 
 /** Runs at every start, because the port may have changed. @returns its secret */

@@ -1,6 +1,7 @@
 import { Module, StandardSchemaValidationPipe } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
+import { ChannelController } from './channel.controller.js';
 import { CheckoutController } from './checkout.controller.js';
 import { config } from './config.js';
 import { FloodgateSync } from './floodgate-sync.js';
@@ -9,7 +10,7 @@ import { OrderStore } from './order.store.js';
 import { WebhookController } from './webhook.controller.js';
 
 @Module({
-  controllers: [LoginController, CheckoutController, WebhookController],
+  controllers: [LoginController, CheckoutController, ChannelController, WebhookController],
   providers: [OrderStore, FloodgateSync],
 })
 class ShopModule {}

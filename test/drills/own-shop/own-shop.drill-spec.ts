@@ -69,6 +69,46 @@ describe("promise: the example's README works", () => {
     await ben.getByText('Copper kettle, €49.00 (1 left)').waitFor();
   });
 
+  it('the nightly job publishes three sessions with only a key, and then changes only what the catalogue has', async () => {
+    const products = Array.from({ length: 120 }, (_, at) => productAt(at));
+    expect(await nightly(products)).toEqual(Array(3).fill(expect.stringMatching(/: created, .* 40 products$/)));
+    expect(await nightly(products)).toEqual(Array(3).fill(expect.stringContaining(': unchanged,')));
+
+    const edited = [{ ...productAt(0), price: 450 }, ...products.slice(2), productAt(122)];
+    const differences = [
+      expect.stringMatching(/-10: updated, .* 40 products$/),
+      expect.stringMatching(/^ {2}sku-0 price: .*500.* -> .*450/),
+      expect.stringMatching(/-14: updated, .* 39 products$/),
+      '  sku-1 skuId: "sku-1" -> null',
+      expect.stringMatching(/-20: updated, .* 41 products$/),
+      '  sku-122 skuId: null -> "sku-122"',
+    ];
+    expect(await nightly(edited, '--dry-run')).toEqual(differences);
+    expect(await nightly(edited)).toEqual(differences);
+  });
+
+  it.each([
+    ['2090-03-25', ['09', '13', '19']],
+    ['2090-03-26', ['08', '12', '18']],
+  ])("the job's sessions keep their local times around a clock change, on %s", async (day, utcHours) => {
+    expect(await nightly([0, 1, 2].map(productAt), '--day', day, '--dry-run')).toEqual(
+      utcHours.map((hour) => expect.stringContaining(`opens at ${day}T${hour}:00:00.000Z`)),
+    );
+  });
+
+  it('the job stops working once the merchant may no longer self-publish', async () => {
+    expectStatus(204, await new Api(platform.run).admin('operator', 'DELETE', '/self-publishers/own-shop'));
+    await expect(nightly([productAt(0)])).rejects.toThrow('key-needs-self-publishing');
+  });
+
+  /** Runs the README's command on a catalogue with these products. @returns its report, without warnings */
+  async function nightly(products: object[], ...flags: string[]): Promise<string[]> {
+    project.write('catalogue.json', JSON.stringify({ ...JSON.parse(project.read('catalogue.json')), products }));
+    const [, script] = /^npm run (\w+)$/m.exec(project.read('README.md'))!;
+    const output = await project.run('npm', ['run', '--silent', script!, '--', ...flags]);
+    return output.split('\n').filter((line) => line !== '' && !line.includes('warning:'));
+  }
+
   async function visit(name: string): Promise<Page> {
     const page = await browser.newPage();
     await page.goto(shop.url);
@@ -231,3 +271,12 @@ function productionSettings(merchant: string, origin: string): AppEnv {
 
 const click = (page: Page, row: string, name: string): Promise<void> =>
   page.getByRole('listitem').filter({ hasText: row }).getByRole('button', { name }).click();
+
+const productAt = (at: number) => ({
+  sku: `sku-${at}`,
+  title: `Product ${at}`,
+  price: 500,
+  hour: [10, 14, 20][at % 3],
+  perDay: 5,
+  stock: 50,
+});
