@@ -39,7 +39,7 @@ CREATE TABLE new_event (
   PRIMARY KEY (id)
 );
 
--- The position of a webhook in a feed of wins or losses.
+-- The position of a webhook in a feed of wins, losses or reminders.
 CREATE TABLE opt_in_cursor (
   feed_no bigint NOT NULL,
   name text NOT NULL,
@@ -56,7 +56,7 @@ CREATE TABLE opt_in_cursor (
 );
 CREATE INDEX opt_in_cursor_by_webhook ON opt_in_cursor (merchant_no, name);
 
--- The numbered events about wins and losses, which shops get only on request.
+-- The numbered events about wins, losses and reminders, which shops get only on request.
 CREATE TABLE opt_in_event (
   feed_no bigint NOT NULL,
   number bigint NOT NULL,
@@ -64,12 +64,13 @@ CREATE TABLE opt_in_event (
   type text NOT NULL,
   subject text COLLATE "C" NOT NULL,
   account_id text COLLATE "C" NOT NULL,
+  sale_version integer,
   PRIMARY KEY (feed_no, number)
 );
 CREATE INDEX opt_in_event_by_subject ON opt_in_event (subject, account_id);
 CREATE INDEX opt_in_event_by_time ON opt_in_event (at);
 
--- Wins and losses that an endpoint has rejected, with their retries.
+-- Wins, losses and reminders that an endpoint has rejected, with their retries.
 CREATE TABLE opt_in_failure (
   feed_no bigint NOT NULL,
   name text NOT NULL,
@@ -88,7 +89,7 @@ CREATE TABLE opt_in_failure (
 CREATE INDEX opt_in_failure_by_time ON opt_in_failure (failed_at);
 CREATE INDEX opt_in_failure_waiting ON opt_in_failure (feed_no, name, number) WHERE state = 'WAITING';
 
--- Each merchant's feeds of wins and losses, and the number of their latest event.
+-- Each merchant's feeds of wins, losses and reminders, and the number of their latest event.
 CREATE TABLE opt_in_feed (
   feed_no bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   merchant_no integer NOT NULL,

@@ -255,13 +255,14 @@ CREATE TABLE reminder (
   person text COLLATE "C",
   problem text,
   last_error text,
+  channel text NOT NULL DEFAULT 'email',
   PRIMARY KEY (sale_id, account_id),
   UNIQUE (token),
   CHECK (state = ANY (ARRAY['waiting', 'sent', 'called-off', 'failed']))
 );
 CREATE INDEX reminder_account ON reminder (account_id);
-CREATE INDEX reminder_told ON reminder (sale_id, told_opens_at) WHERE told_opens_at IS NOT NULL AND (state = ANY (ARRAY['waiting', 'sent'])) AND NOT is_stopped;
-CREATE INDEX reminder_waiting ON reminder (sale_id, claimed_until) WHERE state = 'waiting' AND NOT is_stopped;
+CREATE INDEX reminder_told ON reminder (sale_id, channel, told_opens_at) WHERE told_opens_at IS NOT NULL AND (state = ANY (ARRAY['waiting', 'sent'])) AND NOT is_stopped;
+CREATE INDEX reminder_waiting ON reminder (sale_id, channel, claimed_until) WHERE state = 'waiting' AND NOT is_stopped;
 CREATE UNIQUE INDEX reminder_of_person ON reminder (sale_id, person) WHERE person IS NOT NULL;
 
 -- The merchant of each sale, which decides the contacts that its emails go to.

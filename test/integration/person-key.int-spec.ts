@@ -131,8 +131,8 @@ async function rulesOfMails(one: string, other: string): Promise<Record<string, 
   await notification.get(Database).query('DELETE FROM reminder; DELETE FROM login_code');
   const reminders = notification.get(ReminderStore);
   const codes = notification.get(LoginCodeStore);
-  await reminders.add({ saleId: 'sale', accountId: one });
-  const reminder = (await reminders.stateOf({ saleId: 'sale', accountId: other })) === 'waiting';
+  await reminders.add({ saleId: 'sale', accountId: one }, 'email');
+  const reminder = (await reminders.find({ saleId: 'sale', accountId: other }))?.state === 'waiting';
   // Spellings with a tag have their own count of login mails, so that they take none from the plain address.
   if (!isMailAddress(one) || !isMailAddress(other) || one.includes('+') !== other.includes('+')) return { reminder };
   const request = (mail: string) =>

@@ -114,6 +114,10 @@ export const intendedBreaks: readonly IntendedBreak[] = [
   { gain: 'One-server backups are encrypted with a recovery key, so a stolen copy reveals neither data nor secrets.' },
   { gain: 'Exports have one certificate format, so an old verifier refuses them instead of skipping unknown files.' },
   { gain: 'Each metric is exported under one name, so no series is stored or counted twice.' },
+  {
+    gain: 'A shop that notifies buyers itself can remind those who have no email address.',
+    http: [/\/feed .*reminders/],
+  },
   { gain: 'The chart replaces the Kustomize overlays, so Kubernetes needs one image and its values are validated.' },
   { gain: "The upgrade takes a short stop, so 2.0's safe defaults apply at once and no 1.4 service can bypass them." },
 ];

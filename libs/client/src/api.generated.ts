@@ -818,7 +818,7 @@ export interface components {
             }[];
         };
         ReminderOffer: {
-            /** @description Whether the platform sends reminders and there is still time for one. */
+            /** @description Whether Floodgate or the shop sends reminders and there is still time for one. */
             available: boolean;
         };
         Reminder: {
@@ -828,11 +828,17 @@ export interface components {
              * @enum {string}
              */
             state: "none" | "waiting" | "sent" | "failed";
+            /**
+             * @description How the reminder reaches this buyer, or would if they asked for one. Absent if nothing can reach them.
+             * @enum {string}
+             */
+            notifiedBy?: "email" | "shop";
         };
         ReminderCounts: {
-            /** @description Whether the platform sends reminders. */
+            /** @description Whether Floodgate or the shop sends reminders. */
             available: boolean;
             waiting: number;
+            /** @description Emailed or passed to the shop as an event. */
             sent: number;
             /** @description Not sent, because the sale was cancelled or the email was still queued a minute before the opening. */
             dropped: number;
@@ -1428,7 +1434,7 @@ export interface components {
             replyTo?: string | null;
             /** @description Your own checkout, such as `https://shop.example/drop?order={orderId}`. Every email that asks for payment links to it. `{orderId}` is required, `{saleId}` is optional, and `http://` works only for localhost. */
             checkoutUrl?: string | null;
-            /** @description Declares that you tell winners yourself, so waiting buyers may close the page even if Floodgate can't email them. */
+            /** @description Declares that you tell winners yourself, so waiting buyers may close the page even if Floodgate can't email them. Those buyers can also ask for a reminder, which you get as the event `reminder.due`. */
             notifiesWinners?: boolean | null;
             /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
             countries?: string[] | null;
@@ -2541,7 +2547,7 @@ export interface components {
          * @description The event's feed. Defaults to `main`.
          * @enum {string}
          */
-        OptInFeed: "wins" | "losses";
+        OptInFeed: "wins" | "losses" | "reminders";
         Event: {
             feed?: components["schemas"]["OptInFeed"];
             /** @description The merchant's gapless sequence number in this feed. */
@@ -2549,8 +2555,8 @@ export interface components {
             /** @description One of the types in `docs/build/shops.md`. Ignore unknown types, because more may be added. */
             type: string;
             timestamp: components["schemas"]["Timestamp"];
-            /** @description The current state of the order, sale, item or entry, which may have changed since the event. Null if the sale was purged or the entrant was erased. */
-            data: components["schemas"]["OrderDocument"] | components["schemas"]["EventSale"] | components["schemas"]["EventItem"] | components["schemas"]["EventEntry"] | null;
+            /** @description The current state of the order, sale, item, entry or reminder, which may have changed since the event. Null if the sale was purged or the buyer was erased. */
+            data: components["schemas"]["OrderDocument"] | components["schemas"]["EventSale"] | components["schemas"]["EventItem"] | components["schemas"]["EventEntry"] | components["schemas"]["EventReminder"] | null;
         };
         /** @description A sale without its items, of which there can be thousands. */
         EventSale: {
@@ -2583,6 +2589,15 @@ export interface components {
             saleId: components["schemas"]["Id"];
             /** @description The buyer. */
             accountId: string;
+        };
+        /** @description A reminder that the shop sends to its buyer. */
+        EventReminder: {
+            /** @description The same in all events about this buyer in this sale. */
+            id: string;
+            saleId: components["schemas"]["Id"];
+            /** @description The buyer. */
+            accountId: string;
+            sale: components["schemas"]["EventSale"];
         };
         EventPage: {
             items: components["schemas"]["Event"][];
@@ -2677,8 +2692,8 @@ export interface components {
         WebhookInput: {
             /** @description An HTTPS URL without a user name. */
             url: string;
-            /** @description The event types to send. Null sends all except those of the `wins` and `losses` feeds, which you must list explicitly. */
-            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.selling-ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.payment-due" | "order.extended" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost")[] | null;
+            /** @description The event types to send. Null sends all except those of the `wins`, `losses` and `reminders` feeds, which you must list explicitly. */
+            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.selling-ended" | "sale.changed" | "item.sold-out" | "item.back" | "order.won" | "order.payment-due" | "order.extended" | "order.ended-unpaid" | "entry.waitlisted" | "entry.lost" | "reminder.due" | "reminder.sale-moved" | "reminder.sale-cancelled")[] | null;
         };
         Webhook: {
             merchantId: string;

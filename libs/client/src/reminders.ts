@@ -9,11 +9,11 @@ const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleI
 export const getReminderOffer = (client: Client, saleId: string): Promise<Result<Schemas['ReminderOffer']>> =>
   client.request(`${pathOf(saleId)}-offer`, { anonymous: true });
 
-/** Asks for one mail shortly before the sale opens, to the address of the buyer's login. */
+/** Asks for one reminder shortly before the sale opens: an email to the login's address, or a message from the shop. */
 export const setReminder = (client: Client, saleId: string): Promise<Result<Reminder>> =>
   retry(client, () => client.request(pathOf(saleId), { method: 'PUT' }));
 
-/** The buyer's reminder for this sale. Its state is `none` if there is none. */
+/** The buyer's reminder for this sale. Its state is `none` if there is none, and without `notifiedBy` none could reach the buyer. */
 export const getReminder = (client: Client, saleId: string): Promise<Result<Reminder>> =>
   client.request(pathOf(saleId));
 

@@ -2,7 +2,7 @@
 export type { Refusal, RefusalCode, Result } from './http/refusal.js';
 export { isTemporary } from './http/retry.js';
 export { signCustomerToken, type CustomerToken } from './server/customer-token.js';
-export { followEvents, orderOf, verifyWebhook, type ShopEvent, type ShopOrder } from './server/events.js';
+export { followEvents, orderOf, reminderOf, verifyWebhook, type ShopEvent, type ShopOrder } from './server/events.js';
 export { createServerClient } from './server/server-client.js';
 export type { Answer, Input, OperationName, ServerClient, ServerClientOptions } from './server/server-client.js';
 export { RefusalError, unwrap } from './server/unwrap.js';

@@ -348,6 +348,13 @@ export const messages = {
     /** For closing emails: when each account's entry was made or last changed. */
     enteredAtMs: z.array(timeMs).max(1_000).optional(),
   }),
+  /** notification → fulfilment: have the shop remind these accounts of the opening, or correct the reminder that they got. */
+  'remind-through-shop': z.object({
+    saleId: idSchema,
+    saleVersion: z.int().min(1),
+    kind: z.enum(['reminder', 'moved', 'called-off']),
+    accountIds: z.array(accountSchema).min(1).max(1_000),
+  }),
   /** order: these accounts have entered a raffle at `atMs`, or have changed their entries. */
   'raffle.entered': z.object({ saleId: idSchema, atMs: timeMs, accountIds: z.array(accountSchema).min(1).max(1_000) }),
   /** order: a raffle is drawn, and its first winners have their orders. */

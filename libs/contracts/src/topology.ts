@@ -61,6 +61,7 @@ export const queues = {
     prefetch: 1,
     attempts: 20,
   },
+  'fulfilment.note-reminders': { binds: ['remind-through-shop'], prefetch: 1, attempts: 20 },
   'notification.forget-sale': { binds: ['sale.purged'], prefetch: 1, attempts: 20 },
   'notification.note-sale': { binds: ['sale.approved', 'sale.changed', 'stock.changed'], prefetch: 8, attempts: 20 },
   'notification.confirm-withdrawal': { binds: ['confirm-buyer-withdrawal'], prefetch: 8, attempts: 20 },

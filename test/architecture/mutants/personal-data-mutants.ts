@@ -27,6 +27,14 @@ export const personalDataMutants: readonly Mutant[] = [
     test: { path: 'apps/fulfilment/src/events/opt-in/opt-in-feeds.int-spec.ts', name: 'is purged with the sale' },
   },
   {
+    name: 'stopped-reminder-reaches-shop',
+    guard: 'a shop hears nothing of a reminder that its buyer has cancelled',
+    file: 'apps/notification/src/remind/reminder-sql.ts',
+    find: "'NOT r.is_stopped AND ",
+    replace: "'",
+    test: { path: 'apps/notification/src/remind/shop-reminders.int-spec.ts', name: 'has cancelled or was erased' },
+  },
+  {
     name: 'losses-without-opt-in',
     guard: 'a webhook gets wins and losses only if it names them',
     file: 'apps/fulfilment/src/webhooks/webhook-queue.ts',

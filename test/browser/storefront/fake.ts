@@ -105,7 +105,7 @@ function reminderResponse(route: Route, scene: Scene): object {
   if (scene.reminder === 'no-address')
     return method === 'PUT' ? { code: 'INVALID_TRANSITION', reason: 'no-address' } : { saleId: 'S1', state: 'none' };
   if (method !== 'GET') scene.reminder = method === 'PUT' ? 'waiting' : 'none';
-  return { saleId: 'S1', state: scene.reminder };
+  return { saleId: 'S1', state: scene.reminder, notifiedBy: scene.remindedBy ?? 'email' };
 }
 
 function recipientResponse(route: Route, scene: Scene, orderId: string): Schemas['OrderRecipient'] {

@@ -33,9 +33,26 @@ describe('"Remind me"', () => {
     expect(made.reminder).toBe('none');
   });
 
-  it('says why an account gets no reminder', async () => {
-    const page = await open(upcoming({ reminder: 'no-address' }));
+  it('promises no email if the shop reminds the buyer', async () => {
+    const page = await open(upcoming({ reminder: 'none', remindedBy: 'shop' }));
     await press(page, 'Remind me');
+    await eventually(async () =>
+      expect(await page.locator('.remind p').textContent()).toBe("We'll remind you before the sale opens."),
+    );
+  });
+
+  it('is not offered to a buyer whom nothing can reach, who keeps the calendar entry', async () => {
+    const page = await open(upcoming({ reminder: 'no-address' }));
+    await page.locator('.remind p').waitFor({ state: 'attached' });
+    await page.waitForLoadState('networkidle');
+    expect(await page.locator('.remind button').allTextContents()).toEqual(['Add to calendar']);
+  });
+
+  it('says why a guest who has asked and logged in gets no reminder', async () => {
+    const page = await open(upcoming({ account: null, reminder: 'no-address' }));
+    await press(page, 'Remind me');
+    await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
+    await page.keyboard.press('Enter');
     await eventually(async () =>
       expect(await page.locator('.remind p').textContent()).toContain("We don't have an email address"),
     );

@@ -21,6 +21,8 @@ export interface Scene {
   unpaid?: Schemas['UnpaidReservations'];
   /** The buyer's reminder. Absent: the platform offers none. `no-address`: it refuses one. */
   reminder?: Schemas['Reminder']['state'] | 'no-address';
+  /** Default: `email`. */
+  remindedBy?: 'shop';
   /** Who gets the order of the reservation. */
   recipient?: Schemas['Recipient'] | undefined;
   /** Whether the network fails for this address. */

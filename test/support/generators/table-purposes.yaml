@@ -128,10 +128,10 @@ fulfilment:
   event: Each merchant's numbered event feed, for polling and webhooks.
   merchant: Short numbers for merchants, and the number of their latest event.
   new_event: Events waiting for a number, which they get after their commit so that no reader misses one.
-  opt_in_cursor: The position of a webhook in a feed of wins or losses.
-  opt_in_event: The numbered events about wins and losses, which shops get only on request.
-  opt_in_failure: Wins and losses that an endpoint has rejected, with their retries.
-  opt_in_feed: Each merchant's feeds of wins and losses, and the number of their latest event.
+  opt_in_cursor: The position of a webhook in a feed of wins, losses or reminders.
+  opt_in_event: The numbered events about wins, losses and reminders, which shops get only on request.
+  opt_in_failure: Wins, losses and reminders that an endpoint has rejected, with their retries.
+  opt_in_feed: Each merchant's feeds of wins, losses and reminders, and the number of their latest event.
   order_export: Requested order exports, with their filters and progress.
   order_export_piece: The encrypted chunks of an export file.
   parcel: The parcels of an order, with their tracking numbers.

@@ -30,7 +30,10 @@ export const webhookCommands: readonly Command[] = [
     operation: 'saveWebhook',
     parameters: [webhookName, { name: 'url', about: 'an https URL' }],
     options: [
-      { flags: '--types <types>', about: 'event types to send, comma-separated (default: all except wins and losses)' },
+      {
+        flags: '--types <types>',
+        about: 'event types to send, comma-separated (default: all except wins, losses and reminders)',
+      },
       ofMerchant,
     ],
     async run(call) {

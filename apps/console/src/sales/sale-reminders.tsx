@@ -8,7 +8,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 const useTexts = textsOf({
   en: {
     title: 'Reminders',
-    hint: 'Buyers who signed up for an email reminder.',
+    hint: 'Buyers who signed up for a reminder, by email or from your shop.',
     waiting: 'To be sent',
     sent: 'Sent',
     dropped: 'Not sent (too late or sale cancelled)',
@@ -17,7 +17,7 @@ const useTexts = textsOf({
   },
   'zh-CN': {
     title: '开售提醒',
-    hint: '订阅了开售提醒邮件的买家。',
+    hint: '订阅了开售提醒的买家，通过邮件或由店铺自行通知。',
     waiting: '待发送',
     sent: '已发送',
     dropped: '未发送（已过时或活动已取消）',

@@ -13,7 +13,7 @@ export const useShopTexts = textsOf({
     delivery: 'Address form',
     ownShop: 'Your own website',
     ownShopHint: 'Only needed if buyers log in or pay on your website. Applies to all your sales.',
-    notifiesWinners: 'We notify winners ourselves, so buyers can close the page',
+    notifiesWinners: 'We notify winners and send reminders ourselves',
     fields: {
       name: { label: 'Shop name', hint: 'Everything else on this page is optional.' },
       logoUrl: { label: 'Logo' },
@@ -93,7 +93,7 @@ export const useShopTexts = textsOf({
     delivery: '买家地址',
     ownShop: '自有网站',
     ownShopHint: '仅当买家在您的网站登录或付款时才需要设置，对所有活动生效。',
-    notifiesWinners: '由我们自行通知抢到的买家，买家可以关闭页面',
+    notifiesWinners: '由我们自行通知抢到的买家，并发送开售提醒',
     fields: {
       name: { label: '店铺名称', hint: '本页其他内容均为选填。' },
       logoUrl: { label: '店铺标志' },

@@ -4,6 +4,7 @@ import {
   type EventEntryView,
   type EventFeed,
   type EventItemView,
+  type EventReminderView,
   type EventSaleView,
   type EventView,
   type OrderDocumentView,
@@ -16,7 +17,7 @@ import { EventStore, type MerchantKey, type StoredEvent } from './event.store.js
 
 const reader = serviceActor('fulfilment');
 
-/** Adds to each event the present document of its order, sale, item or entry. */
+/** Adds to each event the present document of its order, sale, item, entry or reminder. */
 @Injectable()
 export class EventDocuments {
   constructor(
@@ -30,7 +31,7 @@ export class EventDocuments {
       ...new Set(events.filter(({ type }) => type.startsWith(kind)).map(({ subject }) => subject)),
     ];
     const rids = [...about('order.'), ...about('refund.')];
-    const saleIds = about('sale.');
+    const saleIds = [...about('sale.'), ...about('reminder.')];
     const itemIds = about('item.');
     // Two services change an order, but every change leads to an event. Counting the events before reading the orders ensures that a
     // document has all changes up to its revision, and that a later change is sent with a higher one.
@@ -45,12 +46,21 @@ export class EventDocuments {
       ...orders.map((order) => [order.id, { ...order, revision }] as const),
       ...sales.flatMap((sale) => [[sale.id, saleOf(sale, over.has(sale.id))] as const, ...itemsOf(sale, itemIds)]),
     ]);
-    return events.map(({ number, type, at, subject, accountId }) => ({
+    const dataOf = ({ type, subject, accountId }: StoredEvent): EventView['data'] => {
+      if (type.startsWith('entry.')) return accountId ? entryOf(subject, accountId) : null;
+      if (type.startsWith('reminder.'))
+        return reminderOf(
+          sales.find(({ id }) => id === subject),
+          accountId,
+        );
+      return documents.get(subject) ?? null;
+    };
+    return events.map((event) => ({
       ...(feed !== 'main' && { feed }),
-      number,
-      type,
-      timestamp: isoTime(at.getTime()),
-      data: accountId ? entryOf(subject, accountId) : (documents.get(subject) ?? null),
+      number: event.number,
+      type: event.type,
+      timestamp: isoTime(event.at.getTime()),
+      data: dataOf(event),
     }));
   }
 
@@ -67,6 +77,9 @@ const entryOf = (saleId: string, accountId: string): EventEntryView => ({
   saleId,
   accountId,
 });
+
+const reminderOf = (sale: SaleView | undefined, accountId: string): EventReminderView | null =>
+  sale && accountId ? { ...entryOf(sale.id, accountId), sale: saleOf(sale, false) } : null;
 
 /** An item's id is the id of its sale, a hyphen and a number. */
 const saleOfItem = (itemId: string): string => itemId.replace(/-\d+$/, '');

@@ -9,7 +9,7 @@ export interface StoredEvent {
   type: EventType;
   at: Date;
   subject: string;
-  /** In the event of an entry, whose subject is its sale. Empty otherwise, and after an erasure or a purge. */
+  /** In the event of an entry or a reminder, whose subject is its sale. Empty otherwise, and after an erasure or a purge. */
   accountId: string;
 }
 

@@ -19,7 +19,10 @@ const optIn = {
 } as const;
 
 /** Where each feed is stored. The column `key` identifies one merchant's feed in all four tables. */
-export const feedTables = { main, wins: optIn, losses: optIn } as const satisfies Record<EventFeed, object>;
+export const feedTables = { main, wins: optIn, losses: optIn, reminders: optIn } as const satisfies Record<
+  EventFeed,
+  object
+>;
 
 /** Every merchant's feeds, with `feed_no` as their `key`. */
 export const allFeedsSql = `(SELECT merchant_no, 'main' AS feed, merchant_no AS feed_no, last_event FROM merchant

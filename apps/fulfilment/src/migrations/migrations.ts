@@ -22,6 +22,7 @@ import { sellingEnd } from './1799060007002-selling-end.migration.js';
 import { editedOnHold } from './1799060009100-edited-on-hold.migration.js';
 import { settledAtShipment } from './1799159936270-settled-at-shipment.migration.js';
 import { dropParcelByNumber } from './1799163068942-drop-parcel-by-number.migration.js';
+import { reminderEvents } from './1799183946227-reminder-events.migration.js';
 
 /**
  * In the order in which they run. Each part has its own numbers: `sold-orders` 17700000461xx, `recipient` 462xx, `parcel` 463xx,
@@ -51,4 +52,5 @@ export const migrations: readonly Migration[] = [
   editedOnHold,
   settledAtShipment,
   dropParcelByNumber,
+  reminderEvents,
 ];

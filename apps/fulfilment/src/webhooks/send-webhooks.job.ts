@@ -33,7 +33,7 @@ export class SendWebhooksJob {
 
   @Job({ name: 'send-webhooks', everyMs: 1_000, watches: ['webhook', 'opt_in_cursor'] })
   async run(): Promise<void> {
-    const free = { main: webhooksMax, wins: webhooksMax, losses: webhooksMax };
+    const free = { main: webhooksMax, wins: webhooksMax, losses: webhooksMax, reminders: webhooksMax };
     for (const feed of this.underWay.values()) free[feed]--;
     for (const webhook of await this.queue.takeDue(free)) {
       const round = this.send(webhook).finally(() => {

@@ -65,11 +65,12 @@ export class WebhookQueue {
     await this.gauges.measure();
     return this.database.query<DueWebhook>({
       name: 'webhook-take-due',
-      text: `WITH main AS (${leaseMainSql}), wins AS (${leaseOptInSql('wins', '$2')}), losses AS (${leaseOptInSql('losses', '$3')})
+      text: `WITH main AS (${leaseMainSql}), wins AS (${leaseOptInSql('wins', '$2')}), losses AS (${leaseOptInSql('losses', '$3')}),
+          reminders AS (${leaseOptInSql('reminders', '$4')})
         SELECT feed, feed_no AS "feedNo", merchant_no AS "merchantNo", (${merchantSql('c')}) AS "merchantId",
           name, url, types, key_id AS "keyId", sealed, c.position, c.failures
-        FROM (TABLE main UNION ALL TABLE wins UNION ALL TABLE losses) AS c JOIN webhook USING (merchant_no, name)`,
-      values: [limits.main, limits.wins, limits.losses],
+        FROM (TABLE main UNION ALL TABLE wins UNION ALL TABLE losses UNION ALL TABLE reminders) AS c JOIN webhook USING (merchant_no, name)`,
+      values: [limits.main, limits.wins, limits.losses, limits.reminders],
     });
   }
 

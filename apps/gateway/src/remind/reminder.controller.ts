@@ -5,6 +5,7 @@ import {
   refuseReminder,
   reminderLeavesByMs,
   type Refusal,
+  type RequestOf,
   type SaleDocument,
 } from '@floodgate/contracts';
 import { cachedFor } from '../http/caching.js';
@@ -18,7 +19,7 @@ import { isRefusal, Services } from '../services.js';
 /** Each visitor of an upcoming sale asks for the offer, so the notification service's response is reused for this long. */
 const offerReusedMs = 60_000;
 
-/** A mail to the buyer before a sale opens. A request never names the address: it comes from the login. */
+/** Reminds buyers before a sale opens. A request never names the address: it comes from the login. */
 @Controller()
 export class ReminderController {
   private offer: { isAvailable: Promise<boolean>; untilMs: number } | undefined;
@@ -34,8 +35,15 @@ export class ReminderController {
   async getReminderOffer({ path }: Call<'getReminderOffer'>): Promise<OperationResult> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
-    const available = this.refusalOf(document) === null && (await this.sendsReminders());
+    const mayBeSet = this.refusalOf(document) === null;
+    const available = mayBeSet && (Boolean(document.shop?.notifiesWinners) || (await this.sendsEmails()));
     return { ...accept({ available }), headers: cachedFor(30) };
+  }
+
+  @Operation('getReminder')
+  async getReminder({ path, actor: { accountId } }: Call<'getReminder'>): Promise<OperationResult> {
+    const document = await this.sales.catalogue.find(path.saleId);
+    return isRefusal(document) ? document : this.services.request('get-reminder', this.buyerIn(document, accountId));
   }
 
   @Operation('setReminder')
@@ -47,8 +55,7 @@ export class ReminderController {
     // Whoever may queue can be reminded. What a buyer has in other sessions can change until the opening.
     const eligible = this.eligibility.check('queue', document, accountId);
     if (eligible && eligible !== 'other-session') return refusalAt(eligible);
-    const { saleId } = document;
-    return this.services.request('set-reminder', { saleId, ...this.addresses.of(saleId, accountId) });
+    return this.services.request('set-reminder', this.buyerIn(document, accountId));
   }
 
   @Operation('getSaleReminders')
@@ -58,7 +65,14 @@ export class ReminderController {
       saleId: path.id,
       nowMs: this.sales.clock.nowOrLocalMs(),
     });
-    return sale.ok ? this.services.request('count-reminders', { saleId: path.id }) : sale;
+    if (!sale.ok) return sale;
+    const counts = await this.services.request('count-reminders', { saleId: path.id });
+    const shopNotifies = this.sales.catalogue.get(path.id)?.shop?.notifiesWinners;
+    return counts.ok && shopNotifies ? accept({ ...counts.value, available: true }) : counts;
+  }
+
+  private buyerIn({ saleId, shop }: SaleDocument, accountId: string): RequestOf<'set-reminder'> {
+    return { saleId, ...this.addresses.of(saleId, accountId), shopNotifies: Boolean(shop?.notifiesWinners) };
   }
 
   private refusalOf({ saleId, state, opensAtMs }: SaleDocument): Refusal | null {
@@ -68,7 +82,7 @@ export class ReminderController {
   }
 
   /** False also while the notification service does not answer. */
-  private sendsReminders(): Promise<boolean> {
+  private sendsEmails(): Promise<boolean> {
     if (!this.offer || performance.now() >= this.offer.untilMs) {
       const isAvailable = this.services
         .request('offers-reminders', {})

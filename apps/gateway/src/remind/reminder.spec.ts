@@ -11,6 +11,7 @@ const sales = [
   aSale({ saleId: 'private', ...upcoming, audience: { byCode: false } }),
   aSale({ saleId: 'withdrawn', ...upcoming, state: 'WITHDRAWN' }),
   aSale({ saleId: 'rehearsal1', ...upcoming }),
+  aSale({ saleId: 'mall', ...upcoming, shop: { name: 'Mall', notifiesWinners: true } }),
   aSale({ saleId: 'imminent', opensAtMs: Date.now() + 50_000 }),
 ];
 const client = new FakeClient()
@@ -35,7 +36,29 @@ it('a reminder goes to the address of the login, and a request cannot name anoth
   gateway.app.get(MailAddresses).see('ann', 'ann@buyers.example');
   expect((await set('upcoming', 'ann', { mail: 'stranger@buyers.example' })).status).toBe(400);
   expect((await set('upcoming', 'ann')).json).toEqual({ saleId: 'upcoming', state: 'waiting' });
-  expect(client.bodies('set-reminder')).toEqual([{ saleId: 'upcoming', accountId: 'ann', mail: 'ann@buyers.example' }]);
+  expect(client.bodies('set-reminder')).toEqual([
+    { saleId: 'upcoming', accountId: 'ann', mail: 'ann@buyers.example', shopNotifies: false },
+  ]);
+});
+
+it('a shop that notifies its buyers offers reminders on a platform without email', async () => {
+  const silent = new FakeClient()
+    .on('offers-reminders', () => ({ available: false }))
+    .on('get-reminder', ({ saleId }) => accept({ saleId, state: 'none' }));
+  const withoutEmail = await startBuyersGateway(silent);
+  const { app, catalogue } = withoutEmail;
+  try {
+    for (const sale of sales) catalogue.approved(sale);
+    const offers = [];
+    for (const saleId of ['upcoming', 'mall']) {
+      offers.push((await callOperation(app, 'getReminderOffer', { path: { saleId } })).json.available);
+      await callOperation(app, 'getReminder', { path: { saleId }, headers: bearer('13800000000', 'buyer') });
+    }
+    expect(offers).toEqual([false, true]);
+    expect(silent.bodies('get-reminder').map(({ shopNotifies }) => shopNotifies)).toEqual([false, true]);
+  } finally {
+    await withoutEmail.close();
+  }
 });
 
 it('only the audience gets reminders', async () => {

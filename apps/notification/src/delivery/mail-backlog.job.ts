@@ -69,7 +69,7 @@ FROM buyer_message WHERE ${isPendingIn('transactional')} GROUP BY rid`;
 const backlogSql = `
 WITH orders AS (${pendingOrderMailsSql}), lists AS (
   SELECT s.opens_at <= ${tooLateSql} AS is_late,
-    (SELECT count(*) FROM reminder r WHERE r.sale_id = s.sale_id AND r.state = 'waiting' AND NOT r.is_stopped) AS mails
+    (SELECT count(*) FROM reminder r WHERE r.sale_id = s.sale_id AND r.channel = 'email' AND r.state = 'waiting' AND NOT r.is_stopped) AS mails
   FROM digest_sale s WHERE s.opens_at > statement_timestamp() - interval '1 hour'
     AND (s.state IN ('APPROVED', 'ARMED') OR s.state = 'ENDED' AND s.opens_at <= statement_timestamp())
 )

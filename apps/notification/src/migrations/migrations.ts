@@ -32,6 +32,7 @@ import { salesInTurn } from './1798967746145-sales-in-turn.migration.js';
 import { waitingWins } from './1799060002000-waiting-wins.migration.js';
 import { contactPerMerchant } from './1799159897445-contact-per-merchant.migration.js';
 import { paymentRequests } from './1799172522698-payment-requests.migration.js';
+import { reminderChannel } from './1799183946227-reminder-channel.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -68,4 +69,5 @@ export const migrations: readonly Migration[] = [
   waitingWins,
   contactPerMerchant,
   paymentRequests,
+  reminderChannel,
 ];

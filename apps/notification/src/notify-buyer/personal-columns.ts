@@ -38,7 +38,7 @@ export const personalColumns: Declaration = {
     exports: 'mail tries is_used created_at',
   },
   reminder: {
-    plain: 'sale_id state problem last_error',
+    plain: 'sale_id channel state problem last_error',
     rules: [{ rows: isAccount, deletes: 'account_id person token' }],
   },
   queue_mail: {

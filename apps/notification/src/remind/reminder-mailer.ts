@@ -6,10 +6,7 @@ import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { kindOf, reminderMailOf } from './reminder-mail.js';
 import { ReminderQueue, type ClaimedReminder } from './reminder-queue.js';
-import { dueReminders, type ReminderList } from './schedule.js';
-
-/** If the opening is further away than this, a correction does not replace the reminder. */
-const remindsAgainMs = 3 * 3_600_000;
+import { dueReminders, stateAfter, type ReminderList } from './schedule.js';
 
 /** Offers the reminders before an opening to the dispatcher, and the corrections if the sale changes after them. */
 @Injectable()
@@ -41,16 +38,15 @@ export class ReminderMailer {
   }
 
   private mailOf(reminder: ClaimedReminder): ClaimedMail {
-    const { saleId, accountId, attempts, opensInMs } = reminder;
+    const { saleId, accountId, attempts } = reminder;
     const kind = kindOf(reminder);
-    const remindsAgain = kind === 'moved' && opensInMs > remindsAgainMs;
     return {
       key: [saleId, accountId],
       kind,
       attempts,
       about: { saleId },
       send: (until) => this.send(reminder, until),
-      finish: () => this.queue.markNotified(reminder, kind === 'called-off' ? kind : remindsAgain ? 'waiting' : 'sent'),
+      finish: () => this.queue.markNotified(reminder, stateAfter(kind, reminder.opensInMs)),
     };
   }
 

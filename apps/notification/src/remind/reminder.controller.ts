@@ -6,7 +6,7 @@ import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../contact/contact.store.js';
 import { stopPageOf } from './reminder-mail.js';
-import { ReminderStore } from './reminder.store.js';
+import { ReminderStore, type ReminderChannel } from './reminder.store.js';
 
 /** Buyers ask for reminders and stop them, and merchants count them. */
 @Controller()
@@ -25,20 +25,23 @@ export class ReminderController {
   }
 
   @Answers('set-reminder')
-  async set({ mail: given, shopSale, ...key }: RequestOf<'set-reminder'>): Promise<ResponseOf<'set-reminder'>> {
-    if (!this.settings.reminders) return refuseReminder('no-mail');
-    const { accountId } = key;
-    // For a shop's customer, this comes first, so that no other account's address stands in.
-    if (given !== null || shopSale) await this.contacts.noteAddresses([{ accountId, mail: given, shopSale }]);
-    const mail = given ?? (await this.contacts.addressOf(key));
-    if (this.mailer.addressOf({ accountId, mail }) === null) return refuseReminder('no-address');
-    await this.reminders.add(key);
-    return accept({ saleId: key.saleId, state: await this.reminders.stateOf(key) });
+  async set(buyer: RequestOf<'set-reminder'>): Promise<ResponseOf<'set-reminder'>> {
+    const { saleId, accountId, mail, shopSale } = buyer;
+    const channel = await this.channelOf(buyer);
+    if (!channel) return refuseReminder(this.settings.reminders ? 'no-address' : 'no-mail');
+    if (channel === 'email' && (mail !== null || shopSale))
+      await this.contacts.noteAddresses([{ accountId, mail, shopSale }]);
+    await this.reminders.add(buyer, channel);
+    return accept({ saleId, ...((await this.reminders.find(buyer)) ?? { state: 'none' }) });
   }
 
-  @Answers('getReminder')
-  async get({ actor: { accountId }, path: { saleId } }: RequestOf<'getReminder'>): Promise<ResponseOf<'getReminder'>> {
-    return accept({ saleId, state: await this.reminders.stateOf({ saleId, accountId }) });
+  @Answers('get-reminder')
+  async get(buyer: RequestOf<'get-reminder'>): Promise<ResponseOf<'get-reminder'>> {
+    const { saleId } = buyer;
+    const reminder = await this.reminders.find(buyer);
+    if (reminder) return accept({ saleId, ...reminder });
+    const notifiedBy = await this.channelOf(buyer);
+    return accept({ saleId, state: 'none', ...(notifiedBy && { notifiedBy }) });
   }
 
   @Answers('deleteReminder')
@@ -62,5 +65,14 @@ export class ReminderController {
   @Answers('count-reminders')
   async count({ saleId }: RequestOf<'count-reminders'>): Promise<ResponseOf<'count-reminders'>> {
     return accept({ ...this.offers(), ...(await this.reminders.count(saleId)) });
+  }
+
+  /** Email comes first, as for the news of a win. Null if nothing reaches the buyer. */
+  private async channelOf(buyer: RequestOf<'set-reminder'>): Promise<ReminderChannel | null> {
+    const { accountId, shopSale, shopNotifies } = buyer;
+    // A shop's token has the last word, so that the address of another account with the same ID never stands in.
+    const mail = buyer.mail ?? (shopSale ? null : await this.contacts.addressOf(buyer));
+    if (this.mailer.addressOf({ accountId, mail }) !== null) return 'email';
+    return shopNotifies ? 'shop' : null;
   }
 }

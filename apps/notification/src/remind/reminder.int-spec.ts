@@ -19,6 +19,7 @@ import { MailServer } from '../support/mail-server.js';
 import { ContactStore } from '../contact/contact.store.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import { ReminderQueue } from './reminder-queue.js';
+import { ShopRemindersJob } from './shop-reminders.job.js';
 
 @Controller()
 class FakePromotion {
@@ -83,7 +84,7 @@ async function aSale(opensIn: number) {
   };
   await change(opensIn);
   const request = (accountId: string, mail: string | null = `${accountId}@buyers.example`) =>
-    service.client.request('set-reminder', { saleId, accountId, mail });
+    service.client.request('set-reminder', { saleId, accountId, mail, shopNotifies: false });
   const counts = async () => {
     const response = await service.client.request('count-reminders', { saleId });
     return response.ok && response.value;
@@ -144,7 +145,7 @@ describe('a reminder', () => {
       'setMessageSettings',
       callOf({ actor: { accountId: 'ann', roles: ['buyer'] }, body: { language: 'en', timeZone: 'Asia/Tokyo' } }),
     );
-    expect(await sale.request('ann')).toEqual(accept({ saleId: sale.saleId, state: 'waiting' }));
+    expect(await sale.request('ann')).toEqual(accept({ saleId: sale.saleId, state: 'waiting', notifiedBy: 'email' }));
     expect(await sent()).toEqual([]);
     await sale.change(14);
     expect(await sent()).toEqual(['ann: Opening soon']);
@@ -175,6 +176,27 @@ describe('a reminder', () => {
     });
     await service.client.request('erase-buyer-contact', { accountId: 'ann' });
     expect(await sale.counts()).toMatchObject({ waiting: 0 });
+  });
+
+  it('is offered by email where there is an address, otherwise through the shop, or not at all', async () => {
+    const { saleId, counts } = await aSale(10);
+    const channels = [];
+    for (const [accountId, mail, shopNotifies] of [
+      ['ann', 'ann@buyers.example', true],
+      ['13800000001', null, true],
+      ['13800000002', null, false],
+    ] as const) {
+      const buyer = { saleId, accountId, mail, shopNotifies };
+      for (const name of ['get-reminder', 'set-reminder'] as const) {
+        const response = await service.client.request(name, buyer);
+        channels.push(response.ok ? response.value.notifiedBy : response.reason);
+      }
+    }
+    expect(channels).toEqual(['email', 'email', 'shop', 'shop', undefined, 'no-address']);
+    await service.get(ShopRemindersJob).run(neverStopping);
+    expect(await counts()).toMatchObject({ waiting: 1, sent: 1 });
+    await query("UPDATE reminder SET state = 'waiting', told_opens_at = NULL");
+    expect([await sent(), await counts()]).toMatchObject([['ann: Opening soon'], { waiting: 1, failed: 0 }]);
   });
 
   it('is stopped by its own link or on the page, and not by a look at the link', async () => {

@@ -4,6 +4,7 @@ import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 type State = View.Schema<'Reminder'>['state'];
+export type ReminderChannel = NonNullable<View.Schema<'Reminder'>['notifiedBy']>;
 type Counts = Omit<View.Schema<'ReminderCounts'>, 'available'>;
 
 export interface ReminderKey {
@@ -33,26 +34,28 @@ export class ReminderStore {
    * has failed. A reminder that was sent stays sent. One that has failed is tried again, because the address may have
    * changed.
    */
-  async add({ saleId, accountId }: ReminderKey): Promise<void> {
+  async add({ saleId, accountId }: ReminderKey, channel: ReminderChannel): Promise<void> {
     await this.database.query(
       `WITH known AS (
          UPDATE reminder SET is_stopped = false, attempts = 0, state = CASE state WHEN 'failed' THEN 'waiting' ELSE state END,
-           account_id = CASE WHEN is_stopped OR state = 'failed' THEN $2 ELSE account_id END
+           account_id = CASE WHEN is_stopped OR state = 'failed' THEN $2 ELSE account_id END,
+           channel = CASE WHEN is_stopped OR state = 'failed' OR account_id = $2 THEN $5 ELSE channel END
          WHERE ${ofPerson} RETURNING 1)
-       INSERT INTO reminder (sale_id, account_id, person, token) SELECT $1, $2, $3, $4 WHERE NOT EXISTS (SELECT FROM known)
+       INSERT INTO reminder (sale_id, account_id, person, token, channel) SELECT $1, $2, $3, $4, $5 WHERE NOT EXISTS (SELECT FROM known)
        ON CONFLICT DO NOTHING`,
-      [saleId, accountId, personKey(accountId), randomBytes(16).toString('hex')],
+      [saleId, accountId, personKey(accountId), randomBytes(16).toString('hex'), channel],
     );
   }
 
-  async stateOf({ saleId, accountId }: ReminderKey): Promise<State> {
-    const [row] = await this.database.query<{ state: State }>({
+  /** Undefined if the buyer has no reminder, or has stopped it. */
+  async find({ saleId, accountId }: ReminderKey): Promise<{ state: State; notifiedBy: ReminderChannel } | undefined> {
+    const [row] = await this.database.query<{ state: State; notifiedBy: ReminderChannel }>({
       name: 'reminder-state',
-      text: `SELECT CASE state WHEN 'called-off' THEN 'sent' ELSE state END AS state FROM reminder
+      text: `SELECT CASE state WHEN 'called-off' THEN 'sent' ELSE state END AS state, channel AS "notifiedBy" FROM reminder
         WHERE ${ofPerson} AND NOT is_stopped`,
       values: [saleId, accountId, personKey(accountId)],
     });
-    return row?.state ?? 'none';
+    return row;
   }
 
   async stop({ saleId, accountId }: ReminderKey): Promise<void> {
@@ -97,7 +100,7 @@ export class ReminderStore {
     return rows.length > 0;
   }
 
-  /** The waiting reminders of a sale, and those of the sales that open in the day before it, which go first. */
+  /** The waiting reminder emails of a sale, and those of the sales that open in the day before it, which go first. */
   async countWaiting(saleId: string, opensAtMs: number): Promise<{ own: number; earlier: number }> {
     const [counts] = await this.database.query<{ own: number; earlier: number }>(waitingSql, [saleId, opensAtMs]);
     return counts!;
@@ -112,7 +115,7 @@ export class ReminderStore {
 
 const waitingSql = `
 SELECT count(*) FILTER (WHERE sale_id = $1)::int AS own, count(*) FILTER (WHERE sale_id <> $1)::int AS earlier
-FROM reminder WHERE state = 'waiting' AND NOT is_stopped AND sale_id = ANY (ARRAY(
+FROM reminder WHERE channel = 'email' AND state = 'waiting' AND NOT is_stopped AND sale_id = ANY (ARRAY(
   SELECT sale_id FROM digest_sale WHERE state IN ('APPROVED', 'ARMED') AND opens_at > statement_timestamp()
     AND to_timestamp($2::bigint / 1000.0) BETWEEN opens_at AND opens_at + interval '1 day') || $1::text)`;
 

@@ -2,8 +2,10 @@
 export const leadMs = 15 * 60_000;
 /** No reminder leaves earlier, however long the list is. */
 export const leadMaxMs = 24 * 3_600_000;
+/** If the opening is further away than this, a correction does not replace the reminder. */
+const remindsAgainMs = 3 * 3_600_000;
 
-/** The mails that one sale owes. */
+/** The reminders that one sale owes. */
 export interface ReminderList {
   saleId: string;
   /** Negative after the opening. */
@@ -33,4 +35,13 @@ export function dueReminders(lists: readonly ReminderList[], perSecond: number):
     behind -= count;
   }
   return due;
+}
+
+/** The state of a reminder once its buyer has been told. */
+export function stateAfter(
+  kind: 'reminder' | 'moved' | 'called-off',
+  opensInMs: number,
+): 'waiting' | 'sent' | 'called-off' {
+  if (kind === 'called-off') return kind;
+  return kind === 'moved' && opensInMs > remindsAgainMs ? 'waiting' : 'sent';
 }

@@ -36,7 +36,7 @@ SELECT CASE r.state WHEN 'called-off' THEN 'reminder-called-off' ELSE 'reminder'
   last_error, claimed_until AS at
 FROM reminder r LEFT JOIN digest_sale s USING (sale_id),
   LATERAL (SELECT s.state = 'ENDED' OR opens_at <= statement_timestamp() + $2 * interval '1 millisecond' AS is_late) AS sale
-WHERE account_id = $1`;
+WHERE account_id = $1 AND channel = 'email'`;
 
 const resultsSql = [
   'raffle_mail',

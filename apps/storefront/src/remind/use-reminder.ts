@@ -9,6 +9,8 @@ const forgottenMs = 30 * 60_000;
 
 export interface Reminding {
   state: Reminder['state'];
+  /** Null if nothing can reach the buyer, and undefined until that is known. */
+  notifiedBy: Reminder['notifiedBy'] | null;
   isOn: boolean;
   refusal: Refusal | null;
   /** Whether a guest has pressed the button. */
@@ -21,6 +23,7 @@ export interface Reminding {
 export function useReminder(logins: Logins, saleId: string, account: string | null): Reminding {
   const { client } = logins;
   const [state, setState] = useState<Reminder['state']>('none');
+  const [notifiedBy, setNotifiedBy] = useState<Reminding['notifiedBy']>();
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [pressedAtMs, setPressedAtMs] = useStoredState<number | null>(`floodgate remind ${saleId}`, null);
   /** Rises with each request, so that a response to an earlier one, or for another account, is ignored. */
@@ -34,6 +37,7 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
     setRefusal(response.ok || action === 'read' ? null : response);
     if (!response.ok) return;
     setState(response.value.state);
+    setNotifiedBy(response.value.notifiedBy ?? null);
     // After a shop's own login, the platform may not know the buyer's time zone.
     if (action === 'set') await sendLanguage(client);
   };
@@ -41,6 +45,7 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
   useEffect(() => {
     turn.current++;
     setState('none');
+    setNotifiedBy(undefined);
     setRefusal(null);
     if (account === null) return;
     const wasPressed = pressedAtMs !== null && Date.now() - pressedAtMs < forgottenMs && isOwnLogin(logins);
@@ -54,10 +59,10 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
     if (isShopLogin(logins)) logins.ask();
   };
   const needsLogin = account === null && pressedAtMs !== null;
-  return { state, isOn, refusal, needsLogin, toggle, forgetLogin: () => setPressedAtMs(null) };
+  return { state, notifiedBy, isOn, refusal, needsLogin, toggle, forgetLogin: () => setPressedAtMs(null) };
 }
 
 const remove: typeof getReminder = async (client, saleId) => {
   const response = await removeReminder(client, saleId);
-  return response.ok ? { ...response, value: { saleId, state: 'none' } } : response;
+  return response.ok ? getReminder(client, saleId) : response;
 };

@@ -62,6 +62,7 @@ export const chinese: TextTable = {
 
   reminder: {
     waiting: '已设置提醒，开抢前将通过邮件提醒您。',
+    waitingAtShop: '已设置提醒，开抢前将通知您。',
     sent: '提醒已发送，时间如有调整将另行通知。',
     failed: '提醒邮件发送失败。',
     remind: '提醒我',

@@ -71,11 +71,12 @@ export const english = {
 
   reminder: {
     waiting: "We'll email you before the sale opens.",
-    sent: "Reminder sent. We'll email you if the time changes.",
+    waitingAtShop: "We'll remind you before the sale opens.",
+    sent: "Reminder sent. We'll let you know if the time changes.",
     failed: "We couldn't deliver your reminder email.",
     remind: 'Remind me',
     cancel: 'Cancel reminder',
-    logIn: 'Log in to get an email before the sale opens.',
+    logIn: 'Log in to get a reminder before the sale opens.',
     noAddress: "We don't have an email address for your account.",
     tooLate: 'Reminders are no longer available for this sale.',
   },

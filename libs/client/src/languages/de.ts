@@ -362,11 +362,12 @@ export const storefront = {
 
   reminder: {
     waiting: 'Sie erhalten vor dem Start eine E-Mail.',
-    sent: 'Erinnerung gesendet. Ändert sich die Zeit, erhalten Sie eine E-Mail.',
+    waitingAtShop: 'Wir erinnern Sie vor dem Start.',
+    sent: 'Erinnerung gesendet. Ändert sich die Zeit, geben wir Bescheid.',
     failed: 'Die Erinnerung konnte nicht zugestellt werden.',
     remind: 'Erinnern',
     cancel: 'Nicht erinnern',
-    logIn: 'Melden Sie sich an, dann erinnern wir Sie vor dem Start per E-Mail.',
+    logIn: 'Melden Sie sich an, dann erinnern wir Sie vor dem Start.',
     noAddress: 'Für Ihr Konto ist keine E-Mail-Adresse hinterlegt.',
     tooLate: 'Für diese Aktion sind keine Erinnerungen mehr möglich.',
   },

@@ -10,6 +10,10 @@ export type ShopOrder = Schemas['OrderDocument'];
 /** The order's current state, or null if the event is about something else. */
 export const orderOf = ({ data }: ShopEvent): ShopOrder | null => (data && 'reservationId' in data ? data : null);
 
+/** Whom to remind, with the sale's current title and times. Null if the event is about something else, or its buyer was erased. */
+export const reminderOf = ({ type, data }: ShopEvent): Schemas['EventReminder'] | null =>
+  type.startsWith('reminder.') ? (data as Schemas['EventReminder'] | null) : null;
+
 /**
  * Returns a webhook's event, or null if its signature is wrong or more than five minutes old.
  * @param body the request's exact bytes, before any JSON parser

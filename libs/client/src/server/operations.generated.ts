@@ -971,7 +971,7 @@ export interface Operations {
             query?: {
                 after?: number;
                 /** @enum {string} */
-                feed?: "main" | "wins" | "losses";
+                feed?: "main" | "wins" | "losses" | "reminders";
                 merchantId?: Schemas["Account"];
                 /** @default 20 */
                 limit?: number;
@@ -1200,7 +1200,7 @@ export interface Operations {
             query?: {
                 merchantId?: Schemas["Account"];
                 /** @enum {string} */
-                feed?: "main" | "wins" | "losses";
+                feed?: "main" | "wins" | "losses" | "reminders";
             };
             body: Schemas["SendAgainRequest"];
         };

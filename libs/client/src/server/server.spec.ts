@@ -1,7 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { jwtVerify } from 'jose';
 import { Webhook } from 'standardwebhooks';
-import { createServerClient, followEvents, orderOf, signCustomerToken, unwrap, verifyWebhook } from '../server.js';
+import {
+  createServerClient,
+  followEvents,
+  orderOf,
+  reminderOf,
+  signCustomerToken,
+  unwrap,
+  verifyWebhook,
+} from '../server.js';
 
 const problem = (status: number, code: string): Response =>
   Response.json({ type: 'about:blank', code, detail: 'Refused.' }, { status });
@@ -99,6 +107,8 @@ describe('a webhook', () => {
   it("is read from Node's requests and from those of the Fetch API", () => {
     const headers = signedAt(Date.now());
     expect(orderOf(verifyWebhook(secret, Buffer.from(body), headers)!)).toMatchObject({ title: '秒杀' });
+    const event = verifyWebhook(secret, body, headers)!;
+    expect([reminderOf(event), reminderOf({ ...event, type: 'reminder.due' })]).toEqual([null, event.data]);
     expect(verifyWebhook(secret, body, new Headers(headers))).toEqual(JSON.parse(body));
   });
 

@@ -570,7 +570,6 @@ export const forwardedOperations = {
   explainPlace: "order",
   leaveQueue: "order",
   listMyQueueEntries: "order",
-  getReminder: "notification",
   deleteReminder: "notification",
   setMessageSettings: "notification",
   getReceipt: "order",

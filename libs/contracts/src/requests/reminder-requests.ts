@@ -21,11 +21,15 @@ export interface StopPage {
 export const refuseReminder = (reason: 'no-mail' | 'no-address' | 'too-late' | 'rehearsal'): Refusal =>
   refuse('INVALID_TRANSITION', reason);
 
-/** Buyers get a mail before a sale opens. */
+/** `mail`: the address in the buyer's token. `shopNotifies`: the sale's shop reaches the buyers whom no email can. */
+const buyerInSale = { saleId, ...tokenAddress.shape, shopNotifies: z.boolean() };
+
+/** Buyers are reminded before a sale opens, by email or through their shop. */
 export const reminderRequests = {
   'offers-reminders': toNotification({}).checkedResponse({ available: z.boolean() }),
-  /** The gateway has checked that the account may buy in the sale. `mail`: the address in the buyer's token. */
-  'set-reminder': toNotification({ saleId, ...tokenAddress.shape }).outcome<Schema<'Reminder'>>(),
+  'get-reminder': toNotification(buyerInSale).outcome<Schema<'Reminder'>>(),
+  /** The gateway has checked that the account may buy in the sale. */
+  'set-reminder': toNotification(buyerInSale).outcome<Schema<'Reminder'>>(),
   /** Without `stops`, it changes nothing. */
   'use-stop-link': toNotification({ token: idSchema, stops: z.boolean() }).outcome<StopPage>(),
   'count-reminders': toNotification({ saleId }).outcome<Schema<'ReminderCounts'>>(),

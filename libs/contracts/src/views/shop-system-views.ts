@@ -27,12 +27,13 @@ export const eventTypes = [
 export const optInEventTypes = {
   wins: ['order.won', 'order.payment-due', 'order.extended', 'order.ended-unpaid'],
   losses: ['entry.waitlisted', 'entry.lost'],
+  reminders: ['reminder.due', 'reminder.sale-moved', 'reminder.sale-cancelled'],
 } as const;
 export type OptInFeed = keyof typeof optInEventTypes;
 export type OptInEventType = (typeof optInEventTypes)[OptInFeed][number];
 
 /** Each feed is numbered and delivered separately, so none delays another. */
-export const eventFeeds = ['main', 'wins', 'losses'] as const;
+export const eventFeeds = ['main', 'wins', 'losses', 'reminders'] as const;
 export type EventFeed = (typeof eventFeeds)[number];
 
 const typesByFeed = { main: eventTypes, ...optInEventTypes };
@@ -45,12 +46,13 @@ export const feedsOf = (types: readonly EventType[] | null): EventFeed[] =>
 /** One thing that has happened to a merchant's orders, sales or items. `data` is as it is now, not as it was then. */
 export interface EventView extends Schema<'Event'> {
   type: EventType;
-  data: OrderDocumentView | EventSaleView | EventItemView | EventEntryView | null;
+  data: OrderDocumentView | EventSaleView | EventItemView | EventEntryView | EventReminderView | null;
 }
 /** Without its items, of which there can be thousands. */
 export type EventSaleView = Schema<'EventSale'>;
 export type EventItemView = Schema<'EventItem'>;
 export type EventEntryView = Schema<'EventEntry'>;
+export type EventReminderView = Schema<'EventReminder'>;
 
 export interface EventPageView extends Schema<'EventPage'> {
   items: EventView[];

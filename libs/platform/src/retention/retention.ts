@@ -190,7 +190,7 @@ export const retention: readonly RetentionRule[] = [
   {
     schema: 'fulfilment',
     table: 'opt_in_failure',
-    holds: "wins and losses that a merchant's server has refused, and the beginning of its responses",
+    holds: "wins, losses and reminders that a merchant's server has refused, and the beginning of its responses",
     keepMinutes: 30 * day,
     old: 'failed_at < $1',
     why: 'as long as the events',

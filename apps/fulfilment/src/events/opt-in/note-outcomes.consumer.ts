@@ -3,7 +3,13 @@ import { Consume, Jobs, RequestClient, type DeliveryOf } from '@floodgate/platfo
 import { Controller } from '@nestjs/common';
 import { OptInFeedStore, type NewEvent } from './opt-in-feed.store.js';
 
-/** Tells merchants' systems who has won and lost. Losses come by the thousand, so they have their own RabbitMQ queue. */
+const reminderTypes = {
+  reminder: 'reminder.due',
+  moved: 'reminder.sale-moved',
+  'called-off': 'reminder.sale-cancelled',
+} as const;
+
+/** Tells merchants' systems who has won, lost or needs a reminder. Losses come by the thousand, so they have their own RabbitMQ queue. */
 @Controller()
 export class NoteOutcomesConsumer {
   constructor(
@@ -41,12 +47,23 @@ export class NoteOutcomesConsumer {
     }
   }
 
-  private async append(saleId: string, feed: OptInFeed, events: readonly NewEvent[]): Promise<void> {
+  @Consume('fulfilment.note-reminders')
+  async noteReminders(messages: DeliveryOf<'fulfilment.note-reminders'>[]): Promise<void> {
+    for (const { saleId, saleVersion, kind, accountIds } of messages.map(({ body }) => body))
+      await this.append(saleId, 'reminders', buyerEvents(reminderTypes[kind], saleId, accountIds), saleVersion);
+  }
+
+  private async append(
+    saleId: string,
+    feed: OptInFeed,
+    events: readonly NewEvent[],
+    saleVersion?: number,
+  ): Promise<void> {
     if (events.length === 0 || isRehearsal(saleId)) return;
     // A purged sale isn't found, so a late message doesn't bring its entrants back.
     const [sale] = (await this.client.request('find-sold-sales', { saleIds: [saleId] })).sales;
     if (!sale) return;
-    await this.feeds.append(sale.merchantId, feed, events);
+    await this.feeds.append(sale.merchantId, feed, events, saleVersion);
     this.jobs.wake('send-webhooks');
   }
 }
@@ -65,7 +82,10 @@ function entryEvents({
 }: Exclude<DeliveryOf<'fulfilment.note-losses'>, { name: 'sale.purged' }>): NewEvent[] {
   const isFinal = name === 'raffle.results' ? body.step === 'over' : name === 'queue.lost';
   const accountIds = name === 'raffle.results' ? body.losers.map(({ accountId }) => accountId) : body.accountIds;
-  return accountIds
-    .filter((accountId) => !isErasedAccount(accountId))
-    .map((accountId) => ({ type: isFinal ? 'entry.lost' : 'entry.waitlisted', subject: body.saleId, accountId }));
+  return buyerEvents(isFinal ? 'entry.lost' : 'entry.waitlisted', body.saleId, accountIds);
 }
+
+const buyerEvents = (type: EventType, saleId: string, accountIds: readonly string[]): NewEvent[] =>
+  accountIds
+    .filter((accountId) => !isErasedAccount(accountId))
+    .map((accountId) => ({ type, subject: saleId, accountId }));

@@ -8,13 +8,16 @@ export type NewEvent = Pick<StoredEvent, 'type' | 'subject' | 'accountId'>;
 
 const purgedAtOnce = 5_000;
 
-/** Writes the feeds of wins and losses. Each has its own lock, so none waits for another. */
+/** Writes the feeds of wins, losses and reminders. Each has its own lock, so none waits for another. */
 @Injectable()
 export class OptInFeedStore {
   constructor(private readonly database: Database) {}
 
-  /** Numbers the events that the feed doesn't have yet, and makes them due for its webhooks. Only an extension can happen again. */
-  async append(merchantId: string, feed: OptInFeed, events: readonly NewEvent[]): Promise<void> {
+  /**
+   * Numbers the events that the feed doesn't have yet, and makes them due for its webhooks. An extension is always new.
+   * @param saleVersion for events that can happen again after the sale has changed
+   */
+  async append(merchantId: string, feed: OptInFeed, events: readonly NewEvent[], saleVersion?: number): Promise<void> {
     await this.database.query(
       `INSERT INTO merchant (merchant_id) SELECT $1::text WHERE NOT EXISTS (SELECT FROM merchant WHERE merchant_id = $1)
        ON CONFLICT DO NOTHING`,
@@ -27,11 +30,12 @@ export class OptInFeedStore {
            SELECT type, subject, account_id, row_number() OVER (ORDER BY min(place)) AS place
            FROM unnest($2::text[], $3::text[], $4::text[]) WITH ORDINALITY AS n (type, subject, account_id, place)
            WHERE type = 'order.extended' OR NOT EXISTS (SELECT FROM opt_in_event e
-             WHERE e.subject = n.subject AND e.account_id = n.account_id AND e.type = n.type OFFSET 0)
+             WHERE e.subject = n.subject AND e.account_id = n.account_id AND e.type = n.type
+               AND e.sale_version IS NOT DISTINCT FROM $5::integer OFFSET 0)
            GROUP BY type, subject, account_id
          ), numbered AS (
-           INSERT INTO opt_in_event (feed_no, number, type, subject, account_id)
-           SELECT feed_no, last_event + place, type, subject, account_id FROM fresh, opt_in_feed WHERE feed_no = $1
+           INSERT INTO opt_in_event (feed_no, number, type, subject, account_id, sale_version)
+           SELECT feed_no, last_event + place, type, subject, account_id, $5 FROM fresh, opt_in_feed WHERE feed_no = $1
          ), woken AS (UPDATE opt_in_cursor w SET due_at = ${wakeSql} WHERE feed_no = $1)
          UPDATE opt_in_feed SET last_event = last_event + (SELECT count(*) FROM fresh) WHERE feed_no = $1`,
         [
@@ -39,6 +43,7 @@ export class OptInFeedStore {
           texts(events.map(({ type }) => type)),
           texts(events.map(({ subject }) => subject)),
           texts(events.map(({ accountId }) => accountId)),
+          saleVersion ?? null,
         ],
       );
     });

@@ -118,6 +118,28 @@ describe('the feeds', () => {
     );
   });
 
+  it('report a reminder with its sale, once per version of the sale, until its buyer is forgotten', async () => {
+    const reminders = await follow('reminders');
+    const { types } = await receive(['reminder.sale-moved']);
+    for (const [kind, saleVersion] of [
+      ['reminder', 1],
+      ['reminder', 1],
+      ['moved', 2],
+      ['moved', 3],
+      ['called-off', 4],
+    ] as const) {
+      const body = { saleId: 'Soon', saleVersion, kind, accountIds: ['42'] };
+      await at.get(NoteOutcomesConsumer).noteReminders([{ body } as DeliveryOf<'fulfilment.note-reminders'>]);
+    }
+    const data = { saleId: 'Soon', accountId: '42', sale: { id: 'Soon' } };
+    expect(await reminders()).toMatchObject(
+      ['due', 'sale-moved', 'sale-moved', 'sale-cancelled'].map((type) => ({ type: `reminder.${type}`, data })),
+    );
+    await eventually(() => expect(types()).toEqual(['reminder.sale-moved', 'reminder.sale-moved']));
+    await noteEntries('sale.purged', { saleId: 'Soon' });
+    expect((await reminders()).map((event) => event.data)).toEqual([null, null, null, null]);
+  });
+
   it('are closed to other merchants', async () => {
     await lose('Own', 'bob');
     for (const feed of eventFeeds)

@@ -38,11 +38,11 @@ components:
       name: feed
       in: query
       description: >-
-        The feed that `after` refers to, by default `main`. `wins` has `order.won`, `order.payment-due`, `order.extended` and `order.ended-unpaid`. `losses` has `entry.waitlisted` and `entry.lost`.
-      schema: { type: string, enum: [main, wins, losses] }
+        The feed that `after` refers to, by default `main`. `wins` has `order.won`, `order.payment-due`, `order.extended` and `order.ended-unpaid`. `losses` has `entry.waitlisted` and `entry.lost`. `reminders` has `reminder.due`, `reminder.sale-moved` and `reminder.sale-cancelled`.
+      schema: { type: string, enum: [main, wins, losses, reminders] }
 
   schemas:
-    OptInFeed: { type: string, enum: [wins, losses], description: The event's feed. Defaults to `main`. }
+    OptInFeed: { type: string, enum: [wins, losses, reminders], description: The event's feed. Defaults to `main`. }
     Event:
       type: object
       required: [number, type, timestamp, data]
@@ -54,12 +54,13 @@ components:
           description: One of the types in `docs/build/shops.md`. Ignore unknown types, because more may be added.
         timestamp: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         data:
-          description: The current state of the order, sale, item or entry, which may have changed since the event. Null if the sale was purged or the entrant was erased.
+          description: The current state of the order, sale, item, entry or reminder, which may have changed since the event. Null if the sale was purged or the buyer was erased.
           anyOf:
             - { $ref: 'staff-orders.yaml#/components/schemas/OrderDocument' }
             - { $ref: '#/components/schemas/EventSale' }
             - { $ref: '#/components/schemas/EventItem' }
             - { $ref: '#/components/schemas/EventEntry' }
+            - { $ref: '#/components/schemas/EventReminder' }
             - { type: 'null' }
     EventSale:
       description: A sale without its items, of which there can be thousands.
@@ -95,6 +96,15 @@ components:
         id: { type: string, description: The same in all events about this buyer's entry in this sale. }
         saleId: { $ref: 'common.yaml#/components/schemas/Id' }
         accountId: { type: string, description: The buyer. }
+    EventReminder:
+      description: A reminder that the shop sends to its buyer.
+      type: object
+      required: [id, saleId, accountId, sale]
+      properties:
+        id: { type: string, description: The same in all events about this buyer in this sale. }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        accountId: { type: string, description: The buyer. }
+        sale: { $ref: '#/components/schemas/EventSale' }
     EventPage:
       type: object
       required: [items, after]

@@ -20,21 +20,24 @@ paths:
   /v1/sales/{saleId}/reminder:
     get:
       operationId: getReminder
-      x-forward: { to: notification }
       summary: Get your reminder for a sale
+      description: Offer a reminder only if the response has `notifiedBy`.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       responses:
         '200':
           description: The reminder. Its state is `none` if the caller has none.
           content: { application/json: { schema: { $ref: '#/components/schemas/Reminder' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/SaleNotFound' }
     put:
       operationId: setReminder
-      summary: Request an email reminder before a sale opens
+      summary: Request a reminder before a sale opens
       description: |-
-        The email goes to the buyer's login address, in the language chosen with `setMessageSettings`. The buyer must be
-        in the sale's audience, and the opening must be more than a minute away. Each account gets one reminder per
-        sale, even if it deletes the reminder and asks again.
+        The email goes to the buyer's login address, in the language chosen with `setMessageSettings`. If Floodgate
+        can't email the buyer, a shop with `notifiesWinners` gets the event `reminder.due` instead.
+
+        The buyer must be in the sale's audience, and the opening must be more than a minute away. Each account gets
+        one reminder per sale, even if it deletes the reminder and asks again.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       responses:
@@ -47,7 +50,7 @@ paths:
     delete:
       operationId: deleteReminder
       x-forward: { to: notification }
-      summary: Cancel your reminder and its follow-up emails
+      summary: Cancel your reminder and its follow-ups
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       responses:
@@ -129,7 +132,8 @@ components:
       type: object
       required: [available]
       properties:
-        available: { type: boolean, description: Whether the platform sends reminders and there is still time for one. }
+        available:
+          { type: boolean, description: Whether Floodgate or the shop sends reminders and there is still time for one. }
     Reminder:
       type: object
       required: [saleId, state]
@@ -139,13 +143,17 @@ components:
           type: string
           enum: [none, waiting, sent, failed]
           description: '`failed`: the mail server rejected the address.'
+        notifiedBy:
+          type: string
+          enum: [email, shop]
+          description: How the reminder reaches this buyer, or would if they asked for one. Absent if nothing can reach them.
     ReminderCounts:
       type: object
       required: [available, waiting, sent, dropped, failed, stopped]
       properties:
-        available: { type: boolean, description: Whether the platform sends reminders. }
+        available: { type: boolean, description: Whether Floodgate or the shop sends reminders. }
         waiting: { type: integer }
-        sent: { type: integer }
+        sent: { type: integer, description: Emailed or passed to the shop as an event. }
         dropped:
           type: integer
           description: Not sent, because the sale was cancelled or the email was still queued a minute before the opening.

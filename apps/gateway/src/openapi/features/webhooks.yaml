@@ -141,7 +141,7 @@ components:
           minItems: 1
           maxItems: 100
           uniqueItems: true
-          description: The event types to send. Null sends all except those of the `wins` and `losses` feeds, which you must list explicitly.
+          description: The event types to send. Null sends all except those of the `wins`, `losses` and `reminders` feeds, which you must list explicitly.
           items:
             type: string
             enum:
@@ -168,6 +168,9 @@ components:
               - order.ended-unpaid
               - entry.waitlisted
               - entry.lost
+              - reminder.due
+              - reminder.sale-moved
+              - reminder.sale-cancelled
       additionalProperties: false
     Webhook:
       type: object
