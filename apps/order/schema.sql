@@ -1415,6 +1415,8 @@ CREATE TABLE sale_item (
   reduced_at_ms bigint,
   -- The merchant has marked the item as an add-on, which never uses up a rank by itself.
   is_extra boolean NOT NULL DEFAULT false,
+  -- Who has taken the item off sale: merchant or operator. Null while it is on sale.
+  pulled_by text,
   PRIMARY KEY (sale_id, item_id),
   FOREIGN KEY (sale_id) REFERENCES sale(sale_id),
   CHECK (later_units >= 0),

@@ -30,6 +30,7 @@ import { reportCommands } from './report/report-commands.js';
 import { sagaCommands } from './sagas/saga-commands.js';
 import { activityCommands } from './sale/activity-commands.js';
 import { saleCommands } from './sale/sale-commands.js';
+import { pullCommands } from './sale/pull-commands.js';
 import { steerCommands } from './sale/steer-commands.js';
 import { providerCheckCommands } from './settlement/provider-check-commands.js';
 import { settlementCommands } from './settlement/settlement-commands.js';
@@ -43,6 +44,7 @@ import { tokenCommands } from './tokens/token-commands.js';
 export const commands: readonly Command[] = [
   ...saleCommands,
   ...steerCommands,
+  ...pullCommands,
   ...exclusionCommands,
   ...activityCommands,
   ...pictureCommands,

@@ -58,7 +58,7 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
   const awaitsLeftovers = !!description.value.leftoversFrom && ['APPROVED', 'ARMED'].includes(current.state);
   const items = description.value.items.map((item) => {
     const { id: _, ...left } = units.get(item.id) ?? { id: item.id, remaining: 0, unpaid: 0 };
-    return { ...item, ...left, soldOut: left.remaining === 0 && !awaitsLeftovers };
+    return { ...item, ...left, soldOut: left.remaining === 0 && (!awaitsLeftovers || 'pulled' in left) };
   });
   const asOf = new Date(client.clock.now()).toISOString();
   // The stock has the current state and times, which may have changed since the description was cached.

@@ -58,6 +58,7 @@ export const saleDocumentSchema = z.object({
         /** Rises with each change of the quota after the approval; absent before the first. */
         stockVersion: z.int().min(1).optional(),
         wavesAddedAtMs: waveFields.wavesAddedAtMs,
+        pulled: releaseFields.pulled,
       }),
     )
     .min(1),
@@ -262,7 +263,7 @@ export const messages = {
     decided: decidedSchema.optional(),
     given: z.object({ lane, allotment: allotmentSchema }).optional(),
   }),
-  /** order: an operator added units to an item or took some back, or a wave has come. Apply it only if `stockVersion` is newer. */
+  /** order: units of an item were added or removed, a wave has come, or it was pulled or restored. Apply it only if `stockVersion` is newer. */
   'stock.changed': z.object({
     saleId: idSchema,
     itemId: idSchema,
@@ -271,6 +272,8 @@ export const messages = {
     quota: units,
     quotaBefore: units,
     ...releaseFields,
+    /** Absent for a change of the quota. */
+    action: z.enum(['pull-product', 'restore-product']).optional(),
     accountId: accountSchema,
     reason: z.string(),
     atMs: timeMs,

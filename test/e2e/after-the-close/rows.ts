@@ -111,6 +111,8 @@ export const rows: Record<SaleOperation, Row> = {
   setCodePolicy: row('merchant', 200, spare({ onRefund: 'return' })),
   changeStock: row('merchant', 200, spare({ delta: 1, reason }), { quota: 3 }),
   restockSale: row('merchant', 200, ({ spareId }) => ({ body: { items: [{ itemId: spareId, quantity: 1 }], reason } })),
+  pullProducts: row('merchant', 200, ({ spareId }) => ({ body: { itemIds: [spareId], reason } })),
+  restoreProducts: row('merchant', 200, ({ spareId }) => ({ body: { itemIds: [spareId], reason } })),
   updateSale: row('merchant', 200, () => ({ body: { waitlistEndsAt: inHours(5) } })),
   copySale: row(
     'merchant',

@@ -143,6 +143,15 @@ const written: Record<string, Row> = {
   copyExclusions: sale(({ sale }) => ({ fromSaleId: sale.id })),
   lookUpEntrant: sale(() => ({ accountId: 'nobody' })),
   undoExclusion: exclusion({ reason }),
+  // A real pull would cancel the unpaid orders that other rows need.
+  pullProducts: {
+    aim: ({ sale: { id, items } }) => ({
+      path: { id },
+      query: { dryRun: 'true' },
+      body: { itemIds: [items[0]!.id], reason },
+    }),
+  },
+  restoreProducts: sale(({ sale }) => ({ itemIds: [sale.items[0]!.id], reason })),
   restockSale: sale(({ sale }) => ({ items: [{ itemId: sale.items[0]!.id, quantity: 1 }], reason })),
   changeStock: {
     aim: ({ sale }) => ({ path: { id: sale.id, itemId: sale.items[0]!.id }, body: { delta: 1, reason } }),

@@ -40,4 +40,22 @@ export const stockOperations: Record<string, AdminOperation> = {
       after: { stock: some({ quota: 8 }) },
     },
   },
+  pullProducts: pulling('pull', 'recalled'),
+  restoreProducts: pulling('restore', 'cleared'),
 };
+
+function pulling(verb: 'pull' | 'restore', reason: string): AdminOperation {
+  const item = { stock: some({ quota: 8 }) };
+  return {
+    role: 'merchant',
+    act: async ({ api, saleId }) => {
+      const response = await api.call('POST', `/v1/admin/sales/${saleId}/${verb}`, {
+        token: api.as('m-test', 'merchant'),
+        body: { itemIds: [`${saleId}-1`], reason },
+      });
+      expectStatus(200, response);
+      return saleId;
+    },
+    entry: { action: `${verb}-product`, reason, before: item, after: item },
+  };
+}

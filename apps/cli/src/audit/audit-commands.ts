@@ -35,7 +35,7 @@ function auditLines(found: AuditView): string[] {
         { head: 'held', cell: (item) => item.held },
         { head: 'sold', cell: (item) => item.sold },
         { head: 'burned', cell: (item) => item.burned },
-        { head: 'in redis', cell: (item) => item.redisAvailable },
+        { head: 'in redis', cell: (item) => (item.pulled ? 'pulled' : item.redisAvailable) },
       ],
       found.items,
     ),

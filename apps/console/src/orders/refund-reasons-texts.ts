@@ -17,6 +17,7 @@ const texts: Record<RefundReasonKey, Pair> & Record<string, Pair> = {
   'buyer-excluded': ['buyer excluded', '买家已被排除'],
   'cancelled-by-partner': cancelled,
   'out-of-inventory': outOfStock,
+  'product-pulled': ['product pulled', '商品已下架'],
   'units-missing': outOfStock,
   'codes-missing': ['out of voucher codes', '兑换码不足'],
   'order-rejected': ['the order could not be placed', '未能下单'],

@@ -93,6 +93,15 @@ export const saleTexts: ReasonTable<typeof saleReasons> = {
       ? [`“${name}” is locked for this sale.`, `此活动的“${name}”已不能修改。`]
       : ['One of these settings is locked for this sale.', '其中一项设置在此活动中已不能修改。'];
   },
+  'armed-sale-not-found': [
+    'This sale isn’t ready to sell yet. Edit it to remove the product.',
+    '活动尚未就绪，请通过编辑活动移除该商品。',
+  ],
+  'pulled-by-operator': [
+    'Your platform team pulled this product, so only they can restore it.',
+    '该商品由平台团队下架，只能由平台团队恢复。',
+  ],
+  'units-pulled': ['Stock can’t be removed while the product is pulled.', '商品下架期间不能减少件数。'],
   'variants-fixed': ({ skuId }) => [
     `${skuId} belongs to a product with a purchase limit, so items can’t move into or out of it after approval. To rename the product, rename all its variants.`,
     `${skuId} 所属商品设有限购，审批后不能将规格移入或移出。如需改名，请同时修改所有规格。`,

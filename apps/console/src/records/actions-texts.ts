@@ -24,6 +24,8 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'approve-exclusion-undo': ['Approved undoing an exclusion', '批准撤销排除'],
   'reject-exclusion-undo': ['Rejected undoing an exclusion', '驳回撤销排除的申请'],
   'reprice-waitlist': ['Asked the waitlist to accept new prices', '请候补买家确认新价格'],
+  'pull-product': ['Pulled a product', '下架商品'],
+  'restore-product': ['Restored a product', '恢复商品'],
   'change-stock': ['Changed stock', '修改库存'],
   'check-provider': ['Tested a payment provider', '测试支付渠道'],
   'run-doctor': ['Checked the installation', '检查部署'],

@@ -14,6 +14,7 @@ import type { Shortage } from './code-shortage.js';
 import { useOutlookTexts } from './outlook-texts.js';
 import { useExtrasTexts } from './products/extras-texts.js';
 import { useProductTexts } from './products/products-texts.js';
+import { usePullTexts } from './pull/pull-texts.js';
 import { ItemContent } from './sale-content.js';
 import { useSalesTexts } from './sales-texts.js';
 import { useTaxTexts } from './tax-texts.js';
@@ -91,6 +92,7 @@ const countText = (count: number | undefined): string => (count === undefined ? 
 
 function Item({ item, isOpen }: { item: Schemas['SaleItem']; isOpen: boolean }): JSX.Element {
   const { extra } = useExtrasTexts();
+  const { pulled } = usePullTexts();
   return (
     <span class="item">
       {item.imageUrl && (
@@ -98,6 +100,7 @@ function Item({ item, isOpen }: { item: Schemas['SaleItem']; isOpen: boolean }):
       )}
       <span>
         {item.title} {item.extra && <span class="chip">{extra}</span>}
+        {item.pulled && <span class="chip bad">{pulled}</span>}
         <small>{item.skuId}</small>
         <ItemContent item={item} isOpen={isOpen} />
       </span>

@@ -87,6 +87,7 @@ const english = {
       ? `Your raffle entry for ${title} is no longer valid.`
       : `You entered the raffle for ${title}. ${number === null ? 'The draw hasn’t taken place.' : `Your number is ${number}, and the lowest numbers win.`}`,
   soldOut: (item: string, at: string) => `${item} sold out on ${at}.`,
+  pulled: 'The shop has taken a product in this order off sale.',
   excluded: 'The shop has excluded your account from this sale. If you think this is a mistake, please let us know.',
   neverSoldOut: (item: string) => `${item} did not sell out.`,
 };
@@ -135,6 +136,7 @@ const chinese: typeof english = {
       ? `您报名的 ${title} 抽签资格已失效。`
       : `您报名了 ${title} 的抽签。${number === null ? '目前尚未开奖。' : `您的抽签号是 ${number}，号码靠前者中签。`}`,
   soldOut: (item, at) => `${item} 已于 ${at}抢光。`,
+  pulled: '订单中的商品已被商家下架。',
   excluded: '您的账号已被限制参与本场活动，如有疑问请联系我们核实。',
   neverSoldOut: (item) => `${item} 并未抢光。`,
 };
@@ -225,6 +227,7 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
   const causes: Partial<Record<string, string[]>> = {
     'one-per-household': [t.household],
     'buyer-excluded': [t.excluded],
+    'product-pulled': [t.pulled],
   };
   const why = causes[order.cause ?? ''] ?? [];
   return letter([t[found](facts), ...why, ...(isPart ? [t.part(facts)] : [])], order.recipient?.name ?? null, reader);

@@ -25,7 +25,7 @@ import { currentSpan, isoTime, orderAttributes } from '@floodgate/platform';
 import { addressHash, ClientAddresses } from '../limits/client-address.js';
 import { Gates, type GateInput, type GateVerdict } from '../admission/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
-import { nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
+import { itemPulled, nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
 import { QueueSnapshots, servedUpToRank } from '../sale-cache/queue-snapshots.js';
 import { Sales } from '../sale-cache/sales.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
@@ -271,6 +271,7 @@ function refusalOf(document: SaleDocument, attempt: BuyerAttempt, result: Checke
     case 'sold-out': {
       const { itemId = '', remaining = 0, mayReturn = false } = result;
       const item = document.items.find((one) => one.itemId === itemId);
+      if (item?.pulled) return itemPulled(itemId);
       const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
       return soldOut('too-few-units', { itemId, remaining, mayReturn, nextUnitsAt });
     }

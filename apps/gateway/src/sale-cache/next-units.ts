@@ -13,11 +13,11 @@ const planned = new WeakMap<SaleDocument, readonly Item[]>();
 
 /** When the sale releases more units of an item. Undefined if all have come. */
 export function nextUnitsOf(
-  { waves, wavesAddedAtMs = [] }: Item,
+  { waves, wavesAddedAtMs = [], pulled }: Item,
   { opensAtMs }: Pick<SaleDocument, 'opensAtMs'>,
   nowMs: number,
 ): string | undefined {
-  if (!waves) return undefined;
+  if (!waves || pulled) return undefined;
   const isArriving = nowMs < (wavesAddedAtMs.at(-1) ?? -Infinity) + arrivesWithinMs;
   const next = laterWaves(waves)[wavesAddedAtMs.length - Number(isArriving)];
   return next && isoTime(opensAtMs + next.afterMs);
@@ -44,3 +44,7 @@ export const soldOut = (cause: Cause, { nextUnitsAt, mayReturn, ...item }: SoldO
     mayReturn: mayReturn || nextUnitsAt !== undefined,
     ...(nextUnitsAt ? { nextUnitsAt } : {}),
   });
+
+/** Units that come back stay off sale too. */
+export const itemPulled = (itemId: string): Refusal =>
+  refuse('SOLD_OUT', 'item-pulled', { itemId, remaining: 0, mayReturn: false });

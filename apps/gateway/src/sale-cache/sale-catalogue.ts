@@ -152,7 +152,11 @@ export class SaleCatalogue {
     quota,
     stockVersion,
     wavesAddedAtMs,
-  }: Pick<MessageBody<'stock.changed'>, 'saleId' | 'itemId' | 'quota' | 'stockVersion' | 'wavesAddedAtMs'>): void {
+    pulled,
+  }: Pick<
+    MessageBody<'stock.changed'>,
+    'saleId' | 'itemId' | 'quota' | 'stockVersion' | 'wavesAddedAtMs' | 'pulled'
+  >): void {
     const known = this.sales.get(saleId);
     if (!known) return;
     const changed = (item: SaleDocument['items'][number]) =>
@@ -160,7 +164,9 @@ export class SaleCatalogue {
     if (known.items.some(changed))
       this.set({
         ...known,
-        items: known.items.map((item) => (changed(item) ? { ...item, quota, stockVersion, wavesAddedAtMs } : item)),
+        items: known.items.map((item) =>
+          changed(item) ? { ...item, quota, stockVersion, wavesAddedAtMs, pulled } : item,
+        ),
       });
   }
 
@@ -289,8 +295,8 @@ function withNewestStock(document: SaleDocument, known: SaleDocument): SaleDocum
   );
   if (newest.size === 0) return document;
   const items = document.items.map((item) => {
-    const { quota, stockVersion = 0, wavesAddedAtMs } = newest.get(item.itemId) ?? item;
-    return stockVersion > (item.stockVersion ?? 0) ? { ...item, quota, stockVersion, wavesAddedAtMs } : item;
+    const { quota, stockVersion = 0, wavesAddedAtMs, pulled } = newest.get(item.itemId) ?? item;
+    return stockVersion > (item.stockVersion ?? 0) ? { ...item, quota, stockVersion, wavesAddedAtMs, pulled } : item;
   });
   return { ...document, items };
 }

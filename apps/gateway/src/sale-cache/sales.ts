@@ -15,7 +15,7 @@ import { SaleCache } from './sale-cache.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
 import { SaleCatalogue } from './sale-catalogue.js';
-import { nextUnits, nextUnitsOf, soldOut } from './next-units.js';
+import { itemPulled, nextUnits, nextUnitsOf, soldOut } from './next-units.js';
 import { ended, refusalIfClosed, refusalOutsideWindow } from './sale-window.js';
 
 /**
@@ -59,6 +59,7 @@ export class Sales {
     if (!empty || this.saleCache.isAdmitted(document.saleId, hash32(accountId))) return null;
     const mayReturn = lanes.some((lane) => (lane.items.get(empty.itemId)?.unsettled ?? 0) > 0);
     const item = document.items.find(({ itemId }) => itemId === empty.itemId);
+    if (item?.pulled) return itemPulled(item.itemId);
     const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
     return soldOut('item-sold-out', { itemId: empty.itemId, remaining: 0, mayReturn, nextUnitsAt });
   }

@@ -45,7 +45,7 @@ export function viewOf(
     ...presentationOf(document),
     items: itemsOf(document, itemIds).map((item) => {
       const { remaining, ...rest } = stockOf(item, lanes, isOver(summary) ? null : { document, nowMs });
-      const soldOut = remaining === 0 && !awaitsLeftovers;
+      const soldOut = remaining === 0 && (!awaitsLeftovers || !!item.pulled);
       return { ...describedItem(item, document.currency), remaining, soldOut, ...rest };
     }),
     asOf: isoTime(asOfMs),
@@ -162,7 +162,8 @@ export function stockOf(
   item: Item,
   lanes: readonly LaneSnapshot[],
   running: { document: SaleDocument; nowMs: number } | null,
-): { remaining: number; unpaid: number; nextUnitsAt: string | undefined } {
+): { remaining: number; unpaid: number; nextUnitsAt: string | undefined; pulled?: true } {
+  if (item.pulled) return { remaining: 0, unpaid: 0, nextUnitsAt: undefined, pulled: true };
   const nextUnitsAt = running ? nextUnitsOf(item, running.document, running.nowMs) : undefined;
   if (lanes.length === 0) return { remaining: running ? unitsAtOpening(item) : 0, unpaid: 0, nextUnitsAt };
   let remaining = 0;

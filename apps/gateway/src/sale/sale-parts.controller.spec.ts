@@ -50,6 +50,24 @@ it('the description and the stock together contain everything that the whole sal
   ]);
 });
 
+it('a pulled item shows no units, not even those that may come back, until it is restored', async () => {
+  const mark = (stockVersion: number, pulled?: true): void =>
+    gateway.catalogue.approved({
+      ...sale,
+      version: 4 + stockVersion,
+      items: sale.items.map((item) => ({ ...item, stockVersion, pulled })),
+    });
+  mark(1, true);
+  expect((await get('getSaleStock')).json.items[0]).toEqual({
+    id: 'Sale000001-1',
+    remaining: 0,
+    unpaid: 0,
+    pulled: true,
+  });
+  mark(2);
+  expect((await get('getSaleStock')).json.items[0]).toEqual({ id: 'Sale000001-1', remaining: 7, unpaid: 1 });
+});
+
 it('the description may be cached, and keeps its ETag while units are sold', async () => {
   const first = await get('getSaleDescription');
   expect(first.headers['cache-control']).toMatch(/^public, max-age=60/);

@@ -53,6 +53,7 @@ import { addSaleArchive } from './add-sale-archive.migration.js';
 import { addSaleExports } from './add-sale-exports.migration.js';
 import { addSaleVersions } from './add-sale-versions.migration.js';
 import { addShipping } from './add-shipping.migration.js';
+import { addPulledProducts } from './add-pulled-products.migration.js';
 import { addShopOrders } from './add-shop-orders.migration.js';
 import { addShopTerms } from './add-shop-terms.migration.js';
 import { addStockChanges } from './add-stock-changes.migration.js';
@@ -256,4 +257,5 @@ export const migrations: readonly Migration[] = [
   addReportedRefunds,
   dropNeedsAllCodes,
   addShopOrders,
+  addPulledProducts,
 ];

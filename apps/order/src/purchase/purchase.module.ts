@@ -41,6 +41,7 @@ import { LimitsLeftStore } from './view/limits-left.store.js';
 import { OrderController } from './view/order.controller.js';
 import { ReservationController } from './view/reservation.controller.js';
 import { SetReference } from './view/set-reference.js';
+import { PullController } from './pull/pull.controller.js';
 
 const exported = [
   PurchaseService,
@@ -76,6 +77,7 @@ const exported = [
     UnpaidController,
     DeadlineController,
     ExtendOrderController,
+    PullController,
     DeclareBuyerWithdrawalController,
     AnswerBuyerWithdrawalController,
   ],

@@ -95,6 +95,7 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
     const mailbox = raffleEntryKey(raffle, accountId);
     const before = written.get(mailbox) ?? known.get(mailbox);
     if (before?.accountId === accountId && before.itemId === itemId) return accept(raffleEntryView(before));
+    if (items.get(itemId)!.isPulled) return refuse('ITEM_NOT_FOUND', 'item-pulled', { itemId });
     if (items.get(itemId)!.units === 0) return refuse('ITEM_NOT_FOUND', 'item-without-units', { itemId });
     const tooExpensive = refusalForTotal(items, [{ itemId, quantity: 1 }], maxTotal, raffle.nowMs);
     if (tooExpensive) return tooExpensive;

@@ -73,11 +73,12 @@ export class PlaceWinnersOrders {
     return result;
   }
 
-  /** The items with a free unit and a waiting entry. Most runs find none, and take no lock. */
+  /** The items on sale with a free unit and a waiting entry. Most runs find none, and take no lock. */
   private async wantedItems(saleId: string): Promise<string[]> {
     const rows = await this.database.query<{ itemId: string }>(
       `SELECT l.item_id AS "itemId" FROM lane_item l, LATERAL (${nextSql('l', '1', isUnblockedSql)}) AS next
-       WHERE l.sale_id = $1 AND l.allotment > l.held + l.sold + l.burned`,
+       WHERE l.sale_id = $1 AND l.allotment > l.held + l.sold + l.burned
+         AND (SELECT pulled_by IS NULL FROM sale_item WHERE sale_id = $1 AND item_id = l.item_id)`,
       [saleId],
     );
     return rows.map(({ itemId }) => itemId);

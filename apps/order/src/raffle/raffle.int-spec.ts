@@ -287,6 +287,23 @@ describe('the units', () => {
     expect(await at.units(raffle)).toEqual({ held: 3, sold: 0, free: 0 });
   });
 
+  it('go to nobody while their product is pulled, and to the next number once it is restored', async () => {
+    const raffle = await TestRaffle.open(at, [1]);
+    const call = {
+      actor: operator,
+      path: { id: raffle.saleId },
+      body: { itemIds: [raffle.item(1)], reason: 'Recall' },
+    };
+    await raffle.crowd(2);
+    accepted(await at.service.client.request('pullProducts', callOf(call)));
+    expect(await raffle.enter('late')).toMatchObject({ reason: 'item-pulled' });
+    const drawn = await raffle.draw();
+    await raffle.run();
+    expect(await raffle.states(drawn)).toEqual([waiting, waiting]);
+    accepted(await at.service.client.request('restoreProducts', callOf(call)));
+    await raffle.until(async () => expect(await raffle.states(drawn)).toEqual([won, waiting]));
+  });
+
   it('go to the next number when a winner is refunded by item', async () => {
     const raffle = await TestRaffle.open(at, [1]);
     await raffle.crowd(3);

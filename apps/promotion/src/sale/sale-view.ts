@@ -31,6 +31,7 @@ export function saleView(sale: Sale, nowMs: number): SaleView {
       id: idOfItem(sale, item),
       ...showTerms(itemTerms, item, sale),
       stockVersion: item.stockVersion,
+      pulled: item.pulled,
     })),
     submittedBy: sale.submittedBy,
     approvedBy: sale.approvedBy,
@@ -93,6 +94,7 @@ export function saleDocument(sale: Sale): SaleDocument {
       itemId: idOfItem(sale, item),
       ...sendTerms(itemTerms, item),
       stockVersion: item.stockVersion,
+      pulled: item.pulled,
       wavesAddedAtMs: item.waves && (item.wavesAddedAtMs ?? []),
     })),
   };

@@ -28,6 +28,8 @@ export interface SaleItem extends OfferedItem {
   received?: number;
   /** The unsold units that later sessions have got. The quota no longer contains them. */
   passedOn?: number;
+  /** Present while the order service has it off sale. */
+  pulled?: boolean | undefined;
   /** When the waves after the opening have come. */
   wavesAddedAtMs?: number[];
   /** The titles that were made of the earlier product and options of a variant: see `titleOf`. */

@@ -5,6 +5,8 @@ import { eventually, startService, type RunningService } from '@floodgate/platfo
 import { AppModule } from '../app.module.js';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { saleInput } from '../support/sale-samples.js';
+import { copiedContent } from './draft/new-draft.js';
+import { SaleStore } from './sale.store.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };
 const approver: Actor = { accountId: 'approver-1', roles: ['approver'] };
@@ -108,4 +110,19 @@ it('a copy of the sale has the planned quota, without units that were left of an
     keepExclusions: false,
   });
   expect(copy).toMatchObject({ ok: true, value: { items: [{ quota: 5 }, {}] } });
+});
+
+it('a pulled product is shown and logged, and a copy gets none of its units', async () => {
+  const sale = await approved();
+  await service.publisher.publish('stock.changed', change(sale, { action: 'pull-product', pulled: true }));
+  await eventually(async () => expect(await quotaOf(sale.id)).toBe(7));
+  const published = await service.client.request('get-published', { saleId: sale.id });
+  expect(published.sale?.items[0]?.pulled).toBe(true);
+  expect(await auditEntriesAbout(service, sale.id)).toContainEqual(expect.objectContaining({ action: 'pull-product' }));
+  const times = {
+    opensAt: new Date(Date.now() + 3_600_000).toISOString(),
+    closesAt: new Date(Date.now() + 7_200_000).toISOString(),
+  };
+  const copy = copiedContent((await service.get(SaleStore).find(sale.id))!, times);
+  expect(copy.ok && copy.value.items[0]!.quota).toBe(0);
 });

@@ -8,7 +8,7 @@ import { SaleEntity } from './sale.entity.js';
 import { lockSale, type SaleRepository } from './sale-rows.js';
 
 /**
- * Stores changes of a sale's stock, by staff or because a wave has come: updates the quota that the API shows, and adds
+ * Stores changes of a sale's stock, by staff or because a wave has come: updates the quota and the mark `pulled` that the API shows, and adds
  * an entry to the audit log.
  */
 @Controller()
@@ -32,6 +32,7 @@ export class StockConsumer {
               ...item,
               quota: change.quota,
               stockVersion: change.stockVersion,
+              pulled: change.pulled,
               ...(change.wavesAddedAtMs ? { wavesAddedAtMs: change.wavesAddedAtMs } : {}),
               ...(change.received ? { received: change.received } : {}),
               ...(change.passedOn ? { passedOn: change.passedOn } : {}),
@@ -45,7 +46,7 @@ export class StockConsumer {
           sourceId: change.changeId,
           atMs: change.atMs,
           accountId: change.accountId,
-          action: 'change-stock',
+          action: change.action ?? 'change-stock',
           subject: change.saleId,
           reason: change.reason,
           before: stockOf(change, change.quotaBefore, change.stockVersion - 1),

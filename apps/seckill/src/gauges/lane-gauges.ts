@@ -42,7 +42,7 @@ export class LaneGauges {
       // Shows no sum if a lane of the sale is missing, because units would seem to be lost.
       if (lanes.some((lane) => !lane.present)) continue;
       const items = lanes.flatMap((lane) => lane.view?.items ?? []);
-      yield [{ sale, kind: 'available' }, items.reduce((sum, item) => sum + item.available, 0)];
+      yield [{ sale, kind: 'available' }, items.reduce((sum, item) => sum + Math.max(0, item.available), 0)];
       yield [{ sale, kind: 'unsettled' }, items.reduce((sum, item) => sum + item.unsettled, 0)];
     }
   }

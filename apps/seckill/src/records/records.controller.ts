@@ -82,7 +82,9 @@ export class RecordsController {
           .filter(({ lanes }) => lanes.every(({ present }) => present))
           .map(({ saleId, lanes }) => ({
             saleId,
-            units: lanes.flatMap(({ view }) => view?.items ?? []).reduce((sum, item) => sum + item.available, 0),
+            units: lanes
+              .flatMap(({ view }) => view?.items ?? [])
+              .reduce((sum, item) => sum + Math.max(0, item.available), 0),
           })),
       );
     } catch (error) {

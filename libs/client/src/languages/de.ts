@@ -172,6 +172,7 @@ export const order = {
     'cancelled-by-partner': 'Der Verkäufer hat diese Bestellung storniert.',
     'price-changed': 'Der Preis hat sich geändert, daher wurde nichts bestellt. Ihnen entstehen keine Kosten.',
     'not-collected': 'Diese Bestellung wurde nicht rechtzeitig abgeholt.',
+    'product-pulled': 'Der Shop hat einen Artikel aus dem Verkauf genommen und diese Bestellung storniert.',
     'units-missing': 'Bei der Abholung fehlten einige Artikel. Die übrigen finden Sie in einer neuen Bestellung.',
     'codes-missing': 'Für diese Bestellung war kein Gutscheincode mehr verfügbar.',
     'refunded-by-staff': 'Der Shop hat diese Bestellung erstattet.',

@@ -21,6 +21,7 @@ export function offerFor(view: Known, items: readonly SaleItem[], addsToRequest 
   if (!sale || (phase === 'ended' && !canReserve) || name === 'raffle') return 'closed';
   const areIn = (list: Items | null | undefined): boolean =>
     items.every(({ id }) => list?.some(({ itemId }) => itemId === id));
+  if (items.some(({ pulled }) => pulled) && !areIn(request)) return 'closed';
   const isGone = items.some(({ id, soldOut }) => soldOut || id === refusedAsGone(sale, attempt?.refusal));
   if (items.some((item) => allowanceOf(view, item) === 0)) return isGone ? 'sold-out' : 'limit-reached';
   if (unpaid && unpaid.left <= 0) return 'limit-reached';

@@ -697,6 +697,34 @@ export interface Operations {
         /** @enum {unknown} */
         defaulted: "dryRun";
     };
+    pullProducts: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+            };
+            body: Schemas["PullRequest"];
+        };
+        answer: Schemas["PullImpact"];
+        /** @constant */
+        answerName: "PullImpact";
+        /** @enum {unknown} */
+        defaulted: "dryRun";
+    };
+    restoreProducts: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["PullRequest"];
+        };
+        answer: Schemas["RestoredProducts"];
+        /** @constant */
+        answerName: "RestoredProducts";
+    };
     listEntrantGroups: {
         input: {
             query: {
@@ -2306,6 +2334,8 @@ export const routes = {
   previewWithdrawal: ["GET","/v1/admin/sales/{id}/withdrawal-preview"],
   getSaleDemand: ["GET","/v1/admin/sales/{id}/demand"],
   restockSale: ["POST","/v1/admin/sales/{id}/restock"],
+  pullProducts: ["POST","/v1/admin/sales/{id}/pull"],
+  restoreProducts: ["POST","/v1/admin/sales/{id}/restore"],
   listEntrantGroups: ["GET","/v1/admin/entrant-groups"],
   getEntrantGroup: ["GET","/v1/admin/sales/{id}/entrant-group"],
   lookUpEntrant: ["POST","/v1/admin/sales/{id}/entrants/look-up"],

@@ -186,6 +186,7 @@ export interface Schemas {
             /** @description Units held by unpaid orders, which may become available again. */
             unpaid: number;
             nextUnitsAt?: Schemas["NextUnitsAt"];
+            pulled?: Schemas["Pulled"];
         }[];
     };
     PublicSaleItem: {
@@ -219,6 +220,7 @@ export interface Schemas {
         /** @description Units held by unpaid orders, which may become available again. */
         unpaid?: number;
         nextUnitsAt?: Schemas["NextUnitsAt"];
+        pulled?: Schemas["Pulled"];
     };
     Price: {
         /** @description As in the request. */
@@ -926,7 +928,7 @@ export interface Schemas {
         shopOrderNumber?: string;
         /** @description The fulfilment status of each item, in the same order as `items`. */
         lines?: Schemas["OrderLine"][];
-        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
+        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
         cause?: string;
         hold?: Schemas["OrderHold"];
         /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
@@ -1753,6 +1755,7 @@ export interface Schemas {
         extra?: boolean | null;
         id?: Schemas["SetByPlatform"];
         stockVersion?: Schemas["SetByPlatform"];
+        pulled?: Schemas["SetByPlatform"];
     };
     /** @description An update replaces the listed accounts. Uploaded accounts and presale codes remain until you set `audience` to null. A key that can't see recipients can add email addresses, but not remove them. */
     AudienceInput: {
@@ -1894,8 +1897,9 @@ export interface Schemas {
         productLimit?: number;
         /** @description Present if the item is an extra, which never uses up a rank by itself. */
         extra?: boolean;
-        /** @description Increases with each change of the quota after approval. Absent before the first. */
+        /** @description Increases with each change of the quota after approval, and when the item is pulled or restored. Absent before the first. */
         stockVersion?: number;
+        pulled?: Schemas["Pulled"];
     };
     /** @description A sale. The items may be missing. */
     SaleSummary: {
@@ -2313,6 +2317,26 @@ export interface Schemas {
             /** @description What other buyers would pay now. For ten seconds after a rise, this is still the old price. */
             price: Schemas["Money"];
         }[];
+    };
+    /** @description Present while the item is off sale. Show it as unavailable, and offer no waitlist for it. */
+    Pulled: boolean;
+    PullRequest: {
+        /** @description Each variant of a product is an item of its own. */
+        itemIds: Schemas["Id"][];
+        /** @description Saved in the audit log. Buyers do not see it. */
+        reason: string;
+    };
+    PullImpact: {
+        /** @description The orders that are cancelled. */
+        unpaidOrders: number;
+        /** @description Units in paid orders. Refund those that must not be delivered. */
+        soldUnits: number;
+        /** @description Queue and raffle entries that wait. A cart counts once for each of the items. */
+        waitingEntries: number;
+    };
+    RestoredProducts: {
+        /** @description Those of the items that were pulled. */
+        restoredItemIds: Schemas["Id"][];
     };
     EntrantLookUpRequest: {
         /** @description An email address or account ID. */
@@ -3509,6 +3533,8 @@ export interface Schemas {
         burned: number;
         /** @description Units that went to a later session, and are no longer in `quota`. Absent if none. */
         passedOn?: number;
+        /** @description Present while the item is pulled. Its unsold units stay `available`, but Redis offers none. */
+        pulled?: boolean;
         redisAvailable: number;
     };
     /** @description Funnel, sell-out time, amount and percentiles. */
@@ -5847,6 +5873,34 @@ export interface Operations {
         answerName: "Restock";
         /** @enum {unknown} */
         defaulted: "dryRun";
+    };
+    pullProducts: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+            };
+            body: Schemas["PullRequest"];
+        };
+        answer: Schemas["PullImpact"];
+        /** @constant */
+        answerName: "PullImpact";
+        /** @enum {unknown} */
+        defaulted: "dryRun";
+    };
+    restoreProducts: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["PullRequest"];
+        };
+        answer: Schemas["RestoredProducts"];
+        /** @constant */
+        answerName: "RestoredProducts";
     };
     listEntrantGroups: {
         input: {

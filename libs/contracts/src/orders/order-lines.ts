@@ -45,6 +45,7 @@ export const endCauses = [
   'not-collected',
   'price-changed',
   'units-missing',
+  'product-pulled',
   'codes-missing',
   'refunded-by-staff',
   'refunded-at-provider',

@@ -19,6 +19,8 @@ export const releaseFields = {
   received: z.int().min(0).optional(),
   /** The unsold units that later sessions have got. The quota no longer contains them. */
   passedOn: z.int().min(0).optional(),
+  /** Present while the item is off sale. */
+  pulled: z.boolean().optional(),
 };
 
 /** The waves that come after the opening, with their numbers from 1. */

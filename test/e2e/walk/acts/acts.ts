@@ -13,6 +13,7 @@ import { shopOrderActs } from './shop-order-acts.js';
 import { shopRefundActs } from './shop-refund-acts.js';
 import { offerActs } from './offer-acts.js';
 import { partnerActs } from './partner-acts.js';
+import { productActs } from './product-acts.js';
 import { raffleActs } from './raffle-acts.js';
 import { refusalActs } from './refusal-acts.js';
 import { saleActs } from './sale-acts.js';
@@ -33,6 +34,7 @@ export const acts: readonly Act[] = [
   ...partnerActs,
   ...saleActs,
   ...offerActs,
+  ...productActs,
   ...erasureActs,
   ...hoarderActs,
   ...collectorActs,

@@ -422,6 +422,7 @@ components:
                   description: 'Units held by unpaid orders, which may become available again.',
                 }
               nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
+              pulled: { $ref: 'pulling.yaml#/components/schemas/Pulled' }
     PublicSaleItem:
       type: object
       required: [id, skuId, title, imageUrl, kind, price, listPrice, quota, perAccount, remaining, soldOut]
@@ -456,6 +457,7 @@ components:
         unpaid:
           { type: integer, minimum: 0, description: 'Units held by unpaid orders, which may become available again.' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
+        pulled: { $ref: 'pulling.yaml#/components/schemas/Pulled' }
     Price:
       type: object
       required: [skuId, offer]

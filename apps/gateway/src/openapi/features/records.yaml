@@ -333,6 +333,11 @@ components:
             type: integer,
             description: 'Units that went to a later session, and are no longer in `quota`. Absent if none.',
           }
+        pulled:
+          {
+            type: boolean,
+            description: 'Present while the item is pulled. Its unsold units stay `available`, but Redis offers none.',
+          }
         redisAvailable: { type: integer }
     SaleReport:
       type: object

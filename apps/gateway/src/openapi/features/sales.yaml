@@ -553,6 +553,7 @@ components:
           description: Marks an add-on, such as socks with shoes. A queue entry that also asks for a main item never wins only extras. All variants of a product must have the same value.
         id: { $ref: '#/components/schemas/SetByPlatform' }
         stockVersion: { $ref: '#/components/schemas/SetByPlatform' }
+        pulled: { $ref: '#/components/schemas/SetByPlatform' }
       additionalProperties: false
     AudienceInput:
       type: object
@@ -741,7 +742,8 @@ components:
         extra: { type: boolean, description: 'Present if the item is an extra, which never uses up a rank by itself.' }
         stockVersion:
           type: integer
-          description: Increases with each change of the quota after approval. Absent before the first.
+          description: Increases with each change of the quota after approval, and when the item is pulled or restored. Absent before the first.
+        pulled: { $ref: 'pulling.yaml#/components/schemas/Pulled' }
     SaleSummary:
       type: object
       required:

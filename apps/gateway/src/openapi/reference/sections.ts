@@ -12,7 +12,8 @@ const pathsBySection: Readonly<Record<string, RegExp>> = {
   Raffles: /\/raffle\b/,
   'Stock and audiences': /^\/v1\/admin\/(inventory|.*\/(stock|audience))/,
   Resellers: /\/(exclusions|entrant)/,
-  'Running a sale': /^\/v1\/admin\/(live|lines|rehearsals|sales\/.*\/(rehearsal|pause|resume|close|withdraw))/,
+  'Running a sale':
+    /^\/v1\/admin\/(live|lines|rehearsals|sales\/.*\/(rehearsal|pause|resume|pull|restore|close|withdraw))/,
   'Orders for staff': /^\/v1\/admin\/(order|household|parcels|refunds|sales\/.*\/(orders|sold-items))/,
   'Voucher codes': /\/(codes|code-pool)\b|\/code-shortages$/,
   'Events, webhooks and keys': /^\/v1\/admin\/(events|webhooks|keys)/,

@@ -8,11 +8,13 @@ import { CheckCodes } from './check-codes.js';
 import type { Closing, Purchase, PurchaseWork } from './purchase.js';
 
 const outOfInventory: Closing = { reason: 'out-of-inventory' };
+export const productPulled = { reason: 'out-of-inventory', cause: 'product-pulled' } as const satisfies Closing;
 
 /**
  * The saga's step `check inventory`. It refuses orders for which the merchant's real stock has too few units, and
  * vouchers that have no code. A running sale has set its units aside, so its stock is only checked if an operator has
  * counted fewer units than sales have set aside. Orders after the end of their sale always need the check.
+ * A pulled item has no units that may be sold. Every order passes this step, and queues and raffles ask `existing` first.
  * There is nothing to undo: the real stock is
  * calculated from what `hold stock` writes.
  */
@@ -23,9 +25,12 @@ export class CheckInventory {
     private readonly codes: CheckCodes,
   ) {}
 
-  /** Returns the purchases for which there are too few units or codes. */
+  /** Returns the purchases of pulled items, and those for which there are too few units or codes. */
   async check(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, Closing>[]> {
-    const unverified = purchases.filter(({ origin }) => origin.kind !== 'remainder');
+    const { pulled = [], onSale = [] } = Object.groupBy(purchases, ({ order }) =>
+      order.items.some(({ itemId }) => work.stock.get(order.lane, itemId).isPulled) ? 'pulled' : 'onSale',
+    );
+    const unverified = onSale.filter(({ origin }) => origin.kind !== 'remainder');
     const needs = unverified.map(({ order }) => doubtfulUnits(work, order));
     const short = needs.some((need) => need.size > 0) ? await this.inventory.lacking(work.tx, work.sale, needs) : null;
     const withoutUnits = unverified.filter((_, index) => short?.has(index));
@@ -33,12 +38,16 @@ export class CheckInventory {
       work,
       unverified.filter((_, index) => !short?.has(index)),
     );
-    return [...withoutUnits, ...withoutCodes].map((subject) => ({ subject, reason: outOfInventory }));
+    return [
+      ...pulled.map((subject) => ({ subject, reason: productPulled })),
+      ...[...withoutUnits, ...withoutCodes].map((subject) => ({ subject, reason: outOfInventory })),
+    ];
   }
 
-  /** Which of these free units the merchant really has, with a code for each voucher, by item. All items are of one lane. */
-  async existing(work: PurchaseWork, lane: number, units: ReadonlyMap<string, number>): Promise<Map<string, number>> {
+  /** Which of these free units the merchant really has and may sell, with a code for each voucher, by item. All items are of one lane. */
+  async existing(work: PurchaseWork, lane: number, free: ReadonlyMap<string, number>): Promise<Map<string, number>> {
     const skuOf = (itemId: string) => work.stock.get(lane, itemId);
+    const units = new Map([...free].filter(([itemId]) => !skuOf(itemId).isPulled));
     const skuIds = [...units.keys()].map(skuOf).filter((item) => item.scarce || work.sale.stockFreed);
     if (skuIds.length === 0) return this.codes.withCodes(work, lane, units);
     const spare = await this.inventory.spare(work.tx, work.sale, [...new Set(skuIds.map(({ skuId }) => skuId))]);

@@ -36,6 +36,8 @@ export class RequestChecks {
     if (this.nowMs >= servedUntilMs(sale)) return saleEnded();
     const unknown = items.find(({ itemId }) => !offer.itemOf(itemId));
     if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
+    const pulled = items.find(({ itemId }) => offer.itemOf(itemId)!.isPulled);
+    if (pulled) return refuse('ITEM_NOT_FOUND', 'item-pulled', { itemId: pulled.itemId });
     const broken = this.limits.brokenBy(request, hoarding);
     if (broken) return refuseLimit(broken);
     const total = offer.totalOf(items);

@@ -64,10 +64,11 @@ interface OfferedItem extends ItemLimits {
   kind: string;
   price: number;
   isExtra: boolean;
-  /** Sold or not, and with those of later waves. */
+  /** Sold or not, and with those of later waves. None while it is pulled. */
   units: number;
-  /** When staff last removed units from the armed sale. */
+  /** When staff last removed units from the armed sale, or pulled the item. */
   reducedAtMs?: number | null;
+  isPulled?: boolean;
 }
 
 export { servedUntilMs };
@@ -132,7 +133,8 @@ export async function readOffer(
     : await from.query<OfferedItem>({
         name: 'queue-offer',
         text: `SELECT item_id AS "itemId", kind, price, per_account AS "perAccount", product_no AS "productNo",
-          product_limit AS "productLimit", title, is_extra AS "isExtra", quota + later_units AS units, reduced_at_ms AS "reducedAtMs"
+          product_limit AS "productLimit", title, is_extra AS "isExtra", reduced_at_ms AS "reducedAtMs",
+          CASE WHEN pulled_by IS NULL THEN quota + later_units ELSE 0 END AS units, pulled_by IS NOT NULL AS "isPulled"
           FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)`,
         values: [sale.saleId, texts([...itemIds])],
       });

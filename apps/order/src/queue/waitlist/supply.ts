@@ -22,7 +22,7 @@ export async function readSupply(tx: Transaction, sale: SaleCopy, inventory: Inv
   }));
 }
 
-/** A grant briefly outlives the creation of its order, which the ledger already counts. An item that staff cut to zero hasn't sold out. */
+/** A grant briefly outlives the creation of its order, which the ledger already counts. An item that staff pulled or cut to zero hasn't sold out. */
 const supplySql = `
 SELECT item_id AS "itemId", sku_id AS "skuId", scarce, free, unpaid, coalesce(granted, 0) AS granted, waves.*
 FROM sale_item i
@@ -34,4 +34,4 @@ LEFT JOIN (SELECT item ->> 'itemId' AS item_id, sum((item ->> 'quantity')::int) 
 LATERAL (SELECT coalesce(sum((wave ->> 'units')::int), 0) AS "inWaves", $2::bigint + min((wave ->> 'afterMs')::bigint) AS "nextWaveAtMs"
   FROM jsonb_array_elements(later_waves) WITH ORDINALITY AS later (wave, nth)
   WHERE nth > cardinality(waves_added_at_ms) AND $2::bigint + (wave ->> 'afterMs')::bigint < $3) AS waves
-WHERE i.sale_id = $1 AND quota + later_units > 0 ORDER BY item_no`;
+WHERE i.sale_id = $1 AND quota + later_units > 0 AND pulled_by IS NULL ORDER BY item_no`;

@@ -7,11 +7,11 @@ export type Units = Record<'units' | 'sold' | 'held' | 'left' | 'writtenOff' | '
 export type ItemUnits = Units & { itemId: string };
 
 /**
- * The {@link ItemUnits} of a sale, with `item_no` and `later_units`. Units that an earlier release has passed on stay in `quota` until `passed_out` has them.
+ * The {@link ItemUnits} of a sale, with `item_no`, `later_units` and `pulled_by`. Units that an earlier release has passed on stay in `quota` until `passed_out` has them.
  * @param saleId SQL
  */
 const itemUnitsSql = (saleId: string): string => `(
-  SELECT i.item_no, i.later_units, i.item_id AS "itemId", i.quota + i.passed_out AS units, coalesce(l.sold, 0) - coalesce(r.units, 0) AS sold,
+  SELECT i.item_no, i.later_units, i.pulled_by, i.item_id AS "itemId", i.quota + i.passed_out AS units, coalesce(l.sold, 0) - coalesce(r.units, 0) AS sold,
     coalesce(l.held, 0) AS held, greatest(0, i.quota + i.passed_out - i.passed_on - coalesce(l.held + l.sold + l.burned, 0)) AS "left",
     coalesce(l.burned, 0) + coalesce(r.units, 0) AS "writtenOff", i.passed_on AS "passedOn"
   FROM sale_item i
@@ -37,9 +37,11 @@ export function readItemUnits(from: Database | Transaction, saleId: string): Pro
   ]);
 }
 
-/** The merchant still has the units of waves that have not come, so they count as left here. */
+/** The merchant still has the units of waves that have not come, so they count as left here. No copy may sell those of a pulled item. */
 export function readUnitsLeft(from: Database, saleId: string): Promise<ResponseOf<'count-units'>['items']> {
-  return from.query(`SELECT "itemId", sold, held, "left" + later_units AS "left" FROM ${itemUnitsSql('$1')} AS u`, [
-    saleId,
-  ]);
+  return from.query(
+    `SELECT "itemId", sold, held, CASE WHEN pulled_by IS NULL THEN "left" + later_units ELSE 0 END AS "left"
+     FROM ${itemUnitsSql('$1')} AS u`,
+    [saleId],
+  );
 }

@@ -364,7 +364,7 @@ const sales: Declaration = {
     ],
     exports: '',
   },
-  sale_item: { plain: 'sale_id item_id sku_id title options image_url kind later_waves waves_added_at_ms' },
+  sale_item: { plain: 'sale_id item_id sku_id title options image_url kind later_waves waves_added_at_ms pulled_by' },
   offer_title: { plain: 'sale_id title' },
   offer_item: { plain: 'sale_id item_id title options image_url' },
   offer_price: { plain: 'sale_id item_id' },

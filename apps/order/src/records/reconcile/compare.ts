@@ -95,7 +95,9 @@ export function compare(records: Records): Comparison {
       sold: item.sold,
       burned: item.burned,
       ...(item.passedOn ? { passedOn: item.passedOn } : {}),
-      redisAvailable: redisAvailable(records.redis, item.itemId),
+      ...(item.isPulled && { pulled: true }),
+      // Redis counts the orders of a pulled item below zero.
+      redisAvailable: Math.max(item.isPulled ? 0 : -Infinity, redisAvailable(records.redis, item.itemId)),
     })),
   };
 }

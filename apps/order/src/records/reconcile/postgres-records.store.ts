@@ -13,6 +13,7 @@ import { keptUnitsSql, refundedUnitsSql } from '../../purchase/order/refunded-un
 import { chargeErrors } from './charge-errors.js';
 import { excessSql } from './excess-sql.js';
 import { pendingGrantsSql } from './pending-grants-sql.js';
+import { redisAllotmentSql } from '../../stock/ledger/redis-allotments.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */
 export interface ItemRecord {
@@ -26,6 +27,7 @@ export interface ItemRecord {
   orders: { held: number; sold: number };
   /** Units that went to a later session, and are no longer in `quota`. */
   passedOn?: number;
+  isPulled?: boolean;
 }
 
 export interface FreeUnits {
@@ -120,9 +122,11 @@ export class PostgresRecordsStore {
     return (await this.database.query(`SELECT WHERE ${pendingGrantsSql} > 0`, [saleId])).length > 0;
   }
 
+  /** What Redis must count as available. */
   free(saleId: string, from: Database | Transaction = this.database): Promise<FreeUnits[]> {
     return from.query<FreeUnits>(
-      'SELECT lane, item_id AS "itemId", allotment - held - sold - burned - kept_for_waitlist AS free FROM lane_item WHERE sale_id = $1 ORDER BY lane, item_id',
+      `SELECT lane, item_id AS "itemId", ${redisAllotmentSql('l')} + written_off - held - sold - burned - kept_for_waitlist AS free
+       FROM lane_item l WHERE sale_id = $1 ORDER BY lane, item_id`,
       [saleId],
     );
   }
@@ -184,7 +188,8 @@ export class PostgresRecordsStore {
          sum(sold)::int AS sold, sum(burned)::int AS burned,
          json_build_object('allotment', sum(l_allotment), 'held', sum(l_held), 'sold', sum(l_sold), 'burned', sum(l_burned)) AS ledger,
          json_build_object('held', sum(o_held), 'sold', sum(o_sold)) AS orders,
-         (SELECT passed_out FROM sale_item i WHERE i.sale_id = $1 AND i.item_id = parts.item_id) AS "passedOn"
+         (SELECT passed_out FROM sale_item i WHERE i.sale_id = $1 AND i.item_id = parts.item_id) AS "passedOn",
+         (SELECT pulled_by IS NOT NULL FROM sale_item i WHERE i.sale_id = $1 AND i.item_id = parts.item_id) AS "isPulled"
        FROM parts GROUP BY parts.item_id HAVING count(item_no) > 0 ORDER BY max(item_no)`,
       [saleId],
     );

@@ -5,6 +5,7 @@ import { countedColumns, type CountedOrder } from '../../purchase/order/abandone
 import { syncRow } from '../../purchase/order/order-announcer.js';
 import { orderColumns } from '../../purchase/order/order-row.js';
 import { takeBackRow, type TakenInRedis } from '../../stock/stock-change/stock-change.store.js';
+import { redisAllotmentSql } from '../../stock/ledger/redis-allotments.js';
 
 interface TakenBack extends TakenInRedis {
   rid: string;
@@ -81,7 +82,8 @@ export class SyncRowStore {
   /** The allotment of each item in each lane, as Redis must have it. Version 0: it has not changed since the lane was created. */
   allotments(from: Database | Transaction, saleId: string): Promise<LaneAllotment[]> {
     return from.query<LaneAllotment>(
-      'SELECT lane, item_id AS "itemId", allotment_version AS version, allotment - written_off AS allotment FROM lane_item WHERE sale_id = $1 ORDER BY lane, item_id',
+      `SELECT lane, item_id AS "itemId", allotment_version AS version, ${redisAllotmentSql('l')} AS allotment
+       FROM lane_item l WHERE sale_id = $1 ORDER BY lane, item_id`,
       [saleId],
     );
   }

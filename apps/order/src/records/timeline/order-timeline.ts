@@ -88,6 +88,7 @@ export function orderTimeline(
 function why({ reason, cause, paidAt, amount, maxTotal, currency }: OrderRow): string {
   if (maxTotal !== null)
     return `it would have cost ${moneyText({ amount, currency })}, but the buyer had accepted ${moneyText({ amount: maxTotal, currency })}`;
+  if (cause === 'product-pulled') return 'one of its products was pulled from the sale';
   if (cause === 'buyer-excluded') return 'the merchant has excluded the buyer from the sale';
   // Buyers cannot cancel a paid order, so its money was returned by staff or at the provider.
   return reason === 'cancelled-by-buyer' && paidAt ? 'its money was refunded' : ends[reason ?? 'order-rejected'];

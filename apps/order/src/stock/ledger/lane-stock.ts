@@ -17,6 +17,8 @@ export interface LaneItem extends Record<Counter, number> {
   productLimit: number | null;
   /** Sales have set aside more units of the SKU than there are. */
   scarce: boolean;
+  /** It was taken off sale. Its free units stay in the ledger, but nobody gets them. */
+  isPulled: boolean;
 }
 
 /** The counters of items that this transaction has locked, so they are exact until it ends. */
@@ -97,6 +99,7 @@ export async function lockStock(
       CROSS JOIN LATERAL (SELECT lane, item_id AS "itemId", allotment, held, sold, burned
         FROM lane_item WHERE sale_id = $1 AND lane = wanted.lane AND item_id = wanted.item_id FOR UPDATE) AS s
       CROSS JOIN LATERAL (SELECT sku_id AS "skuId", kind, price::float8 AS price, per_account AS "perAccount", scarce,
+          pulled_by IS NOT NULL AS "isPulled",
           product_no AS "productNo", product_limit AS "productLimit",
           ${priceHistorySql('$1', 'wanted.item_id')} AS "priceHistory"
         FROM sale_item WHERE sale_id = $1 AND item_id = wanted.item_id OFFSET 0) AS i`,

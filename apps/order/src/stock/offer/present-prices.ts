@@ -12,6 +12,7 @@ export interface PricedItem extends ChargeTerms {
   currency: string;
   /** Sold or not, and with those of later waves. */
   units: number;
+  isPulled: boolean;
 }
 
 /** Those of these items that the sale has, by id. */
@@ -23,7 +24,7 @@ export async function readPricedItems(
   const rows = await tx.query<PricedItem>({
     name: 'priced-items',
     text: `SELECT i.item_id AS "itemId", i.kind, i.price::float8 AS price, ${priceHistorySql('$1', 'i.item_id')} AS "priceHistory",
-        i.quota + i.later_units AS units, s.currency, ${chargeTermsSql('s')}
+        i.quota + i.later_units AS units, i.pulled_by IS NOT NULL AS "isPulled", s.currency, ${chargeTermsSql('s')}
       FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id = ANY($2)`,
     values: [saleId, texts([...new Set(itemIds)])],
   });

@@ -23,6 +23,7 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chargeColumn, chargeTermsSql } from '../../common/charges-sql.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
+import { redisAllotmentSql } from '../ledger/redis-allotments.js';
 import { termsHistorySql, type TermsVersion } from '../offer/offer-history.js';
 import { copyItems } from './copy-items.js';
 import { productLimitsSql } from './product-limits-sql.js';
@@ -277,7 +278,7 @@ export class SaleStore {
          CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
          s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
          EXISTS (SELECT FROM queue_upgrade WHERE s.sale_id = ANY (pending)) OR ${hasQueueSql('s')},
-         (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off,
+         (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', ${redisAllotmentSql('li')},
              'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li CROSS JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = li.sale_id AND item_id = li.item_id OFFSET 0) AS i
             WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items

@@ -66,6 +66,8 @@ export class ChangeStock {
     if (known?.state === 'ASKED') return this.takeBack(wanted, nowMs, true);
     const refusal = delta > 0 ? await refusalToAdd(this.database, sale, nowMs) : refusalForState(sale, nowMs);
     if (refusal) return refusal;
+    // Redis has none of its units to hold.
+    if (delta < 0 && item.isPulled) return refuse('INSUFFICIENT_STOCK', 'units-pulled', { available: 0 });
     return delta > 0 ? this.add(wanted, item.lanes) : this.takeBack(wanted, nowMs, false);
   }
 

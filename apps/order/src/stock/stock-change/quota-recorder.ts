@@ -52,6 +52,7 @@ export class QuotaRecorder {
         ...(wavesAddedAtMs.length > 0 ? { wavesAddedAtMs } : {}),
         ...(received > 0 ? { received } : {}),
         ...(passedOn > 0 ? { passedOn } : {}),
+        ...(stock.get(entries[0]!.lane, itemId).isPulled && { pulled: true }),
         accountId,
         reason,
         atMs: sale.readAtMs,

@@ -8,6 +8,7 @@ import {
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { redisAllotmentSql } from '../ledger/redis-allotments.js';
 
 /**
  * `ASKED`: Redis may hold the units. `REFUSED`: nothing is held, and the key can be used again. `BOOKED` and `REJECTED`
@@ -46,6 +47,7 @@ export interface ItemForChange {
   lanes: number;
   /** The lane with the most free units. */
   fullestLane: number;
+  isPulled: boolean;
 }
 
 type ItemFacts = Omit<StockChangeView, 'delta' | 'available' | 'itemId'>;
@@ -75,7 +77,8 @@ export class StockChangeStore {
   /** Null if this service does not have the sale, or if the sale does not have the item. */
   async item(saleId: string, itemId: string): Promise<ItemForChange | null> {
     const rows = await this.database.query<ItemForChange>(
-      `SELECT s.rid_secret AS "ridSecret", s.lanes, l.lane AS "fullestLane" FROM sale s JOIN lane_item l USING (sale_id)
+      `SELECT s.rid_secret AS "ridSecret", s.lanes, l.lane AS "fullestLane", i.pulled_by IS NOT NULL AS "isPulled"
+       FROM sale s JOIN sale_item i USING (sale_id) JOIN lane_item l USING (sale_id, item_id)
        WHERE s.sale_id = $1 AND l.item_id = $2 ORDER BY l.allotment - l.held - l.sold - l.burned DESC, l.lane LIMIT 1`,
       [saleId, itemId],
     );
@@ -218,7 +221,8 @@ export class StockChangeStore {
   /** The allotment of an item in one lane for Redis, as this transaction leaves it. */
   async allotment(tx: Transaction, saleId: string, lane: number, itemId: string): Promise<Allotment> {
     const [row] = await tx.query<Omit<Allotment, 'itemId'>>(
-      'SELECT allotment_version AS version, allotment - written_off AS allotment FROM lane_item WHERE sale_id = $1 AND lane = $2 AND item_id = $3',
+      `SELECT allotment_version AS version, ${redisAllotmentSql('l')} AS allotment FROM lane_item l
+       WHERE sale_id = $1 AND lane = $2 AND item_id = $3`,
       [saleId, lane, itemId],
     );
     return { itemId, ...row! };

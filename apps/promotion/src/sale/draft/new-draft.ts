@@ -42,7 +42,8 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
 }
 
 /**
- * The content of a copy: everything that the merchant has set in the sale, but with new times. Refuses like `create-sale`.
+ * The content of a copy: everything that the merchant has set in the sale, but with new times, and no units of a pulled item.
+ * Refuses like `create-sale`.
  * @param quotas for each item, instead of the planned ones. Waves that no longer add up to the quota are dropped
  */
 export function copiedContent(
@@ -59,7 +60,7 @@ export function copiedContent(
   const input = inputOf(original);
   const items = input.items.map((item, at) => {
     const planned = plannedUnits(original.items[at]!);
-    const quota = quotas?.[at] ?? planned;
+    const quota = original.items[at]!.pulled ? 0 : (quotas?.[at] ?? planned);
     return { ...item, ...notCopied(itemTerms), quota, ...(quota !== planned && { waves: undefined }) };
   });
   // A malformed time is refused later.

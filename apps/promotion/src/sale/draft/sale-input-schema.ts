@@ -13,7 +13,7 @@ const itemFields = inputShape(itemTerms);
 // Fields that the platform sets. Requests may contain them, but they are ignored, so that clients can send a sale back as they received it.
 // The types ensure that every field of a returned sale is listed.
 const ignored = z.unknown().optional();
-const ignoredInItems = { id: ignored, stockVersion: ignored } satisfies Record<
+const ignoredInItems = { id: ignored, stockVersion: ignored, pulled: ignored } satisfies Record<
   Exclude<keyof SaleItemView, keyof typeof itemFields>,
   typeof ignored
 >;

@@ -78,7 +78,10 @@ export function mainButton(
     'price-changed': { text: t.selected },
     'limit-reached': { text: t.limitReached },
     'sold-out': { text: t.soldOut },
-    closed: view.sale?.firstCome ? { text: notYet(view, t), reserves: true, isEarly: true } : { text: t.unavailable },
+    closed:
+      view.sale?.firstCome && !item.pulled
+        ? { text: notYet(view, t), reserves: true, isEarly: true }
+        : { text: t.unavailable },
   };
   // If buying this item has just used up the limit, a second tap must not give up the entry.
   const isHeld = view.reservations.some(

@@ -25,7 +25,9 @@ export function Options({ variants, values, onPick, asked, sizeGuideUrl, picture
   const swatchOption = swatchOptionOf(variants);
   const radio = (name: string, value: string): JSX.Element => {
     const matches = variantsWith(variants, new Map(name === sizeOption ? values : []).set(name, value));
-    const lack = matches[0] ? matches.every(({ soldOut }) => soldOut) && t.soldOut : t.unavailable;
+    const lack = matches.some(({ pulled }) => !pulled)
+      ? matches.every(({ soldOut }) => soldOut) && t.soldOut
+      : t.unavailable;
     const label = lack ? `${value}, ${lack}` : value;
     const photo = name === swatchOption && matches.find(({ imageUrl }) => imageUrl)?.imageUrl;
     return (

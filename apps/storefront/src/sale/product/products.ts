@@ -19,7 +19,8 @@ export function summaryOf(variants: readonly SaleItem[]): SaleItem | undefined {
   const total = (units: 'quota' | 'remaining' | 'unpaid'): number =>
     variants.reduce((sum, item) => sum + (item[units] ?? 0), 0);
   const units = { quota: total('quota'), remaining: total('remaining'), unpaid: total('unpaid') };
-  return cheapest && { ...cheapest, ...units, id: '', title: productName(cheapest) };
+  const pulled = variants.every((item) => item.pulled) || undefined;
+  return cheapest && { ...cheapest, ...units, pulled, id: '', title: productName(cheapest) };
 }
 
 const isSize = (name: string): boolean => /size|grö(ß|ss)e|taille|talla|taglia|maat|尺|码/i.test(name);

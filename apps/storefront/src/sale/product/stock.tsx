@@ -15,7 +15,7 @@ export const showsCounts = (sale: Sale | null): boolean => sale?.shop?.stockCoun
 /** What is left. It has a row in every state, so that the options do not move under the buyer's finger. */
 export function Stock({ item, view }: { item: SaleItem | undefined; view: PurchaseView }): JSX.Element {
   const { t } = useWords();
-  if (!item) return <p class="stock">{t.unavailable}</p>;
+  if (!item || item.pulled) return <p class="stock">{t.unavailable}</p>;
   const { remaining, quota, unpaid, nextUnitsAt } = item;
   const awaitsLeftovers = remaining === 0 && !item.soldOut;
   if (awaitsResult(view) || awaitsLeftovers) return <p class="stock" />;

@@ -99,7 +99,10 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
   const isWaiting = entry?.state === 'ENTERED' || entry?.state === 'WAITING';
   // A unit that is won may still come back, so only items without any unit are marked.
   const offered = useMemo(
-    () => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: unitsOf(raffle, item) === 0 })) }),
+    () => ({
+      ...sale,
+      items: sale.items.map((item) => ({ ...item, soldOut: !!item.pulled || unitsOf(raffle, item) === 0 })),
+    }),
     [sale, raffle],
   );
   const login = !isLoginCard(purchase.state) && <RaffleLogin {...props} />;

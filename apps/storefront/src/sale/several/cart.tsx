@@ -116,7 +116,7 @@ function Action({ sale, purchase, lines, short, amount }: Props & Chosen): JSX.E
     'log-in': t.logIn,
     sending: t.buying,
     'limit-reached': t.limitReached,
-    closed: notYet(view, t),
+    closed: items.some(({ pulled }) => pulled) ? t.unavailable : notYet(view, t),
   };
   return (
     <>

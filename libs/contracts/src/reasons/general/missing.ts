@@ -17,6 +17,7 @@ export const missingReasons = {
   'sku-not-in-sale': withParams({ skuId: 'MUG-1' }, ({ skuId }) => `The sale has no item with the SKU ${skuId}.`),
   'order-number-unknown': 'No order has this order number. If you are still placing it, repeat that call first.',
   'item-not-in-sale': 'The sale has no such item.',
+  'item-pulled': 'The merchant has taken this item off sale.',
   'item-without-units': 'The raffle has no units of this item.',
   'account-has-no-entry': 'This account has no entry.',
   'raffle-not-found': 'The raffle does not exist, has not started, or its records were deleted.',

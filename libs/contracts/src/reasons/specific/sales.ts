@@ -117,6 +117,11 @@ export const saleReasons = {
     ({ earliest }) => `The closing time cannot be before ${earliest}. To end the sale now, close it.`,
   ),
   'waitlist-end-passed': 'That time has passed. To end the waitlist now, close the sale.',
+  'armed-sale-not-found':
+    'There is no such armed sale. Until a sale is armed, drop the product from its items instead.',
+  'pulled-by-operator': 'An operator has pulled this product, so only an operator can restore it.',
+  'units-pulled':
+    'Units cannot be removed while the product is pulled. They return to the inventory when the sale ends.',
   'variants-fixed': withParams(
     { skuId: 'SHOE-42' },
     ({ skuId }) =>
