@@ -46,6 +46,19 @@ it('an added item gets no default that the patch or the draft has declined', asy
   expect(unlimited.items).toMatchObject([{ taxRate: 20, perAccount: null }]);
 });
 
+it('an item that is added after the approval gets the same defaults', async () => {
+  const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
+  const { id: saleId } = await at.approved({ limits, items: [mug], opensAt: inDays(1), closesAt: inDays(2) });
+  const patch = { items: [mug, cup] };
+  const response = await at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  expect(response.ok && response.value.proposal?.changes).toEqual(
+    expect.arrayContaining([
+      { field: 'taxRate', skuId: 'cup', from: null, to: 20 },
+      { field: 'perAccount', skuId: 'cup', from: null, to: 1 },
+    ]),
+  );
+});
+
 it('an added variant follows its product', async () => {
   const own = { taxRate: 5, productLimit: 2 };
   const sale = await patched({ limits, items: [{ ...size('42'), ...own }] }, { items: [size('42'), size('43')] });

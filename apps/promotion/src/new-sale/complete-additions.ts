@@ -8,7 +8,7 @@ import { completeItems, limitsFor, recipientFor, shapeOf, withoutUndefined } fro
 type Items = SaleInput['items'];
 
 /**
- * Gives what a patch adds to a draft the defaults that it would get in a new sale: tax and a limit for new items, and delivery terms for
+ * Gives what a patch adds to a sale the defaults that it would get in a new sale: tax and a limit for new items, and delivery terms for
  * the first goods or the first shipping fee. What the patch states wins, even null. A malformed patch stays as it is, and is refused later.
  */
 export function completeAdditions(raw: unknown, draft: Sale, shop: ShopFacts): unknown {

@@ -2,12 +2,12 @@ import type { RequestOf, ResponseOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleEditor } from '../sale/change/sale-editor.js';
-import { checkEditor } from '../sale/draft/edit-sale.js';
+import { checkEditor, isRunningFor } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { completeAdditions } from './complete-additions.js';
 import { ShopFactsReader } from './shop-facts.reader.js';
 
-/** Changes sales, with the shop's defaults for whatever a patch adds to a draft. */
+/** Changes sales, with the shop's defaults for whatever a patch adds. */
 @Controller()
 export class UpdateSaleController {
   constructor(
@@ -28,7 +28,8 @@ export class UpdateSaleController {
 
   private async completedPatch({ actor, saleId, patch, nowMs }: RequestOf<'preview-sale-update'>): Promise<unknown> {
     const sale = await this.sales.find(saleId);
-    if (!sale || !checkEditor(sale, actor, nowMs).ok) return patch;
+    const mayAdd = sale && (checkEditor(sale, actor, nowMs).ok || (isRunningFor(sale, actor, nowMs) && !sale.isCopied));
+    if (!mayAdd) return patch;
     return completeAdditions(patch, sale, await this.shopFacts.read(sale.merchantId, false));
   }
 }
