@@ -319,12 +319,14 @@ CREATE TABLE lane_item (
   written_off integer NOT NULL DEFAULT 0,
   -- Free units that release 1.1 or earlier kept from Redis. The upgrade releases them.
   kept_for_waitlist integer NOT NULL DEFAULT 0,
+  is_totalled boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id, lane, item_id),
   FOREIGN KEY (sale_id, item_id) REFERENCES sale_item(sale_id, item_id),
   FOREIGN KEY (sale_id, lane) REFERENCES lane(sale_id, lane),
   CHECK (held >= 0 AND sold >= 0 AND burned >= 0 AND (held + sold + burned) <= allotment)
 );
 CREATE INDEX lane_item_kept_for_waitlist ON lane_item (sale_id) WHERE kept_for_waitlist > 0;
+CREATE TRIGGER lane_item_corrects_total AFTER DELETE OR UPDATE OF allotment, held, sold, burned ON lane_item FOR EACH ROW WHEN (old.is_totalled) EXECUTE FUNCTION correct_stock_total();
 
 -- The last rank that won each item.
 CREATE TABLE last_place (
@@ -1331,6 +1333,7 @@ CREATE TABLE sale (
   leftovers_from text COLLATE "C",
   -- The shop takes the payment, so none can be started here.
   is_paid_in_shop boolean NOT NULL DEFAULT false,
+  is_totalled boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id),
   CHECK (lanes > 0),
   CHECK (payment_window_ms > 0)
@@ -1340,6 +1343,7 @@ CREATE INDEX sale_in_redis ON sale (closes_at_ms) WHERE archived_at IS NULL;
 CREATE INDEX sale_of_activity ON sale (activity_id, opens_at_ms) WHERE activity_id IS NOT NULL;
 CREATE INDEX sale_still_selling ON sale (closes_at_ms) WHERE stock_freed AND selling_ended_at_ms IS NULL;
 CREATE INDEX sale_stock_not_freed ON sale (closes_at_ms) WHERE NOT stock_freed;
+CREATE INDEX sale_to_total ON sale (selling_ended_at_ms) WHERE stock_freed AND NOT is_totalled;
 CREATE TRIGGER note_offer_prices AFTER UPDATE OF versions ON sale FOR EACH ROW WHEN (new.versions IS DISTINCT FROM old.versions) EXECUTE FUNCTION note_offer_prices();
 
 -- Sales that have left Redis, with the result of their last reconciliation.
@@ -1417,12 +1421,14 @@ CREATE TABLE sale_item (
   is_extra boolean NOT NULL DEFAULT false,
   -- Who has taken the item off sale: merchant or operator. Null while it is on sale.
   pulled_by text,
+  is_totalled boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id, item_id),
   FOREIGN KEY (sale_id) REFERENCES sale(sale_id),
   CHECK (later_units >= 0),
   CHECK (price >= 0),
   CHECK (quota >= 0)
 );
+CREATE INDEX sale_item_not_totalled ON sale_item (sku_id) WHERE NOT is_totalled;
 CREATE INDEX sale_item_of_sku ON sale_item (sku_id);
 CREATE INDEX sale_item_scarce ON sale_item (sale_id) WHERE scarce;
 CREATE INDEX sale_item_to_pass_out ON sale_item (sale_id) WHERE passed_on > passed_out;
@@ -1541,6 +1547,18 @@ CREATE TABLE stock_count (
   PRIMARY KEY (merchant_id, sku_id),
   CHECK (units >= 0)
 );
+
+-- The summed counters of a SKU's past sales, and later corrections, so that those sales are not read again.
+CREATE TABLE stock_total (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  merchant_id text NOT NULL,
+  sku_id text COLLATE "C" NOT NULL,
+  allotment bigint NOT NULL,
+  held bigint NOT NULL,
+  gone bigint NOT NULL,
+  PRIMARY KEY (id)
+);
+CREATE INDEX stock_total_of_sku ON stock_total (merchant_id, sku_id);
 
 -- The Stripe Checkout Session of each payment.
 CREATE TABLE stripe_session (

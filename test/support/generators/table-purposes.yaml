@@ -89,6 +89,7 @@ order:
   shop_order: Maps a shop's own order number to its order, or records that it was released before it had one.
   stock_change: Requested changes to a sale's stock, recorded before Redis is asked.
   stock_count: A merchant's last count of a SKU. Current stock follows from it and the sales' counters.
+  stock_total: The summed counters of a SKU's past sales, and later corrections, so that those sales are not read again.
   stripe_session: The Stripe Checkout Session of each payment.
   support_day: How many orders each support agent has changed in a day, for the daily limit.
   test_payment: Payments made by `floodgate doctor pay`, which have no order.

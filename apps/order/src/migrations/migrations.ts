@@ -125,6 +125,7 @@ import { addHasAudience } from './add-has-audience.migration.js';
 import { addLeftoversFrom } from './add-leftovers-from.migration.js';
 import { addPaidInShop } from './1799172522697-paid-in-shop.migration.js';
 import { dropNeedsAllCodes } from './drop-needs-all-codes.migration.js';
+import { addStockTotals, addTotalledItems, addTotalledCounters } from './add-stock-totals.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -258,4 +259,7 @@ export const migrations: readonly Migration[] = [
   dropNeedsAllCodes,
   addShopOrders,
   addPulledProducts,
+  addStockTotals,
+  addTotalledItems,
+  addTotalledCounters,
 ];

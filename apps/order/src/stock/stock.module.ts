@@ -23,6 +23,7 @@ import { StockGauges } from './gauges/stock-gauges.js';
 import { InventoryController } from './inventory/inventory.controller.js';
 import { InventoryStore } from './inventory/inventory.store.js';
 import { StockPositionStore } from './inventory/stock-position.store.js';
+import { TotalStockJob } from './inventory/total-stock.job.js';
 import { LedgerStore } from './ledger/ledger.store.js';
 import { NoteOfferConsumer } from './offer/note-offer.consumer.js';
 import { OfferVersionStore } from './offer/offer-version.store.js';
@@ -80,6 +81,7 @@ const exported = [
   providers: [
     ...exported,
     ArmingMessages,
+    TotalStockJob,
     AddCodes,
     MerchantCodeStore,
     CodeSupplyStore,

@@ -334,6 +334,7 @@ const stock: Declaration = {
       },
     ],
   },
+  stock_total: { plain: 'sku_id', staff: 'merchant_id' },
   stock_count: { plain: 'sku_id', staff: 'merchant_id' },
   warehouse_block: { plain: 'operation_id kind sku_id state last_error', staff: 'merchant_id' },
 };

@@ -75,7 +75,8 @@ export class InventoryStore {
     const positions = await this.positions.lock(tx, merchantId, skuIds);
     await tx.query(
       `UPDATE sale_item i SET scarce = (i.sku_id = ANY($3)) FROM sale s
-       WHERE s.sale_id = i.sale_id AND s.merchant_id = $1 AND i.sku_id = ANY($2) AND i.scarce <> (i.sku_id = ANY($3))`,
+       WHERE s.sale_id = i.sale_id AND s.merchant_id = $1 AND i.sku_id = ANY($2) AND NOT i.is_totalled
+         AND i.scarce <> (i.sku_id = ANY($3))`,
       [merchantId, skuIds, positions.filter(({ counted, free }) => counted && free < 0).map(({ skuId }) => skuId)],
     );
     return positions;

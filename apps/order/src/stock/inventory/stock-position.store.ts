@@ -36,8 +36,8 @@ interface Row {
 }
 
 /**
- * Calculates the stock of a SKU from its last count and the counters of the merchant's sales. Holding, selling and
- * refunding units change the shelf and what is set aside by the same number, so orders never change `free`.
+ * Calculates the stock of a SKU from its last count, the counters of the merchant's sales, and the totals of past ones.
+ * Holding, selling and refunding units change the shelf and what is set aside by the same number, so orders never change `free`.
  */
 @Injectable()
 export class StockPositionStore {
@@ -53,7 +53,9 @@ export class StockPositionStore {
   async read(from: Transaction | Database, merchantId: string, skuIds: readonly string[]): Promise<StockPosition[]> {
     // LATERAL looks up the sales of each SKU by an index; a plain join reads every item of a new sale.
     const rows = await from.query<Row>(
-      `SELECT w.sku_id AS "skuId", c.units, coalesce(c.gone_before, 0)::float8 AS "goneBefore", t.*
+      `SELECT w.sku_id AS "skuId", c.units, coalesce(c.gone_before, 0)::float8 AS "goneBefore",
+         t.held + past.held AS held, t.gone + past.gone AS gone, t.promised + past.allotment AS promised,
+         t."setAside" + past.held AS "setAside"
        FROM (SELECT DISTINCT unnest($2::text[]) COLLATE "C" AS sku_id) AS w
        LEFT JOIN LATERAL (
          SELECT units, gone_before FROM stock_count WHERE merchant_id IN ($1, '${unknownMerchant}')
@@ -63,13 +65,48 @@ export class StockPositionStore {
            coalesce(sum(l.allotment + later.units), 0)::float8 AS promised,
            coalesce(sum(CASE WHEN s.stock_freed THEN l.held ELSE l.allotment - l.sold - l.burned END + later.units),
              0)::float8 AS "setAside"
-         FROM (SELECT * FROM sale_item WHERE sku_id = w.sku_id OFFSET 0) AS i JOIN sale s ON s.sale_id = i.sale_id AND s.merchant_id = $1
+         FROM (SELECT * FROM sale_item WHERE sku_id = w.sku_id AND NOT is_totalled OFFSET 0) AS i
+           CROSS JOIN LATERAL (SELECT stock_freed FROM sale WHERE sale_id = i.sale_id AND merchant_id = $1 OFFSET 0) AS s
            ${joinItemLanesSql}
            CROSS JOIN LATERAL (SELECT CASE WHEN l.lane = 0 AND NOT s.stock_freed THEN i.later_units ELSE 0 END AS units) AS later) AS t
+       CROSS JOIN LATERAL (
+         SELECT coalesce(sum(allotment), 0)::float8 AS allotment, coalesce(sum(held), 0)::float8 AS held,
+           coalesce(sum(gone), 0)::float8 AS gone
+         FROM stock_total WHERE merchant_id = $1 AND sku_id = w.sku_id) AS past
        ORDER BY w.sku_id`,
       [merchantId, skuIds],
     );
     return rows.map(positionOf);
+  }
+
+  /**
+   * Moves the counters of a sale whose stock was freed into its SKUs' totals, so that {@link read} no longer visits it. No position
+   * changes. Each SKU's earlier rows are merged on the way. The caller has locked the sale's lanes.
+   */
+  async addToTotals(tx: Transaction, saleId: string, merchantId: string): Promise<void> {
+    const items = await tx.query<{ skuId: string }>('SELECT sku_id AS "skuId" FROM sale_item WHERE sale_id = $1', [
+      saleId,
+    ]);
+    const skuIds = items.map(({ skuId }) => skuId);
+    // Whoever marks these items as scarce holds the same locks.
+    await this.lock(tx, merchantId, skuIds);
+    await tx.query(
+      `WITH marked AS (UPDATE sale SET is_totalled = true WHERE sale_id = $1),
+         items AS (UPDATE sale_item SET is_totalled = true, scarce = false WHERE sale_id = $1 RETURNING item_id, sku_id),
+         counters AS (UPDATE lane_item SET is_totalled = true WHERE sale_id = $1 AND NOT is_totalled
+           RETURNING item_id, allotment, held, sold + burned AS gone),
+         earlier AS (DELETE FROM stock_total WHERE id = ANY (ARRAY(
+             SELECT id FROM stock_total WHERE merchant_id = $2 AND sku_id = ANY ($3) FOR UPDATE SKIP LOCKED))
+           RETURNING sku_id, allotment, held, gone),
+         -- Grouping both by item, instead of joining them, stays linear whatever the planner estimates.
+         added AS (SELECT max(sku_id) AS sku_id, sum(allotment) AS allotment, sum(held) AS held, sum(gone) AS gone
+           FROM (SELECT item_id, sku_id, 0 AS allotment, 0 AS held, 0 AS gone FROM items
+             UNION ALL SELECT item_id, NULL, allotment, held, gone FROM counters) AS parts GROUP BY item_id)
+       INSERT INTO stock_total (merchant_id, sku_id, allotment, held, gone)
+       SELECT $2, sku_id, sum(allotment), sum(held), sum(gone)
+       FROM (SELECT * FROM added UNION ALL SELECT * FROM earlier) AS parts GROUP BY sku_id`,
+      [saleId, merchantId, skuIds],
+    );
   }
 }
 

@@ -93,7 +93,7 @@ export class OfferStore {
       text: `SELECT w.*, o.* FROM json_to_recordset($1) AS w ("merchantId" text, "skuId" text), LATERAL (
           SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.lanes, s.rid_secret AS "ridSecret", s.has_audience AS "hasAudience",
             (SELECT json_agg(json_build_object('saleId', e.sale_id, 'ridSecret', e.rid_secret) ORDER BY e.sale_id) FROM sale e
-              WHERE e.activity_id = s.activity_id HAVING bool_or(e.one_session_per_buyer)) AS sessions
+              WHERE e.activity_id = s.activity_id AND s.one_session_per_buyer) AS sessions
           FROM sale_item i JOIN sale s USING (sale_id)
           WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0
             AND NOT ${isRaffleSql('s.entries_close_at_ms')} AND s.armed AND s.archived_at IS NULL
