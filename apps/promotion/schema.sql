@@ -284,8 +284,9 @@ CREATE TABLE sale (
   CHECK (state = ANY (ARRAY['DRAFT', 'SUBMITTED', 'APPROVED', 'ARMED', 'PAUSED', 'ENDED', 'REJECTED', 'WITHDRAWN'])),
   CHECK (version > 0)
 );
+CREATE INDEX sale_by_leftovers_source ON sale ((more_terms ->> 'leftoversFrom')) WHERE (more_terms ->> 'leftoversFrom') IS NOT NULL;
 CREATE INDEX sale_by_stock ON sale (stock_of) WHERE stock_of IS NOT NULL;
-CREATE INDEX sale_of_activity ON sale (activity_id) WHERE activity_id IS NOT NULL;
+CREATE INDEX sale_of_activity_by_close ON sale (activity_id, closes_at, id) WHERE activity_id IS NOT NULL;
 CREATE INDEX sale_of_merchant ON sale (merchant_id, "position");
 CREATE INDEX sale_published ON sale (closes_at) WHERE state <> ALL (ARRAY['DRAFT', 'SUBMITTED', 'REJECTED']);
 CREATE INDEX sale_to_arm ON sale (opens_at) WHERE state = 'APPROVED';

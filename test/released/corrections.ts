@@ -46,6 +46,11 @@ export function corrected(release: string, recording: Recording, response: ReadR
         : value;
     response = { ...response, body: JSON.parse(JSON.stringify(response.body), withoutTerm) };
   }
+  // An activity's revision covers only the sessions that are yet to be approved.
+  if (response.path.startsWith('/v1/admin/activities')) {
+    const { revision: _revision, ...body } = response.body as { revision?: string };
+    response = { ...response, body };
+  }
   // The switches' help texts have been reworded.
   if (response.path.startsWith('/v1/admin/switches')) {
     const withoutHelp = (_: string, value: { meaning?: string } | null): unknown => {

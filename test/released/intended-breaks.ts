@@ -107,6 +107,8 @@ export const intendedBreaks: readonly IntendedBreak[] = [
   {
     gain: 'A session sells only its approved quota unless it names its leftovers, so no unit is offered twice or too cheaply.',
   },
+  { gain: 'An activity pages its past sessions and leaves them out of approvals, so it can run for ever.' },
+  { gain: 'A daily series keeps its local time, so no session opens an hour off after a clock change.' },
   { gain: 'Removing a staff member requires a decision about their API keys, so none keeps working by accident.' },
   { gain: 'Production requires its public URL, its proxies and consent to test payments, so none can be forgotten.' },
   { gain: "A shop's secret works only for the merchants that it names, so no shop can see another's customers." },

@@ -28,6 +28,7 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'preview-sale-update': 10_000,
   'apply-sales': 60_000,
   'create-activity': 10_000,
+  'add-sessions': 10_000,
   'move-activity': 10_000,
   'store-picture': 60_000,
   'read-picture-size': 15_000,

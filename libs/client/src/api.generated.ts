@@ -14,6 +14,8 @@ export interface components {
             /** @description Present if the sale is a session of an activity. */
             activityId?: components["schemas"]["Id"];
             activityTitle?: string;
+            /** @description The session that the activity's link opens, as in `getChannel`. */
+            linkedSaleId?: components["schemas"]["Id"];
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
             state: components["schemas"]["SaleState"];
             /** @description When the sale ended, which may be before `closesAt`. Null until then. */
@@ -237,7 +239,58 @@ export interface components {
                 /** @description The closing time of the sale. */
                 until: components["schemas"]["Timestamp"];
             } | null;
+            /** @description True if the product is in an open sale, but no open sale has units of it or is about to get more. */
+            soldOut: boolean;
+            /** @description The product's next sale to open. Null if none is approved. */
+            next: {
+                saleId: components["schemas"]["Id"];
+                itemId: components["schemas"]["Id"];
+                price: components["schemas"]["Money"];
+                listPrice: components["schemas"]["Money"] | null;
+                opensAt: components["schemas"]["Timestamp"];
+            } | null;
         };
+        ActivityChannel: {
+            id: components["schemas"]["Id"];
+            /** @description Null if no session is upcoming, open, or ended in the last day. */
+            title: string | null;
+            /** @description The session that the activity's link opens. That is the current one, or else the next, or else the last. */
+            linkedSaleId: components["schemas"]["Id"] | null;
+            /** @description The session that is open or paused. If several are, the earliest one that has stock is preferred. */
+            current: components["schemas"]["ChannelSession"] | null;
+            /** @description Upcoming sessions, ordered by opening time. */
+            next: components["schemas"]["ChannelSession"][];
+            /** @description When a session next opens or closes. Request the channel again then. */
+            changesAt: components["schemas"]["Timestamp"] | null;
+        };
+        ChannelSession: {
+            id: components["schemas"]["Id"];
+            title: string;
+            state: components["schemas"]["SaleState"];
+            opensAt: components["schemas"]["Timestamp"];
+            closesAt: components["schemas"]["Timestamp"];
+            /** @description False before the opening and while more units are coming. */
+            soldOut: boolean;
+            percentSold: components["schemas"]["PercentSold"];
+            /** @description All variants of a product count as one. Extras are left out. */
+            productCount: number;
+            /** @description The first products, in the merchant's order. */
+            products: components["schemas"]["ChannelProduct"][];
+        };
+        /** @description A product with variants has the IDs and prices of its cheapest variant that isn't sold out. */
+        ChannelProduct: {
+            itemId: components["schemas"]["Id"];
+            skuId: components["schemas"]["Sku"];
+            title: string;
+            /** @description May be relative to the gateway's URL. */
+            imageUrl: string | null;
+            price: components["schemas"]["Money"];
+            listPrice: components["schemas"]["Money"] | null;
+            soldOut: boolean;
+            percentSold: components["schemas"]["PercentSold"];
+        };
+        /** @description The share of units that are sold or reserved, rounded down. Null if the shop hides stock counts, or the stock is currently unknown. */
+        PercentSold: number | null;
         PriceList: {
             items: components["schemas"]["Price"][];
         };
@@ -2115,16 +2168,31 @@ export interface components {
             units?: "planned" | "left";
             keepExclusions?: components["schemas"]["KeepExclusions"];
         };
+        SessionsRequest: {
+            /** @description Drafts and rejected sales of the merchant that become sessions. */
+            saleIds?: components["schemas"]["Id"][];
+            /** @description The sale that is copied for each of the `sessions`, such as an earlier session. */
+            copyOf?: components["schemas"]["Id"];
+            sessions?: components["schemas"]["SaleCopyRequest"][];
+            /**
+             * @description With `left`, each new session takes the leftovers of the one before it, and the copies have quotas of 0. With `planned`, each copy has the full planned quantities. Required with `copyOf`.
+             * @enum {string}
+             */
+            units?: "planned" | "left";
+            keepExclusions?: components["schemas"]["KeepExclusions"];
+        };
         Activity: {
             id: components["schemas"]["Id"];
             title: string;
             merchantId: components["schemas"]["Account"];
-            /** @description Changes whenever a session changes. */
+            /** @description Changes whenever a session that is yet to be approved changes. */
             revision?: string;
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
-            /** @description Ordered by opening time. */
+            /** @description The sessions that haven't closed and a page of past ones, ordered by opening time. */
             sessions: components["schemas"]["Session"][];
-            /** @description Returned when you create or submit an activity. */
+            /** @description Present if there are earlier sessions. Pass it to `getActivity` as `cursor`. */
+            nextCursor?: string;
+            /** @description Returned when you create an activity, add sessions or submit them. */
             warnings?: {
                 /** @description The session or the copied sale that the warning is about. */
                 saleId: components["schemas"]["Id"];

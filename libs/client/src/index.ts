@@ -78,6 +78,7 @@ export { reserve } from './reserve/reserve.js';
 export type { ReserveOptions } from './reserve/submit.js';
 export { totalOf, type TotalOptions } from './reserve/total.js';
 export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all.js';
+export { getChannel, getPrices, type ChannelOptions } from './channel.js';
 export { enterCode, getSale, listSales, lookAgainMsOf } from './sales.js';
 export { openSale, type SaleSession } from './session/sale-session.js';
 export { isRaffle, nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';

@@ -108,6 +108,7 @@ const written: Record<string, Row> = {
     aim: ({ draft }) => ({ body: { title: reason, copyOf: draft.id, sessions: [times()], units: 'planned' } }),
     strangers: 400,
   },
+  addSessions: activity(({ draft }) => ({ copyOf: draft.id, sessions: [times()], units: 'planned' })),
   importAudience: draft(() => ({ accounts: ['ann'] })),
   addAudienceCodes: draft(() => ({ codes: [{ code: 'a-presale-code' }] })),
   getCodePool: voucher(),

@@ -99,6 +99,24 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     for (const id of [first, second]) expect(out).toMatch(new RegExp(`^${id} +DRAFT `, 'm'));
     expect((await ended(1, `activity group ${first} ${second}`, asMerchant)).err).toContain('/saleIds/1');
   },
+  'activity repeat': async () => {
+    const { api, ended } = stage();
+    const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
+    const series = '2030-03-30T10:00:00+01:00 --every 1440 --count 2 --time-zone Europe/Berlin --units-planned';
+    const daily = `activity repeat ${await draftActivity(api)} ${await draft(api)} ${series}`;
+    const { out } = await ended(0, daily, asMerchant);
+    expect(out).toMatch(/^\S+ +DRAFT +.* 2030-03-31T08:00:00.000Z /m);
+    expect((await ended(0, daily, asMerchant)).out).toBe(out);
+  },
+  'activity add': async () => {
+    const { api, ended } = stage();
+    const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
+    const id = await draftActivity(api);
+    expect((await ended(0, `activity add ${id} ${await draft(api)}`, asMerchant)).out.match(/ DRAFT /g)).toHaveLength(
+      3,
+    );
+    expect((await ended(1, `activity add ${id} none`, asMerchant)).err).toContain('/saleIds/0');
+  },
   'activity show': async () => {
     const { api, ended } = stage();
     const id = await draftActivity(api);

@@ -117,6 +117,17 @@ export const draftOperations: Record<string, AdminOperation> = {
     },
     entry: { action: 'create', before: null, after: some({ activity: some({ title: 'Hours' }) }) },
   },
+  addSessions: {
+    role: 'merchant',
+    act: async (stage) => {
+      const { id, saleId } = stage.activity!;
+      const body = { copyOf: saleId, sessions: [{ opensAt: inHours(5), closesAt: inHours(6) }], units: 'planned' };
+      const activity = expectStatus(201, await stage.api.admin('merchant', 'POST', `/activities/${id}/sessions`, body));
+      stage.activity = { id, saleId: activity.sessions[2].saleId };
+      return stage.activity.saleId;
+    },
+    entry: { action: 'create', before: null, after: some({ activity: some({ title: 'Hours' }) }) },
+  },
   submitActivity: moveActivity('merchant', 'submit', 'DRAFT', 'SUBMITTED'),
   recallActivity: submittedAgain(
     moveActivity('merchant', 'recall', 'SUBMITTED', 'DRAFT'),

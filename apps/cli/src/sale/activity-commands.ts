@@ -1,11 +1,12 @@
 import type { ActivityView, SaleView } from '@floodgate/contracts';
 import { command, type Call, type Command, type OptionsOf, type Parameter, type Result } from '../command/command.js';
-import { integer, saleId } from '../command/options.js';
+import { saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { table } from '../output/table.js';
 import { leftoversLines } from './leftovers-text.js';
 import { exclusionOptions, keepsExclusions } from './exclusion-options.js';
 import { printOffer } from './print-offer.js';
+import { openingsOf, openingsParameter, seriesOptions, sessionsAt } from './session-times.js';
 
 const activityId: Parameter = { name: 'activity-id', about: 'the activity' };
 const title = { flags: '--title <text>', about: "the title buyers see (default: the sale's title)" } as const;
@@ -13,7 +14,11 @@ const oneSession = {
   flags: '--one-session-per-buyer',
   about: 'limit each buyer to one session',
 } as const;
-const minuteMs = 60_000;
+const unitsPlanned = {
+  flags: '--units-planned',
+  about: "give each session the sale's full quantities as its own stock",
+} as const;
+const takeLeftovers = { flags: '--units-left', about: 'let each session also sell what the last one left' } as const;
 
 export const activityCommands: readonly Command[] = [
   command({
@@ -21,45 +26,27 @@ export const activityCommands: readonly Command[] = [
     about: 'create an activity by copying a sale into several sessions',
     details: [
       'Choose the stock with `--units-left` or `--units-planned`.',
-      'Rerunning the same command does not create a duplicate. `--every` uses a fixed interval, so list the opening times yourself if the series spans a daylight saving change.',
+      'Rerunning the same command does not create a duplicate. With `--every 1440`, or another number of whole days, sessions keep their local time across a daylight saving change.',
     ],
     operation: 'createActivity',
     asMerchantOfSale: true,
-    parameters: [
-      saleId,
-      {
-        name: 'openings',
-        about:
-          'opening times, such as 2026-11-27T10:00:00+01:00,2026-11-28T10:00:00+01:00; with --every, only the first',
-      },
-    ],
+    parameters: [saleId, openingsParameter],
     options: [
       title,
       oneSession,
       { flags: '--units-left', about: "share the sale's remaining stock: each session sells what the last one left" },
-      { flags: '--units-planned', about: "give each session the sale's full quantities as its own stock" },
-      {
-        flags: '--minutes <n>',
-        about: 'session length (default: same as the sale)',
-        parse: integer('--minutes', 1, 525_600),
-      },
-      { flags: '--every <minutes>', about: 'the interval between openings', parse: integer('--every', 1, 525_600) },
-      { flags: '--count <n>', about: 'number of sessions, with --every', parse: integer('--count', 2, 100) },
+      unitsPlanned,
+      ...seriesOptions,
       ...exclusionOptions,
     ],
     async run({ gateway, options, args: [id, openings] }) {
-      const opensAtMs = series(openings.split(',').map(timeOf), options);
+      const opensAtMs = openingsOf(openings, options);
       const units = unitsOf(options);
       const sale = await gateway.call('getAdminSale', { path: { id } });
-      const { minutes } = options;
-      const lengthMs =
-        minutes === undefined ? Date.parse(sale.closesAt) - Date.parse(sale.opensAt) : minutes * minuteMs;
-      const iso = (ms: number): string => new Date(ms).toISOString();
-      const sessions = opensAtMs.map((ms) => ({ opensAt: iso(ms), closesAt: iso(ms + lengthMs) }));
       const body = {
         ...settingsOf(sale, options),
         copyOf: id,
-        sessions,
+        sessions: sessionsAt(opensAtMs, sale, options),
         units,
         keepExclusions: keepsExclusions(options),
       };
@@ -72,7 +59,7 @@ export const activityCommands: readonly Command[] = [
     operation: 'createActivity',
     asMerchantOfSale: true,
     parameters: [saleId, { name: 'others', about: 'the IDs of the other drafts, comma-separated' }],
-    options: [title, oneSession, { flags: '--units-left', about: 'let each session also sell what the last one left' }],
+    options: [title, oneSession, takeLeftovers],
     async run({ gateway, options, args: [id, others] }) {
       const sale = await gateway.call('getAdminSale', { path: { id } });
       const units = options.unitsLeft ? ('left' as const) : undefined;
@@ -81,11 +68,50 @@ export const activityCommands: readonly Command[] = [
     },
   }),
   command({
+    name: 'activity repeat',
+    about: 'add copies of a sale to an activity as further sessions',
+    details: ['Takes the times like `activity create`. Rerunning the same command does not create duplicates.'],
+    operation: 'addSessions',
+    parameters: [activityId, saleId, openingsParameter],
+    options: [
+      { flags: '--units-left', about: "share the activity's stock: each session sells what the last one left" },
+      unitsPlanned,
+      ...seriesOptions,
+      ...exclusionOptions,
+    ],
+    async run({ gateway, options, args: [id, copyOf, openings] }) {
+      const opensAtMs = openingsOf(openings, options);
+      const units = unitsOf(options);
+      const sale = await gateway.call('getAdminSale', { path: { id: copyOf } });
+      const sessions = sessionsAt(opensAtMs, sale, options);
+      const body = { copyOf, sessions, units, keepExclusions: keepsExclusions(options) };
+      const added = await gateway.asAccount(sale.merchantId).callOnce('addSessions', { path: { id }, body });
+      return shown(gateway, added.value);
+    },
+  }),
+  command({
+    name: 'activity add',
+    about: 'add drafts to an activity as further sessions',
+    operation: 'addSessions',
+    parameters: [activityId, { name: 'drafts', about: 'the IDs of the drafts, comma-separated' }],
+    options: [takeLeftovers],
+    async run({ gateway, options, args: [id, drafts] }) {
+      const { merchantId } = await gateway.call('getActivity', { path: { id } });
+      const body = { saleIds: drafts.split(','), units: options.unitsLeft ? ('left' as const) : undefined };
+      return shown(
+        gateway,
+        (await gateway.asAccount(merchantId).callOnce('addSessions', { path: { id }, body })).value,
+      );
+    },
+  }),
+  command({
     name: 'activity show',
-    about: "show an activity's sessions",
+    about: "show an activity's open and upcoming sessions, and its last 20",
     operation: 'getActivity',
     parameters: [activityId],
-    run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('getActivity', { path: { id } })),
+    options: [{ flags: '--cursor <cursor>', about: 'show the next page of earlier sessions' }],
+    run: async ({ gateway, args: [id], options: { cursor } }) =>
+      shown(gateway, await gateway.call('getActivity', { path: { id }, query: { cursor } })),
   }),
   command({
     name: 'activity submit',
@@ -139,7 +165,7 @@ export const activityCommands: readonly Command[] = [
 async function printSubmitted({ gateway, screen }: Pick<Call, 'gateway' | 'screen'>, id: string): Promise<void> {
   const { revision, sessions } = await gateway.call('getActivity', { path: { id } });
   screen.print(`activity ${id}, revision ${revision}\n`);
-  for (const { saleId: sessionId } of sessions.filter(({ state }) => state === 'SUBMITTED'))
+  for (const { saleId: sessionId } of unclosed(sessions).filter(({ state }) => state === 'SUBMITTED'))
     await printOffer({ gateway, screen }, await gateway.call('getAdminSale', { path: { id: sessionId } }));
 }
 
@@ -148,28 +174,16 @@ const settingsOf = (sale: SaleView, options: OptionsOf<[typeof title, typeof one
   oneSessionPerBuyer: options.oneSessionPerBuyer === true,
 });
 
-function unitsOf({ unitsLeft, unitsPlanned }: { unitsLeft?: boolean; unitsPlanned?: boolean }): 'left' | 'planned' {
-  if (!unitsLeft === !unitsPlanned)
+function unitsOf(options: { unitsLeft?: boolean; unitsPlanned?: boolean }): 'left' | 'planned' {
+  if (!options.unitsLeft === !options.unitsPlanned)
     throw usageFailure(
       'choose either --units-left to share one stock, or --units-planned to give each session its own',
     );
-  return unitsLeft ? 'left' : 'planned';
+  return options.unitsLeft ? 'left' : 'planned';
 }
 
-/** The openings of all sessions: as given, or repeated at equal distances from the first. */
-function series(given: number[], { every, count }: { every?: number; count?: number }): number[] {
-  if (every === undefined && count === undefined) return given;
-  if (every === undefined || count === undefined || given.length > 1)
-    throw usageFailure('a series needs a single opening time, --every and --count');
-  return Array.from({ length: count }, (_, at) => given[0]! + at * every * minuteMs);
-}
-
-function timeOf(text: string): number {
-  const ms = /T.*(?:Z|[+-]\d\d:\d\d)$/.test(text) ? Date.parse(text) : NaN;
-  if (Number.isNaN(ms))
-    throw usageFailure(`${JSON.stringify(text)} is not a valid time: use the format 2026-11-27T10:00:00+01:00`);
-  return ms;
-}
+const unclosed = (sessions: ActivityView['sessions']) =>
+  sessions.filter(({ closesAt }) => Date.parse(closesAt) > Date.now());
 
 function shown({ url }: Call['gateway'], activity: ActivityView, { withLeftovers = true } = {}): Result {
   const sessions = table(
@@ -191,7 +205,10 @@ function shown({ url }: Call['gateway'], activity: ActivityView, { withLeftovers
     lines: [
       `activity ${activity.id}, for buyers at ${url.href}#/activity/${activity.id}`,
       ...sessions,
-      ...(withLeftovers ? leftoversLines(activity.sessions) : []),
+      ...(activity.nextCursor
+        ? [`earlier sessions: activity show ${activity.id} --cursor ${activity.nextCursor}`]
+        : []),
+      ...(withLeftovers ? leftoversLines(unclosed(activity.sessions)) : []),
       ...warnings,
     ],
   };

@@ -206,9 +206,12 @@ export const fieldTexts: ReasonTable<typeof fieldReasons> = {
   ],
   'session-times-needed': ['Schedule at least one session.', '请至少添加一个场次的时间。'],
   'sessions-needed': ['Add at least one session.', '请至少添加一个场次。'],
-  'too-many-sessions': ({ max }) => [`Add no more than ${max} sessions.`, `最多 ${max} 个场次。`],
+  'too-many-sessions': ({ max }) => [
+    `An activity can have up to ${max} open and upcoming sessions, or ${max} in total if buyers are limited to one.`,
+    `未结束的场次最多 ${max} 个；每人限购一场时，场次总数最多 ${max} 个。`,
+  ],
   'activity-too-large': ({ max }, f) => [
-    `You can have up to ${f.count(max)} products and invited accounts across all sessions.`,
-    `所有场次的商品和受邀账号合计不能超过 ${f.count(max)} 个。`,
+    `You can have up to ${f.count(max)} products and invited accounts across all open and upcoming sessions.`,
+    `所有未结束场次的商品和受邀账号合计不能超过 ${f.count(max)} 个。`,
   ],
 };

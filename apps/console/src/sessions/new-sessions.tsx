@@ -9,62 +9,112 @@ import { keysOf } from '../parts/keys-of.js';
 import { say } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useKeptExclusions } from '../sales/entrants/exclusion-choices.js';
-import { copiesMax, joins, membersOf, openingErrors, openingsOf, type Rhythm } from './series.js';
+import {
+  copiesMax,
+  isUnclosed,
+  joins,
+  membersOf,
+  openingErrors,
+  openingsOf,
+  type OpeningError,
+  type Rhythm,
+} from './series.js';
 import { useSessionTexts } from './sessions-texts.js';
 
 type Sale = Schemas['Sale'];
 type Units = NonNullable<Schemas['ActivityRequest']['units']>;
 
-/** Makes an activity whose sessions are copies of a sale. */
-export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void }): JSX.Element {
+interface Props {
+  sale: Sale;
+  /** The activity that gets the sessions. Without it, they make a new one. */
+  activity?: Schemas['Activity'];
+  onClose: () => void;
+}
+
+/** Makes sessions that are copies of a sale. */
+export function NewSessions({ sale, activity, onClose }: Props): JSX.Element {
   const t = useSessionTexts();
   const language = useLanguage();
   const { run, isBusy, error } = useAction();
   const own = Number(joins(sale));
-  const [rhythm, setRhythm] = useState<Rhythm>('day');
-  const [openings, setOpenings] = useState(() => openingsOf(sale, rhythm, Math.min(2, copiesMax(sale)), Date.now()));
+  const existing = activity?.sessions ?? [];
+  const countMax = Math.max(1, copiesMax(sale, existing.filter(isUnclosed).length));
+  const [openings, setOpenings] = useState(() => openingsOf(sale, 'day', Math.min(2, countMax), Date.now(), existing));
   const [title, setTitle] = useState(sale.title);
-  const [isOneEach, setOneEach] = useState(false);
+  const [isOneEach, setOneEach] = useState(activity?.oneSessionPerBuyer ?? false);
   const [units, setUnits] = useState<Units | ''>('');
   const exclusions = useKeptExclusions(sale.id);
   const [wasTried, setTried] = useState(false);
-  const errors = openingErrors(sale, openings, isOneEach, Date.now());
+  const errors = openingErrors(sale, openings, isOneEach, Date.now(), existing);
   const create = async (): Promise<void> => {
     setTried(true);
     if (title.trim() === '' || units === '' || errors.some(Boolean)) return;
-    const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, units, ...membersOf(sale, openings) };
-    const response = await run('createActivity', { body: { ...body, ...exclusions.fields } });
+    const body = { units, ...membersOf(sale, openings), ...exclusions.fields };
+    const response = await (activity
+      ? run('addSessions', { path: { id: activity.id }, body })
+      : run('createActivity', { body: { title: title.trim(), oneSessionPerBuyer: isOneEach, ...body } }));
     if (!response.ok) return;
     onClose();
-    say(t.created(response.value.sessions.length));
-    if (!joins(sale)) location.hash = addressOf('sales', [response.value.sessions[0]!.saleId]);
+    say(t.created(openings.length + own));
+    if (!activity && !joins(sale)) location.hash = addressOf('sales', [response.value.sessions[0]!.saleId]);
   };
-  const repeat = (chosen: Rhythm, count: number): void => {
-    setRhythm(chosen);
-    setOpenings(openingsOf(sale, chosen, count, Date.now()));
-  };
-  const rhythms = keysOf(t.rhythms).map((one) => [one, t.rhythms[one]] as const);
-  const counts = Array.from({ length: copiesMax(sale) }, (_, at) => [at + 1, at + 1 + own] as const);
   return (
     <DialogForm
-      title={t.repeat}
+      title={activity ? t.add : t.repeat}
       action={t.create(openings.length + own)}
       onSend={create}
       isBusy={isBusy}
       error={error}
       onClose={onClose}
     >
-      <p>{joins(sale) ? t.joins(timeText(sale.opensAt, language)) : t.isModel}</p>
+      <p>{joins(sale) ? t.joins(timeText(sale.opensAt, language)) : activity ? t.addHint : t.isModel}</p>
       {(sale.audience || sale.items.some(({ kind }) => kind === 'voucher')) && <p class="notice warn">{t.notCopied}</p>}
-      <Input
-        label={t.name}
-        name="title"
-        maxLength={500}
-        value={title}
-        error={wasTried && title.trim() === '' ? t.noName : null}
-        onText={setTitle}
-      />
+      {!activity && (
+        <Input
+          label={t.name}
+          name="title"
+          maxLength={500}
+          value={title}
+          error={wasTried && title.trim() === '' ? t.noName : null}
+          onText={setTitle}
+        />
+      )}
       <StockChoice sale={sale} units={units} isMissing={wasTried && units === ''} onChoose={setUnits} />
+      <Openings
+        openings={openings}
+        errors={wasTried ? errors : []}
+        own={own}
+        countMax={countMax}
+        onChange={setOpenings}
+        onRepeat={(rhythm, count) => setOpenings(openingsOf(sale, rhythm, count, Date.now(), existing))}
+      />
+      {!activity && <OneEach isChecked={isOneEach} onChange={setOneEach} />}
+      {exclusions.boxes}
+    </DialogForm>
+  );
+}
+
+interface OpeningsProps {
+  openings: readonly string[];
+  errors: readonly (OpeningError | null)[];
+  /** 1 if the sale itself is the first session, otherwise 0. */
+  own: number;
+  countMax: number;
+  onChange: (openings: string[]) => void;
+  onRepeat: (rhythm: Rhythm, count: number) => void;
+}
+
+function Openings({ openings, errors, own, countMax, onChange, onRepeat }: OpeningsProps): JSX.Element {
+  const t = useSessionTexts();
+  const [rhythm, setRhythm] = useState<Rhythm>('day');
+  const repeat = (chosen: Rhythm, count: number): void => {
+    setRhythm(chosen);
+    onRepeat(chosen, count);
+  };
+  const rhythms = keysOf(t.rhythms).map((one) => [one, t.rhythms[one]] as const);
+  const counts = Array.from({ length: countMax }, (_, at) => [at + 1, at + 1 + own] as const);
+  return (
+    <>
       <div class="pair">
         <Select label={t.rhythm} options={rhythms} value={rhythm} onChoose={(one) => repeat(one, openings.length)} />
         <Select label={t.title} options={counts} value={openings.length} onChoose={(count) => repeat(rhythm, count)} />
@@ -76,13 +126,11 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
           type="datetime-local"
           name="opening"
           value={opening}
-          error={wasTried && errors[index] ? t.errors[errors[index]] : null}
-          onText={(text) => setOpenings(openings.map((other, at) => (at === index ? text : other)))}
+          error={errors[index] ? t.errors[errors[index]] : null}
+          onText={(text) => onChange(openings.map((other, at) => (at === index ? text : other)))}
         />
       ))}
-      <OneEach isChecked={isOneEach} onChange={setOneEach} />
-      {exclusions.boxes}
-    </DialogForm>
+    </>
   );
 }
 
@@ -106,7 +154,8 @@ interface StockChoiceProps {
 /** Nothing is preselected, because only the merchant knows how many units exist. */
 function StockChoice({ sale, units, isMissing, onChoose }: StockChoiceProps): JSX.Element {
   const t = useSessionTexts();
-  const hints = { '': null, left: joins(sale) ? t.stockHints.draft : t.stockHints.left, planned: t.stockHints.planned };
+  const left = t.stockHints[sale.activityId ? 'added' : joins(sale) ? 'draft' : 'left'];
+  const hints = { '': null, left, planned: t.stockHints.planned };
   return (
     <Select<Units | ''>
       label={t.stock}

@@ -10,7 +10,8 @@ import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { StateChip } from '../sales/state-chip.js';
 import { NewSessions } from './new-sessions.js';
-import { copiesMax, joins } from './series.js';
+import { PastSessions } from './past-sessions.js';
+import { copiesMax, isDraft, isUnclosed } from './series.js';
 import { SessionDecisions } from './session-decisions.js';
 import { ChooseLeftovers, repricesLeftovers, SessionLeftovers } from './session-leftovers.js';
 import { useSessionTexts } from './sessions-texts.js';
@@ -42,14 +43,17 @@ export function SaleSessions({ sale, me }: Props): JSX.Element | null {
 function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
   const t = useSessionTexts();
   const { value: activity, error, reload } = useQuery('getActivity', { path: { id } });
+  const [isAdding, setAdding] = useState(false);
   if (!activity) return <ErrorMessage error={error} onRetry={reload} />;
+  const unclosed = activity.sessions.filter(isUnclosed);
   return (
     <section class="card sale-sessions sale-part" aria-label={t.title}>
       <h2>{t.of(activity.title)}</h2>
       <p class="terms">{activity.oneSessionPerBuyer ? t.aboutOneEach : t.about}</p>
       <List
         title={t.title}
-        rows={activity.sessions}
+        rows={unclosed}
+        empty={<p class="notice">{t.noneAhead}</p>}
         idOf={({ saleId }) => saleId}
         linkOf={({ saleId }) => addressOf('sales', [saleId])}
         current={sale.id}
@@ -65,12 +69,21 @@ function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
         ]}
       />
       {activity.sessions
-        .filter((session) => session.saleId === sale.id || repricesLeftovers(session))
+        .filter((session) => session.saleId === sale.id || (isUnclosed(session) && repricesLeftovers(session)))
         .map((session) => (
           <SessionLeftovers key={session.saleId} activity={activity} session={session} />
         ))}
-      {joins(sale) && may(me, 'updateSale', sale) && <ChooseLeftovers activity={activity} sale={sale} />}
+      {isDraft(sale) && may(me, 'updateSale', sale) && <ChooseLeftovers activity={activity} sale={sale} />}
       <SessionDecisions activity={activity} me={me} isSubmitter={sale.submittedBy === me.accountId} />
+      {may(me, 'addSessions', activity) && (
+        <div class="row">
+          <button name="add-sessions" onClick={() => setAdding(true)}>
+            {t.add}
+          </button>
+        </div>
+      )}
+      {isAdding && <NewSessions sale={sale} activity={activity} onClose={() => setAdding(false)} />}
+      <PastSessions activity={activity} saleId={sale.id} me={me} />
     </section>
   );
 }

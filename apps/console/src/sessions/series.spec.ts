@@ -10,10 +10,16 @@ it('a series begins in the future, and keeps its time of day', () => {
   expect(openingsOf(ended, 'day', 2, Date.parse('2030-03-30T20:00'))).toEqual(['2030-03-31T18:00', '2030-04-01T18:00']);
 });
 
+it("added sessions skip the activity's own", () => {
+  const existing = [{ ...times, opensAt: isoOf('2030-03-30T18:00'), state: 'APPROVED' as const }];
+  expect(openingsOf(ended, 'day', 1, 0, existing)).toEqual(['2030-03-31T18:00']);
+  expect(openingErrors(ended, ['2030-03-30T18:00'], false, 0, existing)).toEqual(['twice']);
+});
+
 it('only a draft becomes a session itself', () => {
   expect([draft, ended].map((sale) => membersOf(sale, []).saleIds)).toEqual([['mugs'], []]);
   const large = { ...draft, audience: { accounts: Array.from({ length: 6_000 }, String) } };
-  expect([draft, ended, large].map(copiesMax)).toEqual([99, 100, 2]);
+  expect([draft, ended, large].map((sale) => copiesMax(sale))).toEqual([99, 100, 2]);
 });
 
 it('sessions need a pause only if a buyer gets one of them', () => {

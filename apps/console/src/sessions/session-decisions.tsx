@@ -10,6 +10,7 @@ import { Field } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { useApprovalTexts } from '../sales/publish/approval-texts.js';
+import { isUnclosed } from './series.js';
 import { useSessionTexts } from './sessions-texts.js';
 
 interface Props {
@@ -19,13 +20,14 @@ interface Props {
   isSubmitter: boolean;
 }
 
-/** Submits, approves or rejects all sessions together. */
+/** Submits, approves or rejects all unclosed sessions together. */
 export function SessionDecisions({ activity, me, isSubmitter }: Props): JSX.Element | null {
   const t = useSessionTexts();
   const [isRejecting, setRejecting] = useState(false);
   const path = { id: activity.id };
-  const drafts = activity.sessions.filter(({ state }) => state === 'DRAFT' || state === 'REJECTED');
-  const submitted = activity.sessions.filter(({ state }) => state === 'SUBMITTED');
+  const unclosed = activity.sessions.filter(isUnclosed);
+  const drafts = unclosed.filter(({ state }) => state === 'DRAFT' || state === 'REJECTED');
+  const submitted = unclosed.filter(({ state }) => state === 'SUBMITTED');
   const units = submitted.reduce((sum, session) => sum + session.units, 0);
   const maySubmit = drafts.length > 0 && may(me, 'submitActivity', activity);
   const mayDecide = submitted.length > 0 && !isSubmitter && may(me, 'approveActivity', activity);

@@ -21,6 +21,12 @@ export class ActivityController {
     return created(await this.services.request('create-activity', request));
   }
 
+  @Operation('addSessions')
+  async addSessions({ actor, path, headers, body }: Call<'addSessions'>): Promise<OperationResult> {
+    const request = { actor, activityId: path.id, input: body, nowMs: this.clock.nowOrLocalMs(), ...keyIn(headers) };
+    return created(await this.services.request('add-sessions', request));
+  }
+
   @Operation('submitActivity')
   submitActivity(call: Call<'submitActivity'>): Promise<OperationResult> {
     return this.move(call, { action: 'submit', reason: null });

@@ -18,3 +18,10 @@ export const cachedFor = (seconds: number, ...rules: string[]): Readonly<Record<
 
 /** For a file whose name has the hash of its content. */
 export const cachedForever = cachedFor(31_536_000, 'immutable');
+
+/** A proxy, which counts in whole seconds, and the browser behind it each keep a response for its `max-age`. */
+const keptAtMostMs = 3_000;
+
+/** Cacheable for a second, unless a cache could then still serve the response after a change that is due in `changesInMs`. */
+export const cachedUntilChange = (changesInMs: number): Readonly<Record<string, string>> =>
+  cachedFor(changesInMs < keptAtMostMs ? 0 : 1);

@@ -53,6 +53,7 @@ describe('the OpenAPI document and the routes', () => {
       .map(({ id }) => id)
       .sort();
     expect(open).toEqual([
+      'getChannel',
       'getLiveness',
       'getLogin',
       'getLoginCodeStatus',

@@ -45,8 +45,10 @@ it('a product has the price of the open sale, until its end, and none that is so
           listPrice: { amount: 900, currency: 'GBP' },
           until: new Date(sale.closesAtMs).toISOString(),
         },
+        soldOut: false,
+        next: null,
       },
-      { skuId: 'gone', offer: null },
+      { skuId: 'gone', offer: null, soldOut: false, next: null },
     ],
   });
   show([sale, 0]);
@@ -65,6 +67,21 @@ it.each<[string, Partial<SaleDocument>]>([
 ])('a sale that %s has no price', async (_, changes) => {
   show([aSale(changes), 5]);
   expect(await get('sku-1')).toEqual([null]);
+});
+
+it('a product that has sold out says so, and names its next public sale', async () => {
+  const later = (saleId: string, hours: number, changes: Partial<SaleDocument> = {}): [SaleDocument, number] => [
+    aSale({ saleId, opensAtMs: Date.now() + hours * hour, closesAtMs: Date.now() + 9 * hour, ...changes }),
+    10,
+  ];
+  const next = later('Next', 3);
+  const hidden = [later('Club', 1, { audience: { byCode: false } }), later('Gone', 2, { state: 'WITHDRAWN' })];
+  show([aSale(), 0], later('Last', 4), next, ...hidden);
+  const { json } = await callOperation(gateway.app, 'getPrices', { query: '?merchantId=merchant&skuIds=sku-1,sku-2' });
+  expect(json.items).toMatchObject([
+    { offer: null, soldOut: true, next: { itemId: 'Next-1', opensAt: new Date(next[0].opensAtMs).toISOString() } },
+    { soldOut: false },
+  ]);
 });
 
 it('of several sales, the lowest price counts', async () => {

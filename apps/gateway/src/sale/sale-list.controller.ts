@@ -8,13 +8,14 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import QuickLRU from 'quick-lru';
-import { cachedFor, neverCached } from '../http/caching.js';
+import { cachedFor, cachedUntilChange, neverCached } from '../http/caching.js';
 import { Sales } from '../sale-cache/sales.js';
 import { Audiences } from '../admission/audience/audiences.js';
 import { sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
 import { Operation, type OperationResult, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';
+import { channelView, scheduleOf, type Schedule } from './channel.js';
 import { listedSale } from './public-sale.js';
 import { SaleList, type PageRequest } from './sale-list.js';
 import { SaleSearch } from './sale-search.js';
@@ -26,10 +27,13 @@ const responsesMax = 500;
 /** Short, because a pause must be visible within a second. A member of an audience gets another list. */
 const publicList = { ...cachedFor(1), vary: 'accept-encoding, authorization' };
 
-/** The public list of sales. */
+/** `changesAtMs`: the platform's time from which the response is known to be wrong. */
+type Response = Tagged & { changesAtMs: number };
+
+/** The public lists: of all sales, and of an activity's sessions. */
 @Controller()
 export class SaleListController {
-  private readonly responses = new QuickLRU<string, Tagged & { untilMs: number }>({ maxSize: responsesMax });
+  private readonly responses = new QuickLRU<string, Response & { untilMs: number }>({ maxSize: responsesMax });
   private revision = -1;
 
   constructor(
@@ -50,9 +54,33 @@ export class SaleListController {
     const activityId = query.activityId ?? null;
     const own = this.ownSales(actor);
     const request = { merchantId, activityId, found, own, ...pageQuery(query) };
-    const response = own.size > 0 ? this.responseTo(request) : this.sharedResponse(request, query.q ?? null);
+    const key = [merchantId, activityId, request.limit, request.cursor, query.q];
+    const response = own.size > 0 ? this.responseTo(request) : this.shared(key, () => this.responseTo(request));
     if (isRefusal(response)) return response;
     return sendTagged(call, response, own.size > 0 ? neverCached : publicList);
+  }
+
+  @Operation('getChannel')
+  getChannel(call: Call<'getChannel'>): Refusal | typeof writtenByHandler {
+    const nowMs = this.sales.clock.nowMs();
+    if (nowMs === null || !this.sales.catalogue.isLoaded) return starting();
+    const { path, query, actor } = call;
+    const own = this.ownSales(actor);
+    const build = (): Response => {
+      const schedule = this.scheduleOf(path.id, own, nowMs);
+      return { ...tagged(channelView(path.id, schedule, query)), changesAtMs: schedule.changesAtMs };
+    };
+    if (own.size > 0) return sendTagged(call, build(), neverCached);
+    const response = this.shared([path.id, query.next, query.products], build);
+    if (isRefusal(response)) return response;
+    return sendTagged(call, response, { ...cachedUntilChange(response.changesAtMs - nowMs), vary: publicList.vary });
+  }
+
+  private scheduleOf(activityId: string, own: PageRequest['own'], nowMs: number): Schedule {
+    const sessions = this.list
+      .sessionsOf(activityId, own, nowMs)
+      .map((document) => ({ document, lanes: this.sales.saleCache.lanesOf(document.saleId), nowMs }));
+    return scheduleOf(sessions, nowMs);
   }
 
   private ownSales({ accountId, shopMerchantIds }: Actor): ReadonlySet<SaleDocument> {
@@ -63,29 +91,34 @@ export class SaleListController {
     return new Set(reached.filter((sale) => this.audiences.has(sale, accountId)));
   }
 
-  private sharedResponse(request: PageRequest, words: unknown): Tagged | Refusal {
+  private shared(parameters: readonly unknown[], build: () => Response | Refusal): Response | Refusal {
     const { revision } = this.sales.catalogue;
     if (revision !== this.revision) this.responses.clear();
     this.revision = revision;
-    const key = JSON.stringify([request.merchantId, request.activityId, request.limit, request.cursor, words]);
+    const key = JSON.stringify(parameters);
     const known = this.responses.get(key);
-    if (known && performance.now() < known.untilMs) return known;
-    const response = this.responseTo(request);
+    if (known && performance.now() < known.untilMs && this.sales.clock.nowMs()! < known.changesAtMs) return known;
+    const response = build();
     if (!isRefusal(response)) this.responses.set(key, { ...response, untilMs: performance.now() + reusedMs });
     return response;
   }
 
-  private responseTo(request: PageRequest): Tagged | Refusal {
+  private responseTo(request: PageRequest): Response | Refusal {
     const nowMs = this.sales.clock.nowMs()!;
     const page = this.list.page(request, nowMs);
     if (!page) return refuseField('/query/cursor', 'cursor-of-other-list');
-    const shown = (document: SaleDocument) =>
-      listedSale(document, this.sales.saleCache.lanesOf(document.saleId), nowMs);
-    return tagged({
+    const activityIds = new Set([...page.sales, page.next].flatMap((sale) => sale?.activity?.id ?? []));
+    const schedules = new Map([...activityIds].map((id) => [id, this.scheduleOf(id, request.own, nowMs)]));
+    const shown = (document: SaleDocument) => ({
+      ...listedSale(document, this.sales.saleCache.lanesOf(document.saleId), nowMs),
+      linkedSaleId: document.activity && schedules.get(document.activity.id)?.linked?.saleId,
+    });
+    const list = {
       items: page.sales.map(shown),
       nextCursor: page.nextCursor,
       nextOpening: page.next && shown(page.next),
-    });
+    };
+    return { ...tagged(list), changesAtMs: Math.min(...[...schedules.values()].map(({ changesAtMs }) => changesAtMs)) };
   }
 }
 

@@ -41,9 +41,7 @@ export class SaleList {
     if (cursor !== null && from === null) return null;
     const keys = this.placesOf(merchantId, activityId, found);
     const isListed = (document: SaleDocument): boolean =>
-      !document.neverOpened &&
-      document.closesAtMs > nowMs - listedAfterEndMs &&
-      (!document.audience || own.has(document)) &&
+      isVisible(document, own, nowMs) &&
       (merchantId === null || publicMerchantIdOf(document) === merchantId) &&
       (activityId === null || document.activity?.id === activityId);
     const sales = this.take(keys, from ? firstAfter(keys, from) : 0, limit + 1, isListed);
@@ -51,6 +49,11 @@ export class SaleList {
     const [next = null] = this.take(keys, upcoming, 1, isListed);
     const shown = sales.slice(0, limit);
     return { sales: shown, nextCursor: sales.length > limit ? writeCursor(shown.at(-1)!) : null, next };
+  }
+
+  /** The listed sessions of an activity. The catalogue drops past sales, so they don't pile up. */
+  sessionsOf(activityId: string, own: PageRequest['own'], nowMs: number): SaleDocument[] {
+    return this.take(this.placesOf(null, activityId, null), 0, Infinity, (sale) => isVisible(sale, own, nowMs));
   }
 
   private take(keys: readonly SortKey[], from: number, count: number, isListed: (sale: SaleDocument) => boolean) {
@@ -88,6 +91,9 @@ export class SaleList {
     this.ofActivities = Map.groupBy(this.sorted, ({ activityId }) => activityId);
   }
 }
+
+const isVisible = (sale: SaleDocument, own: PageRequest['own'], nowMs: number): boolean =>
+  !sale.neverOpened && sale.closesAtMs > nowMs - listedAfterEndMs && (!sale.audience || own.has(sale));
 
 interface SortKey {
   opensAtMs: number;

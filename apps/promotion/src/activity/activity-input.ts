@@ -3,13 +3,9 @@ import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
 import { errorsOf } from '../sale/draft/schema-errors.js';
 import type { InputError } from '../sale/draft/sale-input-schema.js';
+import { sessionsMax } from '../sale/sessions/session-limits.js';
 
-/** Enough for a day with a session every quarter of an hour. */
-const sessionsMax = 100;
-
-const activityInputSchema = z.strictObject({
-  title: textSchema(500),
-  oneSessionPerBuyer: z.boolean().default(false),
+const sessionsInputSchema = z.strictObject({
   /** Drafts that become sessions. */
   saleIds: z.array(idSchema).max(sessionsMax).default([]),
   /** The sale from which a draft is made for each of the `sessions`. */
@@ -23,17 +19,26 @@ const activityInputSchema = z.strictObject({
     .max(sessionsMax)
     .default([]),
 });
-export type ActivityInput = z.infer<typeof activityInputSchema>;
+export type SessionsInput = z.infer<typeof sessionsInputSchema>;
+
+const activityInputSchema = sessionsInputSchema.extend({
+  title: textSchema(500),
+  oneSessionPerBuyer: z.boolean().default(false),
+});
 
 /** Checks the body of a new activity. Refuses with `INVALID_REQUEST` and every error in `errors`. */
-export function readActivity(raw: unknown): Outcome<ActivityInput> {
-  const parsed = activityInputSchema.safeParse(raw);
+export const readActivity = (raw: unknown) => checked(activityInputSchema.safeParse(raw));
+
+/** Checks a body that adds sessions. Refuses like {@link readActivity}. */
+export const readSessions = (raw: unknown) => checked(sessionsInputSchema.safeParse(raw));
+
+function checked<Input extends SessionsInput>(parsed: z.ZodSafeParseResult<Input>): Outcome<Input> {
   if (!parsed.success) return invalid(parsed.error.issues.flatMap(errorsOf));
   const errors = crossErrors(parsed.data);
   return errors.length > 0 ? invalid(errors) : accept(parsed.data);
 }
 
-function crossErrors({ saleIds, copyOf, sessions }: ActivityInput): InputError[] {
+function crossErrors({ saleIds, copyOf, sessions }: SessionsInput): InputError[] {
   const errors: InputError[] = saleIds.flatMap((saleId, at) =>
     saleIds.indexOf(saleId) < at ? [fieldError(`/saleIds/${at}`, 'session-repeated')] : [],
   );

@@ -8,13 +8,13 @@ import { PublishingChecks } from '../sale/preflight/publishing-checks.js';
 import type { Sale } from '../sale/sale.js';
 import { lanesFor, lanesMaxToken } from '../sale/sale-lanes.js';
 import { approves } from '../sale/sale-transitions.js';
-import { isPublic } from '../sale/sale-updates.js';
 import { SelfPublisherStore } from '../sale/self-publisher.store.js';
+import { isUnclosed } from '../sale/sessions/session-limits.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity-view.js';
 import { validateSessions } from './validate-sessions.js';
 
-/** Submits, recalls, approves, publishes and rejects all sessions of an activity together. */
+/** Submits, recalls, approves, publishes and rejects all unclosed sessions of an activity together. */
 @Controller()
 export class ApprovalController {
   constructor(
@@ -32,9 +32,9 @@ export class ApprovalController {
     const { activityId, action, reason, nowMs } = request;
     const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action, reason };
-    const refusals = approves(action) ? await this.refusalsOf(activityId) : null;
-    const moved = await this.activities.change(activityId, change, (sales) => {
-      const validated = validateSessions(sales, { ...request, actor });
+    const refusals = approves(action) ? await this.refusalsOf(activityId, nowMs) : null;
+    const moved = await this.activities.change(activityId, change, nowMs, (sales, past) => {
+      const validated = validateSessions(sales, past, { ...request, actor });
       if (!validated.ok || !approves(action)) return validated;
       const refusal = sales.map(({ id }, at) => validated.value[at] && refusals?.get(id)).find(Boolean);
       if (refusal) return refusal;
@@ -48,16 +48,16 @@ export class ApprovalController {
     const view = activityView(moved.value, nowMs);
     if (!view.ok || (action !== 'submit' && action !== 'publish')) return view;
     const found = await Promise.all(
-      moved.value
-        .filter(({ state }) => state === saleTransitions[action].to)
+      moved.value.sessions
+        .filter((sale) => isUnclosed(sale, nowMs) && sale.state === saleTransitions[action].to)
         .map((sale) => this.warningsOf(sale, nowMs)),
     );
     return accept({ ...view.value, warnings: found.flat() });
   }
 
   /** By session. Other services are asked before the sessions are locked. */
-  private async refusalsOf(activityId: string): Promise<Map<string, Refusal | null>> {
-    const unpublished = (await this.activities.find(activityId)).filter((sale) => !isPublic(sale));
+  private async refusalsOf(activityId: string, nowMs: number): Promise<Map<string, Refusal | null>> {
+    const unpublished = await this.activities.unapproved(activityId, nowMs);
     return new Map(
       await Promise.all(unpublished.map(async (sale) => [sale.id, await this.checks.refusalOf(sale)] as const)),
     );

@@ -18,45 +18,37 @@ import { invalid } from '../sale/draft/sale-input.js';
 import { errorsOfSale, validateSale, textOf } from '../sale/validation/validate-sale.js';
 import type { Sale } from '../sale/sale.js';
 import { isInReach, isOwner, isResubmitted, checkAction, type Changes } from '../sale/sale-transitions.js';
-import type { ActivityInput } from './activity-input.js';
+import { limitErrors } from '../sale/sessions/session-limits.js';
 import { noSuchActivity, revisionOf } from './activity-view.js';
 
-/** The most items and accounts of audiences in an activity, because all of its sales are changed in one transaction. */
-const sizeMax = 20_000;
-
-const sizeOf = (sales: readonly Sale[]): number =>
-  sales.reduce((sum, { items, audience }) => sum + items.length + (audience?.accounts.length ?? 0), 0);
-
 /**
- * Whether a merchant may make an activity of these sales. Refuses with `INVALID_REQUEST` and `errors`.
- * @param members the copies, and the stored sales among `saleIds`
+ * Whether a merchant may add these sales to an activity. Refuses with `INVALID_REQUEST` and `errors`.
+ * @param members the copies, and the stored sales among `saleIds` that are not its sessions yet
+ * @param existing the sessions that it has, as far as the members can depend on them
  */
 export function validateMembers(
-  { saleIds, activity }: Pick<ActivityInput, 'saleIds'> & { activity: Activity },
+  { saleIds, activity, existing }: { saleIds: readonly string[]; activity: Activity; existing: readonly Sale[] },
   members: readonly Sale[],
   actor: Actor,
   nowMs: number,
 ): Refusal | null {
   const errors = saleIds.flatMap((saleId, at) => {
-    const cause = whyNot(
-      members.find(({ id }) => id === saleId),
-      actor,
-      nowMs,
-    );
+    const isIt = ({ id }: Sale): boolean => id === saleId;
+    const cause = existing.some(isIt) ? null : whyNot(members.find(isIt), actor, nowMs);
     return cause === null ? [] : [fieldError(`/saleIds/${at}`, cause)];
   });
-  const size = sizeOf(members);
   const path = members.some(({ id }) => !saleIds.includes(id)) ? '/sessions' : '/saleIds';
-  if (size > sizeMax) errors.push(fieldError(path, because('activity-too-large', { size, max: sizeMax })));
-  const sessions = members.map((sale) => ({ ...sale, activity }));
+  if (members.length > 0) errors.push(...limitErrors(existing, members, path, nowMs));
+  const added = members.map((sale) => ({ ...sale, activity }));
+  const sessions = [...existing, ...added];
   // Another merchant's sale must not show in an error.
-  const withErrors = errors.length === 0 && sessions.find((sale) => errorsOfSale(sale, sessions).length > 0);
+  const withErrors = errors.length === 0 && added.find((sale) => errorsOfSale(sale, sessions).length > 0);
   if (withErrors) {
     const cause = because('session-has-errors', {
       opensAt: isoTime(withErrors.opensAtMs),
       problem: textOf(errorsOfSale(withErrors, sessions)[0]!),
     });
-    errors.push(fieldError(activity.oneSessionPerBuyer ? '/oneSessionPerBuyer' : path, cause));
+    errors.push(fieldError(activity.oneSessionPerBuyer && existing.length === 0 ? '/oneSessionPerBuyer' : path, cause));
   }
   return errors.length > 0 ? invalid(errors) : null;
 }
@@ -83,12 +75,15 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
 /**
  * Returns the new fields of each session, null for those that the action does not concern. If one session is refused,
  * all are: like a single sale (`checkAction`, `validateSale`), or with `NOT_FOUND`.
+ * @param sales the unclosed sessions
+ * @param past the past sessions that they can depend on
  */
 export function validateSessions(
   sales: readonly Sale[],
+  past: readonly Sale[],
   { actor, action, reason, seenRevision, nowMs }: Omit<RequestOf<'move-activity'>, 'activityId'>,
 ): Outcome<(Changes | null)[]> {
-  const [first] = sales;
+  const first = sales[0] ?? past[0];
   if (!first || !isInReach(first, action, actor)) return noSuchActivity();
   if (seenRevision !== undefined && seenRevision !== revisionOf(sales))
     return refuse('INVALID_TRANSITION', 'session-changed', {
@@ -113,7 +108,7 @@ export function validateSessions(
     if (!validated.ok) return { ...validated, detail: `Session ${sale.id}: ${validated.detail}` };
     changes.push(validated.value);
   }
-  const after = sales.map((sale, at) => ({ ...sale, ...changes[at] }));
+  const after = [...past, ...sales.map((sale, at) => ({ ...sale, ...changes[at] }))];
   for (const [at, sale] of sales.entries()) {
     const refusal = changes[at] && validateSale(sale, changes[at], after, nowMs);
     if (refusal) return { ...refusal, detail: `Session ${sale.id}: ${refusal.detail}` };

@@ -51,6 +51,7 @@ import { sharedStock } from './1799172539017-shared-stock.migration.js';
 import { submissions } from './1799172539018-submissions.migration.js';
 import { dropSaleCodes } from './1799174124728-drop-sale-codes.migration.js';
 import { references } from './1799183945569-references.migration.js';
+import { lastingActivities } from './1799184357393-lasting-activities.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -106,4 +107,5 @@ export const migrations: readonly Migration[] = [
   submissions,
   dropSaleCodes,
   references,
+  lastingActivities,
 ];

@@ -1,6 +1,6 @@
 import { getMetadataArgsStorage, In, Not, type FindManyOptions, type FindOptionsWhere, type Repository } from 'typeorm';
 import { namesOf, saleTerms, termDefaults, type StoredSaleState } from '@floodgate/contracts';
-import { isoTime } from '@floodgate/platform';
+import { isoTime, type Transaction } from '@floodgate/platform';
 import type { KeyedRequest } from './keyed-request.js';
 import { SaleEntity } from './sale.entity.js';
 import type { Sale } from './sale.js';
@@ -17,9 +17,51 @@ const termsWithoutColumn = namesOf(saleTerms).filter((name) => !columns.some((on
 export const findSales = async (rows: SaleRepository, options: FindManyOptions<SaleEntity>): Promise<Sale[]> =>
   (await rows.find(options)).map(saleOf);
 
-/** All sessions of the sale's activity, including itself. Empty if it has no activity. */
-export const sessionsOf = async (rows: SaleRepository, { activity }: Pick<Sale, 'activity'>): Promise<Sale[]> =>
-  activity ? findSales(rows, { where: { activityId: activity.id } }) : [];
+/**
+ * The sessions that the rules of a sale can depend on, including itself. Empty if it has no activity.
+ * @param changes may link it to another session
+ */
+export async function sessionsOf(
+  rows: SaleRepository,
+  { id, activity, leftoversFrom }: Pick<Sale, 'id' | 'activity' | 'leftoversFrom'>,
+  changes: Partial<Sale> = {},
+): Promise<Sale[]> {
+  const saleIds = [id, leftoversFrom, changes.leftoversFrom].filter((one) => typeof one === 'string');
+  return activity ? sessionsAround(rows, activity.id, saleIds, Date.now()) : [];
+}
+
+/**
+ * An activity's unclosed sessions, those in `saleIds`, and the ones that pass leftovers to or from them. An activity can have thousands
+ * of other past sessions, which are never read. One that limits buyers to one session has few, and returns them all.
+ */
+export async function sessionsAround(
+  rows: SaleRepository,
+  activityId: string,
+  saleIds: readonly string[],
+  nowMs: number,
+): Promise<Sale[]> {
+  const found = await rows.query<{ id: string }[]>(sessionsAroundSql, [activityId, new Date(nowMs), saleIds]);
+  const sales = await findSales(rows, { where: { id: In(found.map(({ id }) => id)) } });
+  return sales.filter(({ activity }) => activity?.id === activityId);
+}
+
+/** The chain goes on through sessions that were never armed, because leftovers skip those. `OFFSET 0` keeps each step on its index. */
+const sessionsAroundSql = `
+WITH RECURSIVE chain (id, is_start) AS (
+  SELECT id, true FROM sale WHERE activity_id = $1
+    AND closes_at > (SELECT CASE WHEN one_session_per_buyer THEN '-infinity' ELSE $2::timestamptz END FROM activity WHERE id = $1)
+  UNION SELECT unnest($3::text[]), true
+  UNION SELECT source.id, false FROM chain CROSS JOIN LATERAL (
+    SELECT more_terms ->> 'leftoversFrom' AS id FROM sale WHERE sale.id = chain.id AND (is_start OR arm_asks = 0) OFFSET 0) AS source
+    WHERE source.id IS NOT NULL)
+SELECT id FROM chain
+UNION SELECT taker.id FROM chain CROSS JOIN LATERAL (
+  SELECT id FROM sale WHERE more_terms ->> 'leftoversFrom' = chain.id OFFSET 0) AS taker`;
+
+/** Makes changes to an activity's sessions take turns, so that they see each other. Lock the sessions' rows first. */
+export async function lockSessions(tx: Transaction, activityId: string): Promise<void> {
+  await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${activityId}`]);
+}
 
 /** Locks the rows until the transaction ends, in the order of their ids, so that concurrent changes cannot wait for each other. */
 export const lockSales = (rows: SaleRepository, where: FindOptionsWhere<SaleEntity>): Promise<Sale[]> =>

@@ -29,6 +29,7 @@ import {
   insertSale,
   lockSale,
   lockSales,
+  lockSessions,
   publicState,
   saleOf,
   sessionsOf,
@@ -202,9 +203,7 @@ export class SaleStore {
     if (!decision.ok) return decision;
     // Rows are locked before the activity, as in a change of the source itself.
     const sources = await this.lockSources(tx, sale, { ...sale, ...decision.value });
-    // Two sessions that change at the same moment must see each other.
-    if (sale.activity)
-      await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
+    if (sale.activity) await lockSessions(tx, sale.activity.id);
     const refusal = await this.decide(sale, decision.value, tx);
     if (refusal) return refusal;
     const after = await this.write(tx, sale, change, decision.value);
@@ -223,7 +222,7 @@ export class SaleStore {
 
   /** Why {@link change} would refuse these new fields; null if it would not. */
   async decide(sale: Sale, changes: Partial<Sale>, tx?: Transaction): Promise<Refusal | null> {
-    const sessions = await sessionsOf(tx?.with(this.rows) ?? this.rows, sale);
+    const sessions = await sessionsOf(tx?.with(this.rows) ?? this.rows, sale, changes);
     const pictures = saleUseChange(sale.merchantId, sale, { ...sale, ...changes });
     return validateSale(sale, changes, sessions, Date.now()) ?? refuseMissingPictures(tx ?? this.database, pictures);
   }

@@ -70,6 +70,24 @@ export interface Operations {
         /** @constant */
         answerName: "SaleStock";
     };
+    getChannel: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default 4 */
+                products?: number;
+                /** @default 3 */
+                next?: number;
+            };
+        };
+        answer: Schemas["ActivityChannel"];
+        /** @constant */
+        answerName: "ActivityChannel";
+        /** @enum {unknown} */
+        defaulted: "products" | "next";
+    };
     getPrices: {
         input: {
             query: {
@@ -492,6 +510,24 @@ export interface Operations {
             path: {
                 id: Schemas["Id"];
             };
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    addSessions: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["SessionsRequest"];
         };
         answer: Schemas["Activity"];
         /** @constant */
@@ -2277,6 +2313,7 @@ export const routes = {
   getSale: ["GET","/v1/sales/{saleId}"],
   getSaleDescription: ["GET","/v1/sales/{saleId}/description"],
   getSaleStock: ["GET","/v1/sales/{saleId}/stock"],
+  getChannel: ["GET","/v1/activities/{id}"],
   getPrices: ["GET","/v1/prices"],
   getSaleLine: ["GET","/v1/sales/{saleId}/line"],
   setReservationReference: ["PUT","/v1/reservations/{id}/reference"],
@@ -2317,6 +2354,7 @@ export const routes = {
   listEarlierProducts: ["GET","/v1/admin/products"],
   createActivity: ["POST","/v1/admin/activities"],
   getActivity: ["GET","/v1/admin/activities/{id}"],
+  addSessions: ["POST","/v1/admin/activities/{id}/sessions"],
   submitActivity: ["POST","/v1/admin/activities/{id}/submit"],
   recallActivity: ["POST","/v1/admin/activities/{id}/recall"],
   approveActivity: ["POST","/v1/admin/activities/{id}/approve"],
@@ -2469,4 +2507,4 @@ export const routes = {
   saveDoctorReport: ["PUT","/v1/admin/doctor/report"],
 } as const;
 
-export const idempotencyKeyed: readonly (keyof Operations)[] = ["createSale","copySale","createActivity","restockSale","changeStock","refundOrder","reissueCodes"];
+export const idempotencyKeyed: readonly (keyof Operations)[] = ["createSale","copySale","createActivity","addSessions","restockSale","changeStock","refundOrder","reissueCodes"];

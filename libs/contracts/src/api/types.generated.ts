@@ -11,6 +11,8 @@ export interface Schemas {
         /** @description Present if the sale is a session of an activity. */
         activityId?: Schemas["Id"];
         activityTitle?: string;
+        /** @description The session that the activity's link opens, as in `getChannel`. */
+        linkedSaleId?: Schemas["Id"];
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
         state: Schemas["SaleState"];
         /** @description When the sale ended, which may be before `closesAt`. Null until then. */
@@ -234,7 +236,58 @@ export interface Schemas {
             /** @description The closing time of the sale. */
             until: Schemas["Timestamp"];
         } | null;
+        /** @description True if the product is in an open sale, but no open sale has units of it or is about to get more. */
+        soldOut: boolean;
+        /** @description The product's next sale to open. Null if none is approved. */
+        next: {
+            saleId: Schemas["Id"];
+            itemId: Schemas["Id"];
+            price: Schemas["Money"];
+            listPrice: Schemas["Money"] | null;
+            opensAt: Schemas["Timestamp"];
+        } | null;
     };
+    ActivityChannel: {
+        id: Schemas["Id"];
+        /** @description Null if no session is upcoming, open, or ended in the last day. */
+        title: string | null;
+        /** @description The session that the activity's link opens. That is the current one, or else the next, or else the last. */
+        linkedSaleId: Schemas["Id"] | null;
+        /** @description The session that is open or paused. If several are, the earliest one that has stock is preferred. */
+        current: Schemas["ChannelSession"] | null;
+        /** @description Upcoming sessions, ordered by opening time. */
+        next: Schemas["ChannelSession"][];
+        /** @description When a session next opens or closes. Request the channel again then. */
+        changesAt: Schemas["Timestamp"] | null;
+    };
+    ChannelSession: {
+        id: Schemas["Id"];
+        title: string;
+        state: Schemas["SaleState"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        /** @description False before the opening and while more units are coming. */
+        soldOut: boolean;
+        percentSold: Schemas["PercentSold"];
+        /** @description All variants of a product count as one. Extras are left out. */
+        productCount: number;
+        /** @description The first products, in the merchant's order. */
+        products: Schemas["ChannelProduct"][];
+    };
+    /** @description A product with variants has the IDs and prices of its cheapest variant that isn't sold out. */
+    ChannelProduct: {
+        itemId: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        /** @description May be relative to the gateway's URL. */
+        imageUrl: string | null;
+        price: Schemas["Money"];
+        listPrice: Schemas["Money"] | null;
+        soldOut: boolean;
+        percentSold: Schemas["PercentSold"];
+    };
+    /** @description The share of units that are sold or reserved, rounded down. Null if the shop hides stock counts, or the stock is currently unknown. */
+    PercentSold: number | null;
     PriceList: {
         items: Schemas["Price"][];
     };
@@ -2112,16 +2165,31 @@ export interface Schemas {
         units?: "planned" | "left";
         keepExclusions?: Schemas["KeepExclusions"];
     };
+    SessionsRequest: {
+        /** @description Drafts and rejected sales of the merchant that become sessions. */
+        saleIds?: Schemas["Id"][];
+        /** @description The sale that is copied for each of the `sessions`, such as an earlier session. */
+        copyOf?: Schemas["Id"];
+        sessions?: Schemas["SaleCopyRequest"][];
+        /**
+         * @description With `left`, each new session takes the leftovers of the one before it, and the copies have quotas of 0. With `planned`, each copy has the full planned quantities. Required with `copyOf`.
+         * @enum {string}
+         */
+        units?: "planned" | "left";
+        keepExclusions?: Schemas["KeepExclusions"];
+    };
     Activity: {
         id: Schemas["Id"];
         title: string;
         merchantId: Schemas["Account"];
-        /** @description Changes whenever a session changes. */
+        /** @description Changes whenever a session that is yet to be approved changes. */
         revision?: string;
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
-        /** @description Ordered by opening time. */
+        /** @description The sessions that haven't closed and a page of past ones, ordered by opening time. */
         sessions: Schemas["Session"][];
-        /** @description Returned when you create or submit an activity. */
+        /** @description Present if there are earlier sessions. Pass it to `getActivity` as `cursor`. */
+        nextCursor?: string;
+        /** @description Returned when you create an activity, add sessions or submit them. */
         warnings?: {
             /** @description The session or the copied sale that the warning is about. */
             saleId: Schemas["Id"];
@@ -4800,6 +4868,24 @@ export interface Operations {
         /** @constant */
         answerName: "SaleStock";
     };
+    getChannel: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default 4 */
+                products?: number;
+                /** @default 3 */
+                next?: number;
+            };
+        };
+        answer: Schemas["ActivityChannel"];
+        /** @constant */
+        answerName: "ActivityChannel";
+        /** @enum {unknown} */
+        defaulted: "products" | "next";
+    };
     getPrices: {
         input: {
             query: {
@@ -5669,6 +5755,24 @@ export interface Operations {
             path: {
                 id: Schemas["Id"];
             };
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    addSessions: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["SessionsRequest"];
         };
         answer: Schemas["Activity"];
         /** @constant */

@@ -14,6 +14,14 @@ export const activityRequests = {
     key: z.string().min(1).max(64).optional(),
     nowMs,
   }).outcome<ActivityView & { replayed?: true }>(),
+  /** With a key, a repeated request adds no more copies. */
+  'add-sessions': toPromotion({
+    actor,
+    activityId,
+    input: z.unknown(),
+    key: z.string().min(1).max(64).optional(),
+    nowMs,
+  }).outcome<ActivityView & { replayed?: true }>(),
   /** Changes the state of all sessions that this action is for, or of none. */
   'move-activity': toPromotion({
     actor,

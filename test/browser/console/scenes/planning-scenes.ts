@@ -63,6 +63,36 @@ const ofSale = (change: object = {}, ofActivity: object[] = sessions) => ({
   },
 });
 
+/** Twenty daily sessions, the latest of which was this many days ago. */
+const pastSessions = (daysAgo: number) =>
+  Array.from({ length: 20 }, (_, at) => at - 19 - daysAgo).map((days) => ({
+    ...sessions[0],
+    saleId: `past${days}`,
+    state: 'ENDED',
+    opensAt: inMinutes(days * day),
+    closesAt: inMinutes(days * day + 60),
+  }));
+const channel = ofSale({ activityId: 'week' });
+const lastingChannel = {
+  ...channel,
+  answers: {
+    ...channel.answers,
+    'GET /v1/admin/activities/week': {
+      ...channel.answers['GET /v1/admin/activities/week'],
+      sessions: [...pastSessions(1), ...sessions],
+      nextCursor: 'earlier',
+    },
+    'GET /v1/admin/sale-totals': {
+      items: pastSessions(1).map(({ saleId }, at) => ({
+        saleId,
+        sold: 700 + at,
+        kept: { amount: (700 + at) * 9_900, currency: 'CNY' },
+        isCounting: false,
+      })),
+    },
+  },
+};
+
 const webhook = (name: string, change: object = {}) => ({
   merchantId: 'ann',
   name,
@@ -150,6 +180,15 @@ export const scenes: Scenes = {
       await page.locator('dialog .primary').click();
     },
     shows: '[name=opening][aria-invalid]',
+  },
+  'past-sessions': { ...lastingChannel, shows: '.past-sessions [name=earlier]:enabled' },
+  'add-sessions': {
+    ...channel,
+    act: async (page) => {
+      await page.locator('[name=add-sessions]').first().click();
+      await page.locator('[name=units]').selectOption('left');
+    },
+    shows: 'dialog [name=opening]',
   },
   'session-leftovers': {
     ...ofSale({ activityId: 'week', leftoversFrom: 'club-0' }, sharingSessions),

@@ -64,6 +64,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     'saveDoctorReport',
   ],
   "it translates to the partner's calls, which are acts": ['receivePartnerCall'],
+  'it only makes drafts, as a new activity does': ['addSessions'],
   'it only keeps a draft or a change from taking effect': [
     'rejectSale',
     'rejectActivity',

@@ -49,8 +49,10 @@ export function End({ sale }: Props): JSX.Element {
   );
 }
 
-/** The sessions of an activity are approved together, so they are recalled together. */
-export function Recall({ sale: { id, title, activityId, activityTitle } }: Pick<Props, 'sale'>): JSX.Element {
+/** The sessions of an activity are approved together, so they are recalled together, except for one whose time has passed. */
+export function Recall({ sale }: Pick<Props, 'sale'>): JSX.Element {
+  const { id, title } = sale;
+  const { activityId, activityTitle }: Partial<typeof sale> = Date.parse(sale.closesAt) > Date.now() ? sale : {};
   const t = useSteeringTexts();
   return (
     <Confirm

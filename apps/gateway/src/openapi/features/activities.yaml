@@ -9,13 +9,13 @@ paths:
       summary: Create an activity from copies of a sale, or from drafts
       description: |-
         Copies the sale `copyOf` for each of the `sessions`, like `copySale`, and adds the drafts in `saleIds`. `copyOf`
-        itself does not join the activity. An activity has up to 100 sessions, with a combined total of 20,000 items and
-        audience accounts. If any sale is invalid, nothing is created and `errors` lists the problems. `warnings` lists
+        itself does not join the activity. An activity can have any number of past sessions, and up to 100 that haven't
+        closed, with a combined total of 20,000 items and audience accounts. If any sale is invalid, nothing is created and `errors` lists the problems. `warnings` lists
         anything that wasn't copied. An activity ends with its last sale: there is no other way to delete it.
 
         With `oneSessionPerBuyer`, an account that has bought in one session gets `LIMIT_REACHED` with
         `otherSession: true` in every later one, unless its order was closed, or that session was purged. This also
-        applies to partners' buyers. The sessions must be at least a minute apart, with `latePayment: "refund"` and
+        applies to partners' buyers. Such an activity has at most 100 sessions, including past ones. They must be at least a minute apart, with `latePayment: "refund"` and
         `returns: "line"`. A change, submission or approval that breaks these rules is rejected.
 
         A session sells only its own quotas, unless it has `leftoversFrom` (`docs/build/sales.md#activities`). When units
@@ -42,14 +42,43 @@ paths:
       operationId: getActivity
       x-forward: { to: promotion }
       summary: Get an activity with its sessions
+      description: Returns all sessions that haven't reached `closesAt`, and the latest `limit` that have. With `cursor`, it returns only the next page of earlier sessions.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales, publish-sales]
-      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      parameters:
+        - { $ref: '#/components/parameters/ActivityId' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
       responses:
         '200':
           description: The activity with its sessions.
           content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/activities/{id}/sessions:
+    post:
+      operationId: addSessions
+      summary: Add sessions to an activity
+      description: |-
+        Works like `createActivity`, with the same limits, but keeps the activity's ID and link. The new sessions are
+        drafts, and may have different products. Sales in `saleIds` that are already its sessions stay as they are.
+      x-roles: [merchant]
+      x-rights: [manage-sales, publish-sales]
+      parameters:
+        - { $ref: '#/components/parameters/ActivityId' }
+        - { $ref: 'common.yaml#/components/parameters/CreationKey' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/SessionsRequest' } } }
+      responses:
+        '201':
+          description: The activity with its sessions.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
 
   /v1/admin/activities/{id}/submit:
     post:
@@ -196,6 +225,24 @@ components:
           description: With `left`, the sessions share one stock. Each takes the leftovers of the one before it, and the copies have quotas of 0, except that the earliest gets the remaining stock of a `copyOf` that isn't in `saleIds`. With `planned`, each copy has the full planned quantities. Required with `copyOf`, unless it makes a single session from a sale that was never armed.
         keepExclusions: { $ref: 'exclusions.yaml#/components/schemas/KeepExclusions' }
       additionalProperties: false
+    SessionsRequest:
+      type: object
+      properties:
+        saleIds:
+          type: array
+          maxItems: 100
+          items: { $ref: 'common.yaml#/components/schemas/Id' }
+          description: Drafts and rejected sales of the merchant that become sessions.
+        copyOf:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: 'The sale that is copied for each of the `sessions`, such as an earlier session.'
+        sessions: { type: array, maxItems: 100, items: { $ref: 'sales.yaml#/components/schemas/SaleCopyRequest' } }
+        units:
+          type: string
+          enum: [planned, left]
+          description: With `left`, each new session takes the leftovers of the one before it, and the copies have quotas of 0. With `planned`, each copy has the full planned quantities. Required with `copyOf`.
+        keepExclusions: { $ref: 'exclusions.yaml#/components/schemas/KeepExclusions' }
+      additionalProperties: false
     Activity:
       type: object
       required: [id, title, merchantId, sessions]
@@ -203,12 +250,15 @@ components:
         id: { $ref: 'common.yaml#/components/schemas/Id' }
         title: { type: string }
         merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
-        revision: { type: string, description: Changes whenever a session changes. }
+        revision: { type: string, description: Changes whenever a session that is yet to be approved changes. }
         oneSessionPerBuyer: { $ref: '#/components/schemas/OneSessionPerBuyer' }
         sessions:
           type: array
           items: { $ref: '#/components/schemas/Session' }
-          description: Ordered by opening time.
+          description: The sessions that haven't closed and a page of past ones, ordered by opening time.
+        nextCursor:
+          type: string
+          description: Present if there are earlier sessions. Pass it to `getActivity` as `cursor`.
         warnings:
           type: array
           items:
@@ -220,7 +270,7 @@ components:
                 description: The session or the copied sale that the warning is about.
               check: { type: string, description: 'A preflight check, `pictures` or `lost-data`.' }
               detail: { type: string }
-          description: Returned when you create or submit an activity.
+          description: Returned when you create an activity, add sessions or submit them.
     Session:
       type: object
       required: [saleId, title, state, opensAt, closesAt, itemCount, units, rejectionReason]

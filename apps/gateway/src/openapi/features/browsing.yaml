@@ -131,11 +131,39 @@ paths:
             ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
         '404': { $ref: 'problems.yaml#/components/responses/SaleNotFound' }
 
+  /v1/activities/{id}:
+    get:
+      operationId: getChannel
+      summary: Get an activity's current and next sessions
+      description: |-
+        Returns everything that a home page widget needs in one request. Cacheable for a second, except in the last
+        three seconds before a session opens or closes. An unknown activity looks like one without public sessions.
+        Sessions with an audience appear only if you send a member's token, and that response isn't cacheable.
+      security: [{}, { bearer: [] }]
+      x-roles: []
+      parameters:
+        - { $ref: 'activities.yaml#/components/parameters/ActivityId' }
+        - { $ref: '#/components/parameters/ProductsPerSession' }
+        - { $ref: '#/components/parameters/NextSessions' }
+        - { $ref: 'common.yaml#/components/parameters/IfNoneMatch' }
+      responses:
+        '200':
+          description: The sessions, with their first products.
+          headers:
+            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
+            Cache-Control: { $ref: 'common.yaml#/components/headers/CacheControl' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/ActivityChannel' } } }
+        '304':
+          description: Unchanged since the given ETag.
+          x-open: true
+          headers: { ETag: { $ref: 'common.yaml#/components/headers/WeakETag' } }
+        '401': { $ref: 'problems.yaml#/components/responses/Unauthenticated' }
+
   /v1/prices:
     get:
       operationId: getPrices
       summary: Get current sale prices by SKU
-      description: Use this to show sale prices on your shop's product pages. Sales with an audience are ignored. Cacheable for a second.
+      description: Use this to show current and upcoming sale prices on your shop's product pages. Raffles and sales with an audience are ignored. Cacheable for a second, except just before one of the sales opens or closes.
       security: []
       x-roles: []
       parameters:
@@ -173,6 +201,16 @@ components:
       in: query
       description: Only the sessions of this activity.
       schema: { $ref: 'common.yaml#/components/schemas/Id' }
+    ProductsPerSession:
+      name: products
+      in: query
+      description: How many products to return per session.
+      schema: { type: integer, minimum: 0, maximum: 12, default: 4 }
+    NextSessions:
+      name: next
+      in: query
+      description: How many upcoming sessions to return.
+      schema: { type: integer, minimum: 0, maximum: 10, default: 3 }
     PublicMerchantIdFilter:
       name: merchantId
       in: query
@@ -215,6 +253,9 @@ components:
         activityId:
           { $ref: 'common.yaml#/components/schemas/Id', description: Present if the sale is a session of an activity. }
         activityTitle: { type: string }
+        linkedSaleId:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: The session that the activity's link opens, as in `getChannel`.
         oneSessionPerBuyer: { $ref: 'activities.yaml#/components/schemas/OneSessionPerBuyer' }
         state: { $ref: 'common.yaml#/components/schemas/SaleState' }
         endedAt:
@@ -460,7 +501,7 @@ components:
         pulled: { $ref: 'pulling.yaml#/components/schemas/Pulled' }
     Price:
       type: object
-      required: [skuId, offer]
+      required: [skuId, offer, soldOut, next]
       properties:
         skuId: { type: string, description: As in the request. }
         offer:
@@ -475,6 +516,75 @@ components:
                 listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
                 until: { $ref: 'common.yaml#/components/schemas/Timestamp', description: The closing time of the sale. }
             - { type: 'null' }
+        soldOut:
+          type: boolean
+          description: True if the product is in an open sale, but no open sale has units of it or is about to get more.
+        next:
+          description: The product's next sale to open. Null if none is approved.
+          oneOf:
+            - type: object
+              required: [saleId, itemId, price, listPrice, opensAt]
+              properties:
+                saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+                itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+                price: { $ref: 'common.yaml#/components/schemas/Money' }
+                listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+                opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+            - { type: 'null' }
+    ActivityChannel:
+      type: object
+      required: [id, title, linkedSaleId, current, next, changesAt]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        title:
+          { type: [string, 'null'], description: 'Null if no session is upcoming, open, or ended in the last day.' }
+        linkedSaleId:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }]
+          description: The session that the activity's link opens. That is the current one, or else the next, or else the last.
+        current:
+          oneOf: [{ $ref: '#/components/schemas/ChannelSession' }, { type: 'null' }]
+          description: The session that is open or paused. If several are, the earliest one that has stock is preferred.
+        next:
+          type: array
+          items: { $ref: '#/components/schemas/ChannelSession' }
+          description: Upcoming sessions, ordered by opening time.
+        changesAt:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+          description: When a session next opens or closes. Request the channel again then.
+    ChannelSession:
+      type: object
+      required: [id, title, state, opensAt, closesAt, soldOut, percentSold, productCount, products]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        state: { $ref: 'common.yaml#/components/schemas/SaleState' }
+        opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        soldOut: { type: boolean, description: False before the opening and while more units are coming. }
+        percentSold: { $ref: '#/components/schemas/PercentSold' }
+        productCount: { type: integer, description: All variants of a product count as one. Extras are left out. }
+        products:
+          type: array
+          items: { $ref: '#/components/schemas/ChannelProduct' }
+          description: The first products, in the merchant's order.
+    ChannelProduct:
+      type: object
+      description: A product with variants has the IDs and prices of its cheapest variant that isn't sold out.
+      required: [itemId, skuId, title, imageUrl, price, listPrice, soldOut, percentSold]
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+        title: { type: string }
+        imageUrl: { type: [string, 'null'], description: May be relative to the gateway's URL. }
+        price: { $ref: 'common.yaml#/components/schemas/Money' }
+        listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        soldOut: { type: boolean }
+        percentSold: { $ref: '#/components/schemas/PercentSold' }
+    PercentSold:
+      type: [integer, 'null']
+      minimum: 0
+      maximum: 100
+      description: The share of units that are sold or reserved, rounded down. Null if the shop hides stock counts, or the stock is currently unknown.
     PriceList:
       type: object
       required: [items]

@@ -1,6 +1,6 @@
 /** A pattern for the paths of each section. If several match, the last one has the operation. */
 const pathsBySection: Readonly<Record<string, RegExp>> = {
-  'Browsing sales': /^\/v1\/(time|sales|prices)/,
+  'Browsing sales': /^\/v1\/(time|sales|activities|prices)/,
   'The queue': /^\/v1\/sales\/.*\/(queue-entry|audience|challenge|line|explain)$|\/queue-entries$/,
   'Orders and payments': /^\/v1\/(orders|payments)|^\/v1\/sales\/.*\/payment-providers$/,
   Reservations: /^\/v1\/reservations|^\/v1\/sales\/.*\/(entry-token|(unpaid-)?reservations)$/,

@@ -14,12 +14,14 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { In } from 'typeorm';
+import { invalid } from '../../sale/draft/sale-input.js';
 import { refuseMissingPictures, saleUseChange } from '../../sale/picture-use.js';
 import { SaleEntity } from '../../sale/sale.entity.js';
 import type { Sale } from '../../sale/sale.js';
 import { newSaleId } from '../../sale/sale-id.js';
-import { findSales, lockSales, type SaleRepository } from '../../sale/sale-rows.js';
+import { findSales, lockSales, sessionsOf, type SaleRepository } from '../../sale/sale-rows.js';
 import { SaleStore } from '../../sale/sale.store.js';
+import { limitErrors } from '../../sale/sessions/session-limits.js';
 import { refusalOfSale, type ApplyRequest, type Snapshot, type Step } from './plan.js';
 
 /** The most sales that are deducted from a counted stock, because each is read whole and may cost a request. */
@@ -92,13 +94,16 @@ export class ApplyStore {
     if (!isNew && activity && activity.id !== sale.activity?.id)
       return refuseField(`/sales/${at}/activity`, 'activity-fixed');
     if (!write) return accept(sale);
-    const refusal = isNew && (await this.add(tx, { ...sale, reference: declared.reference, activity }));
+    const refusal = isNew && (await this.add(tx, { ...sale, reference: declared.reference, activity }, at));
     const change = { accountId: actor.accountId, action: write.action };
     const written = refusal || (await this.sales.changeWithin(tx, sale.id, change, () => accept(write.changes)));
     return written.ok ? written : refusalOfSale(written, step);
   }
 
-  private async add(tx: Transaction, draft: Sale): Promise<Refusal | null> {
+  private async add(tx: Transaction, draft: Sale, at: number): Promise<Refusal | null> {
+    const sessions = await sessionsOf(tx.with(this.rows), draft);
+    const errors = draft.activity ? limitErrors(sessions, [draft], `/sales/${at}/activity`, Date.now()) : [];
+    if (errors.length > 0) return invalid(errors);
     const refusal = await refuseMissingPictures(tx, saleUseChange(draft.merchantId, null, draft));
     if (refusal) return refusal;
     await this.sales.add(tx, draft);

@@ -209,6 +209,9 @@ export class PreflightFacts {
   }
 }
 
-const earlierSessionsSql = `SELECT earlier.id FROM sale JOIN sale earlier USING (activity_id)
-  WHERE sale.id = $1 AND earlier.opens_at < sale.opens_at`;
+/** Only the latest 20, because an activity can have thousands. */
+const earlierSessionsSql = `SELECT earlier.id FROM sale CROSS JOIN LATERAL (
+    SELECT id, closes_at FROM sale other WHERE other.activity_id = sale.activity_id AND other.opens_at < sale.opens_at
+    ORDER BY other.closes_at DESC LIMIT 20) AS earlier
+  WHERE sale.id = $1 ORDER BY earlier.closes_at`;
 const clockSql = 'SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "atMs"';

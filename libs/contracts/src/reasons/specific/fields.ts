@@ -121,7 +121,7 @@ export const fieldReasons = {
   'activity-too-large': withParams(
     { size: 12_000, max: 10_000 },
     ({ size, max }) =>
-      `the sales have ${size} items and audience accounts in total, but an activity allows at most ${max}`,
+      `the sales have ${size} items and audience accounts in total, but an activity allows at most ${max} in sessions that have not closed`,
   ),
   'session-has-errors': withParams(
     { opensAt: sampleTime, problem: '/latePayment: must be "refund"' },
@@ -142,7 +142,11 @@ export const fieldReasons = {
   'session-repeated': 'is already in the list',
   'session-times-needed': 'must list the times for the copies',
   'sessions-needed': 'must include a sale unless you send copyOf and sessions',
-  'too-many-sessions': withParams({ max: 50 }, ({ max }) => `an activity can have at most ${max} sales`),
+  'too-many-sessions': withParams(
+    { max: 50 },
+    ({ max }) =>
+      `an activity can have at most ${max} sessions that have not closed, or ${max} in total if it limits each buyer to one`,
+  ),
   'picture-not-uploaded': 'was never uploaded to this shop, or was removed. Upload it',
   'product-needed': 'is missing: the item has options',
   'options-needed': 'are missing: the item has a product',

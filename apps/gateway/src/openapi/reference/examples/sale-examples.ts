@@ -120,8 +120,36 @@ export const saleExamples: Examples = {
       items: items.map(({ id }) => ({ id, ...stock })),
     },
   },
+  getChannel: {
+    parameters: { ActivityId: 'Dk3vQ8mZp1' },
+    response: {
+      id: 'Dk3vQ8mZp1',
+      title: 'Daily deals',
+      linkedSaleId: saleId,
+      current: {
+        ...{ id: saleId, title, state: 'OPEN', opensAt, closesAt, soldOut: false, percentSold: 55, productCount: 1 },
+        products: [
+          {
+            ...{ itemId, skuId: pair.skuId, title: 'Aurora Runner', imageUrl: null, price, listPrice: null },
+            ...{ soldOut: false, percentSold: 55 },
+          },
+        ],
+      },
+      next: [],
+      changesAt: closesAt,
+    },
+  },
   getPrices: {
     parameters: { PricesOf: merchantId, SkuIds: [pair.skuId] },
-    response: { items: [{ skuId: pair.skuId, offer: { saleId, itemId, price, listPrice: null, until: closesAt } }] },
+    response: {
+      items: [
+        {
+          skuId: pair.skuId,
+          offer: { saleId, itemId, price, listPrice: null, until: closesAt },
+          soldOut: false,
+          next: null,
+        },
+      ],
+    },
   },
 };

@@ -1,0 +1,75 @@
+import { accept, refuseField, type Outcome } from '@floodgate/contracts';
+import type { Sale } from '../sale/sale.js';
+import { sessionsAround, type SaleRepository } from '../sale/sale-rows.js';
+import { isUnclosed, sizeMax } from '../sale/sessions/session-limits.js';
+
+/** The part of an activity that one request reads, however many sessions it has had. */
+export interface SessionPage {
+  /** The sessions to show: the unclosed ones and the latest past ones, or a later page of past ones. */
+  shownIds: string[];
+  /** Those, and all that their rules depend on. Empty if there is no such activity. */
+  sessions: Sale[];
+  nextCursor?: string | undefined;
+}
+
+export interface PageQuery {
+  /** How many past sessions to show. */
+  limit?: number | undefined;
+  before?: Position | undefined;
+  /** Further sessions to read. */
+  saleIds?: readonly string[];
+}
+
+/** A past session's closing time in microseconds, and its ID. */
+type Position = readonly [closesAtUs: string, id: string];
+
+export async function readSessionPage(
+  rows: SaleRepository,
+  activityId: string,
+  nowMs: number,
+  { limit = 20, before, saleIds = [] }: PageQuery = {},
+): Promise<SessionPage> {
+  const [closesAtUs, id] = before ?? [String(Math.floor(nowMs) * 1_000 + 1), ''];
+  const found = await rows.query<PastSession[]>(pastSessionsSql, [activityId, closesAtUs, id, limit + 1]);
+  let size = 0;
+  const past = found.slice(0, limit).filter((one, at) => (size += one.size) <= sizeMax || at === 0);
+  const pastIds = past.map((one) => one.id);
+  const sessions = await sessionsAround(rows, activityId, [...pastIds, ...saleIds], nowMs);
+  const unclosed = before ? [] : sessions.filter((sale) => isUnclosed(sale, nowMs));
+  return {
+    shownIds: [...pastIds, ...unclosed.map((sale) => sale.id)],
+    sessions,
+    nextCursor: past.length < found.length ? cursorOf(past.at(-1)!) : undefined,
+  };
+}
+
+/** The page after these sessions were added or changed. */
+export function withSessions(page: SessionPage, written: readonly Sale[]): SessionPage {
+  const ids = new Set(written.map(({ id }) => id));
+  return {
+    ...page,
+    shownIds: [...new Set([...page.shownIds, ...ids])],
+    sessions: [...page.sessions.filter(({ id }) => !ids.has(id)), ...written],
+  };
+}
+
+const cursorOf = ({ closesAtUs, id }: PastSession): string => Buffer.from(`${closesAtUs}:${id}`).toString('base64url');
+
+/** Refuses with `INVALID_REQUEST`. */
+export function readCursor(cursor: string | undefined): Outcome<Position | undefined> {
+  if (cursor === undefined) return accept(undefined);
+  const match = /^(-?\d{1,17}):([\w.~-]{1,64})$/.exec(Buffer.from(cursor, 'base64url').toString('latin1'));
+  return match ? accept([match[1]!, match[2]!]) : refuseField('/query/cursor', 'cursor-of-other-list');
+}
+
+interface PastSession {
+  id: string;
+  closesAtUs: string;
+  size: number;
+}
+
+const pastSessionsSql = `
+SELECT id, (extract(epoch FROM closes_at) * 1000000)::bigint::text AS "closesAtUs",
+  jsonb_array_length(items) + coalesce(jsonb_array_length(audience -> 'accounts'), 0) AS size
+FROM sale WHERE activity_id = $1 AND (closes_at, id) < (timestamptz 'epoch' + $2::float8 * interval '1 microsecond', $3)
+ORDER BY closes_at DESC, id DESC LIMIT $4`;
