@@ -116,3 +116,10 @@ it('a shop that hides its stock counts shows no share sold', async () => {
     products: [{ percentSold: null }, { percentSold: null, soldOut: true }],
   });
 });
+
+it('a pulled product is not advertised', async () => {
+  const now = session('Now', -1);
+  now.items[0]!.pulled = true;
+  show([now]);
+  expect((await get()).json.current).toMatchObject({ percentSold: 0, products: [{ itemId: 'Now-2' }] });
+});

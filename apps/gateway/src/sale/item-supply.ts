@@ -13,7 +13,7 @@ export interface Supply {
 
 /** Whether an item may be advertised. One without units of its own may still get leftovers. */
 export const isOffered = (item: Item, { leftoversFrom }: SaleDocument): boolean =>
-  item.quota > 0 || leftoversFrom !== undefined;
+  !item.pulled && (item.quota > 0 || leftoversFrom !== undefined);
 
 /** Whether the gateway has the stock of every lane. */
 const isKnown = ({ document, lanes }: Supply): boolean =>
