@@ -14,6 +14,7 @@ import { startBrowser } from '../support/browser/browser.js';
 import { floodgate } from '../support/cli.js';
 import { eventually } from '../support/eventually.js';
 import { PrometheusClient, type Alert } from '../support/monitoring/prometheus.client.js';
+import { harmlessCrowds } from './incidents/harmless-crowds.js';
 import { incidents } from './incidents/incidents.js';
 import { LiveSale, operator } from './incidents/live-sale.js';
 
@@ -127,6 +128,21 @@ async function checkLoggedOut(): Promise<void> {
   const { exit, out } = await floodgate(stranger, ['health', '--internal', at.service('gateway').internalUrl]);
   expect([exit, out]).toEqual([1, expect.stringContaining('Postgres is down.')]);
 }
+
+describe('promise: buyers who are rightly refused raise no alarm', () => {
+  it.each(Object.entries(harmlessCrowds))(
+    '%s',
+    async (_name, play) => {
+      await goTo('pipeline');
+      await untilHealthy();
+      alarms.length = 0;
+      await play(at, AbortSignal.timeout(watchedMs.intermittent));
+      await sleep(watchedMs.steady);
+      expect(alarms).toEqual([]);
+    },
+    testWithinMs,
+  );
+});
 
 describe('promise: the first screen shows the harm and the cause of an incident within a minute, blames nothing else and never flaps, and Prometheus pages within two', () => {
   it.each(Object.entries(incidents))(

@@ -9,6 +9,7 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 import { expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
+import { startSecondInstance } from '../../support/second-instance.js';
 import { saleTitle, type LiveSale } from './live-sale.js';
 
 type Repair = () => unknown;
@@ -103,7 +104,7 @@ export const incidents: Record<string, Incident> = {
     harms: ['email'],
     says: /notification service has 1 frozen instance/,
     async inject(at) {
-      const second = await at.startSecond('notification');
+      const second = await startSecondInstance(at.platform.run, 'notification');
       const thaw = freeze(at.service('notification').pid);
       at.afterwards.push(() => second.stop());
       return thaw;

@@ -1,5 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { AppProcess, TcpProxy } from '@floodgate/platform/testing';
+import { TcpProxy } from '@floodgate/platform/testing';
 import { Mailbox } from '../../../tools/local-platform/src/mailbox/mailbox.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
@@ -63,12 +62,6 @@ export class LiveSale {
 
   service(name: string): { pid: number; internalUrl: string } {
     return this.platform.run.services.find((service) => service.name === name)!;
-  }
-
-  /** Starts another instance with the same settings. */
-  startSecond(name: string): Promise<AppProcess> {
-    const settings = readFileSync(`/proc/${this.service(name).pid}/environ`, 'utf8').split('\0');
-    return AppProcess.start(name, Object.fromEntries(settings.filter(Boolean).map((one) => one.split(/=(.*)/s, 2))));
   }
 
   private async purchase(): Promise<void> {

@@ -34,7 +34,7 @@ export class AppProcess {
     const running = new AppProcess(
       folder,
       { LOG_LEVEL: 'warn', ...env, INTERNAL_PORT: String(internalPort) },
-      `http://127.0.0.1:${internalPort}`,
+      `http://${env['INTERNAL_HOST'] === '::1' ? '[::1]' : '127.0.0.1'}:${internalPort}`,
     );
     try {
       await running.restart();

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+import { watchAlarms } from '../drop/alarm-watch.js';
 import { dropFigures, readRecords } from '../drop/drop-figures.js';
 import { count, listOf, percent } from '../drop/verdict.js';
 import { withCrowd, type Venue } from '../drop/with-crowd.js';
@@ -39,8 +40,13 @@ async function measureDrop(venue: Venue, visitors: number): Promise<Measurement>
   const { made, units, generator, watch } = venue;
   const { id, opensAtMs } = made.sale;
   const meter = startMeter(venue.roots);
-  await watch.until(opensAtMs + patienceMs, ({ counts }) => counts.results === visitors && counts.paid === units);
+  const ended = new AbortController();
+  const watchingAlarms = watchAlarms(made.stage.run, ended.signal);
+  await watch
+    .until(opensAtMs + patienceMs, ({ counts }) => counts.results === visitors && counts.paid === units)
+    .finally(() => ended.abort());
   const used = meter();
+  const alarms = await watchingAlarms;
   const outcomes = await generator.outcomes();
   const panels = await venue.readPanels();
   await generator.stop();
@@ -60,6 +66,7 @@ async function measureDrop(venue: Venue, visitors: number): Promise<Measurement>
       requests,
       'slow or failed responses': slow,
       'units paid': paid,
+      'health alarms': Object.keys(alarms).length,
       ...figures,
       reconnects: connections - arrived,
       'response bytes per visitor': bytes / arrived,
@@ -68,6 +75,7 @@ async function measureDrop(venue: Venue, visitors: number): Promise<Measurement>
     remarks: [
       `${paid} of ${units} units paid, ${percent(slow / requests, 2)} of responses slow or failed, ${figures['passed buyers']} buyers passed, ${figures['pages without a result']} pages without a result.`,
       `The proxy was sized for ${mebibytes(venue.memoryLimits['proxy']!)}. Above their container's limit: ${listOf(tooLarge, mebibytes)}.`,
+      `Health alarms, with the number of readings that showed them: ${listOf(alarms)}.`,
       ...watch.remarks,
       ...panels,
     ],
