@@ -115,6 +115,15 @@ describe('the health verdict', () => {
     expect(aWatch().after(20, payments('checkouts', tally(5, 0)), twice).state).toBe('ok');
   });
 
+  it('names a frozen service without a gap, although it wakes up without its connection to RabbitMQ', () => {
+    const watch = aWatch();
+    const reconnecting: Damage = ({ fulfilment }) => (fulfilment.responses[0]!.brokerFault = 'broker-down');
+    watch.during(8, silent('fulfilment'));
+    const verdicts = [...watch.during(2, reconnecting), ...watch.during(4)];
+    const cause = ['service-down fulfilment'];
+    expect(verdicts.map((one) => named(one.forOperators()))).toEqual([cause, cause, []]);
+  });
+
   it('does not flap while failures hover around the bar, or a probe fails on and off', () => {
     const watch = aWatch();
     const verdicts = [1, 2, 3].flatMap(() => [

@@ -107,7 +107,10 @@ export class Judge {
     const harms = symptoms
       .filter(({ isConfirmed }) => isConfirmed)
       .map((one) => ({ ...one.seen, roots: orElse(rootsOf(one.seen), unexplained(one)) }));
-    const roots = faults.filter(({ seen }) => rootsOf(seen).length === 0);
+    // A suspicion keeps a new fault from being named, but only a confirmed fault replaces a cause that has been.
+    const roots = faults.filter(({ seen }) =>
+      rootsOf(seen).every(({ isConfirmed }) => !isConfirmed && this.causes.has(keyOf(seen))),
+    );
     this.name([...roots, ...harms.flatMap((harm) => harm.roots)], harms);
     this.rememberFrozen(readings);
     this.followRecovery(figures, lingering, atMs);
