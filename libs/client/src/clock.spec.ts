@@ -66,6 +66,36 @@ describe("the platform's clock", () => {
     expect([requested, clock.now()]).toEqual([2, platformMs()]);
   });
 
+  it('counts a sleep at once, before the network is back', async () => {
+    let isOnline = true;
+    const clock = createClock(() => (isOnline ? respond() : Promise.resolve(null)));
+    void clock.sync();
+    await jest.advanceTimersByTimeAsync(10_000);
+    const opened = jest.fn();
+    clock.at(platformMs() + 29_000, opened);
+    isOnline = false;
+    jest.setSystemTime(Date.now() + 30_000);
+    const before = platformMs;
+    platformMs = () => before() + 30_000;
+    expect([clock.now(), clock.isEstimate]).toEqual([platformMs(), true]);
+    await jest.advanceTimersByTimeAsync(500);
+    isOnline = true;
+    await jest.advanceTimersByTimeAsync(1_500);
+    expect([clock.isEstimate, opened.mock.calls.length]).toEqual([false, 1]);
+  });
+
+  it("neither calls back nor ends a countdown because the device's clock was set forward", async () => {
+    const clock = createClock(respond);
+    const opened = jest.fn();
+    const left: number[] = [];
+    clock.at(start + 60_000, opened);
+    clock.countdown(start + 60_000, (leftMs) => left.push(leftMs));
+    await jest.advanceTimersByTimeAsync(10_000);
+    jest.setSystemTime(Date.now() + 3_600_000);
+    await jest.advanceTimersByTimeAsync(5_000);
+    expect([opened.mock.calls.length, Math.round(left.at(-1)! / 1_000)]).toEqual([0, 45]);
+  });
+
   it("uses the device's clock while the platform does not answer, and asks again", async () => {
     let responses = false;
     const clock = createClock(() => (responses ? respond() : Promise.resolve(null)));

@@ -4,12 +4,14 @@ export interface ServerClock {
   now(): number;
   /** Whether the platform's time is known. */
   readonly isKnown: boolean;
+  /** Whether the device has slept, or its time was changed, and the platform has not answered since. `now` is then an estimate. */
+  readonly isEstimate: boolean;
   /**
    * Asks the platform for its time. The clock does this by itself before first use and after the device slept.
    * @param after requests whose responses may carry the time. The clock then asks only if they bring none
    */
   sync(after?: Promise<unknown>): Promise<void>;
-  /** Calls back when the platform's clock reaches this time, even if the device sleeps until then. @returns stop */
+  /** Calls back when the platform's clock reaches this time, even if the device sleeps until then. It never acts on an estimate. @returns stop */
   at(timeMs: number, callback: () => void): () => void;
   /** Calls back now, and at each full second until `timeMs`, with the milliseconds left; last with 0. @returns stop */
   countdown(timeMs: number, callback: (leftMs: number) => void): () => void;
@@ -28,6 +30,8 @@ const slowMs = 1_000;
 const jumpMs = 1_000;
 /** The pause between requests while the platform does not answer. */
 const retryMs = 5_000;
+/** The same after a sleep, when the network is usually back within a moment. */
+const retryAfterSleepMs = 900;
 
 /** @param request returns the platform's time, or null without a response */
 export function createClock(request: () => Promise<number | null>): SettableClock {
@@ -39,7 +43,9 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
   let onKnown = (): void => {};
 
   const skew = (): number => Date.now() - performance.now();
-  const jumped = (): boolean => Math.abs(skew() - skewMs) > jumpMs;
+  const isEstimate = (): boolean => offsetMs !== null && Math.abs(skew() - skewMs) > jumpMs;
+  /** A phone's monotonic clock stands still while it sleeps, but its wall clock goes on. */
+  const sleptMs = (): number => (isEstimate() ? Math.max(0, skew() - skewMs) : 0);
 
   function set(timeMs: number, tripMs: number): void {
     offsetMs = timeMs + Math.min(tripMs / 2, wayBackMsMax) - performance.now();
@@ -50,9 +56,11 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
   /** Uses the platform's time unless the round trip was slower than this. @returns the round trip */
   async function sample(slowestMs: number): Promise<number | null> {
     const sentAtMs = performance.now();
+    const sentSkewMs = skew();
     const timeMs = await request();
     const tripMs = performance.now() - sentAtMs;
-    if (timeMs === null || tripMs > slowestMs) return null;
+    // A response from before a sleep is as old as that sleep was long.
+    if (timeMs === null || tripMs > slowestMs || Math.abs(skew() - sentSkewMs) > jumpMs) return null;
     set(timeMs, tripMs);
     return tripMs;
   }
@@ -60,7 +68,7 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
   function sync(after?: Promise<unknown>): Promise<void> {
     requesting ??= (async () => {
       if (after && offsetMs === null) await Promise.race([after, new Promise<void>((resolve) => (onKnown = resolve))]);
-      if (after && offsetMs !== null) return;
+      if (after && offsetMs !== null && !isEstimate()) return;
       requestedAtMs = performance.now();
       const tripMs = await sample(Infinity);
       if (tripMs !== null && tripMs > slowMs) await sample(tripMs);
@@ -69,8 +77,9 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
   }
 
   function now(): number {
-    if ((offsetMs === null || jumped()) && performance.now() - requestedAtMs > retryMs) void sync();
-    return offsetMs === null ? Date.now() : performance.now() + offsetMs;
+    const sinceMs = performance.now() - requestedAtMs;
+    if (offsetMs === null ? sinceMs > retryMs : isEstimate() && sinceMs > retryAfterSleepMs) void sync();
+    return offsetMs === null ? Date.now() : performance.now() + offsetMs + sleptMs();
   }
 
   // Countdowns wait for the platform's time: by the device's clock, they could start with a wrong number.
@@ -81,11 +90,15 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
     get isKnown() {
       return offsetMs !== null;
     },
+    get isEstimate() {
+      return isEstimate();
+    },
     sync,
     offer: (timeMs, tripMs) => void (offsetMs === null && set(timeMs, tripMs)),
     at: (timeMs, callback) =>
       repeat(known(), () => {
-        const leftMs = timeMs - now();
+        // The device's clock may have been set forward, and a callback cannot be taken back.
+        const leftMs = timeMs - now() + sleptMs();
         // Looks at the clock each second: a timer stands still while the device sleeps.
         if (leftMs > 0) return Math.min(leftMs, 1_000);
         callback();
@@ -95,7 +108,7 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
       repeat(known(), () => {
         const leftMs = Math.max(0, timeMs - now());
         callback(leftMs);
-        return leftMs === 0 ? null : leftMs % 1_000 || 1_000;
+        return leftMs === 0 && !isEstimate() ? null : leftMs % 1_000 || 1_000;
       }),
   };
 }

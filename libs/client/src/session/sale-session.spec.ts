@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { wakeCallbacks } from '../browser/wake.js';
 import { connectedTabs } from '../testing/connected-tabs.js';
 import { fakePage, removeFakePage } from '../testing/fake-page.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
@@ -144,6 +145,29 @@ describe("a sale's session", () => {
     remaining = 0;
     await after(10 * minute);
     expect(phases).toEqual(['loading', 'upcoming', 'open', 'sold-out', 'ended']);
+    session.close();
+  });
+
+  it('is open at once on a phone that has slept through the opening, before its network is back', async () => {
+    opensAtMs = Date.now() + 30_000;
+    const session = open();
+    await after(1_000);
+    offline = true;
+    jest.setSystemTime(opensAtMs + 1_000);
+    for (const wake of wakeCallbacks) void wake();
+    expect([session.view.phase, session.view.canReserve]).toEqual(['open', 'now']);
+    session.close();
+  });
+
+  it("is not misled for long by a device's clock that was set past the close", async () => {
+    opensAtMs = Date.now() + 30_000;
+    const session = open();
+    await after(1_000);
+    aheadMs = 60 * minute;
+    jest.setSystemTime(Date.now() + aheadMs);
+    for (const wake of wakeCallbacks) void wake();
+    await after(100);
+    expect(session.view.phase).toBe('upcoming');
     session.close();
   });
 

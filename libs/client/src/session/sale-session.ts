@@ -208,6 +208,8 @@ class Session implements SaleSession {
   /** Looks once when the page is shown again. */
   async #wake(): Promise<void> {
     this.#failedLoads = 0;
+    // The sale may have opened during the sleep, and the network takes a moment to return.
+    this.#setPhase();
     const look = this.#look();
     // The time to pay runs, so a reservation does not wait for the stock.
     if (this.view.reservations.length === 0 && !this.#failures.has('reservations') && !this.view.place) await look;
@@ -284,6 +286,7 @@ class Session implements SaleSession {
     if (response.ok) {
       this.#set({ sale: response.value, ...mineIn(response.value, this.view.reservations) });
       await this.#prepare(response.value);
+      if (this.client.clock.isEstimate) await this.client.clock.sync();
       this.#setPhase();
       this.#mine.see(response.value);
     }
