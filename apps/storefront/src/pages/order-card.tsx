@@ -1,7 +1,6 @@
 import {
   checkPayment,
   formatMoney,
-  isWithdrawnFrom,
   orderNumber,
   orderTitle,
   type Client,
@@ -26,10 +25,10 @@ import { useTotalTexts } from '../checkout/total-texts.js';
 import { TermsLinks } from '../terms/terms-links.js';
 import { useWords } from '../texts/words.js';
 import { ChargeLines, PaymentLines } from '../money/money-lines.js';
-import { PickupCard } from '../pickup/pickup-card.js';
 import { ReceiptButton } from '../receipt/receipt-button.js';
 import { RecipientCard } from '../recipient/recipient-card.js';
-import { Codes } from '../sale/reservation/codes.js';
+import { useKnownOrder } from '../sale/reservation/known-orders.js';
+import { OrderClaims, standingOf } from '../sale/reservation/order-claims.js';
 import { BuyerWithdrawals } from '../terms/buyer-withdrawal.js';
 import { CancelButton } from '../sale/reservation/cancel-button.js';
 import { ShopCheckout } from '../checkout/shop-checkout.js';
@@ -53,7 +52,8 @@ interface Props {
 
 /** An order in "My orders": its state, its items, and what the buyer can do. */
 export function OrderCard(props: Props): JSX.Element {
-  const { order, sale, client, isEmbedded, isAlone, onChanged } = props;
+  const { sale, client, isEmbedded, isAlone, onChanged } = props;
+  const order = useKnownOrder(client, props.order.id) ?? props.order;
   const { t, language } = useWords();
   const { id, state } = order;
   const payment = usePaymentOf(order, client, onChanged);
@@ -64,14 +64,11 @@ export function OrderCard(props: Props): JSX.Element {
   const facts = { ...order, payment: payment ?? null, notes, lacksRecipient: lacksRecipient(stored) };
   const { status, title } = orderTitle(facts, language);
   const isToPay = !isEmbedded && payment !== undefined && (status === 'to-pay' || status === 'declined');
-  const isKept = (state === 'PAID' || state === 'FULFILLED') && status !== 'refunded';
-  const isWanted = isKept && !isWithdrawnFrom(order);
+  const { isKept, isWanted } = standingOf(facts, status);
   const asked =
-    (isWanted || isToPay) && !order.parcel && !order.handedOverAt && sale?.recipient !== 'none'
+    isWanted && (isKept || isToPay) && !order.parcel && !order.handedOverAt && sale?.recipient !== 'none'
       ? sale?.recipient
       : undefined;
-  const hasCodes = isWanted && state === 'FULFILLED' && (order.lines?.some(({ kind }) => kind === 'voucher') ?? true);
-  const isToCollect = status === 'to-collect' && !isWithdrawnFrom(order);
   const hasHero = isAlone || (!isEmbedded && state === 'ORDERED');
   const news = (
     <>
@@ -92,12 +89,7 @@ export function OrderCard(props: Props): JSX.Element {
         news
       )}
       <div class="order-body">
-        {isToCollect && <PickupCard orderId={id} />}
-        {hasCodes && (
-          <BehindLogin label="logInForCodes" needsShopLogin={order.needsShopLogin}>
-            <Codes orderId={id} client={client} />
-          </BehindLogin>
-        )}
+        <OrderClaims orderId={id} facts={facts} status={status} client={client} />
         {asked && (
           <RecipientCard
             orderId={id}
@@ -111,7 +103,7 @@ export function OrderCard(props: Props): JSX.Element {
             onCancelled={onChanged}
           />
         )}
-        <Summary {...props} status={status} isToPay={isToPay} hasHero={hasHero} />
+        <Summary {...props} order={order} status={status} isToPay={isToPay} hasHero={hasHero} />
       </div>
       {isToPay && (
         <div class="dock">
@@ -129,7 +121,7 @@ function Summary(props: Props & { status: OrderStatus; isToPay: boolean; hasHero
   const { t, time } = useWords();
   const { summary } = useCheckoutTexts();
   const mayCancel = props.isAlone && (isToPay || (state === 'ORDERED' && status === 'to-collect'));
-  const hasReceipt = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && order.amount.amount > 0;
+  const { hasReceipt } = standingOf(order, status);
   return (
     <div class="due" role="group" aria-label={summary} tabIndex={-1}>
       <div>

@@ -1,6 +1,7 @@
 import { getOrder, listMyOrders, type Client, type Order, type Refusal } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
 import { lookAtOrdersMs } from '../look/while-visible.js';
+import { keepOrders } from '../sale/reservation/known-orders.js';
 import { orderChanges } from '../sale/sale-steps.js';
 import { isFinal, pollList } from './poll-list.js';
 
@@ -35,6 +36,7 @@ export function useOrders(client: Client, orderId: string | undefined): MyOrders
       setRefusal(response.ok ? null : response);
       if (!response.ok) return isFinal(response) ? lookAtOrdersMs : response;
       const { items, nextCursor } = response.value;
+      keepOrders(client, items);
       setLoaded(({ orders, cursor }) => ({
         orders: joined(items, orders ?? []),
         cursor: orders ? cursor : nextCursor,
@@ -46,11 +48,12 @@ export function useOrders(client: Client, orderId: string | undefined): MyOrders
   const loadMore = async (): Promise<void> => {
     const response = await listMyOrders(client, loaded.cursor);
     setRefusal(response.ok ? null : response);
-    if (response.ok)
-      setLoaded(({ orders }) => ({
-        orders: joined(orders ?? [], response.value.items),
-        cursor: response.value.nextCursor,
-      }));
+    if (!response.ok) return;
+    keepOrders(client, response.value.items);
+    setLoaded(({ orders }) => ({
+      orders: joined(orders ?? [], response.value.items),
+      cursor: response.value.nextCursor,
+    }));
   };
   return { ...loaded, refusal, renew, loadMore: () => void loadMore() };
 }

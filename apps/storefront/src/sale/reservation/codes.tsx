@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { usePickupTexts } from '../../pickup/pickup-texts.js';
 import { QrCode } from '../../pickup/qr-code.js';
 import { useWords } from '../../texts/words.js';
+import { keepOrders } from './known-orders.js';
 
 /** The buyer presses a button to see the voucher codes, because other people may be looking at the screen. */
 export function Codes({ orderId, client }: { orderId: string; client: Client }): JSX.Element {
@@ -15,7 +16,10 @@ export function Codes({ orderId, client }: { orderId: string; client: Client }):
   const load = async (): Promise<void> => {
     const response = await getOrder(client, orderId);
     setRefusal(response.ok ? null : response);
-    if (response.ok) setOrder(response.value);
+    if (!response.ok) return;
+    setOrder(response.value);
+    // The buyer may have withdrawn from the order on another device.
+    keepOrders(client, [response.value]);
   };
   // The button that had the focus is gone.
   useEffect(() => heading.current?.focus(), [order]);

@@ -5,7 +5,6 @@ import {
   orderTitle,
   refusalText,
   type Client,
-  type OrderFacts,
   type OrderRecipient,
   type OrderStatus,
   type PurchaseAttempt,
@@ -25,16 +24,15 @@ import { payingLabel, PaymentWait } from '../../checkout/payment-wait.js';
 import { ProviderLink } from '../../checkout/provider-link.js';
 import { ShopCheckout } from '../../checkout/shop-checkout.js';
 import { OrderedUnits } from './ordered-units.js';
-import { PickupCard } from '../../pickup/pickup-card.js';
 import { ReceiptButton } from '../../receipt/receipt-button.js';
 import { useShownOrder } from '../../recipient/before-paying.js';
 import { RecipientCard } from '../../recipient/recipient-card.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsLinks } from '../../terms/terms-links.js';
 import { useWords } from '../../texts/words.js';
-import { Codes } from './codes.js';
 import { CancelButton } from './cancel-button.js';
 import { reservationTax } from '../incl-tax.js';
+import { OrderClaims, standingOf } from './order-claims.js';
 import { OrderHero } from './order-hero.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
@@ -70,7 +68,7 @@ export function ReservationCard(props: Props): JSX.Element {
   useDeparture(reservation.id, props.view.busy === 'paying' && !!attempt, facts.seenItems);
   const { status, title } = orderTitle(facts, language);
   const isConfirming = status === 'confirming';
-  const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
+  const asked = standingOf(facts, status).isWanted ? sale.recipient : undefined;
   useShownOrder(reservation.id);
   const lines = reservation.items.map((line) => ({
     title: line.itemId,
@@ -92,7 +90,7 @@ export function ReservationCard(props: Props): JSX.Element {
         {(status === 'to-pay' || status === 'declined') && payBy && <PayDeadline clock={client.clock} payBy={payBy} />}
       </OrderHero>
       <div class="order-body">
-        {status === 'to-collect' && <PickupCard orderId={reservation.id} />}
+        <OrderClaims orderId={reservation.id} facts={facts} status={status} client={client} />
         {asked && (
           <RecipientCard
             orderId={reservation.id}
@@ -137,7 +135,9 @@ function Summary(props: Props & { facts: ReturnType<typeof useOrderFacts>; statu
       )}
       {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
       {state === 'RELEASED' && <ReserveAgain {...props} />}
-      <Documents {...props} />
+      {standingOf(props.facts, status).hasReceipt && (
+        <ReceiptButton orderId={reservation.id} order={props.facts} client={props.client} />
+      )}
       {props.facts.declinable && state !== 'RELEASED' && (
         <CancelButton
           orderId={reservation.id}
@@ -177,21 +177,6 @@ function ReserveAgain({ reservation: { id, items, amount, reason }, sale, view, 
     >
       {view.busy ? t.buying : own.again}
     </button>
-  );
-}
-
-/** The voucher codes and the receipt, once the order has them. */
-function Documents(props: Props & { facts: OrderFacts; status: OrderStatus }): JSX.Element {
-  const { reservation, client, facts, status } = props;
-  const { state } = reservation;
-  const hasCodes =
-    state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');
-  const hasPaid = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && !!reservation.amount?.amount;
-  return (
-    <>
-      {hasCodes && <Codes orderId={reservation.id} client={client} />}
-      {hasPaid && <ReceiptButton orderId={reservation.id} order={facts} client={client} />}
-    </>
   );
 }
 

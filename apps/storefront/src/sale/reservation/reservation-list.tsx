@@ -1,5 +1,6 @@
 import type { MyReservation } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { useReservationListTexts } from './reservation-list-texts.js';
 
 /** A buyer who comes back after this time knows that the reservation is over. */
@@ -15,17 +16,23 @@ interface Props {
 
 /**
  * What the buyer holds, unpaid reservations first, and refunds until the money has arrived. Cancelled and lapsed
- * reservations are folded away.
+ * reservations are folded away once they are no longer news.
  */
 export function ReservationList({ reservations, nowMs, isWaiting, children }: Props): JSX.Element | null {
   const t = useReservationListTexts();
+  // What the buyer has held on this page since last reserving, or joining the queue.
+  const seen = useMemo(() => new Set<string>(), [reservations[0]?.id, isWaiting]);
   if (reservations.length === 0) return null;
   const isHeld = ({ state, refund }: MyReservation): boolean =>
     state !== 'RELEASED' || (refund !== undefined && !(Date.parse(refund.arrivesBy ?? '') < nowMs));
   const held = reservations.filter(isHeld).toSorted((a, b) => places[a.state] - places[b.state]);
-  const over = reservations.filter((one) => !isHeld(one));
-  // The buyer must learn why a reservation has just ended.
-  const shown = held.length === 0 && !isWaiting && over[0] && isUpdate(over[0], nowMs) ? over.splice(0, 1) : held;
+  for (const { id } of held) seen.add(id);
+  const ended = reservations.filter((one) => !isHeld(one));
+  // The buyer must learn that a reservation has just ended and why, rather than find another order in its place.
+  const isNews = (one: MyReservation): boolean =>
+    seen.has(one.id) || (held.length === 0 && !isWaiting && one === ended[0] && isUpdate(one, nowMs));
+  const shown = [...ended.filter(isNews), ...held];
+  const over = ended.filter((one) => !isNews(one));
   return (
     <section class="mine">
       {shown.length > 0 && (

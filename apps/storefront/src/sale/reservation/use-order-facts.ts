@@ -1,5 +1,4 @@
 import {
-  getOrder,
   totalOf,
   type Money,
   type Client,
@@ -12,6 +11,7 @@ import {
 } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
 import { lookAtOrdersMs, whileVisible } from '../../look/while-visible.js';
+import { reloadOrder, useKnownOrder } from './known-orders.js';
 
 /** The titles, pictures and prices that the buyer of a reservation saw. */
 export type SeenItems = readonly {
@@ -45,11 +45,10 @@ export function useOrderFacts(
   const lacksTitles = !isNew && state !== 'QUEUED' && state !== 'RELEASED';
   const mayBeFreeWin = state === 'FULFILLED' && reservation.amount?.amount === 0 && !!sale.queue;
   const isKnown = beforePaying !== null && (state === 'ORDERED' || state === 'PAID') && !reservation.refund;
-  const [order, setOrder] = useState<Order | null>(null);
+  const order = useKnownOrder(client, id);
   useEffect(() => {
     if (!awaitsGoods && !hasCause && !lacksTitles && !mayBeFreeWin) return;
-    const load = (): void =>
-      void getOrder(client, id, { codes: false }).then((response) => response.ok && setOrder(response.value));
+    const load = (): void => void reloadOrder(client, id);
     if (!isKnown) load();
     return awaitsGoods ? whileVisible(load, lookAtOrdersMs) : undefined;
   }, [client, id, version, awaitsGoods, hasCause, lacksTitles, mayBeFreeWin, isKnown]);
