@@ -39,9 +39,14 @@ describe('a request', () => {
     await page.getByRole('heading', { name: 'My orders' }).waitFor();
     await inState(page, 'will-reserve');
     expect(await layoutErrors(page, 'request-on-my-orders')).toEqual([]);
+    await page.setViewportSize({ width: 390, height: 400 });
+    await page.evaluate('scrollTo(0, 200)');
+    const notice = page.locator('.state-notice');
+    expect((await notice.boundingBox())!.y).toBeLessThan(0);
     made.queue!.ahead = 0;
     await wake(page);
     await inState(page, 'to-pay');
+    await eventually(async () => expect((await notice.boundingBox())!.y).toBeGreaterThan(-1));
     await page.getByRole('link', { name: 'View sale' }).click();
     await payButton(page).waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([pair]);

@@ -94,6 +94,22 @@ describe('a sale with several products', () => {
     ]);
   });
 
+  it('has one main action once something is selected, and a cart that leaves the screen to the product', async () => {
+    const made = scene();
+    made.sale.firstCome = true;
+    const page = await open(made);
+    for (const item of ['Stoneware mug', 'Iron lantern', 'Copper candle'])
+      await buttonOf(page, `Select ${item}`).click();
+    const actions = (): Promise<string[]> => page.locator('.primary:visible').allInnerTexts();
+    expect(await actions()).toEqual(['Reserve all']);
+    await link(page, 'Wall clock').click();
+    await isOn(page, 'Wall clock');
+    expect(await actions()).toEqual(['Reserve all']);
+    await expectSeen(...(await page.locator('.chosen li').all()), page.locator('.main'));
+    expect((await page.locator('.dock').boundingBox())!.height).toBeLessThan(viewport.height / 4);
+    expect(await layoutErrors(page, 'several-one-action')).toEqual([]);
+  });
+
   it("enters a raffle on a product's page, and marks that product in the grid", async () => {
     const made = threeProducts(raffleScene('OPEN', null));
     const page = await tabs.open(fakeRaffle(made), '/#/sale/S1', phone);

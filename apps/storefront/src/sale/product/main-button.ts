@@ -1,7 +1,7 @@
 import { offerFor, variantName, type Offer, type SaleItem, type SaleView } from '@floodgate/client';
 import type { Words } from '../../texts/words.js';
 import { awaitsResult, laterIn, ofSameProduct } from '../choice.js';
-import { cartChange, entryReplacement, type CartChange } from '../request/cart.js';
+import { cartChange, cartLeads, entryReplacement, type CartChange } from '../request/cart.js';
 import { sidePurchase } from '../request/side-purchase.js';
 import type { Purchase } from '../request/use-purchase.js';
 import { sentencePlaces } from '../state/sentence-places.js';
@@ -35,7 +35,7 @@ export interface MainButton {
 /** Why a first-come sale's button does nothing yet. */
 export const notYet = ({ phase }: SaleView, t: Words['t']): string => (phase === 'paused' ? t.phases.paused : t.notYet);
 
-/** Draws what the session offers for an item. It steps back while a card above the sale has the buyer's next step. */
+/** Draws what the session offers for an item. It steps back while the cart, or a card above the sale, has the buyer's next step. */
 export function mainButton(
   item: SaleItem,
   props: ButtonFacts & { propose: (change: CartChange) => void },
@@ -95,5 +95,6 @@ export function mainButton(
   const button = buttons[mustChoose ? 'choose-another' : offerFor(view, [item], hasOthers || !item.id)];
   // "Buy" would contradict a refusal that nothing on this page can fix, such as "Members only".
   if (!hasOthers && button.press && state.name === 'refused' && !state.action) return buying(t.retry);
-  return { isPrimary: !!button.press && sentencePlaces[state.name] !== 'card', ...button };
+  const stepsBack = sentencePlaces[state.name] === 'card' || (hasOthers && cartLeads(purchase));
+  return { isPrimary: !!button.press && !stepsBack, ...button };
 }

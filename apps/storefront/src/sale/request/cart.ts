@@ -5,6 +5,9 @@ import type { Purchase } from './use-purchase.js';
 /** The items that are ordered together: the request, or else the selection. */
 export const cartOf = ({ request, selection }: PurchaseState): readonly ReservationItem[] => request ?? selection;
 
+/** Whether the cart of a sale with several products has a button that orders it. That is then the page's one main action. */
+export const cartLeads = ({ view, state }: Purchase): boolean => !view.wanted && cartOf(state).length > 0;
+
 /** Whether the last attempt was about the cart, rather than about one product's button. */
 export function isCartAttempt({ attempt, request, selection }: PurchaseState): boolean {
   return !!attempt && !attempt.orderId && (!!request || attempt.items === selection);

@@ -112,7 +112,15 @@ function Action({ sale, purchase, lines, short, amount }: Props & Chosen): JSX.E
   const isReady = !state.isBusy && isOffered && (offer === 'log-in' || !!later || !short);
   const now = lines.length > 1 ? own.reserveAll : own.reserveOne;
   const usual = binds && amount > 0 && isReady ? t.orderToPay : later ? t.reserveLater[later] : now;
-  const labels: Partial<Record<Offer, string>> = {
+  const labels: Record<Offer, string> = {
+    reserve: usual,
+    request: usual,
+    requested: usual,
+    'change-request': usual,
+    'join-waitlist': usual,
+    'choose-another': usual,
+    'price-changed': usual,
+    'sold-out': lines.every(({ item }) => item.soldOut) ? t.soldOut : usual,
     'log-in': t.logIn,
     sending: t.buying,
     'limit-reached': t.limitReached,
@@ -122,7 +130,7 @@ function Action({ sale, purchase, lines, short, amount }: Props & Chosen): JSX.E
     <>
       {!view.wanted && (
         <button class="primary" aria-disabled={!isReady} onClick={() => void (isReady && session.buy(cartOf(state)))}>
-          {labels[offer] ?? usual}
+          {labels[offer]}
         </button>
       )}
       {binds && <TermsLinks shop={sale.shop} lead={later && !view.wanted ? t.reserveLater[later] : undefined} />}

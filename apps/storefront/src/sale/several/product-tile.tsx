@@ -7,7 +7,7 @@ import { Price } from '../product/price.js';
 import { hasSizes, pictured, picturesOf, summaryOf, valuesOf } from '../product/products.js';
 import { Stock } from '../product/stock.js';
 import type { ProductProps } from '../product/use-product.js';
-import { cartOf } from '../request/cart.js';
+import { cartLeads, cartOf } from '../request/cart.js';
 import { isGone } from './product-facts.js';
 import { ProductLink } from './product-link.js';
 import { useSeveralTexts } from './several-texts.js';
@@ -82,7 +82,7 @@ function TileAction(props: ProductProps & { hasOptions: boolean; isChosen: boole
   const isOpen = !isChosen && !isGone(variants) && (!rows || !!rows.buy(offer));
   // It only looks like a button: the tile's link covers it.
   return (
-    <span class={`button ${isOpen ? 'primary' : ''}`} aria-hidden="true">
+    <span class={`button ${isOpen && (rows || !cartLeads(purchase)) ? 'primary' : ''}`} aria-hidden="true">
       {isOpen ? (hasSizes(variants[0]) ? t.chooseSize : t.chooseOptions) : t.view}
     </span>
   );
