@@ -45,7 +45,12 @@ describe('promise: in a first-come sale, a tap is one request and gets its answe
   it('two buyers wait through the countdown: the first gets the only unit, and the second reads that it is sold out', async () => {
     const { sale, winner, loser } = await inTime(async (byMs) => {
       for (const context of browser.contexts()) await context.close();
-      const terms = { firstCome: true, challenge: 'proof-of-work', opensAt: new Date(byMs).toISOString() };
+      const terms = {
+        firstCome: true,
+        paymentWindowSeconds: 300,
+        challenge: 'proof-of-work',
+        opensAt: new Date(byMs).toISOString(),
+      };
       const armed = await api.armedSale([{ title: 'Lamp', quota: 1 }], terms);
       const [first, second] = await Promise.all([arrive(armed.id), arrive(armed.id)]);
       return { sale: armed, winner: first, loser: second };

@@ -70,7 +70,7 @@ describe('promise: no unit is sold twice, and no accepted reservation is lost', 
   });
 
   it('sells a returned unit to the next buyer', async () => {
-    const sale = await api.armedSale([{ quota: 1 }]);
+    const sale = await api.armedSale([{ quota: 1 }], { paymentWindowSeconds: 300 });
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const first = api.buyer();
     const second = api.buyer();

@@ -1,6 +1,6 @@
 import { finishReturnedLogin } from '@floodgate/pages';
+import { embeddedLoginOf, receiveLoginLink } from './login/embedded-login.js';
 import { loginStoreOf } from './login/logins.js';
-import { shopLoginOf } from './login/shop-login.js';
 import { EmbeddedAccount } from './pages/embedded-account.js';
 import { laterScripts } from './pages/later-scripts.js';
 import { defineSaleElement } from './sale/sale-element.js';
@@ -9,5 +9,6 @@ import { provideScripts } from './scripts/scripts.js';
 // The script's host is the gateway, unless the attribute `gateway` names another one.
 const gateway = new URL(import.meta.url).origin;
 provideScripts(laterScripts);
+await receiveLoginLink(loginStoreOf(gateway).client);
 await finishReturnedLogin(loginStoreOf(gateway));
-defineSaleElement(gateway, { shopLoginOf, Below: EmbeddedAccount });
+defineSaleElement(gateway, { loginOf: embeddedLoginOf, Below: EmbeddedAccount });

@@ -33,7 +33,7 @@ export interface components {
             inclTax?: boolean;
             /** @description Whether no units are currently available. In a raffle, winners hold all of them. */
             soldOut?: boolean;
-            /** @description Whether unpaid orders hold units that may become available again. */
+            /** @description Whether unpaid orders can expire in time for their units to be sold again. */
             mayReturn?: boolean;
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
             mode: components["schemas"]["SaleMode"];
@@ -190,6 +190,7 @@ export interface components {
                 remaining: number;
                 /** @description Units held by unpaid orders, which may become available again. */
                 unpaid: number;
+                dueAfterClose?: components["schemas"]["DueAfterClose"];
                 nextUnitsAt?: components["schemas"]["NextUnitsAt"];
                 pulled?: components["schemas"]["Pulled"];
             }[];
@@ -224,9 +225,12 @@ export interface components {
             soldOut: boolean;
             /** @description Units held by unpaid orders, which may become available again. */
             unpaid?: number;
+            dueAfterClose?: components["schemas"]["DueAfterClose"];
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
             pulled?: components["schemas"]["Pulled"];
         };
+        /** @description Present if none of the `unpaid` units can expire before the sale and its waitlist end. Only a cancellation can bring them back, so don't tell buyers to wait for them. */
+        DueAfterClose: boolean;
         Price: {
             /** @description As in the request. */
             skuId: string;
@@ -324,6 +328,13 @@ export interface components {
             saleId?: components["schemas"]["Id"];
             /** @description What the guest has chosen in that sale. The link selects these items in any browser, but never orders them. */
             items?: components["schemas"]["ReservationItemInput"][];
+            /**
+             * @description Your page with this sale, which the link then opens instead of the storefront. It needs a `saleId`, an origin in
+             *     `CORS_ORIGINS`, and a path of only letters, digits, `_`, `-`, `~` and single slashes, optionally ending in `.html`, `.php` or
+             *     `.aspx`. Otherwise, and after three unused codes in a day, the link opens the storefront. Query parameters are kept
+             *     if their name and value are at most 40 letters, digits, `_` or `-`.
+             */
+            returnUrl?: string;
             /** @description The solution to the `puzzle` in a 403 response, in the format described under `createChallenge`. */
             solution?: string;
         };
@@ -4733,7 +4744,7 @@ export interface components {
             itemId: components["schemas"]["Id"];
             /** @description The units left, which are fewer than requested. */
             remaining: number;
-            /** @description Whether there may be units later, because unpaid orders hold some, or the sale will release more. */
+            /** @description Whether there may be units later, because unpaid orders can expire before the sale ends, or the sale will release more. */
             mayReturn: boolean;
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
         };

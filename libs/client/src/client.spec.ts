@@ -54,7 +54,12 @@ describe('a request', () => {
     const broken = scriptedClient(() => {
       throw new TypeError('fetch failed');
     });
-    expect(await broken.client.request('/v1/x')).toMatchObject({ ok: false, code: 'NO_ANSWER', status: 0 });
+    expect(await broken.client.request('/v1/x')).toMatchObject({
+      ok: false,
+      code: 'NO_ANSWER',
+      status: 0,
+      silence: 'unreachable',
+    });
     const login = scriptedClient(() => ({}), { token: () => Promise.reject(new Error('the login is down')) });
     expect(await login.client.request('/v1/x')).toMatchObject({ code: 'NO_ANSWER' });
     expect(await login.client.account()).toBeNull();
@@ -64,7 +69,7 @@ describe('a request', () => {
       fetch: (_url, init) =>
         new Promise((_resolve, reject) => init.signal?.addEventListener('abort', () => reject(new Error('aborted')))),
     });
-    expect(await silent.request('/v1/x')).toMatchObject({ code: 'NO_ANSWER' });
+    expect(await silent.request('/v1/x')).toMatchObject({ code: 'NO_ANSWER', silence: 'slow' });
   });
 
   it('refuses a gateway address that is no URL', () => {

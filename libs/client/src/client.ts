@@ -1,4 +1,4 @@
-import { answerOf, noAnswer } from './http/response.js';
+import { answerOf, noAnswer, Timeout } from './http/response.js';
 import { createClock, type ServerClock } from './clock.js';
 import { requireHostApi } from './browser/host-api.js';
 import { isBrowser } from './browser/is-browser.js';
@@ -154,7 +154,9 @@ function withTimeout<T>(
   signal?.addEventListener('abort', stop);
   return new Promise<T>((resolve, reject) => {
     // React Native's signals have neither `reason` nor `throwIfAborted`.
-    late.signal.addEventListener('abort', () => reject(new Error('timed out or aborted')));
+    late.signal.addEventListener('abort', () =>
+      reject(signal?.aborted ? new Error('aborted') : new Timeout('timed out')),
+    );
     if (signal?.aborted) stop();
     work(late.signal).then(resolve, reject);
   }).finally(() => {

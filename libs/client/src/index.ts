@@ -72,6 +72,7 @@ export type * from './raffle/verdict.js';
 export { getReceipt } from './receipt.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { getReminder, getReminderOffer, removeReminder, setReminder } from './reminders.js';
+export type { Silence } from './http/refusal.js';
 export { answerOf, noAnswer } from './http/response.js';
 export type { ProblemCode, Refusal, RefusalCode, Result } from './http/refusal.js';
 export { reserve } from './reserve/reserve.js';
@@ -81,7 +82,7 @@ export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all
 export { getChannel, getPrices, type ChannelOptions } from './channel.js';
 export { enterCode, getSale, listSales, lookAgainMsOf } from './sales.js';
 export { openSale, type SaleSession } from './session/sale-session.js';
-export { isRaffle, nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
+export { isRaffle, nextUnitsAt, returningUnits, type SalePhase, type SaleView } from './session/sale-view.js';
 export { nextStockLookMs, type StockPace } from './session/stock-pace.js';
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export {

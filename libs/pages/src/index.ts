@@ -1,5 +1,5 @@
 export { isOpenedByLoginLink } from './login/link-login.js';
-export { showLoginLink } from './login/mail-login-link.js';
+export { LoginLinkSheet, showLoginLink } from './login/mail-login-link.js';
 export { LoginForm } from './login/login-form.js';
 export { LoginSheet } from './login/login-sheet.js';
 export { LoginStore } from './login/login-store.js';

@@ -14,6 +14,28 @@ export const loginsMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'login-link-to-any-origin',
+    guard: "a login link opens a shop's page only on an origin in CORS_ORIGINS",
+    file: 'apps/gateway/src/admission/mail-login/return-page.ts',
+    find: '!origins.includes(url.origin)',
+    replace: 'origins.length === 0',
+    test: {
+      path: 'apps/gateway/src/admission/mail-login/return-page.spec.ts',
+      name: 'never leads to an origin that is not listed',
+    },
+  },
+  {
+    name: 'login-link-through-a-redirect',
+    guard: "a login link cannot take its secret through a redirect on the shop's host",
+    file: 'apps/gateway/src/admission/mail-login/return-page.ts',
+    find: 'plainWord.test(one)',
+    replace: 'one.length >= 0',
+    test: {
+      path: 'apps/gateway/src/admission/mail-login/return-page.spec.ts',
+      name: 'names no target for a redirect',
+    },
+  },
+  {
     name: 'staff-login-by-buyers-link',
     guard: "the gateway takes no buyer's link for a staff login",
     file: 'apps/gateway/src/admission/mail-login/staff-login.controller.ts',

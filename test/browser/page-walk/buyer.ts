@@ -27,7 +27,8 @@ export const words = {
   promise: /^You're in the queue/m,
   reserved: /^(Reserved for you|You got it!)/m,
   paid: /^Order confirmed/m,
-  failure: /No connection|You're offline|temporarily unavailable|couldn't log you in|couldn't save/,
+  failure:
+    /No connection|You're offline|shop is busy|very busy|n't reach the|temporarily unavailable|couldn't log you in|couldn't save/,
 };
 
 const address = { Country: 'DE', 'Full name': 'Ann Lund', Street: 'Weg 1', 'Postal code': '10115', City: 'Berlin' };

@@ -18,6 +18,12 @@ const [english] = looks;
 const before = { state: 'ARMED', opensIn: 5 } as const;
 const shoes = (...args: Parameters<typeof scene>): Scene => firstCome(realShop(scene(...args)));
 
+/** The unpaid orders of this sale expire only after it has closed. */
+function dueAfterClose(made: Scene): Scene {
+  for (const item of made.stock.items) item.dueAfterClose = true;
+  return made;
+}
+
 /** A gateway that answers some requests with a 503. */
 function failing(gateway: FakeGateway, code: string, fails: (request: Request) => boolean): FakeGateway {
   const json = { type: `urn:floodgate:problem:${code}`, code, retryAfterMs: 500 };
@@ -56,6 +62,28 @@ describe('the page of a first-come sale', () => {
     const page = await open(made(), look);
     await shows(page, text);
     expect(await faultsOf(page, name)).toEqual([]);
+  });
+
+  it('promises no unpaid units that can only expire after the close', async () => {
+    const page = await open(dueAfterClose(shoes({ isEmpty: true, unpaid: 2 })));
+    await shows(page, 'only be back after a cancellation or a restock');
+    expect(await page.locator('.sale').innerText()).not.toMatch(/come back|back on sale|for now/);
+    expect(await faultsOf(page, 'due-after-close')).toEqual([]);
+  });
+
+  it('says that the shop is busy, not that the buyer is offline, when a request times out', async () => {
+    const gateway = fake(shoes());
+    let isSlow = false;
+    const answer: FakeGateway['answer'] = async (route) =>
+      isSlow && route.request().url().endsWith('/stock') ? undefined : gateway.answer(route);
+    const page = await tabs.open({ ...gateway, answer }, '/#/sale/S1', english);
+    await pick(page, '42');
+    isSlow = true;
+    // The client waits ten seconds for a response.
+    await page.evaluate('{ const set = setTimeout; setTimeout = (run, ms) => set(run, ms === 10000 ? 300 : ms) }');
+    await wake(page);
+    await shows(page, 'The shop is busy');
+    expect(await faultsOf(page, 'busy')).toEqual([]);
   });
 
   it('offers other sizes instead of a waitlist', async () => {

@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { loginLinkHash } from '@floodgate/client';
+import { loginLinkHash, type ReservationItem } from '@floodgate/client';
 import type { Page } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { buttonOf, shows } from '../../support/browser/storefront.js';
 import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { dropScenes } from './drop-scenes.js';
-import { fake } from './fake.js';
+import { fake, shopUrl } from './fake.js';
+import { realShop } from './real-shop.js';
 import { scene, scenes, type Scene } from './scenes.js';
 
 const email = 'ann@shop.example';
@@ -21,9 +22,12 @@ const salePage = (): string =>
     .replaceAll('="./', '="/')
     .replace('<title>', '<meta name="floodgate-home" content="/"><title>');
 
+const shopPage = `<!doctype html><html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
+  <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><main><floodgate-sale sale="S1"></floodgate-sale></main>`;
+
 /** A gateway whose code is `123 456`, and that sends two codes. @param requests gets the bodies of the requests for codes, and of links */
 function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): FakeGateway {
-  const gateway = fake({ ...made, account: null });
+  const gateway = fake({ ...made, account: null }, shopPage);
   const token = `e30.${Buffer.from(JSON.stringify({ sub: email })).toString('base64url')}.x`;
   const responses: Record<string, (body: Record<string, string>) => object> = {
     '/v1/login': () => ({ kind, mail: true }),
@@ -47,7 +51,10 @@ function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): Fak
       if (pathname === '/sale/S1') return route.fulfill({ contentType: 'text/html', body: salePage() });
       const json = responses[pathname]?.(route.request().postDataJSON());
       if (!json) return gateway.answer(route);
-      return route.fulfill('code' in json ? { status: 400, json: { ...json, type: 'urn' } } : { json });
+      const headers = { 'access-control-allow-origin': '*' };
+      return route.fulfill(
+        'code' in json ? { status: 400, headers, json: { ...json, type: 'urn' } } : { headers, json },
+      );
     },
   };
 }
@@ -169,6 +176,36 @@ describe('the login by mail', () => {
     const other = await tabs.open(withMailLogin(made), `/sale/S1${loginLinkHash({ email, secret }, items)}`, looks[0]);
     await buttonOf(other, 'Log in').click();
     await buttonOf(other, 'Join the queue: Trail Runner (42)').click({ trial: true });
+  });
+
+  it("continues on the shop's own page, with the size and the quantity that the guest had chosen", async () => {
+    const requests: object[] = [];
+    const made = realShop(scene());
+    made.sale.limits = { perAccount: 4 };
+    for (const item of made.sale.items) Object.assign(item, { perAccount: null, productLimit: undefined });
+    const page = await tabs.open(withMailLogin(made, 'none', requests), '/blank', looks[0]);
+    await page.goto(`${shopUrl}/drop?p=7`);
+    await page.getByRole('radio', { name: '42', exact: true }).check();
+    await page.getByRole('combobox').selectOption('2');
+    await page.locator('.main').click();
+    await type(page, email);
+    await page.locator('#login-code').waitFor();
+    const items = [{ itemId: expect.stringMatching(/42$/), quantity: 2 }];
+    expect(requests).toMatchObject([{ saleId: 'S1', items, returnUrl: `${shopUrl}/drop?p=7` }]);
+
+    // An email app's browser knows nothing of the first visit.
+    await page.evaluate('localStorage.clear(), sessionStorage.clear()');
+    const hash = loginLinkHash({ email, secret }, (requests.pop() as { items: ReservationItem[] }).items);
+    await page.goto(`${gatewayUrl}/blank`);
+    await page.goto(`${shopUrl}/drop?p=7${hash}&sale=S1`);
+    await shows(page, `Log in as ${email}?`);
+    expect([requests, page.url()]).toEqual([[], `${shopUrl}/drop?p=7`]);
+    expect(await layoutErrors(page, 'mail-login-link-embedded')).toEqual([]);
+    await page.getByRole('dialog').getByRole('button', { name: 'Log in' }).click();
+    await page.getByTitle(email).waitFor();
+    expect(await page.getByRole('radio', { name: '42', exact: true }).isChecked()).toBe(true);
+    expect([await page.getByRole('combobox').inputValue(), made.reservations]).toEqual(['2', []]);
+    expect(await layoutErrors(page, 'mail-login-continued')).toEqual([]);
   });
 
   it('has a link that only a press uses, and that leads to the sale', async () => {

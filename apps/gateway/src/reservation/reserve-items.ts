@@ -26,6 +26,7 @@ import { addressHash, ClientAddresses } from '../limits/client-address.js';
 import { Gates, type GateInput, type GateVerdict } from '../admission/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
 import { itemPulled, nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
+import { reportedMayReturn } from '../sale-cache/returning-units.js';
 import { QueueSnapshots, servedUpToRank } from '../sale-cache/queue-snapshots.js';
 import { Sales } from '../sale-cache/sales.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
@@ -192,7 +193,11 @@ export class ReserveItems {
       this.sales.saleCache.noteAdmitted(document.saleId, hash32(attempt.accountId));
     if (result.word === 'reserved' || result.word === 'replayed') return accept({ attempt, result });
     if (result.word === 'waits') return behindQueue(this.queues.of(document.saleId));
-    return refusalOf(document, attempt, result, this.sales.clock.nowOrLocalMs());
+    const nowMs = this.sales.clock.nowOrLocalMs();
+    if (result.word !== 'sold-out' || !result.mayReturn) return refusalOf(document, attempt, result, nowMs);
+    const lanes = this.sales.saleCache.trustedLanes(document) ?? [];
+    const mayReturn = reportedMayReturn(document, lanes, result.itemId ?? '', nowMs);
+    return refusalOf(document, attempt, { ...result, mayReturn }, nowMs);
   }
 
   private accepted({ attempt, result: { word, number = 0, reservedAtMs = 0 } }: Reserved): OperationResult {

@@ -4,6 +4,8 @@ export interface ItemStock {
   available: number;
   /** Units held by unpaid orders. They may become available again. */
   unsettled: number;
+  /** None of these orders is older than this. 0 if this gateway has never seen the item without one. */
+  unsettledSinceMs: number;
   /** Redis's time when the stock was read. */
   atMs: number;
 }
@@ -19,6 +21,8 @@ export class LaneSnapshot {
   /** Number of items with units left. A sale is sold out if this is 0 in all its lanes. */
   itemsLeft = 0;
   unsettledUnits = 0;
+  /** As for an item, but for the whole lane. */
+  unsettledSinceMs = 0;
   /** The number of reservations so far. */
   reserved = 0;
   /** Since when the oldest reservation waits for Postgres, by Redis's clock. Null: none waits. */
@@ -52,6 +56,7 @@ export class LaneSnapshot {
     this.items.clear();
     this.itemsLeft = 0;
     this.unsettledUnits = 0;
+    this.unsettledSinceMs = 0;
     this.admissions = 0;
   }
 
@@ -70,13 +75,16 @@ export class LaneSnapshot {
       this.reserved = message.reserved ?? this.reserved;
       this.undecidedSinceMs = message.undecidedSinceMs ?? null;
     }
+    const wasSettled = this.items.size > 0 && this.unsettledUnits === 0;
     for (const [itemId, available, unsettled] of message.items)
-      this.applyItem(itemId, { available, unsettled, atMs: message.atMs });
+      this.applyItem(itemId, { available, unsettled, unsettledSinceMs: message.atMs, atMs: message.atMs });
+    if (wasSettled) this.unsettledSinceMs = message.atMs;
   }
 
   private applyItem(itemId: string, stock: ItemStock): void {
     const before = this.items.get(itemId);
     if (before && before.atMs > stock.atMs) return;
+    if (before?.unsettled !== 0) stock.unsettledSinceMs = before?.unsettledSinceMs ?? 0;
     this.items.set(itemId, stock);
     this.itemsLeft += Number(stock.available > 0) - Number((before?.available ?? 0) > 0);
     this.unsettledUnits += stock.unsettled - (before?.unsettled ?? 0);

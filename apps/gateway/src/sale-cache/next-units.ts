@@ -33,7 +33,7 @@ export function nextUnits(document: SaleDocument, nowMs: number): string | undef
 interface SoldOut {
   itemId: string;
   remaining: number;
-  /** Whether unpaid orders hold units. */
+  /** Whether unpaid orders can expire in time for their units to be sold again. */
   mayReturn: boolean;
   nextUnitsAt: string | undefined;
 }

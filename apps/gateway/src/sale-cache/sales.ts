@@ -16,6 +16,7 @@ import type { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
 import { SaleCatalogue } from './sale-catalogue.js';
 import { itemPulled, nextUnits, nextUnitsOf, soldOut } from './next-units.js';
+import { mayReturn } from './returning-units.js';
 import { ended, refusalIfClosed, refusalOutsideWindow } from './sale-window.js';
 
 /**
@@ -57,11 +58,15 @@ export class Sales {
       return null;
     const empty = items.find(({ itemId }) => lanes.every((lane) => (lane.items.get(itemId)?.available ?? 1) <= 0));
     if (!empty || this.saleCache.isAdmitted(document.saleId, hash32(accountId))) return null;
-    const mayReturn = lanes.some((lane) => (lane.items.get(empty.itemId)?.unsettled ?? 0) > 0);
     const item = document.items.find(({ itemId }) => itemId === empty.itemId);
     if (item?.pulled) return itemPulled(item.itemId);
     const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
-    return soldOut('item-sold-out', { itemId: empty.itemId, remaining: 0, mayReturn, nextUnitsAt });
+    return soldOut('item-sold-out', {
+      itemId: empty.itemId,
+      remaining: 0,
+      mayReturn: mayReturn(document, lanes, empty.itemId),
+      nextUnitsAt,
+    });
   }
 
   /** A race takes queue entries until it ends: before the opening, and while it is paused or sold out. */
@@ -154,7 +159,7 @@ function allSoldOut(document: SaleDocument, lanes: readonly LaneSnapshot[], nowM
   return soldOut('sale-sold-out', {
     itemId,
     remaining: 0,
-    mayReturn: lanes.some((lane) => lane.unsettledUnits > 0),
+    mayReturn: mayReturn(document, lanes),
     nextUnitsAt: nextUnits(document, nowMs),
   });
 }

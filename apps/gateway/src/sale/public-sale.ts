@@ -9,6 +9,7 @@ import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime } from '@floodgate/platform';
 import { nextUnits, nextUnitsOf } from '../sale-cache/next-units.js';
 import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
+import { mayReturn } from '../sale-cache/returning-units.js';
 import { publicState } from '../sale-cache/sale-window.js';
 
 /** A sale as the public list shows it, with all that a page needs to present it. */
@@ -100,7 +101,7 @@ function stockSummary(document: SaleDocument, lanes: readonly LaneSnapshot[], ov
   if (!isKnown) return { soldOut: over, mayReturn: false };
   return {
     soldOut: lanes.every(({ itemsLeft }) => itemsLeft === 0),
-    mayReturn: !over && lanes.some(({ unsettledUnits }) => unsettledUnits > 0),
+    mayReturn: !over && mayReturn(document, lanes),
   };
 }
 
@@ -162,7 +163,7 @@ export function stockOf(
   item: Item,
   lanes: readonly LaneSnapshot[],
   running: { document: SaleDocument; nowMs: number } | null,
-): { remaining: number; unpaid: number; nextUnitsAt: string | undefined; pulled?: true } {
+): { remaining: number; unpaid: number; dueAfterClose?: true; nextUnitsAt: string | undefined; pulled?: true } {
   if (item.pulled) return { remaining: 0, unpaid: 0, nextUnitsAt: undefined, pulled: true };
   const nextUnitsAt = running ? nextUnitsOf(item, running.document, running.nowMs) : undefined;
   if (lanes.length === 0) return { remaining: running ? unitsAtOpening(item) : 0, unpaid: 0, nextUnitsAt };
@@ -173,7 +174,13 @@ export function stockOf(
     remaining += stock?.available ?? 0;
     unpaid += stock?.unsettled ?? 0;
   }
-  return { remaining: Math.max(0, remaining), unpaid: Math.max(0, unpaid), nextUnitsAt };
+  const isLate = running && unpaid > 0 && !mayReturn(running.document, lanes, item.itemId);
+  return {
+    remaining: Math.max(0, remaining),
+    unpaid: Math.max(0, unpaid),
+    ...(isLate && { dueAfterClose: true }),
+    nextUnitsAt,
+  };
 }
 
 function describedItem(item: Item, currency: string) {

@@ -1,4 +1,4 @@
-import { refusalText, type Refusal } from '@floodgate/client';
+import { refusalText, type Refusal, type Silence } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useIsScriptMissing } from '../scripts/later-script.js';
@@ -26,14 +26,20 @@ export function OutdatedBanner({ refusal }: { refusal: Refusal | null }): JSX.El
         </button>
       </p>
     );
-  if (!isCut && !refusal) return null;
-  return (
+  const silence = isCut ? 'offline' : silenceOf(refusal);
+  const text = silence ? t.silences[silence] : refusal && `${t.outdated} ${refusalText(refusal, language)}`;
+  return text ? (
     <p class="outdated" role="alert">
-      {isCut || !refusal || refusal.code === 'NO_ANSWER'
-        ? t.offline
-        : `${t.outdated} ${refusalText(refusal, language)}`}
+      {text}
     </p>
-  );
+  ) : null;
+}
+
+/** Null if the gateway has answered. The device may have reconnected since the request. */
+function silenceOf(refusal: Refusal | null): Silence | null {
+  if (refusal?.code !== 'NO_ANSWER') return null;
+  if (!navigator.onLine) return 'offline';
+  return refusal.silence === 'slow' ? 'slow' : 'unreachable';
 }
 
 /** Stands in the place of a page whose script or data has not arrived yet. */

@@ -2,7 +2,7 @@ import { buyerLanguage } from '@floodgate/client';
 import { LanguageContext, SaleContext } from '@floodgate/pages';
 import { render, type ComponentType } from 'preact';
 import { loginStoreOf, type Logins } from '../login/logins.js';
-import type { shopLoginOf, TokenSource } from '../login/shop-login.js';
+import type { TokenSource } from '../login/shop-login.js';
 import { showShopLook } from '../look/shop-look.js';
 import { styles } from '../look/styles.js';
 import { ShownProductContext } from './product/shown-product.js';
@@ -15,7 +15,7 @@ const tooOld =
 
 /** What only a shop's own page needs. */
 interface Embedding {
-  shopLoginOf: typeof shopLoginOf;
+  loginOf: (element: HTMLElement, gateway: string, token: TokenSource | null) => Logins;
   /** What the storefront has in its header. */
   Below: ComponentType<{ logins: Logins; saleId: string }>;
 }
@@ -102,7 +102,7 @@ class FloodgateSale extends HTMLElement {
 
   private chooseLogin(): Logins {
     const gateway = this.getAttribute('gateway') ?? FloodgateSale.gateway;
-    return FloodgateSale.embedding?.shopLoginOf(this, gateway, this.source) ?? loginStoreOf(gateway);
+    return FloodgateSale.embedding?.loginOf(this, gateway, this.source) ?? loginStoreOf(gateway);
   }
 
   private readonly open = (product: string | null): void => {

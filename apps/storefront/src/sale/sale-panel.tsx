@@ -32,7 +32,7 @@ export function SalePanel(props: Props): JSX.Element {
       {awayFrom ? (
         second && <second.StateNotice state={state} saleUrl={awayFrom} />
       ) : (
-        <ChoiceContext.Provider value={state.request ?? state.items}>
+        <ChoiceContext.Provider value={state.itemsAfterLogin ?? state.request ?? state.items}>
           <ShownSale {...props} purchase={purchase} />
         </ChoiceContext.Provider>
       )}

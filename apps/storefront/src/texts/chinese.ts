@@ -18,7 +18,11 @@ export const chinese: TextTable = {
   privacy: '隐私政策',
   shopTerms: '服务条款',
 
-  offline: '网络已断开，恢复后将自动刷新。',
+  silences: {
+    offline: '网络已断开，恢复后将自动刷新。',
+    slow: '当前访问人数较多，页面将自动刷新。',
+    unreachable: '暂时无法连接到商家，正在重试。',
+  },
 
   inclTax: '含税',
   plusShipping: '运费另计',

@@ -25,7 +25,11 @@ export const english = {
   privacy: 'Privacy',
   shopTerms: 'Terms',
 
-  offline: "You're offline. This page will update when you reconnect.",
+  silences: {
+    offline: "You're offline. This page will update when you reconnect.",
+    slow: 'The shop is busy. This page will update automatically.',
+    unreachable: "We can't reach the shop right now. This page will keep trying.",
+  },
 
   inclTax: 'incl. VAT',
   plusShipping: 'plus shipping',

@@ -1,7 +1,7 @@
 import type { Refusal } from '../http/refusal.js';
 import { isPending } from '../queue/queue-entry.js';
 import { totalOf } from '../reserve/total.js';
-import { hasWaitlist, isRaffle, nextUnitsAt, type SaleView } from '../session/sale-view.js';
+import { hasWaitlist, isRaffle, nextUnitsAt, returningUnits, type SaleView } from '../session/sale-view.js';
 import type { Money, MyReservation, QueueEntry, ReservationItem, Sale, SaleItem } from '../types.js';
 import type { Place } from '../queue/place.js';
 import { allowanceOf } from './allowance.js';
@@ -223,6 +223,6 @@ const mayBuyMore = (known: Known): boolean =>
   !known.isBarred && known.sale.items.some((item) => allowanceOf(known, item) > 0);
 
 const mayReturn = ({ sale, place }: Known): boolean =>
-  !!place || nextUnitsAt(sale) !== null || sale.items.some(({ unpaid }) => unpaid);
+  !!place || nextUnitsAt(sale) !== null || sale.items.some(returningUnits);
 
 const isNews = ({ updatedAt }: MyReservation, { nowMs }: Known): boolean => nowMs - Date.parse(updatedAt) < newsMs;

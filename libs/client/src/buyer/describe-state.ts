@@ -1,4 +1,4 @@
-import { hasWaitlist, nextUnitsAt } from '../session/sale-view.js';
+import { hasWaitlist, nextUnitsAt, returningUnits } from '../session/sale-view.js';
 import { withBuiltIn } from '../texts/built-in.js';
 import type { BuyerLanguage } from '../texts/buyer-language.js';
 import { formatTime } from '../texts/format.js';
@@ -43,7 +43,8 @@ function detailOf(state: BuyerState<string>, language: BuyerLanguage): string | 
     case 'size-gone':
       return moreAt(state.item.nextUnitsAt);
     case 'sold-out':
-      return moreAt(nextUnitsAt(sale)) ?? t.returns[hasWaitlist(sale) || place || sale.queue ? 'line' : 'page'];
+      if (nextUnitsAt(sale) || !sale.items.some(returningUnits)) return moreAt(nextUnitsAt(sale));
+      return t.returns[hasWaitlist(sale) || place || sale.queue ? 'line' : 'page'];
     case 'withdrawn':
       return t.refunds;
     default:

@@ -1,4 +1,5 @@
 import type { Place } from '../queue/place.js';
+import { returningUnits } from '../session/sale-view.js';
 import type { QueueEntry, Sale, SaleItem } from '../types.js';
 
 /** Where a queue entry stands after some of its items have sold out. */
@@ -10,7 +11,7 @@ export interface Prospects {
 }
 
 type Cart = Pick<QueueEntry, 'items' | 'allowPartial' | 'essentialItemIds' | 'extraItemIds'>;
-type Stock = Pick<SaleItem, 'id' | 'remaining' | 'unpaid' | 'nextUnitsAt'>;
+type Stock = Pick<SaleItem, 'id' | 'remaining' | 'unpaid' | 'dueAfterClose' | 'nextUnitsAt'>;
 
 /** Applies the rule of the waitlist's email to the stock that a page has, so that both give the same chances. */
 export function prospectsOf(
@@ -19,10 +20,12 @@ export function prospectsOf(
   sale: Pick<Sale, 'payment'> & { items: readonly Stock[] },
 ): Prospects {
   const wanted = entry.items.map(({ itemId, quantity }) => {
-    const { remaining = 0, unpaid = 0, nextUnitsAt } = sale.items.find(({ id }) => id === itemId) ?? {};
+    const stock = sale.items.find(({ id }) => id === itemId);
+    const { remaining = 0, nextUnitsAt } = stock ?? {};
     const ahead = place.items?.find((one) => one.itemId === itemId)?.ahead ?? 0;
     // Orders that are paid at pickup don't expire while the queue is served.
-    return { itemId, quantity, remaining, unpaid: sale.payment === 'at-pickup' ? 0 : unpaid, nextUnitsAt, ahead };
+    const unpaid = stock && sale.payment !== 'at-pickup' ? returningUnits(stock) : 0;
+    return { itemId, quantity, remaining, unpaid, nextUnitsAt, ahead };
   });
   type Count = (item: (typeof wanted)[number]) => number;
   const fills = (count: Count): boolean =>

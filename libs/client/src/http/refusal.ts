@@ -9,6 +9,12 @@ export type ProblemCode = Schemas['Code'];
  */
 export type RefusalCode = ProblemCode | 'NO_ANSWER' | 'UNEXPECTED_ANSWER';
 
+/**
+ * Why there was no response. `offline`: the device says so. `slow`: the request timed out. `unreachable`: the connection failed, and it
+ * is unknown at which end.
+ */
+export type Silence = 'offline' | 'slow' | 'unreachable';
+
 /** Additional members, by the code of the refusals that have them. */
 interface Members {
   INVALID_REQUEST: Pick<Schemas['InvalidRequestProblem'], 'errors'>;
@@ -29,8 +35,11 @@ interface Members {
   OUTCOME_UNKNOWN: Pick<Schemas['OutcomeUnknownProblem'], 'reservationId'>;
   /** From `reserve`: the order that an earlier, different request got instead. */
   IDEMPOTENCY_KEY_REUSED: { reservationId?: string };
-  /** The page's origin, if the browser hides the gateway's responses from it (CORS). */
-  NO_ANSWER: { blockedOrigin?: string };
+  NO_ANSWER: {
+    /** The page's origin, if the browser hides the gateway's responses from it (CORS). */
+    blockedOrigin?: string;
+    silence?: Silence;
+  };
 }
 
 /** A refusal. Its `code` decides which additional members it has. */

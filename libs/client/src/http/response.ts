@@ -20,9 +20,15 @@ export function answerOf<T>(response: Response, text: string): Result<T> {
   };
 }
 
+/** Ends a request that has taken too long. */
+export class Timeout extends Error {}
+
 export function noAnswer(error: unknown): Refusal {
   const detail = `There was no answer: ${error instanceof Error ? error.message : String(error)}`;
-  return { ok: false, code: 'NO_ANSWER', detail, status: 0 };
+  // Outside browsers, `onLine` is undefined.
+  const isOffline = typeof navigator !== 'undefined' && Object.is(navigator.onLine, false);
+  const silence = isOffline ? 'offline' : error instanceof Timeout ? 'slow' : 'unreachable';
+  return { ok: false, code: 'NO_ANSWER', detail, status: 0, silence };
 }
 
 function parsed(text: string): Record<string, unknown> | null {

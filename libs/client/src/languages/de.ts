@@ -77,10 +77,16 @@ export const client = {
     UNAVAILABLE: 'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.',
     OUTCOME_UNKNOWN:
       'Wir wissen noch nicht, ob es geklappt hat. Bitte versuchen Sie es erneut. Es wird nichts doppelt bestellt.',
-    NO_ANSWER: ({ blockedOrigin }) =>
+    NO_ANSWER: ({ blockedOrigin, silence = 'unreachable' }) =>
       blockedOrigin
         ? 'Die Aktion kann auf dieser Seite nicht angezeigt werden. Bitte wenden Sie sich an den Shop.'
-        : 'Keine Verbindung. Bitte prüfen Sie Ihr Netz und versuchen Sie es erneut. Es wird nichts doppelt bestellt.',
+        : `${
+            {
+              offline: 'Keine Verbindung. Bitte prüfen Sie Ihr Netz.',
+              slow: 'Der Shop ist gerade stark ausgelastet.',
+              unreachable: 'Der Shop ist nicht erreichbar. Bitte prüfen Sie Ihr Netz.',
+            }[silence]
+          } Versuchen Sie es erneut. Es wird nichts doppelt bestellt.`,
     UNEXPECTED_ANSWER:
       'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es erneut. Es wird nichts doppelt bestellt.',
   },
@@ -93,6 +99,7 @@ export const client = {
     ended: 'Die Aktion ist beendet.',
   },
   moreAt,
+  gone: 'Ausverkauft.',
   repeated,
   places: {
     draw: ({ joined }) => `Die Plätze werden ausgelost.${joined > 1 ? ` Bisher sind ${people(joined)} dabei.` : ''}`,
@@ -103,7 +110,9 @@ export const client = {
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
         ? `${moreAt(formatTime(nextUnitsAt, 'de'))} Dann geht es automatisch weiter. ${peopleAhead(ahead)}.`
-        : `Alles ist vergeben, aber ${notPaid(unitsUnpaid)}. Wird etwas frei, geht es an die Warteliste. ${peopleAhead(ahead)}.`,
+        : unitsUnpaid === 0
+          ? `Alles ist vergeben. Sie stehen auf der Warteliste. ${peopleAhead(ahead)}.`
+          : `Alles ist vergeben, aber ${notPaid(unitsUnpaid)}. Wird etwas frei, geht es an die Warteliste. ${peopleAhead(ahead)}.`,
   },
   odds: {
     likely: 'Ihre Chancen stehen gut.',
@@ -322,7 +331,11 @@ export const storefront = {
   privacy: 'Datenschutz',
   shopTerms: 'AGB',
 
-  offline: 'Sie sind offline. Sobald die Verbindung wieder steht, geht es automatisch weiter.',
+  silences: {
+    offline: 'Sie sind offline. Sobald die Verbindung wieder steht, geht es automatisch weiter.',
+    slow: 'Der Shop ist gerade stark ausgelastet. Es geht automatisch weiter.',
+    unreachable: 'Der Shop ist gerade nicht erreichbar. Wir versuchen es weiter.',
+  },
 
   inclTax: 'inkl. MwSt.',
   plusShipping: 'zzgl. Versand',
@@ -660,7 +673,11 @@ export const mailLogin = {
     `Zu viele Versuche. Versuchen Sie es in ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'} erneut.`,
   noPuzzle:
     'Ihr Browser hat die Sicherheitsprüfung nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
-  offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
+  silences: {
+    offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
+    slow: 'Gerade ist sehr viel los. Versuchen Sie es gleich noch einmal.',
+    unreachable: 'Der Server ist nicht erreichbar. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
+  },
   unavailable: 'Die Anmeldung ist gerade nicht möglich. Versuchen Sie es gleich noch einmal.',
   mailIsDown: 'Wir können gerade keine E-Mails senden. Versuchen Sie es in ein paar Minuten noch einmal.',
   useLink:

@@ -71,6 +71,7 @@ export function purchaseView(view: SaleView, facts: Partial<PurchaseFacts>): Pur
     attempt,
     account,
     afterLogin: intent?.isPrompted ? (intent.orderId ? 'pay' : 'reserve') : null,
+    ...(intent?.items && { itemsAfterLogin: intent.items }),
     unpaid,
   };
   const next = name === 'to-pay' && facts.hasOwnCheckout ? 'pay' : nextAction({ ...view, state });

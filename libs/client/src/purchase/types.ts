@@ -107,6 +107,8 @@ export type PurchaseState = BuyerState<PurchaseAction> & {
   account: string | null | undefined;
   /** What continues after the login that the session has asked for. */
   afterLogin: 'reserve' | 'pay' | null;
+  /** The items of a `buy` that is waiting for the login. Pass them to `requestLoginCode`, so that the email's link selects them. */
+  itemsAfterLogin?: Items;
   /** In a sale that limits unpaid orders, how close the buyer is to that limit. */
   unpaid: Pick<UnpaidReservations, 'open' | 'abandoned' | 'left'> | null;
 };

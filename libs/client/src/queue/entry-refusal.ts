@@ -1,4 +1,5 @@
 import type { Refusal } from '../http/refusal.js';
+import { returningUnits } from '../session/sale-view.js';
 import type { QueueEntry, Sale } from '../types.js';
 import type { MyEntry, QueuedRequest } from './my-entry.js';
 
@@ -71,8 +72,9 @@ function soldOutFor(entry: QueueEntry, sale: Sale): Refusal | null {
   const essential = short.find(({ id }) => essentialItemIds?.includes(id)) ?? (lacksMain ? shortMain[0] : undefined);
   if (sale.state !== 'OPEN' || short.length < (allowPartial && !skipReason && !essential ? items.length : 1))
     return null;
-  const { id: itemId, remaining, unpaid, nextUnitsAt: moreAt } = essential ?? short[0]!;
+  const item = essential ?? short[0]!;
+  const { id: itemId, remaining, unpaid, nextUnitsAt: moreAt } = item;
   if ((unpaid || moreAt) && sale.items.every(({ soldOut }) => soldOut)) return null;
-  const more = { mayReturn: !!unpaid, ...(moreAt && { nextUnitsAt: moreAt }) };
+  const more = { mayReturn: returningUnits(item) > 0, ...(moreAt && { nextUnitsAt: moreAt }) };
   return { ok: false, code: 'SOLD_OUT', detail: 'Too few units are left.', status: 0, itemId, remaining, ...more };
 }

@@ -1,5 +1,5 @@
 import { totalOf } from '../reserve/total.js';
-import { nextUnitsAt, type SalePhase } from '../session/sale-view.js';
+import { nextUnitsAt, returningUnits, type SalePhase } from '../session/sale-view.js';
 import type { QueueEntry, Sale, SaleItem } from '../types.js';
 import { oddsOf, type Place } from './place.js';
 
@@ -60,9 +60,9 @@ export function placeOfEntry(entry: QueueEntry, sale: Sale, phase: SalePhase, es
     ahead: ahead ?? Math.max(0, (rank ?? 0) - 1 - (progressFor(sale, itemId)?.servedUpToRank ?? 0)),
   }));
   const counts = items.map(({ ahead }) => ahead);
-  const units = (kind: 'remaining' | 'unpaid'): number =>
-    items.reduce((sum, { itemId }) => sum + (itemOf(sale, itemId)?.[kind] ?? 0), 0);
-  const unitsLeft = units('remaining');
+  const units = (count: (item: SaleItem) => number): number =>
+    items.flatMap(({ itemId }) => itemOf(sale, itemId) ?? []).reduce((sum, item) => sum + count(item), 0);
+  const unitsLeft = units(({ remaining }) => remaining);
   const ranked = phase === 'upcoming' ? 'drawn' : phase === 'paused' ? phase : unitsLeft > 0 ? 'waiting' : 'sold-out';
   const state = rank === null ? 'draw' : ranked;
   const odds = oddsOf(Math.min(...counts) / unitsLeft);
@@ -76,7 +76,7 @@ export function placeOfEntry(entry: QueueEntry, sale: Sale, phase: SalePhase, es
     isEstimate: !!estimate || lacksPosition(entry),
     joined: sale.queue?.waiting ?? 1,
     unitsLeft,
-    unitsUnpaid: units('unpaid'),
+    unitsUnpaid: units(returningUnits),
     nextUnitsAt: nextUnitsAt(sale),
     odds: areOddsTrue && unitsLeft > 0 && phase !== 'paused' && !lacksPosition(estimate ?? entry) ? odds : null,
   };

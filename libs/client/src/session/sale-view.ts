@@ -1,6 +1,6 @@
 import type { Refusal } from '../http/refusal.js';
 import type { Place } from '../queue/place.js';
-import type { MyReservation, QueueEntry, ReservationItem, Sale, Schemas } from '../types.js';
+import type { MyReservation, QueueEntry, ReservationItem, Sale, SaleItem, Schemas } from '../types.js';
 
 /** Everything that a sale's page shows. Each change makes a new object. */
 export interface SaleView {
@@ -76,6 +76,10 @@ export type SalePhase = 'loading' | 'upcoming' | 'open' | 'sold-out' | 'paused' 
 /** Whether returned units go to those who wait, even after the sale has closed. */
 export const hasWaitlist = ({ returns, winnersWindowSeconds, waitlistEndsAt }: Sale): boolean =>
   returns === 'list' || !!(winnersWindowSeconds || waitlistEndsAt);
+
+/** The unpaid units of an item that may come back while the sale or its waitlist still sells them. */
+export const returningUnits = ({ unpaid = 0, dueAfterClose }: Pick<SaleItem, 'unpaid' | 'dueAfterClose'>): number =>
+  dueAfterClose ? 0 : unpaid;
 
 /** When the sale releases more units, as an RFC 3339 time. Null if all have come. */
 export const nextUnitsAt = ({ items }: Pick<Sale, 'items'>): string | null =>

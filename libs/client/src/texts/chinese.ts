@@ -1,8 +1,14 @@
+import type { Silence } from '../http/refusal.js';
 import { formatCount, formatMoney, formatTime } from './format.js';
 import { secondsOf, type TextTable } from './text-table.js';
 
 const peopleAhead = (count: number): string => (count === 0 ? '下一位就是您' : `您前面还有 ${formatCount(count)} 人`);
 const reload = '页面已过期，请刷新后重试。';
+const silences: Record<Silence, string> = {
+  offline: '网络连接失败，请检查网络后重试',
+  slow: '当前访问人数较多，商家暂未响应，请重试',
+  unreachable: '暂时无法连接到商家，请检查网络后重试',
+};
 
 export const chinese: TextTable = {
   refusals: {
@@ -52,8 +58,8 @@ export const chinese: TextTable = {
     OVERLOADED: '抢购太火爆了，请稍后重试。',
     UNAVAILABLE: '活动暂时无法访问，请重试。',
     OUTCOME_UNKNOWN: '暂时无法确认抢购结果，请重试，不会重复下单。',
-    NO_ANSWER: ({ blockedOrigin }) =>
-      blockedOrigin ? '本页面无法显示该活动，请联系商家。' : '网络连接失败，请检查网络后重试，不会重复下单。',
+    NO_ANSWER: ({ blockedOrigin, silence = 'unreachable' }) =>
+      blockedOrigin ? '本页面无法显示该活动，请联系商家。' : `${silences[silence]}，不会重复下单。`,
     UNEXPECTED_ANSWER: '活动暂时无法访问，请重试，不会重复下单。',
   },
   phases: {
@@ -65,6 +71,7 @@ export const chinese: TextTable = {
     ended: '活动已结束。',
   },
   moreAt: (time) => `本轮已抢完，${time} 再次开抢。`,
+  gone: '已抢光。',
   repeated: '您已抢到该商品。如需加购，请先付款或修改数量。',
   places: {
     draw: ({ joined }) => `已参与摇号${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。排队顺序随机产生。`,
@@ -74,7 +81,9 @@ export const chinese: TextTable = {
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
         ? `本轮已抢完，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢，届时将自动按排队顺序分配。${peopleAhead(ahead)}。`
-        : `已抢光，但还有 ${formatCount(unitsUnpaid)} 件尚未付款。商品重新放出时，将按排队顺序分配。${peopleAhead(ahead)}。`,
+        : unitsUnpaid === 0
+          ? `已抢光，候补中。${peopleAhead(ahead)}。`
+          : `已抢光，但还有 ${formatCount(unitsUnpaid)} 件尚未付款。商品重新放出时，将按排队顺序分配。${peopleAhead(ahead)}。`,
   },
   odds: {
     likely: '抢到的机会较大。',

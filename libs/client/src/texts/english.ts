@@ -1,3 +1,4 @@
+import type { Silence } from '../http/refusal.js';
 import { formatCount, formatMoney, formatTime } from './format.js';
 import { secondsOf, type TextTable } from './text-table.js';
 
@@ -6,6 +7,11 @@ const peopleAhead = (count: number): string =>
   `${count === 0 ? 'Nobody is' : count === 1 ? '1 person is' : `${formatCount(count)} people are`} ahead of you`;
 const seconds = (count: number): string => `${count} ${count === 1 ? 'second' : 'seconds'}`;
 const reload = 'This page is out of date. Reload it and try again.';
+const silences: Record<Silence, string> = {
+  offline: 'No connection. Check your network and try again.',
+  slow: "The shop is busy and hasn't answered yet. Please try again.",
+  unreachable: "We couldn't reach the shop. Check your connection and try again.",
+};
 
 export const english: TextTable = {
   refusals: {
@@ -55,10 +61,10 @@ export const english: TextTable = {
     OVERLOADED: "We're very busy right now. Please try again.",
     UNAVAILABLE: 'The sale is temporarily unavailable. Please try again.',
     OUTCOME_UNKNOWN: "We couldn't confirm your order yet. Please try again. You won't order twice.",
-    NO_ANSWER: ({ blockedOrigin }) =>
+    NO_ANSWER: ({ blockedOrigin, silence = 'unreachable' }) =>
       blockedOrigin
         ? "This sale can't be shown on this page. Please contact the shop."
-        : "No connection. Check your network and try again. You won't order twice.",
+        : `${silences[silence]} You won't order twice.`,
     UNEXPECTED_ANSWER: "The sale is temporarily unavailable. Please try again. You won't order twice.",
   },
   phases: {
@@ -70,6 +76,7 @@ export const english: TextTable = {
     ended: 'The sale has ended.',
   },
   moreAt: (time) => `Sold out for now. More at ${time}.`,
+  gone: 'Sold out.',
   repeated: 'This is already reserved for you. To buy more, check out first or change the quantity.',
   places: {
     draw: ({ joined }) =>
@@ -80,7 +87,9 @@ export const english: TextTable = {
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
         ? `Sold out for now. More at ${formatTime(nextUnitsAt, 'en')}, when the queue resumes. ${peopleAhead(ahead)}.`
-        : `Sold out, but ${units(unitsUnpaid)} ${unitsUnpaid === 1 ? 'is' : 'are'} still unpaid and may go to the waitlist. ${peopleAhead(ahead)}.`,
+        : unitsUnpaid === 0
+          ? `Sold out. ${peopleAhead(ahead)} on the waitlist.`
+          : `Sold out, but ${units(unitsUnpaid)} ${unitsUnpaid === 1 ? 'is' : 'are'} still unpaid and may go to the waitlist. ${peopleAhead(ahead)}.`,
   },
   odds: {
     likely: 'Your chances are good.',

@@ -6,7 +6,7 @@ import {
   reservationTexts,
   type ReservationTexts,
 } from '../order/reservation-texts.js';
-import { nextUnitsAt, type SaleView } from '../session/sale-view.js';
+import { nextUnitsAt, returningUnits, type SaleView } from '../session/sale-view.js';
 import type { MyReservation, Reservation } from '../types.js';
 import { formatTime } from './format.js';
 import type { BuyerLanguage } from './buyer-language.js';
@@ -43,8 +43,11 @@ export function saleTextFrom(t: TitledTexts, view: SaleView, language: BuyerLang
   if (place && phase === 'upcoming')
     return joined(language, texts(language).phases.upcoming, placeText(place, language));
   if (place && (phase !== 'ended' || view.canReserve)) return placeText(place, language);
-  const more = phase === 'sold-out' && sale ? nextUnitsAt(sale) : null;
-  return more ? texts(language).moreAt(formatTime(more, language)) : texts(language).phases[phase];
+  const { phases, moreAt, gone } = texts(language);
+  if (phase !== 'sold-out' || !sale) return phases[phase];
+  const more = nextUnitsAt(sale);
+  if (more) return moreAt(formatTime(more, language));
+  return sale.items.some(returningUnits) ? phases[phase] : gone;
 }
 
 /**

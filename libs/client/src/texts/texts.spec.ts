@@ -1,7 +1,9 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import { currencyDecimals as contractDecimals, problems } from '@floodgate/contracts';
+import { currencyDecimals as contractDecimals, endCauses, problems } from '@floodgate/contracts';
 import { createClient } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
+import { orderTexts } from '../order/order-texts.js';
+import { reservationTexts } from '../order/reservation-texts.js';
 import { openSale } from '../session/sale-session.js';
 import { refusalText } from './built-in.js';
 import { saleText } from './sale-text.js';
@@ -29,6 +31,18 @@ describe.each(languages)('in %s', (language) => {
     const text = refusalText(refusal(code, members), language).replaceAll('£12.50', '12');
     expect(text).toMatch(language === 'en' ? /^[A-Z][\x20-\x7e]+[.]$/ : /^[\p{Script=Han}\d ，。；]+。$/u);
     expect(text).not.toMatch(/undefined|NaN/);
+  });
+
+  it('being offline, a slow shop and a failed connection each have their own text', () => {
+    const said = ['offline', 'slow', 'unreachable'].map((silence) =>
+      refusalText(refusal('NO_ANSWER', { silence }), language),
+    );
+    expect(new Set(said).size).toBe(3);
+  });
+
+  it('every cause for which an order can end has its own text', () => {
+    const said = { ...reservationTexts(language).reasons, ...orderTexts(language).causes };
+    expect(endCauses.filter((cause) => !(cause in said))).toEqual([]);
   });
 
   it('an unknown code, from a newer gateway, gets the general text', () => {

@@ -30,7 +30,7 @@ export interface Schemas {
         inclTax?: boolean;
         /** @description Whether no units are currently available. In a raffle, winners hold all of them. */
         soldOut?: boolean;
-        /** @description Whether unpaid orders hold units that may become available again. */
+        /** @description Whether unpaid orders can expire in time for their units to be sold again. */
         mayReturn?: boolean;
         nextUnitsAt?: Schemas["NextUnitsAt"];
         mode: Schemas["SaleMode"];
@@ -187,6 +187,7 @@ export interface Schemas {
             remaining: number;
             /** @description Units held by unpaid orders, which may become available again. */
             unpaid: number;
+            dueAfterClose?: Schemas["DueAfterClose"];
             nextUnitsAt?: Schemas["NextUnitsAt"];
             pulled?: Schemas["Pulled"];
         }[];
@@ -221,9 +222,12 @@ export interface Schemas {
         soldOut: boolean;
         /** @description Units held by unpaid orders, which may become available again. */
         unpaid?: number;
+        dueAfterClose?: Schemas["DueAfterClose"];
         nextUnitsAt?: Schemas["NextUnitsAt"];
         pulled?: Schemas["Pulled"];
     };
+    /** @description Present if none of the `unpaid` units can expire before the sale and its waitlist end. Only a cancellation can bring them back, so don't tell buyers to wait for them. */
+    DueAfterClose: boolean;
     Price: {
         /** @description As in the request. */
         skuId: string;
@@ -321,6 +325,13 @@ export interface Schemas {
         saleId?: Schemas["Id"];
         /** @description What the guest has chosen in that sale. The link selects these items in any browser, but never orders them. */
         items?: Schemas["ReservationItemInput"][];
+        /**
+         * @description Your page with this sale, which the link then opens instead of the storefront. It needs a `saleId`, an origin in
+         *     `CORS_ORIGINS`, and a path of only letters, digits, `_`, `-`, `~` and single slashes, optionally ending in `.html`, `.php` or
+         *     `.aspx`. Otherwise, and after three unused codes in a day, the link opens the storefront. Query parameters are kept
+         *     if their name and value are at most 40 letters, digits, `_` or `-`.
+         */
+        returnUrl?: string;
         /** @description The solution to the `puzzle` in a 403 response, in the format described under `createChallenge`. */
         solution?: string;
     };
@@ -4730,7 +4741,7 @@ export interface Schemas {
         itemId: Schemas["Id"];
         /** @description The units left, which are fewer than requested. */
         remaining: number;
-        /** @description Whether there may be units later, because unpaid orders hold some, or the sale will release more. */
+        /** @description Whether there may be units later, because unpaid orders can expire before the sale ends, or the sale will release more. */
         mayReturn: boolean;
         nextUnitsAt?: Schemas["NextUnitsAt"];
     };

@@ -14,6 +14,8 @@ export class LoginStore {
   private wasLoggedIn: boolean;
   /** A client that sends requests to the gateway with this login. */
   readonly client: Client;
+  /** The page that the link in a login email should open, if not the storefront. */
+  returnUrl: (() => string | undefined) | undefined;
 
   /**
    * @param url the gateway's address

@@ -1,9 +1,10 @@
 import { logInWithLink, parseLoginLink, type BuyerLanguage, type LoginLink, type Refusal } from '@floodgate/client';
 import { render, type ComponentChildren, type JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { LanguageContext } from '../texts/texts-of.js';
 import type { LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
+import { errorText } from './mail-login-error.js';
 import { PendingLoginStore } from './mail-login-pending.js';
 import { useMailLoginTexts } from './mail-login-texts.js';
 
@@ -18,7 +19,9 @@ export async function showLoginLink(
     render(
       <LanguageContext.Provider value={language}>
         {header}
-        <LinkPage logins={logins} link={parseLoginLink(location.hash)} onDone={resolve} />
+        <main style={{ width: 'min(28rem, 100%)', margin: '12vh auto 0', flex: 'none' }}>
+          <LinkCard logins={logins} link={parseLoginLink(location.hash)} onDone={resolve} />
+        </main>
       </LanguageContext.Provider>,
       element,
     );
@@ -34,8 +37,20 @@ interface Props {
   onDone: () => void;
 }
 
+/** The same question, above a shop's own page. */
+export function LoginLinkSheet({ onDone, ...props }: Props): JSX.Element {
+  const { logIn } = useLoginTexts();
+  const sheet = useRef<HTMLDialogElement>(null);
+  useEffect(() => sheet.current?.showModal(), []);
+  return (
+    <dialog ref={sheet} class="sheet" aria-label={logIn} onClose={onDone}>
+      <LinkCard {...props} onDone={() => sheet.current?.close()} />
+    </dialog>
+  );
+}
+
 /** Only the button uses the link, because mail scanners open pages too. The page names the account, because anybody can pass on a link. */
-function LinkPage({ logins, link, onDone }: Props): JSX.Element {
+function LinkCard({ logins, link, onDone }: Props): JSX.Element {
   const t = useMailLoginTexts();
   const { logIn, notNow } = useLoginTexts();
   const [isBusy, setBusy] = useState(false);
@@ -53,28 +68,26 @@ function LinkPage({ logins, link, onDone }: Props): JSX.Element {
   };
   const isSpent = link === null || [400, 401, 403].includes(refusal?.status ?? 0);
   return (
-    <main style={{ width: 'min(28rem, 100%)', margin: '12vh auto 0', flex: 'none' }}>
-      <div class="login card">
-        <h1>{logIn}</h1>
-        <p role="status" style={{ overflowWrap: 'anywhere' }}>
-          {isSpent ? (refusal?.code === 'FORBIDDEN' ? t.notListed : t.spentLink) : t.logInAs(link.email)}
-        </p>
-        {refusal && !isSpent && (
-          <small class="fault" role="alert">
-            {refusal.code === 'NO_ANSWER' ? t.offline : t.unavailable}
-          </small>
-        )}
-        <div class="row">
-          <button class="primary" aria-disabled={isBusy} onClick={isSpent ? onDone : () => void use(link)}>
-            {isSpent ? t.goOn : logIn}
+    <div class="login card">
+      <h1>{logIn}</h1>
+      <p role="status" style={{ overflowWrap: 'anywhere' }}>
+        {isSpent ? (refusal?.code === 'FORBIDDEN' ? t.notListed : t.spentLink) : t.logInAs(link.email)}
+      </p>
+      {refusal && !isSpent && (
+        <small class="fault" role="alert">
+          {errorText({ step: 'enter', refusal }, t)}
+        </small>
+      )}
+      <div class="row">
+        <button class="primary" aria-disabled={isBusy} onClick={isSpent ? onDone : () => void use(link)}>
+          {isSpent ? t.goOn : logIn}
+        </button>
+        {!isSpent && (
+          <button class="link" onClick={onDone}>
+            {notNow}
           </button>
-          {!isSpent && (
-            <button class="link" onClick={onDone}>
-              {notNow}
-            </button>
-          )}
-        </div>
+        )}
       </div>
-    </main>
+    </div>
   );
 }

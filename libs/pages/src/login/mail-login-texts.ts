@@ -22,7 +22,11 @@ export const useMailLoginTexts = buyerTextsOf('mailLogin', {
     tooOften: (minutes: number) =>
       `Too many attempts. Try again in ${minutes} ${minutes === 1 ? 'minute' : 'minutes'}.`,
     noPuzzle: "We couldn't verify your browser. Try again, or use another browser.",
-    offline: 'No connection. Check your network and try again.',
+    silences: {
+      offline: 'No connection. Check your network and try again.',
+      slow: "We're very busy right now. Try again in a moment.",
+      unreachable: "We couldn't reach the server. Check your connection and try again.",
+    },
     unavailable: 'Login is temporarily unavailable. Try again in a moment.',
     mailIsDown: "We can't send emails right now. Try again in a few minutes.",
     useLink: 'Too many codes were requested for this address. Use the link in our latest email to log in.',
@@ -53,7 +57,11 @@ export const useMailLoginTexts = buyerTextsOf('mailLogin', {
     otherEmail: '更换邮箱',
     tooOften: (minutes: number) => `操作过于频繁，请 ${minutes} 分钟后再试。`,
     noPuzzle: '安全验证未通过，请重试或更换浏览器。',
-    offline: '网络未连接，请检查网络后重试。',
+    silences: {
+      offline: '网络未连接，请检查网络后重试。',
+      slow: '当前访问人数较多，请稍后重试。',
+      unreachable: '暂时无法连接到服务器，请检查网络后重试。',
+    },
     unavailable: '暂时无法登录，请稍后再试。',
     mailIsDown: '暂时无法发送邮件，请几分钟后再试。',
     useLink: '验证码获取次数过多，请点击最新一封邮件中的链接登录。',

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
 import type { LoginOffer } from './login.js';
+import { errorText } from './mail-login-error.js';
 import { useMailLoginTexts } from './mail-login-texts.js';
 import { useMailLogin, type LoginError, type MailLoginSteps } from './use-mail-login.js';
 
@@ -160,15 +161,4 @@ function deliveryText(
   if (delivery.state === 'waiting') return t.queued(email, delivery.minutes);
   if (delivery.state === 'sent') return (isSentAgain ? t.sentAgain : t.sentTo)(email);
   return delivery.state === 'delayed' ? t.delayed : t.notSent(email);
-}
-
-function errorText({ step, refusal }: LoginError, t: ReturnType<typeof useMailLoginTexts>): string {
-  if (refusal.code === 'INVALID_REQUEST') return step === 'send' ? t.emailFault : t.codeFault;
-  if (refusal.code === 'UNAUTHENTICATED') return refusal.triesLeft ? t.wrongCode(refusal.triesLeft) : t.spentCode;
-  if (refusal.code === 'RATE_LIMITED' && refusal.hasLink) return t.useLink;
-  if (refusal.code === 'RATE_LIMITED') return t.tooOften(Math.ceil((refusal.retryAfterMs ?? 1) / 60_000));
-  if (refusal.code === 'CHALLENGE_FAILED') return t.noPuzzle;
-  if (refusal.code === 'FORBIDDEN') return t.notListed;
-  if (refusal.code === 'UNAVAILABLE' && step === 'send') return t.mailIsDown;
-  return refusal.code === 'NO_ANSWER' ? t.offline : t.unavailable;
 }

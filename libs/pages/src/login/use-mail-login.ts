@@ -55,7 +55,8 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
   const send = async (email: string): Promise<void> => {
     if (busy) return;
     begin('send');
-    const target = saleId && { saleId, ...(items[0] && { items }) };
+    const returnUrl = logins.returnUrl?.();
+    const target = saleId && { saleId, ...(items[0] && { items }), ...(returnUrl && { returnUrl }) };
     const request = { email, language, ...target, ...(pending && { loginId: pending.loginId }) };
     const response = await requestLoginCode(client, request, store.area);
     setBusy(null);

@@ -8,7 +8,8 @@ import {
   type View,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
+import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
 import type { Incoming } from '../../http/incoming.js';
 import { rateLimited } from '../../http/rate-limited.js';
 import type { LoginPlace } from '../../identity/staff/staff-logins.js';
@@ -17,6 +18,7 @@ import { Services } from '../../services.js';
 import { LoginLimits } from './login-limits.js';
 import { LoginPuzzles } from './login-puzzles.js';
 import { LoginSecrets } from './login-secrets.js';
+import { returnPageOf } from './return-page.js';
 
 /** The address whose mails the caller can read, as an account. */
 type Proof = Outcome<{ mail: string }>;
@@ -25,6 +27,7 @@ type Proof = Outcome<{ mail: string }>;
 @Injectable()
 export class LoginFlow {
   constructor(
+    @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
     private readonly services: Services,
     private readonly addresses: ClientAddresses,
     private readonly limits: LoginLimits,
@@ -60,6 +63,7 @@ export class LoginFlow {
       language,
       saleId,
       items,
+      returnPage: returnPageOf(body.returnUrl, this.config.CORS_ORIGINS),
       hasSolvedPuzzle,
     });
     if (!sent.ok) return sent.code === 'CHALLENGE_FAILED' ? demandPuzzle() : sent;

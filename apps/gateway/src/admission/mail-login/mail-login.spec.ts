@@ -36,7 +36,7 @@ describe('the login by mail', () => {
     const provider = { JWT_ISSUER: 'https://id.example', JWT_ROLES_CLAIM: 'realm.roles', JWT_TYPE: 'at+jwt' };
     gateway = await startBuyersGateway(
       client,
-      testConfig({ MAIL_LOGIN_SECRET: secret, DEV_LOGIN: 'false', ...provider }),
+      testConfig({ MAIL_LOGIN_SECRET: secret, DEV_LOGIN: 'false', CORS_ORIGINS: 'https://own.example', ...provider }),
     );
     const limits = { 'limits.ip.requests-per-minute': 1, 'limits.ip.burst': 5, 'login.requests-per-client-minute': 10 };
     gateway.app.get(Switches).apply({ version: 1, values: { ...limits, 'challenge.tries-easiest': 2 } });
@@ -87,6 +87,13 @@ describe('the login by mail', () => {
     expect(used.json.accountId).toBe(email);
     for (const place of [{ saleId: '/evil.example' }, { pageUrl: 'https://evil.example' }])
       expect((await request(8, { email, ...place })).status).toBe(400);
+  });
+
+  it('passes on the page of a listed origin for the link, and no other', async () => {
+    for (const returnUrl of ['https://own.example/drop', 'https://other.example/drop'])
+      expect((await request(18, { email: 'own@shop.example', saleId: 'Sale000001', returnUrl })).status).toBe(202);
+    const pages = client.bodies('send-login-code').map(({ returnPage }) => returnPage);
+    expect(pages.slice(-2)).toEqual(['https://own.example/drop', undefined]);
   });
 
   it('refuses what is no address or no code, and asks no service', async () => {

@@ -277,7 +277,8 @@ components:
             type: boolean,
             description: 'Whether no units are currently available. In a raffle, winners hold all of them.',
           }
-        mayReturn: { type: boolean, description: Whether unpaid orders hold units that may become available again. }
+        mayReturn:
+          { type: boolean, description: Whether unpaid orders can expire in time for their units to be sold again. }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
@@ -462,6 +463,7 @@ components:
                   minimum: 0,
                   description: 'Units held by unpaid orders, which may become available again.',
                 }
+              dueAfterClose: { $ref: '#/components/schemas/DueAfterClose' }
               nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
               pulled: { $ref: 'pulling.yaml#/components/schemas/Pulled' }
     PublicSaleItem:
@@ -497,8 +499,12 @@ components:
           }
         unpaid:
           { type: integer, minimum: 0, description: 'Units held by unpaid orders, which may become available again.' }
+        dueAfterClose: { $ref: '#/components/schemas/DueAfterClose' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
         pulled: { $ref: 'pulling.yaml#/components/schemas/Pulled' }
+    DueAfterClose:
+      type: boolean
+      description: Present if none of the `unpaid` units can expire before the sale and its waitlist end. Only a cancellation can bring them back, so don't tell buyers to wait for them.
     Price:
       type: object
       required: [skuId, offer, soldOut, next]

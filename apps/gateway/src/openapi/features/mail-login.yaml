@@ -9,7 +9,7 @@ paths:
       summary: Email a login code
       description: |-
         Emails a single-use, six-digit code that is valid for ten minutes and five attempts. If the notification service
-        has a `PUBLIC_URL`, the email also contains a single-use login link to the storefront, valid for an hour. The
+        has a `PUBLIC_URL`, the email also contains a single-use login link to the storefront or `returnUrl`, valid for an hour. The
         response doesn't wait for the email, or reveal whether the address is known. Returns 404 unless
         `MAIL_LOGIN_SECRET` is set.
 
@@ -86,7 +86,7 @@ paths:
       summary: Log in with an emailed link
       description: |-
         The link ends with `#login=`, the email address in base64url, a dot and the secret, then `/itemId:quantity` for
-        each chosen item. The storefront sends this request only when the buyer clicks a button, so an email scanner
+        each chosen item, and `&sale=ID` if it opens a `returnUrl`. The storefront sends this request only when the buyer clicks a button, so an email scanner
         can't use up the link by opening it. Returns the same kind of token as `logInWithCode`.
       security: []
       x-roles: []
@@ -143,6 +143,14 @@ components:
           maxItems: 20
           items: { $ref: 'reservations.yaml#/components/schemas/ReservationItemInput' }
           description: What the guest has chosen in that sale. The link selects these items in any browser, but never orders them.
+        returnUrl:
+          type: string
+          maxLength: 2048
+          description: |-
+            Your page with this sale, which the link then opens instead of the storefront. It needs a `saleId`, an origin in
+            `CORS_ORIGINS`, and a path of only letters, digits, `_`, `-`, `~` and single slashes, optionally ending in `.html`, `.php` or
+            `.aspx`. Otherwise, and after three unused codes in a day, the link opens the storefront. Query parameters are kept
+            if their name and value are at most 40 letters, digits, `_` or `-`.
         solution:
           {
             type: string,

@@ -340,7 +340,7 @@ components:
             remaining: { type: integer, minimum: 0, description: 'The units left, which are fewer than requested.' }
             mayReturn:
               type: boolean
-              description: Whether there may be units later, because unpaid orders hold some, or the sale will release more.
+              description: Whether there may be units later, because unpaid orders can expire before the sale ends, or the sale will release more.
             nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
     PriceChangedProblem:
       allOf:

@@ -41,8 +41,9 @@ export function BuyRow(props: Props): JSX.Element {
   const { item, view, sale, purchase, hasOthers, askForOption } = props;
   const words = useWords();
   const { t } = words;
-  const [wanted, setWanted] = useState(1);
   const { id = '', title = '' } = item ?? {};
+  // The link in a login email selects the quantity too.
+  const [wanted, setWanted] = useState(purchase.state.selection.find(({ itemId }) => itemId === id)?.quantity ?? 1);
   const { left, reached } = item ? quantitiesOf(item, view) : { left: 0, reached: null };
   const { state } = purchase;
   // On a product page, the selection is just the variant that is shown.

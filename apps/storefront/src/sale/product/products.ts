@@ -1,4 +1,4 @@
-import { optionsOf, productName, type SaleItem } from '@floodgate/client';
+import { optionsOf, productName, returningUnits, type SaleItem } from '@floodgate/client';
 
 /** What an item has even without its stock. */
 type Described = Pick<SaleItem, 'options' | 'imageUrl' | 'moreImageUrls'>;
@@ -16,11 +16,11 @@ export const valuesOf = ({ options = [] }: Described): Values =>
 export function summaryOf(variants: readonly SaleItem[]): SaleItem | undefined {
   const inStock = variants.filter(({ soldOut }) => !soldOut);
   const [cheapest] = (inStock[0] ? inStock : variants).toSorted((a, b) => a.price.amount - b.price.amount);
-  const total = (units: 'quota' | 'remaining' | 'unpaid'): number =>
-    variants.reduce((sum, item) => sum + (item[units] ?? 0), 0);
-  const units = { quota: total('quota'), remaining: total('remaining'), unpaid: total('unpaid') };
+  const total = (count: (item: SaleItem) => number): number => variants.reduce((sum, item) => sum + count(item), 0);
+  const units = { quota: total(({ quota }) => quota), remaining: total(({ remaining }) => remaining) };
+  const returning = { unpaid: total(returningUnits), dueAfterClose: false };
   const pulled = variants.every((item) => item.pulled) || undefined;
-  return cheapest && { ...cheapest, ...units, pulled, id: '', title: productName(cheapest) };
+  return cheapest && { ...cheapest, ...units, ...returning, pulled, id: '', title: productName(cheapest) };
 }
 
 const isSize = (name: string): boolean => /size|grö(ß|ss)e|taille|talla|taglia|maat|尺|码/i.test(name);

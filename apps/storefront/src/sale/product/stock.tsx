@@ -1,4 +1,4 @@
-import { offerFor, type PurchaseView, type Sale, type SaleItem } from '@floodgate/client';
+import { offerFor, returningUnits, type PurchaseView, type Sale, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
 import { awaitsResult } from '../choice.js';
@@ -16,7 +16,8 @@ export const showsCounts = (sale: Sale | null): boolean => sale?.shop?.stockCoun
 export function Stock({ item, view }: { item: SaleItem | undefined; view: PurchaseView }): JSX.Element {
   const { t } = useWords();
   if (!item || item.pulled) return <p class="stock">{t.unavailable}</p>;
-  const { remaining, quota, unpaid, nextUnitsAt } = item;
+  const { remaining, quota, nextUnitsAt } = item;
+  const unpaid = returningUnits(item);
   const awaitsLeftovers = remaining === 0 && !item.soldOut;
   if (awaitsResult(view) || awaitsLeftovers) return <p class="stock" />;
   const hasCounts = showsCounts(view.sale);

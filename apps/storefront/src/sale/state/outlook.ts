@@ -3,6 +3,7 @@ import {
   describeWait,
   nextUnitsAt,
   prospectsOf,
+  returningUnits,
   variantsWith,
   type PurchaseState,
   type Sale,
@@ -47,7 +48,7 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
     }
     case 'sold-out':
       if (sale?.firstCome) return [returnOf(items, sale, words)];
-      return [nextUnitsAt({ items }) ? t.join.wave : t.join.unpaid];
+      return [t.join[nextUnitsAt({ items }) ? 'wave' : items.some(returningUnits) ? 'unpaid' : 'restock']];
     case 'lost':
       return [sale?.firstCome ? t.returns.restock : t.join.restock];
     case 'ended':
@@ -62,7 +63,7 @@ function returnOf(items: SaleItem[], sale: Sale, { language, time, duration }: W
   const t = outlookTexts(language);
   const moreAt = nextUnitsAt({ items });
   if (moreAt) return t.moreAt(time(moreAt));
-  const mayExpire = sale.payment !== 'at-pickup' && items.some(({ unpaid }) => unpaid);
+  const mayExpire = sale.payment !== 'at-pickup' && items.some(returningUnits);
   return mayExpire ? t.returns.unpaid(duration(sale.paymentWindowSeconds)) : t.returns.restock;
 }
 
