@@ -33,7 +33,7 @@ export function PastSessions({ activity, saleId, me }: Props): JSX.Element | nul
   const totals = useTotalColumns(me, rows);
   if (rows.length === 0 && cursor === undefined) return null;
   return (
-    <section class="past-sessions" aria-label={t.past}>
+    <>
       <h3>{t.past}</h3>
       <ErrorMessage error={earlier.error} onRetry={earlier.reload} />
       <List
@@ -62,6 +62,6 @@ export function PastSessions({ activity, saleId, me }: Props): JSX.Element | nul
           </button>
         </div>
       )}
-    </section>
+    </>
   );
 }

@@ -181,7 +181,7 @@ export const scenes: Scenes = {
     },
     shows: '[name=opening][aria-invalid]',
   },
-  'past-sessions': { ...lastingChannel, shows: '.past-sessions [name=earlier]:enabled' },
+  'past-sessions': { ...lastingChannel, shows: '.sale-sessions [name=earlier]:enabled' },
   'add-sessions': {
     ...channel,
     act: async (page) => {
