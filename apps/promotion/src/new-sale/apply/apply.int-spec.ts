@@ -186,6 +186,12 @@ describe('a file of sales', () => {
     expect(await applied([session(10, [item('a')])], { forceDrop: true })).toMatchObject([{ itemCount: 1 }]);
   });
 
+  it('can fill an activity with 100 upcoming sessions, but no more', async () => {
+    await applied(Array.from({ length: 100 }, (_, hour) => session(hour, [item('a')])));
+    const errors = [{ path: '/sales/0/activity' }];
+    expect(await apply([session(100, [item('a')])])).toMatchObject({ extra: { errors } });
+  });
+
   it('links a session to the one whose leftovers it takes', async () => {
     const file = [session(14, [item('a')], { leftoversFrom: 'at-10' }), session(10, [item('a')])];
     const [taker, source] = await applied(file);

@@ -94,18 +94,19 @@ export class ApplyStore {
     if (!isNew && activity && activity.id !== sale.activity?.id)
       return refuseField(`/sales/${at}/activity`, 'activity-fixed');
     if (!write) return accept(sale);
-    const refusal = isNew && (await this.add(tx, { ...sale, reference: declared.reference, activity }, at));
+    const refusal = isNew && (await this.add(tx, { ...sale, reference: declared.reference, activity }, step));
+    if (refusal) return refusal;
     const change = { accountId: actor.accountId, action: write.action };
-    const written = refusal || (await this.sales.changeWithin(tx, sale.id, change, () => accept(write.changes)));
+    const written = await this.sales.changeWithin(tx, sale.id, change, () => accept(write.changes));
     return written.ok ? written : refusalOfSale(written, step);
   }
 
-  private async add(tx: Transaction, draft: Sale, at: number): Promise<Refusal | null> {
+  private async add(tx: Transaction, draft: Sale, step: Step): Promise<Refusal | null> {
     const sessions = await sessionsOf(tx.with(this.rows), draft);
-    const errors = draft.activity ? limitErrors(sessions, [draft], `/sales/${at}/activity`, Date.now()) : [];
+    const errors = draft.activity ? limitErrors(sessions, [draft], `/sales/${step.at}/activity`, Date.now()) : [];
     if (errors.length > 0) return invalid(errors);
     const refusal = await refuseMissingPictures(tx, saleUseChange(draft.merchantId, null, draft));
-    if (refusal) return refusal;
+    if (refusal) return refusalOfSale(refusal, step);
     await this.sales.add(tx, draft);
     return null;
   }
