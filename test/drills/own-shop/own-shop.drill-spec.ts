@@ -47,6 +47,7 @@ describe("promise: the example's README works", () => {
 
   it('a customer pays, refunds a part and cancels, while another finds the last unit sold out', async () => {
     const ann = await visit('ann');
+    await ann.getByRole('link', { name: /^Deals at \d+:00$/ }).waitFor();
     await click(ann, 'Enamel mug', 'Buy 2');
     await click(ann, '2 × mug', 'Pay €18.00');
     await click(ann, 'Order confirmed', 'Refund 1');
