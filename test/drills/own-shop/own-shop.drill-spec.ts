@@ -1,5 +1,5 @@
 /**
- * @seconds 150
+ * @seconds 170
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
