@@ -29,9 +29,10 @@ export function outageTests(watched: WatchedPlatform): void {
     }, patience);
 
   it(
-    'the broker is away: one page, and nothing about what follows from it',
+    'the broker is down: one page, and nothing about what follows from it',
     async () => {
       const { broker, monitoring } = watched;
+      await watched.untilHealthy();
       const before = watched.heard().length;
       broker.refuse();
       try {

@@ -124,6 +124,12 @@ describe('the health verdict', () => {
     expect(verdicts.map((one) => named(one.forOperators()))).toEqual([cause, cause, []]);
   });
 
+  it('does not blame a new fault for failures that ended long before it', () => {
+    const earlier = consumer('order.place-order', { failedSecondsAgo: 70 });
+    const { failures } = aWatch().during(8, earlier, brokerFails('broker-down')).at(-1)!;
+    expect(failures.filter(({ step }) => step === 'order').map(({ cause }) => cause)).toEqual(['messages-failing']);
+  });
+
   it('does not flap while failures hover around the bar, or a probe fails on and off', () => {
     const watch = aWatch();
     const verdicts = [1, 2, 3].flatMap(() => [

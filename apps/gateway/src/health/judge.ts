@@ -21,6 +21,8 @@ import { Watch, type Watched } from './watch.js';
 
 /** After a repair, consumers and jobs need this long to resume, so their silence and delays still count as its consequence. */
 const aftermathMs = 30_000;
+/** A fault can cause failures this long before a reading shows it. */
+const noticedWithinMs = 30_000;
 /** Failures are remembered for two minutes, and their cause must not be forgotten before them. */
 const endedKeptMs = 180_000;
 /** The first readings after a repair may predate the rush of retries that follows it. */
@@ -101,7 +103,7 @@ export class Judge {
       this.ended.some((one) => isAftermathOf(one, seen, atMs));
     const faults = allFaults.filter((one) => !isAftermath(one));
     const rootsOf = (seen: Observation): Watched<Fault>[] =>
-      faults.filter((one) => explains(one.seen, seen)).flatMap((one) => orElse(rootsOf(one.seen), one));
+      faults.filter((one) => mayHaveCaused(one, seen, atMs)).flatMap((one) => orElse(rootsOf(one.seen), one));
     const symptoms = allSymptoms.filter((one) => !isAftermath(one) || rootsOf(one.seen).length > 0);
     const lingering = allSymptoms.filter((one) => !symptoms.includes(one)).map(({ seen }) => seen);
     const harms = symptoms
@@ -234,8 +236,14 @@ function unexplained({ seen: { step, state, error = null, saleIds }, ...watched 
   return { ...watched, seen: { code: 'unexplained', stage, sparesStage: true, subject: step, state, error, saleIds } };
 }
 
+/** Failures are remembered for minutes, and a fault that began well after them is not their cause. */
+const mayHaveCaused = ({ seen: fault, sinceMs }: Watched<Fault>, seen: Observation, atMs: number): boolean =>
+  explains(fault, seen) && sinceMs < lastSeenAtMs(seen, atMs) + noticedWithinMs;
+
+const lastSeenAtMs = ({ secondsAgo = 0 }: Observation, atMs: number): number => atMs - secondsAgo * 1_000;
+
 const isAftermathOf = (ended: Ended, seen: Observation, atMs: number): boolean =>
-  explains(ended.fault, seen) && atMs - (seen.secondsAgo ?? 0) * 1_000 < ended.endedAtMs + aftermathMs;
+  explains(ended.fault, seen) && lastSeenAtMs(seen, atMs) < ended.endedAtMs + aftermathMs;
 
 const isFresh = ({ secondsAgo = 0 }: Observation): boolean => secondsAgo < delayedSeconds;
 
