@@ -5,9 +5,10 @@ import { useAction } from '../parts/action.js';
 import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
-import { Time } from '../parts/values.js';
+import { Time, useLanguage } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { Discard } from './discard.js';
+import { effectText } from './message-effects.js';
 import { QueueName } from './overview.js';
 import { useQueueTexts } from './queues-texts.js';
 
@@ -54,6 +55,7 @@ export function DeadLetterPage({ place }: PageProps): JSX.Element {
 
 function Decisions({ letter }: { letter: Output<'getDeadLetter'> }): JSX.Element {
   const t = useQueueTexts();
+  const language = useLanguage();
   const { run } = useAction();
   const path = { id: letter.id };
   const replay = () => run('replayDeadLetter', { path });
@@ -61,9 +63,14 @@ function Decisions({ letter }: { letter: Output<'getDeadLetter'> }): JSX.Element
   return (
     <div class="row">
       <Confirm title={t.replayTitle(1)} action={t.replayAction(1)} isPrimary onConfirm={replay} done={t.sentAgain}>
+        <p>
+          <b>{effectText(letter.queue, 'replay', language)}</b>
+        </p>
         <p>{t.replayEffect(1)}</p>
       </Confirm>
-      {letter.state === 'waiting' && <Discard letters={1} orders={letter.reservationIds.length} onDiscard={discard} />}
+      {letter.state === 'waiting' && (
+        <Discard queue={letter.queue} letters={1} orders={letter.reservationIds.length} onDiscard={discard} />
+      )}
     </div>
   );
 }

@@ -8,12 +8,13 @@ import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Select } from '../parts/field.js';
-import { Time } from '../parts/values.js';
+import { Time, useLanguage } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSectionTexts } from '../sections/sections-texts.js';
 import { Discard } from './discard.js';
 import { forecastOf } from './forecast.js';
+import { effectText } from './message-effects.js';
 import { GroupForecast, QueueName, TimeLeft } from './overview.js';
 import { useQueueTexts } from './queues-texts.js';
 
@@ -78,6 +79,7 @@ const minuteChoices = [30, 60, 240, 1_440];
 function Decisions({ group, place }: { group: Group; place: PageProps['place'] }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
+  const language = useLanguage();
   const { run } = useAction();
   const [minutes, setMinutes] = useState(60);
   const { queue, error, letters, orders } = group;
@@ -106,6 +108,9 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
           isPrimary={forecast !== 'fails'}
           onConfirm={replay}
         >
+          <p>
+            <b>{effectText(queue, 'replay', language)}</b>
+          </p>
           <p>{t.replayEffect(letters)}</p>
         </Confirm>
         {group.closesAt && (
@@ -114,7 +119,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
             <Select label={t.prolongBy} options={options} value={minutes} onChoose={setMinutes} />
           </Confirm>
         )}
-        <Discard letters={letters} orders={orders} onDiscard={discard} />
+        <Discard queue={queue} letters={letters} orders={orders} onDiscard={discard} />
       </div>
     </>
   );

@@ -10,6 +10,7 @@ import { List, type Column } from '../parts/list.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { useSectionTexts } from '../sections/sections-texts.js';
 import { forecastOf } from './forecast.js';
+import { holdsOrders } from './message-effects.js';
 import { purposes } from './purposes.js';
 import { useQueueTexts } from './queues-texts.js';
 import { StuckOrders } from './stuck-orders.js';
@@ -57,11 +58,12 @@ export function Overview({ place }: PageProps): JSX.Element {
 function Summary({ groups }: { groups: readonly Group[] }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
-  const sum = (key: 'letters' | 'orders'): number => groups.reduce((total, group) => total + group[key], 0);
+  const letters = groups.reduce((sum, group) => sum + group.letters, 0);
+  const onHold = groups.reduce((sum, { queue, orders }) => sum + (holdsOrders(queue) ? orders : 0), 0);
   const closesAt = groups.flatMap((group) => group.closesAt ?? []).toSorted()[0];
   return (
     <p class="summary bad">
-      {t.decide(sum('letters'), sum('orders'))} {closesAt && t.deadline(duration(secondsUntil(closesAt)))}
+      {t.decide(letters, onHold)} {closesAt && t.deadline(duration(secondsUntil(closesAt)))}
     </p>
   );
 }

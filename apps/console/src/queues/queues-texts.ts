@@ -38,10 +38,9 @@ export const useQueueTexts = textsOf({
     prolongBy: 'From now',
     discardAction: 'Discard',
     discardTitle: (letters: number) => `Discard ${counted(letters, 'message')}?`,
-    discardEffect: (orders: number) =>
-      orders > 0
-        ? `${counted(orders, 'order')} will be cancelled and restocked. This cannot be undone.`
-        : 'No orders are affected. This cannot be undone.',
+    ordersOnHold: (orders: number) => `This affects ${counted(orders, 'order')}.`,
+    ordersStay: (orders: number) => `The ${counted(orders, 'order')} concerned won’t be cancelled or refunded.`,
+    isFinal: 'This cannot be undone.',
     prolonged: 'Deadline extended.',
     each: 'Individual messages',
     gone: 'No messages with this error',
@@ -128,10 +127,9 @@ export const useQueueTexts = textsOf({
     prolongBy: '从现在起',
     discardAction: '放弃',
     discardTitle: (letters) => `放弃 ${formatCount(letters)} 条消息？`,
-    discardEffect: (orders) =>
-      orders > 0
-        ? `${formatCount(orders)} 笔订单将被关闭，商品会卖给其他人。此操作无法撤销。`
-        : '没有订单在等待。此操作无法撤销。',
+    ordersOnHold: (orders) => `涉及 ${formatCount(orders)} 笔订单。`,
+    ordersStay: (orders) => `涉及的 ${formatCount(orders)} 笔订单不会被取消或退款。`,
+    isFinal: '此操作无法撤销。',
     prolonged: '订单将继续保留。',
     each: '每条消息',
     gone: '没有此错误的消息在等待',

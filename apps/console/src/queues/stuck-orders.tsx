@@ -1,4 +1,4 @@
-import type { Schemas } from '@floodgate/client';
+import { orderNumber, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { AreaPlace } from '../frame/place.js';
@@ -25,7 +25,7 @@ export function StuckOrders({ place }: { place: AreaPlace }): JSX.Element {
       empty={t.noStuck}
       idOf={({ orderId, paymentId, refundId }) => `${orderId} ${refundId ?? paymentId ?? ''}`}
       columns={[
-        { title: t.order, show: ({ orderId }) => <span class="quoted">{orderId}</span> },
+        { title: t.order, show: ({ orderId }) => <span title={orderId}>{orderNumber(orderId)}</span> },
         { title: t.waits, show: ({ kind }) => t.kinds[kind] },
         { title: t.since, show: ({ since }) => <Time iso={since} /> },
         { title: t.attempts, show: ({ attempts }) => attempts, isNumber: true },

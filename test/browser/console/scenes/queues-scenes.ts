@@ -15,7 +15,7 @@ const person = {
   queue: 'notification.tell-buyer',
   error: 'Error: 451 4.7.1 Greylisting in action, please come back in …',
   letters: 12,
-  orders: 0,
+  orders: 12,
   since: inMinutes(-65),
   closesAt: null,
   replay: 'would-be-republished: it can be read',
@@ -116,7 +116,12 @@ export const responses = {
 const group = `#/pipeline/group?${new URLSearchParams({ queue: place.queue, error: place.error }).toString()}`;
 
 export const scenes: Scenes = {
-  overview: { roles, at: '#/pipeline', answers: responses, shows: '.list >> nth=2' },
+  overview: {
+    roles,
+    at: '#/pipeline',
+    answers: responses,
+    shows: 'body:has(.summary:has-text("1,204")) .list >> nth=2',
+  },
   calm: {
     roles,
     at: '#/pipeline',
@@ -146,6 +151,23 @@ export const scenes: Scenes = {
     answers: responses,
     act: (page) => page.locator('main button.primary').click(),
     shows: 'dialog[open] button.primary',
+  },
+  'discard-orders': {
+    roles,
+    at: group,
+    answers: responses,
+    act: (page) => page.locator('main button.danger').click(),
+    shows: 'dialog:has-text("1,204") b:text-matches("cancelled|将被取消")',
+  },
+  'discard-notice': {
+    roles,
+    at: '#/pipeline/letter/dl-1',
+    answers: {
+      ...responses,
+      'GET /v1/admin/dead-letters/dl-1': { ...letter, queue: person.queue, message: 'order.paid' },
+    },
+    act: (page) => page.locator('main button.danger').click(),
+    shows: 'dialog:has(b:text-matches("never get|不会收到")) p:text-matches("won’t be cancelled|不会被取消")',
   },
   'fails-again': {
     roles,
