@@ -79,6 +79,7 @@ function afterClose(): Omit<Scene, 'shows'> {
   const scene = ofShoes(sale, {
     [`GET ${path}`]: () => ofSale({ ...sale, waitlistUntil })[`GET ${path}`],
     [`GET ${path}/overview`]: () => ({ ...overviewOf(waitlistUntil ? 'waitlist' : 'ended', sizes), waitlistUntil }),
+    [`POST ${path}/restock`]: dryRunAt(price),
     [`POST ${path}/close`]: () => {
       waitlistUntil = undefined;
       return {};
@@ -117,6 +118,11 @@ export const scenes: Scenes = {
       expect(request.postDataJSON()).toEqual(delivery);
     },
     shows: 'body:not(:has(dialog)) .notices :text("6")',
+  },
+  'waitlist-restock': {
+    ...afterClose(),
+    act: review,
+    shows: '.restock:not(:has-text("general sale")) .restock-outcome:text-matches("right away|立即下单")',
   },
   'waitlist-end': {
     ...afterClose(),

@@ -1,6 +1,7 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 import { counted } from '../../parts/words.js';
+import type { Timing } from './restock-timing.js';
 
 export const useDemandTexts = textsOf({
   en: {
@@ -53,7 +54,14 @@ export const useDemandTexts = textsOf({
     who: 'Who gets an order',
     position: (rank: number) => `Queue position ${formatCount(rank)}`,
     moreOrders: (count: number) => `…and ${formatCount(count)} more`,
-    notSelling: 'No orders are placed until the sale opens or resumes.',
+    timings: {
+      now: '',
+      'at-opening': 'No orders are placed until the sale opens.',
+      'at-resumption': 'No orders are placed until the sale resumes.',
+      waitlist: 'The sale has closed, so this stock only goes to the waitlist. Its orders are placed right away.',
+      never: 'This sale has ended, so no orders will be placed.',
+    } satisfies Record<Timing, string>,
+    unclaimed: (units: number) => `${formatCount(units)} left over`,
     final:
       'This preview includes existing stock, and can change as buyers join or leave. Only your platform team can remove stock.',
     confirm: (units: number) => `Add ${counted(units, 'unit')}`,
@@ -103,7 +111,14 @@ export const useDemandTexts = textsOf({
     who: '查看分配明细',
     position: (rank) => `排位第 ${formatCount(rank)} 号`,
     moreOrders: (count) => `另有 ${formatCount(count)} 位`,
-    notSelling: '活动开始或恢复后才会下单。',
+    timings: {
+      now: '',
+      'at-opening': '活动开始后才会下单。',
+      'at-resumption': '活动恢复后才会下单。',
+      waitlist: '活动已截止，这批库存只分配给候补买家，并会立即下单。',
+      never: '活动已结束，不会再生成订单。',
+    },
+    unclaimed: (units) => `剩余 ${formatCount(units)} 件`,
     final: '预览已计入现有库存，结果可能随买家加入或退出而变化。增加后只有平台可以减少库存。',
     confirm: (units) => `增加 ${formatCount(units)} 件`,
     added: (units) => `已增加 ${formatCount(units)} 件库存`,

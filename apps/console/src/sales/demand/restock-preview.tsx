@@ -5,6 +5,7 @@ import { Amount, useLanguage } from '../../parts/values.js';
 import { namesOf, type Names } from '../../result/item-names.js';
 import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import { useDemandTexts } from './demand-texts.js';
+import { timingOf } from './restock-timing.js';
 
 export interface DryRun {
   body: Schemas['RestockRequest'];
@@ -29,13 +30,14 @@ export function RestockPreview({ sale, dryRun: { body, result } }: Props): JSX.E
   const listed = new Map(sale.items.map(({ id, price }) => [id, price.amount]));
   const added = new Map(body.items.map(({ itemId, quantity }) => [itemId, quantity]));
   const outcomes = { complete: t.winners(orderCount), truncated: t.truncated(orderCount), 'before-draw': t.beforeDraw };
-  const leftText = coverage === 'complete' && !isRaffle(sale) ? t.onSale : t.available;
+  const timing = timingOf(sale);
+  const forSale = coverage === 'complete' && !isRaffle(sale) ? t.onSale : t.available;
+  const leftText = timing === 'waitlist' || timing === 'never' ? t.unclaimed : forSale;
   const isOld = (itemId: string, { amount }: Schemas['Money']): boolean => amount < listed.get(itemId)!;
   return (
     <>
       <p ref={outcome} class="restock-outcome" tabIndex={-1}>
-        <b>{isRaffle(sale) ? addedUnits : sale.firstCome ? t.toFirstBuyers : outcomes[coverage]}</b>{' '}
-        {sale.state !== 'OPEN' && t.notSelling}
+        <b>{isRaffle(sale) ? addedUnits : sale.firstCome ? t.toFirstBuyers : outcomes[coverage]}</b> {t.timings[timing]}
       </p>
       {items.some(({ itemId, price }) => isOld(itemId, price)) && <p class="notice warn">{t.pricePending}</p>}
       <ul class="restock-list">
