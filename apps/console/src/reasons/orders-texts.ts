@@ -1,5 +1,6 @@
 import type { orderReasons } from '@floodgate/contracts/reasons';
 import type { Pair, ReasonTable } from './reason-table.js';
+import { sparedText } from './spared-order-texts.js';
 
 const ended: Pair = ['This order was cancelled or has expired.', '此订单已取消或已结束。'];
 const refunding: Pair = ['This order is already being refunded.', '此订单正在退款。'];
@@ -38,10 +39,7 @@ export const orderTexts: ReasonTable<typeof orderReasons> = {
     '该组的订单或地址已有变动，请重新审核。',
   ],
   'order-not-in-review': ['Choose an order from this group.', '请选择该组中的订单。'],
-  'nothing-to-settle': [
-    'None of the other orders can be refunded here. They have been released, shipped, refunded or disputed.',
-    '其他订单均已放行、发货、退款或存在付款争议，无法在此退款。',
-  ],
+  'nothing-to-settle': sparedText,
   'settlement-under-way': [
     'This group is already being settled. Its refunds start once the exclusion is approved and in effect.',
     '该组订单已在处理中，排除通过审批并生效后即开始退款。',

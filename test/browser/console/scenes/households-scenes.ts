@@ -27,6 +27,19 @@ const withDomain: GivenResponse = ({ query }) => ({
   ...preview,
   ...(query.has('domain') && { entries: 273, remainingOrders: 1 }),
 });
+const redeemed = { orderId: second, cause: 'redeemed' };
+const withVoucher = orderOf(2, {
+  hold: 'household',
+  items: ['Trail Runner', 'Cinema voucher'].map((title, at) => ({
+    ...orders[1]!.items[0]!,
+    itemId: `S1-${at + 1}`,
+    title,
+  })),
+  lines: [
+    { itemId: 'S1-1', kind: 'goods', ordered: 1, out: 0, dropped: 0, owed: 1 },
+    { itemId: 'S1-2', kind: 'voucher', ordered: 1, out: 1, dropped: 0, owed: 0 },
+  ],
+});
 const path = `/v1/admin/household-reviews/${first}`;
 
 const merchant = (previewed: GivenResponse = withDomain) => ({
@@ -77,6 +90,16 @@ export const scenes: Scenes = {
     ...merchant({ ...preview, sharedDomain: null, unitsWanted: 0, reallocatesUntil: null }),
     act: openDialog,
     shows: 'dialog .notice.warn',
+  },
+  'redeemed-voucher': {
+    ...merchant(),
+    answers: {
+      ...merchant(refused(409, 'INVALID_TRANSITION', { reason: 'nothing-to-settle', params: redeemed })).answers,
+      'GET /v1/admin/orders': pageOf(orders.with(1, withVoucher)),
+    },
+    act: openDialog,
+    shows: 'dialog .spared:has-text("Cinema voucher") a',
+    expectedErrors: /409/,
   },
   'under-way': {
     ...merchant(refused(409, 'INVALID_TRANSITION', { reason: 'settlement-under-way' })),

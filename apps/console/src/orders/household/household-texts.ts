@@ -37,6 +37,8 @@ export const useHouseholdTexts = textsOf({
       'This sale and its waitlist have ended, so waiting buyers won’t get the freed units. You can offer them in a new sale.',
     needsApproval:
       'The draw has taken place, so an approver must confirm this. The order you keep can ship right away.',
+    redeemed: (title: string) => `Redeemed: ${title}`,
+    openOrder: 'Open order',
     reason: 'Reason',
     reasonHint: 'For the audit log. Buyers don’t see it.',
     refund: (orders: number) => `Refund ${counted(orders, 'order')}`,
@@ -77,6 +79,8 @@ export const useHouseholdTexts = textsOf({
       `释放的 ${units} 件商品中，${wanted} 件有其他买家在等待。${until} 前可在本活动中再次售出。`,
     tooLate: '本活动及候补均已结束，释放的商品不会分配给候补买家。您可以在新活动中出售。',
     needsApproval: '抽签已完成，此操作需经审批人确认。保留的订单可立即发货。',
+    redeemed: (title) => `已使用：${title}`,
+    openOrder: '打开订单',
     reason: '原因',
     reasonHint: '记入审计日志，买家不可见。',
     refund: (orders) => `为 ${orders} 个订单退款`,

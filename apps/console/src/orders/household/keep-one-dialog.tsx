@@ -14,6 +14,7 @@ import { Counting } from '../../sales/consequences/counting.js';
 import { useReach } from '../../sales/entrants/exclusion-choices.js';
 import type { Order } from '../order.js';
 import { useHouseholdTexts } from './household-texts.js';
+import { sparedIn, SparedOrders } from './spared-orders.js';
 
 interface Props {
   review: Schemas['HouseholdReview'];
@@ -36,6 +37,7 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
   const domain = scope === 'domain' && shared ? shared : undefined;
   const byDomain = useFreshQuery('previewHouseholdSettlement', !!domain && { path, query: { keepOrderId, domain } });
   const { value: preview, ...query } = domain ? byDomain : byAccounts;
+  const spared = preview?.spared ?? sparedIn(query.error);
   const reach = useReach(review.saleId, preview?.unpaidOrders);
   const settle = async (form: Entered): Promise<void> => {
     if (isBusy || !preview) return;
@@ -75,8 +77,9 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
         )}
         {reach.boxes}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
-        {preview ? <Consequences {...preview} {...reach.fields} /> : <Counting {...query} />}
-        {preview && (
+        <SparedOrders spared={spared} orders={orders} />
+        {preview ? <Consequences {...preview} {...reach.fields} /> : spared.length === 0 && <Counting {...query} />}
+        {preview ? (
           <Submit
             action={preview.needsApproval ? t.propose : t.refund(preview.refunds)}
             isDangerous
@@ -84,6 +87,12 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
             isBusy={isBusy}
             error={error}
           />
+        ) : (
+          <div class="row end">
+            <button type="button" onClick={onClose}>
+              {cancel}
+            </button>
+          </div>
         )}
       </Form>
     </Dialog>

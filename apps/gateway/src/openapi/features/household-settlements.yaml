@@ -73,11 +73,24 @@ components:
         cancelUnpaid: { $ref: 'exclusions.yaml#/components/schemas/CancelUnpaid' }
         laterSessions: { $ref: 'exclusions.yaml#/components/schemas/LaterSessions' }
       additionalProperties: false
+    SparedOrder:
+      type: object
+      required: [orderId, cause]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        cause:
+          type: string
+          enum: [released, shipped, redeemed, disputed, ended]
+          description: '`released`: cleared to ship. `redeemed`: a voucher in it was used, but you can refund its other items with `refundOrder`.'
     HouseholdSettlementPreview:
       type: object
       required: [refunds, units, unitsWanted, reallocatesUntil, sharedDomain, entries, remainingOrders, needsApproval]
       properties:
         refunds: { type: integer, description: The number of orders to refund. }
+        spared:
+          type: array
+          description: The other orders that won't be refunded.
+          items: { $ref: '#/components/schemas/SparedOrder' }
         units: { type: integer, description: The units of goods that this frees. }
         unitsWanted:
           { type: integer, description: 'How many of them other buyers are waiting for, ignoring purchase limits.' }

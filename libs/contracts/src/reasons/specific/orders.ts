@@ -1,5 +1,14 @@
 import { moneyText } from '../../money/money.js';
+import type { Schema } from '../../views/schema.js';
 import { sampleId, sampleMoney, sampleTime, withParams, type Catalogue } from '../entry.js';
+
+const sparedBecause: Record<Schema<'SparedOrder'>['cause'], string> = {
+  released: 'has been cleared to ship',
+  shipped: 'has been shipped or picked up',
+  redeemed: 'has a redeemed voucher, so refund its other items separately',
+  disputed: 'has a disputed payment',
+  ended: 'has already been refunded or cancelled',
+};
 
 /** Why staff cannot refund, hand over, export or erase. */
 export const orderReasons = {
@@ -15,8 +24,10 @@ export const orderReasons = {
   'buyer-erased': "The buyer's data was erased, so you cannot add a recipient.",
   'review-changed': 'The orders or addresses in this group have changed. Review it again.',
   'order-not-in-review': 'must belong to this review',
-  'nothing-to-settle':
-    'None of the other orders can be refunded here. They have been released, shipped, refunded or disputed.',
+  'nothing-to-settle': withParams<Schema<'SparedOrder'>>(
+    { orderId: sampleId, cause: 'redeemed' },
+    ({ orderId, cause }) => `None of the other orders can be refunded here. Order ${orderId} ${sparedBecause[cause]}.`,
+  ),
   'settlement-under-way':
     'This group is already being settled. Its refunds start once the exclusion is approved and in effect.',
   'domain-misses-buyers': 'must cover every refunded buyer; exclude the domain separately, then settle without it',

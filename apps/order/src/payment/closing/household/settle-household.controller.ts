@@ -47,13 +47,14 @@ export class SettleHouseholdController {
     if (await isUnderWay(this.database, idsOf(review.value))) return conflict('settlement-under-way');
     const plan = await this.planner.plan(review.value, call.query.keepOrderId, domain);
     if (!plan.ok) return plan;
-    const { refunds, target, sharedDomain } = plan.value;
+    const { refunds, spared, target, sharedDomain } = plan.value;
     const exclusion = await this.exclusions.preview(call.actor, saleId, target);
     if (!exclusion.ok) return exclusion;
     const { entries, orders, unpaidOrders, needsApproval } = exclusion.value;
     const goods = refunds.flatMap((order) => order.goods);
     return accept({
       refunds: refunds.length,
+      spared,
       ...(await forecastFreedUnits(this.database, saleId, goods, { domain, accountIds: target.accountIds ?? [] })),
       sharedDomain,
       entries,

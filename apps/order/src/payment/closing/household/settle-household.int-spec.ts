@@ -103,6 +103,7 @@ it('keeps the chosen order, and gives the other units to fans even after the clo
   await at.get(QueueJob).run(neverStopping);
   expect(accepted(await preview({ domain }))).toEqual({
     refunds: 2,
+    spared: [],
     units: 2,
     unitsWanted: 2,
     reallocatesUntil: new Date(closesAtMs + 72 * hourMs).toISOString(),
@@ -152,6 +153,21 @@ it.each(Object.entries(meanwhile))('spares an order that was %s before the appro
   await happen(saleId, ridOf(1));
   await decide('approve', proposed);
   expect(await causes()).toEqual([null, null, refunded]);
+});
+
+it.each(Object.entries(meanwhile))('the preview names an order that was %s', async (cause, happen) => {
+  await happen(await soldOut(), ridOf(1));
+  expect(accepted(await preview())).toMatchObject({ refunds: 1, spared: [{ orderId: ridOf(1), cause }] });
+});
+
+it('names the order whose redeemed voucher keeps it from being refunded', async () => {
+  const saleId = await soldOut();
+  review.orders[1]!.status = 'released';
+  await at.database.query(`UPDATE sale_item SET kind = 'voucher' WHERE sale_id = $1`, [saleId]);
+  const move = { rid: ridOf(2), kind: 'out', cause: 'code', causeId: '1', items: itemsOf(saleId, [1]) } as const;
+  await at.tx((tx) => addMoves(tx, saleId, [move]));
+  const params = { orderId: ridOf(2), cause: 'redeemed' };
+  expect(await preview()).toMatchObject({ reason: 'nothing-to-settle', params });
 });
 
 it('acts only once, even if a spared order is held again', async () => {

@@ -52,7 +52,7 @@ export class SettleHouseholdsJob {
     const sale = await this.sales.read(tx, saleId);
     if (sale) await lockAllLanes(tx, sale);
     if (!sale || (await findPurge(tx, saleId))) return 0;
-    const orders = await refundableAmong(tx, await this.orders.lockAll(tx, saleId, rids));
+    const { refunds: orders } = await refundableAmong(tx, await this.orders.lockAll(tx, saleId, rids));
     const ending = orders.map(({ rid }) => rid);
     await this.ending.begin(tx, saleId, ending, 'one-per-household', sale.state === 'WITHDRAWN');
     for (const { rid, hasWithdrawal } of orders)
