@@ -33,11 +33,14 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
   const [readError, setReadError] = useState<Refusal | null>(null);
   const [isShipping, setShipping] = useState(false);
   const [refused, setRefused] = useState<readonly ParcelRow[]>([]);
-  const move = async (step: ParcelStep, carrier?: string): Promise<void> => {
+  const move = async (step: ParcelStep, carrier?: string): Promise<Refusal | null> => {
     setReadError(null);
     const found = filters ? await collect(filters, setCollected) : ({ ok: true, value: orders } as const);
     setCollected(null);
-    if (!found.ok) return setReadError(found);
+    if (!found.ok) {
+      setReadError(found);
+      return found;
+    }
     // Selecting a whole page also selects its unpaid orders.
     const moving = found.value.filter(isConfirmed);
     const parcels = moving.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
@@ -46,6 +49,7 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
     setRefused(held);
     // The results are part of this bar, which goes away with the selection.
     if (!failure && held.length === 0) onClear();
+    return failure;
   };
   const closeResults = (): void => {
     setRefused([]);
@@ -82,15 +86,15 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
         </button>
       </div>
       {collected !== null && <p role="status">{t.collecting(collected)}</p>}
-      <ErrorMessage error={error ?? readError} />
+      {!isShipping && <ErrorMessage error={error ?? readError} />}
       {isShipping && (
         <ShipDialog
           title={filters ? t.shipAll : t.shipTitle(orders.filter(isConfirmed).length)}
-          onShip={({ carrier }) => void move('shipped', carrier)}
+          onShip={({ carrier }) => move('shipped', carrier)}
           onClose={() => setShipping(false)}
         />
       )}
-      {refused.length > 0 && <Results rows={refused} onClose={closeResults} />}
+      {refused.length > 0 && !isShipping && <Results rows={refused} onClose={closeResults} />}
     </>
   );
 }

@@ -12,12 +12,14 @@ import { courierRows, type CourierRows } from '../spreadsheet/lists/courier-rows
 import { ListFile, useList } from '../spreadsheet/lists/list-file.js';
 import { listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
 import { useCourierTexts } from './courier-texts.js';
-import { noteDone, type ParcelRow } from './parcels.js';
-import { ResultTable } from './results.js';
+import { noteDone } from './parcels.js';
+import { ResultTable, type ResultRow } from './results.js';
 import { UndoBar } from './undo-bar.js';
 
 type Moved = Schemas['ParcelsMoved'];
-type Outcomes = Moved & { rows: ParcelRow[]; isPreview: boolean };
+/** `orders`: the order in each line, as the merchant wrote it. */
+type Table = ListTable & { orders: string[] };
+type Outcomes = Omit<Moved, 'rows'> & { rows: ResultRow[]; isPreview: boolean };
 interface Options {
   carrier: string;
   further: boolean;
@@ -41,7 +43,8 @@ export function CourierFile({ place }: { place: AreaPlace }): JSX.Element {
   const shipsUntracked = choice?.sorted === sorted ? choice?.isShipped : undefined;
   const table = useMemo(() => {
     if (!sorted || (sorted.untracked.length > 0 && shipsUntracked === undefined)) return null;
-    return listTable([...sorted.parcels, ...(shipsUntracked ? sorted.untracked : [])], courierLayout.fields);
+    const rows = [...sorted.parcels, ...(shipsUntracked ? sorted.untracked : [])];
+    return { ...listTable(rows, courierLayout.fields), orders: rows.map(({ values }) => String(values.order ?? '')) };
   }, [sorted, shipsUntracked]);
   const { moved, ship, isBusy, error } = useShipping(table, options);
   const [voided = [], untracked = []] = [sorted?.voided, sorted?.untracked].map((rows) =>
@@ -84,9 +87,9 @@ export function CourierFile({ place }: { place: AreaPlace }): JSX.Element {
 }
 
 /** Previews the table after each change. Only a preview of the present table and options is shown, so only that can be shipped. */
-function useShipping(table: ListTable | null, options: Options) {
+function useShipping(table: Table | null, options: Options) {
   const { run, isBusy, error } = useAction();
-  const [moved, setMoved] = useState<(Outcomes & { table: ListTable; options: Options }) | null>(null);
+  const [moved, setMoved] = useState<(Outcomes & { table: Table; options: Options }) | null>(null);
   const requests = useRef(0);
   const send = async (isPreview: boolean): Promise<void> => {
     if (!table) return;
@@ -175,10 +178,10 @@ function Outcome({ moved, onShip }: { moved: Outcomes; onShip: () => void }): JS
 }
 
 /** The result of each row of the file, also of those that name no order. */
-function allRows({ rows = [], errors }: Moved, { rowOf }: ListTable): ParcelRow[] {
+function allRows({ rows = [], errors }: Moved, { rowOf, orders }: Table): ResultRow[] {
   const known = new Set(rows.map(({ line }) => line));
   const unread = errors
     .filter(({ line }) => !known.has(line))
-    .map((error): ParcelRow => ({ ...error, orderId: '', trackingNumber: null, result: 'refused' }));
-  return [...rows, ...unread].map((row) => ({ ...row, line: rowOf(row.line) }));
+    .map((error): ResultRow => ({ ...error, orderId: '', trackingNumber: null, result: 'refused' }));
+  return [...rows, ...unread].map((row) => ({ ...row, line: rowOf(row.line), asWritten: orders[row.line - 1] ?? '' }));
 }

@@ -1,4 +1,4 @@
-import { orderNumber } from '@floodgate/client';
+import { orderNumber, type Refusal } from '@floodgate/client';
 import { addressLines } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -87,9 +87,10 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace 
   const isPaid = order.paidAt !== null && !['refunding', 'refunded'].includes(standing);
   const mayRefund = isPaid && may(me, 'refundOrder', order.sale);
   const isLeft = standing === 'shipped' || standing === 'delivered';
-  const move = async (step: ParcelStep, parcel: Label = {}, despiteHold = false): Promise<void> => {
-    const { rows } = await moveParcels(run, step, [{ orderId: order.id, ...parcel }], { despiteHold });
+  const move = async (step: ParcelStep, parcel: Label = {}, despiteHold = false): Promise<Refusal | null> => {
+    const { rows, failure } = await moveParcels(run, step, [{ orderId: order.id, ...parcel }], { despiteHold });
     setRefused(rows.filter(({ result }) => result === 'refused'));
+    return failure;
   };
   const print = (): void => place.go(['slips'], { ids: order.id });
   const isWaiting = mayShip && (standing === 'open' || standing === 'packed');
@@ -126,14 +127,14 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: AreaPlace 
         {toPack(order).length > 0 && <button onClick={print}>{t.print}</button>}
         <button onClick={() => copy(location.href, t.copied)}>{t.copyLink}</button>
       </div>
-      <ErrorMessage error={error} />
+      {open === null && <ErrorMessage error={error} />}
       {(open === 'ship' || open === 'parcel') && (
         <ShipDialog
           title={open === 'ship' ? t.shipTitle(1) : t.anotherParcel}
           withNumber
           warning={mustStay(order) ? <ShipWarnings order={order} /> : undefined}
           onShip={(parcel, hasLeft) =>
-            void move('shipped', { ...parcel, ...(open === 'parcel' && { parcel: nextNumber(order) }) }, hasLeft)
+            move('shipped', { ...parcel, ...(open === 'parcel' && { parcel: nextNumber(order) }) }, hasLeft)
           }
           onClose={() => setOpen(null)}
         />

@@ -1,4 +1,4 @@
-import type { Result, Schemas } from '@floodgate/client';
+import type { Refusal, Schemas } from '@floodgate/client';
 import type { BodyOf, QueryOf } from '@floodgate/contracts/api';
 import { readJson, tabStorage, writeJson } from '@floodgate/pages';
 import { logins } from '../frame/login.js';
@@ -51,7 +51,7 @@ export async function moveParcels(
   step: ParcelStep,
   parcels: readonly ParcelInput[],
   options: Pick<QueryOf<'moveParcels'>, 'despiteHold'> = {},
-): Promise<{ rows: ParcelRow[]; failure: Result<unknown> | null }> {
+): Promise<{ rows: ParcelRow[]; failure: Refusal | null }> {
   const rows: ParcelRow[] = [];
   for (let at = 0; at < parcels.length; at += atOnce) {
     const body = { parcels: parcels.slice(at, at + atOnce) };

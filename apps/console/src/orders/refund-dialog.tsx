@@ -9,6 +9,7 @@ import { say } from '../parts/toast.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, notRefunded, refundableFee, type Order } from './order.js';
 import { useOrdersTexts } from './orders-texts.js';
+import { RefundEffects } from './refund-effects.js';
 import { goneUnits, includesFee, paidFee, planOf, type RefundChoice } from './refund-plan.js';
 
 interface ChoiceProps {
@@ -138,7 +139,6 @@ function SomeUnits({ order, choice, onChange, problem }: ChoiceProps & { problem
           {problem}
         </p>
       )}
-      <small>{t.unitsHint}</small>
     </>
   );
 }
@@ -164,6 +164,7 @@ function UnitsQuestion({ order, choice, onChange }: ChoiceProps): JSX.Element {
   return (
     <fieldset>
       <legend>{t.units}</legend>
+      <RefundEffects order={order} choice={choice} />
       <label class="order-option">
         <input
           type="radio"

@@ -52,6 +52,32 @@ export function goneUnits(order: Order, choice: RefundChoice): 'none' | 'some' |
   return chosen.some(({ owed }) => owed > 0) ? 'some' : 'all';
 }
 
+/** Where refunded units are at the moment, which decides what the refund does to them. */
+export type UnitStanding = 'to-ship' | 'to-collect' | 'delivered' | 'unused' | 'redeemed' | 'dropped';
+
+const standings: Record<Item['kind'], (order: Order) => Record<'owed' | 'out', UnitStanding>> = {
+  goods: ({ atPickup }) => ({ owed: atPickup ? 'to-collect' : 'to-ship', out: 'delivered' }),
+  voucher: () => ({ owed: 'unused', out: 'redeemed' }),
+};
+
+/** The chosen units by their standing. A refund takes those that the buyer hasn't got or used first. */
+export function refundedUnits(
+  order: Order,
+  choice: RefundChoice,
+): { title: string; quantity: number; standing: UnitStanding }[] {
+  return (choice.share === 'all' ? notRefunded(order) : chosenItems(order, choice)).flatMap((item) => {
+    const { title, kind, quantity } = item;
+    const owed = Math.min(quantity, item.owed);
+    const out = Math.min(quantity - owed, item.out);
+    const standing = standings[kind](order);
+    return [
+      { title, quantity: owed, standing: standing.owed },
+      { title, quantity: out, standing: standing.out },
+      { title, quantity: quantity - owed - out, standing: 'dropped' as const },
+    ].filter((units) => units.quantity > 0);
+  });
+}
+
 export function includesFee(order: Order, choice: RefundChoice): boolean {
   if (!refundableFee(order)) return false;
   const getsGoods = itemsOf(order).some(

@@ -10,13 +10,16 @@ import type { ParcelRow } from './parcels.js';
 const shownMax = 500;
 const ranks = { refused: 0, unchanged: 1, moved: 2 };
 
+/** A refused row may name no order at all, so one from a file is shown as it was written. */
+export type ResultRow = ParcelRow & { asWritten?: string };
+
 /** What became of each row. */
 export function ResultTable({
   rows,
   withLines = false,
   isPreview = false,
 }: {
-  rows: readonly ParcelRow[];
+  rows: readonly ResultRow[];
   withLines?: boolean;
   isPreview?: boolean;
 }): JSX.Element {
@@ -34,24 +37,26 @@ export function ResultTable({
           </tr>
         </thead>
         <tbody>
-          {sorted.slice(0, shownMax).map(({ line, orderId, trackingNumber, result, message, warning, ...keyed }) => (
-            <tr key={`${line} ${orderId}`}>
-              {withLines && <td>{line}</td>}
-              <td title={orderId}>{orderId && orderNumber(orderId)}</td>
-              {withLines && <td>{trackingNumber}</td>}
-              <td class={result}>
-                {result === 'refused' ? (
-                  <ReasonText of={keyed} english={message ?? ''} />
-                ) : isPreview && result === 'moved' ? (
-                  t.canShip
-                ) : (
-                  t[result]
-                )}
-                {warning && ' · '}
-                {warning && <ReasonText of={keyed} english={warning} />}
-              </td>
-            </tr>
-          ))}
+          {sorted
+            .slice(0, shownMax)
+            .map(({ line, orderId, trackingNumber, result, message, warning, asWritten, ...keyed }) => (
+              <tr key={`${line} ${orderId}`}>
+                {withLines && <td>{line}</td>}
+                <td title={orderId}>{(result === 'refused' ? asWritten : undefined) ?? orderNumber(orderId)}</td>
+                {withLines && <td>{trackingNumber}</td>}
+                <td class={result}>
+                  {result === 'refused' ? (
+                    <ReasonText of={keyed} english={message ?? ''} />
+                  ) : isPreview && result === 'moved' ? (
+                    t.canShip
+                  ) : (
+                    t[result]
+                  )}
+                  {warning && ' · '}
+                  {warning && <ReasonText of={keyed} english={warning} />}
+                </td>
+              </tr>
+            ))}
         </tbody>
       </table>
     </div>

@@ -1,5 +1,7 @@
+import type { Refusal } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { Dialog } from '../parts/confirm.js';
 import { Input } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
@@ -11,7 +13,8 @@ interface Props {
   withNumber?: boolean;
   /** Why the order must not leave. Staff can then only record a parcel that has already left. */
   warning?: JSX.Element | undefined;
-  onShip: (parcel: { carrier?: string; trackingNumber?: string }, hasLeft: boolean) => void;
+  /** Resolves to the failure, if there is one. The dialog then stays open with what was typed. */
+  onShip: (parcel: { carrier?: string; trackingNumber?: string }, hasLeft: boolean) => Promise<Refusal | null>;
   onClose: () => void;
 }
 
@@ -19,12 +22,19 @@ interface Props {
 export function ShipDialog({ title, withNumber = false, warning, onShip, onClose }: Props): JSX.Element {
   const t = useOrdersTexts();
   const [carrier, setCarrier] = useStoredState('floodgate console carrier', '');
-  const ship = ({ text }: Entered): void => {
+  const [isBusy, setBusy] = useState(false);
+  const [error, setError] = useState<Refusal | null>(null);
+  const ship = async ({ text }: Entered): Promise<void> => {
+    if (isBusy) return;
     const by = text('carrier').trim();
     const trackingNumber = text('number').trim();
     setCarrier(by);
-    onShip({ ...(by && { carrier: by }), ...(trackingNumber && { trackingNumber }) }, text('hasLeft') !== '');
-    onClose();
+    const parcel = { ...(by && { carrier: by }), ...(trackingNumber && { trackingNumber }) };
+    setBusy(true);
+    const failure = await onShip(parcel, text('hasLeft') !== '');
+    setBusy(false);
+    setError(failure);
+    if (!failure) onClose();
   };
   return (
     <Dialog title={title} onClose={onClose}>
@@ -38,7 +48,7 @@ export function ShipDialog({ title, withNumber = false, warning, onShip, onClose
         <p>{t.shipHint}</p>
         {withNumber && <Input label={t.trackingNumber} name="number" maxLength={100} autocomplete="off" />}
         <Input label={t.carrier} name="carrier" defaultValue={carrier} maxLength={100} />
-        <Submit action={t.ship} other={[t.close, onClose]} />
+        <Submit action={t.ship} other={[t.close, onClose]} isBusy={isBusy} error={error} />
       </Form>
     </Dialog>
   );

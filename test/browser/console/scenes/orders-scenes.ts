@@ -304,7 +304,7 @@ export const scenes: Scenes = {
       await page.locator('dialog input[value=items]').click();
       await page.locator('dialog input[name="units S1-1"][max="2"]').fill('1');
     },
-    shows: 'dialog:has(.used) .danger:has-text("16.60")',
+    shows: 'dialog:has(.used):has([data-standing=to-ship]:only-child) .danger:has-text("16.60")',
   },
   'without-address': {
     ...merchant,
