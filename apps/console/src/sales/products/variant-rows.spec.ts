@@ -60,6 +60,17 @@ describe('a typed product', () => {
   it('may have half sizes', () => {
     expect(splitValues('41,42, 42,5，43.5,50,')).toEqual(['41', '42', '42,5', '43.5', '50']);
   });
+
+  it.each([
+    ['4,5,6', '4 5 6'],
+    ['3,4,5', '3 4 5'],
+    ['7,6,5', '7 6 5'],
+    ['4,5, 5, 5,5', '4,5 5 5,5'],
+    ['4,4,5,5,5,5,6', '4 4,5 5 5,5 6'],
+    ['41,41,5,42', '41 41,5 42'],
+  ])('reads %s as the sizes %s', (typed, sizes) => {
+    expect(splitValues(typed)).toEqual(sizes.split(' '));
+  });
 });
 
 describe('a saved variant', () => {

@@ -61,9 +61,23 @@ export function colourOptionOf(variants: Variants): number | null {
 export const isBlank = ({ values: { perAccount: _limit, ...others } }: ProductRow): boolean =>
   Object.values(others).every((cell) => cell === '');
 
-/** Reads `41, 42, 43` as three values, and `42,5` as one. */
-export const splitValues = (text: string): string[] =>
-  text.split(/[，、;；]|(?<!\d),|,(?!5\b)/).flatMap((value) => value.trim() || []);
+/** Splits typed values at commas and the like, except at the decimal comma of a half size. */
+export function splitValues(text: string): string[] {
+  const marked = text.replaceAll(/\d+(?:,\d+)+/g, (run) => withHalves(run.split(',')).join(';'));
+  return marked.split(/[，、;；]|(?<!\d),|,(?!5\b)/).flatMap((value) => value.trim() || []);
+}
+
+/** A 5 is a half in `4,5` alone, in `41,42,5` and in `4,4,5`. It is a size of its own where it fits the sequence, as in `4,5,6`. */
+function withHalves(numbers: readonly string[]): string[] {
+  const sizes: string[] = [];
+  for (const number of numbers) {
+    const last = sizes.at(-1);
+    const isWhole = last !== undefined && !last.includes(',');
+    const isHalf = number === '5' && isWhole && (numbers.length === 2 || Number(last) > 6 || last === sizes.at(-2));
+    sizes.push(isHalf ? `${sizes.pop()},5` : number);
+  }
+  return sizes;
+}
 
 /** One row for each combination of the other options. */
 function withoutTwins(variants: Variants, option: number): ProductRow[] {
