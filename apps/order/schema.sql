@@ -974,6 +974,7 @@ CREATE TABLE queue_entry (
   PRIMARY KEY (sale_id, entry_id)
 );
 CREATE INDEX queue_entry_asked_to_accept ON queue_entry (sale_id) WHERE rid IS NULL AND skip_reason = 'price-changed';
+CREATE INDEX queue_entry_excluded ON queue_entry (sale_id) WHERE rid IS NULL AND skip_reason = 'excluded';
 CREATE INDEX queue_entry_to_adopt ON queue_entry (sale_id) WHERE rid IS NULL AND pseudonym IS NULL;
 CREATE INDEX queue_entry_with_order ON queue_entry (sale_id, (
 CASE

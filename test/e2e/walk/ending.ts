@@ -20,6 +20,7 @@ import {
   compareOrders,
   compareReport,
 } from './comparisons.js';
+import { compareConsoleCounts } from './console-counts.js';
 import { freeOf, hasEnded, payerOf, usable } from './fate.js';
 import { productLimitOf, type Features } from './features.js';
 import { compareOffers } from './offers.js';
@@ -51,6 +52,7 @@ export const closingPhases: readonly Phase[] = [
   settleWithdrawals,
   compareWriteOffs,
   compareUnits,
+  compareConsoleCounts,
   uploadCodesAgain,
   sellTheRest,
   deliverTheRest,

@@ -174,6 +174,11 @@ export class QueueModel {
       .map(([person]) => person);
   }
 
+  /** The entries without an order that ask for the item, including excluded ones. */
+  unservedFor(itemId: string): number {
+    return [...this.entries.values()].filter(({ items }) => items.some((item) => item.itemId === itemId)).length;
+  }
+
   /** Why a waiting entry has not won: it is sold out only if better ranks took what it needs. */
   explain(person: string): Obstacle | null {
     const entry = this.entries.get(person)!;

@@ -6,10 +6,11 @@ import type { PageProps } from '../frame/page.js';
 import { useLoaded } from '../parts/use-query.js';
 import type { Column } from '../parts/list.js';
 import { Amount } from '../parts/values.js';
+import { useSalesTexts } from '../sales/sales-texts.js';
 import { useResultTexts } from './result-texts.js';
 
 type Total = Schemas['SaleTotals']['items'][number];
-type Listed = { id: string; state: string };
+type Listed = { id: string; state: string; units?: number };
 
 const idsPerRequest = 100;
 const againMs = 3_000;
@@ -25,9 +26,13 @@ async function totalsOf(ids: readonly string[]): Promise<Result<Map<string, Tota
   return { ok: true, value: totals };
 }
 
-/** The columns "Sold" and "Kept" for a list of sales. The list does not wait for them. */
+/**
+ * The columns "Units", "Sold" and "Kept" for a list of sales, with the figures of each sale's own page. The list does not wait for
+ * them. Until a sale opens, its units are the planned ones.
+ */
 export function useTotalColumns(me: PageProps['me'], sales: readonly Listed[] | null): Column<Listed>[] {
   const t = useResultTexts();
+  const { units: unitsTitle } = useSalesTexts();
   const ids = may(me, 'listSaleTotals')
     ? (sales ?? []).filter(({ state }) => opened.has(state)).map(({ id }) => id)
     : [];
@@ -37,7 +42,13 @@ export function useTotalColumns(me: PageProps['me'], sales: readonly Listed[] | 
     const timer = setTimeout(reload, againMs);
     return () => clearTimeout(timer);
   }, [totals, reload]);
-  if (ids.length === 0) return [];
+  const units: Column<Listed> = {
+    title: unitsTitle,
+    isNumber: true,
+    show: ({ id, units: planned = 0 }) =>
+      !totals && ids.includes(id) ? '–' : formatCount(totals?.get(id)?.units ?? planned),
+  };
+  if (ids.length === 0) return [units];
   const column = (title: string, show: Column<Total>['show']): Column<Listed> => ({
     title,
     isNumber: true,
@@ -47,6 +58,7 @@ export function useTotalColumns(me: PageProps['me'], sales: readonly Listed[] | 
     },
   });
   return [
+    units,
     column(t.sold, ({ sold }) => formatCount(sold)),
     column(t.kept, ({ kept, isCounting }) => (isCounting ? t.counting : kept ? <Amount value={kept} /> : '–')),
   ];

@@ -81,7 +81,6 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
             isNumber: true,
             show: ({ productCount, itemCount = 0 }) => formatCount(productCount ?? itemCount),
           },
-          { title: t.units, isNumber: true, show: ({ units = 0 }) => formatCount(units) },
           ...totals,
         ]}
       />

@@ -126,6 +126,7 @@ import { addLeftoversFrom } from './add-leftovers-from.migration.js';
 import { addPaidInShop } from './1799172522697-paid-in-shop.migration.js';
 import { dropNeedsAllCodes } from './drop-needs-all-codes.migration.js';
 import { addStockTotals, addTotalledItems, addTotalledCounters } from './add-stock-totals.migration.js';
+import { indexExcludedEntries } from './index-excluded-entries.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -262,4 +263,5 @@ export const migrations: readonly Migration[] = [
   addStockTotals,
   addTotalledItems,
   addTotalledCounters,
+  indexExcludedEntries,
 ];

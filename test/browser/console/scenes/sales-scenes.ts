@@ -68,7 +68,7 @@ const sales = {
   'GET /v1/admin/sale-totals': {
     items: [
       { saleId: 'now', sold: 892, kept: null, isCounting: true },
-      { saleId: 'last', sold: 1_180, kept: price(5_838_300), isCounting: false },
+      { saleId: 'last', units: 1_489, sold: 1_180, kept: price(5_838_300), isCounting: false },
     ],
   },
   'GET /v1/sales/now/stock': { items: [{ itemId: 'now-1', remaining: 312 }] },
@@ -163,7 +163,12 @@ export async function goToCheck(page: Page): Promise<void> {
 }
 
 export const scenes: Scenes = {
-  list: { roles: ['merchant'], at: '#/sales', answers: sales, shows: '.list tbody tr:nth-child(4) .amount' },
+  list: {
+    roles: ['merchant'],
+    at: '#/sales',
+    answers: sales,
+    shows: '.list tbody tr:nth-child(4):has-text("1,489") .amount',
+  },
   calendar: { roles: ['approver'], at: '#/sales?view=calendar', answers: sales, shows: '.event >> nth=1' },
   draft: { roles: ['merchant'], at: '#/sales/autumn', answers: ofSale(), shows: '.check-list .is-bad' },
   rejected: {

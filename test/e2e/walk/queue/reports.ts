@@ -20,7 +20,9 @@ export async function compareOverview({ caller, cast, records, saleId }: QueueSc
       title,
       { entered, waiting, awaitingPayment, paid, expired, left },
       {
-        entered: length + winsOf(records).filter(({ modelled }) => modelled.entry!.items.some(isItem)).length,
+        entered:
+          records.model.unservedFor(itemId) +
+          winsOf(records).filter(({ modelled }) => modelled.entry!.items.some(isItem)).length,
         waiting: length,
         awaitingPayment: units('awaiting-payment'),
         paid: units('purchased'),
@@ -35,6 +37,8 @@ export async function compareOverview({ caller, cast, records, saleId }: QueueSc
     overview.total.waiting,
     records.waiting.filter(({ exclusion }) => !exclusion).length,
   );
+  const entered = records.waiting.length + winsOf(records).length;
+  same('an excluded entry still counts as entered', saleId, overview.total.entered, entered);
 }
 
 /** Support, the merchant and the buyer all ask what became of the buyer's entry. */

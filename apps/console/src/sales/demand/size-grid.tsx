@@ -35,6 +35,7 @@ export function SizeGrid({ items, rows, overview, productsMax, children }: Props
     productsMax,
   );
   const byId = new Map(rows?.map((row) => [row.itemId, row]));
+  const offered = new Map(overview?.items.map(({ itemId, units }) => [itemId, units]));
   const all: Figure[] = [
     ['waiting', overview && hasEnded(overview) ? missed : t.figures.waiting],
     ['left', t.figures.left],
@@ -50,7 +51,7 @@ export function SizeGrid({ items, rows, overview, productsMax, children }: Props
       </div>
       {products.map((variants) => (
         <div key={variants[0]!.id} class="size-product">
-          <Product variants={variants} />
+          <Product variants={variants} offered={offered} />
           {(rows || variants.length > 1) && (
             <ul>
               {variants.map((item) => (
@@ -64,7 +65,14 @@ export function SizeGrid({ items, rows, overview, productsMax, children }: Props
   );
 }
 
-function Product({ variants }: { variants: readonly Item[] }): JSX.Element {
+/** @param offered the units that the sale has offered of each item, which replace the planned ones */
+function Product({
+  variants,
+  offered,
+}: {
+  variants: readonly Item[];
+  offered: ReadonlyMap<string, number>;
+}): JSX.Element {
   const t = useDemandTexts();
   const language = useLanguage();
   const first = variants[0]!;
@@ -78,7 +86,7 @@ function Product({ variants }: { variants: readonly Item[] }): JSX.Element {
         <h3 dir="auto">{first.product ?? itemNameOf(first)}</h3>
         <small>
           <span class="amount">{[...range].join(' – ')}</span> ·{' '}
-          {t.units(variants.reduce((sum, { quota }) => sum + quota, 0))}
+          {t.units(variants.reduce((sum, { id, quota }) => sum + (offered.get(id) ?? quota), 0))}
         </small>
       </div>
     </div>

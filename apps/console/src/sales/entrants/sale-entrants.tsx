@@ -17,8 +17,15 @@ import { useGroupTexts } from './group-texts.js';
 
 type Group = Schemas['EntrantGroup'];
 
+interface Props {
+  sale: Schemas['Sale'];
+  me: Me;
+  /** The overview's figure. Groups are counted less often, so their own total is shown only while it is unknown. */
+  entered: number | undefined;
+}
+
 /** A sale's unusual groups of entrants, and whom its merchant has excluded. */
-export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element {
+export function SaleEntrants({ sale, me, entered }: Props): JSX.Element {
   const t = useEntrantsTexts();
   const { share } = useGroupTexts();
   const language = useLanguage();
@@ -43,7 +50,7 @@ export function SaleEntrants({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const rowOf = (group: Group): JSX.Element => (
     <li key={group.name} class={`by-${group.kind}`}>
       <div>
-        <p>{share(group, entrants)}</p>
+        <p>{share(group, entered || entrants)}</p>
         {group.isStriking && <span class="chip warn">{t.striking}</span>}
         {group.excluded > 0 && <p class="when">{t.excluded(group.excluded)}</p>}
       </div>

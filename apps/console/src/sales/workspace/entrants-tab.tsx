@@ -15,7 +15,7 @@ import { useWorkspaceTexts } from './workspace-texts.js';
 /** The people who want to buy: how many they are, which groups stand out, who is excluded, and a raffle's draw. */
 export function EntrantsTab(props: SaleProps): JSX.Element {
   const t = useWorkspaceTexts();
-  const { sale, me } = props;
+  const { sale, me, overview } = props;
   const raffle = useSaleRaffle(sale);
   const hasRecords = isPublished(sale) && !sale.purgedAt;
   return (
@@ -23,7 +23,7 @@ export function EntrantsTab(props: SaleProps): JSX.Element {
       {!hasRecords && <p class="notice">{sale.purgedAt ? t.entrantsPurged : t.noEntrantsYet}</p>}
       <Counts {...props} />
       {hasRecords && may(me, 'lookUpEntrant', sale) && <FindEntrant key={sale.id} sale={sale} />}
-      {!sale.purgedAt && <SaleEntrants sale={sale} me={me} />}
+      {!sale.purgedAt && <SaleEntrants sale={sale} me={me} entered={overview.value?.total.entered} />}
       {isRaffle(sale) && <SaleRaffle sale={sale} me={me} query={raffle} />}
       {isPublished(sale) && may(me, 'getSaleReminders', sale) && (
         <SaleReminders saleId={sale.id} isUpcoming={isBeforeOpening(sale)} />

@@ -172,7 +172,7 @@ function StrikingGroup({ sale, me, overview }: SaleProps): JSX.Element | null {
   const group = groups.find(({ isStriking }) => isStriking);
   if (!group) return <ErrorMessage error={counts.error} onRetry={counts.reload} />;
   return (
-    <Step title={share(group, entrants)} detail={t.steps.groupHint} isWarning>
+    <Step title={share(group, overview.value?.total.entered || entrants)} detail={t.steps.groupHint} isWarning>
       <Go href={tabAddress(sale, 'entrants')}>{actions['unusual-group']}</Go>
     </Step>
   );

@@ -99,7 +99,11 @@ components:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: The opening while `upcoming`, and the last moment to enter the draw while `joining`.
         waitlistUntil: { $ref: 'queue.yaml#/components/schemas/WaitlistUntil' }
-        askedToAccept: { type: integer, description: Waiting entries that have yet to accept a higher price. }
+        askedToAccept:
+          {
+            type: integer,
+            description: Waiting entries that have yet to accept a higher price. Zero once the queue has ended.,
+          }
         lapsingWins: { $ref: '#/components/schemas/LapsingWins' }
         attempts:
           type: integer
@@ -158,7 +162,7 @@ components:
       properties:
         entered:
           type: integer
-          description: Entries that are waiting or have won, without buyers who left the queue. In a raffle, every entry on its list.
+          description: Entries that are waiting, have won or are excluded, without buyers who left the queue. In a raffle, every entry on its list.
         waiting:
           {
             type: integer,
@@ -311,7 +315,7 @@ components:
         kind:
           type: string
           enum: [all-sold-out, item-sold-out, unpaid, unsold, limit, not-invited, busy]
-          description: '`count` is reservations for `unpaid`, units for `unsold`, and otherwise refused attempts, or in a raffle entries.'
+          description: '`count` is reservations for `unpaid`, all units that are left or were passed on for `unsold`, and otherwise refused attempts, or in a raffle entries.'
         count: { type: integer }
         itemId:
           {

@@ -1,15 +1,22 @@
 import type { View } from '@floodgate/contracts';
 import type { Database, Transaction } from '@floodgate/platform';
 import { countAskedToAccept } from '../state/entry-sql.js';
-import { waitlistUntilOf, type QueueSale } from '../state/queue-sales.js';
+import { servedUntilMs, waitlistUntilOf, type QueueSale } from '../state/queue-sales.js';
 
 /** The queue's own counters, and how many entries a price change has affected. */
 export async function readDemand(database: Database, sale: QueueSale): Promise<View.Schema<'SaleDemand'>> {
+  const nowMs = sale.copy?.readAtMs ?? Date.now();
   return {
     ...(await countWaiting(database, sale.saleId)),
-    ...waitlistUntilOf(sale, sale.copy?.readAtMs ?? Date.now()),
-    askedToAccept: await countAskedToAccept(database, sale.saleId),
+    ...waitlistUntilOf(sale, nowMs),
+    askedToAccept: await countUndecided(database, sale, nowMs),
   };
+}
+
+/** The entries whose buyers can still accept a new price, which nobody can once the queue has ended. */
+export async function countUndecided(from: Database | Transaction, sale: QueueSale, nowMs: number): Promise<number> {
+  const hasEnded = sale.state === 'WITHDRAWN' || nowMs >= servedUntilMs(sale);
+  return hasEnded ? 0 : countAskedToAccept(from, sale.saleId);
 }
 
 export async function countWaiting(

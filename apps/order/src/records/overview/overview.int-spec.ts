@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { overviewSentence, stalledAfterMs, type Actor, type SaleOverview } from '@floodgate/contracts';
+import { accept, overviewSentence, stalledAfterMs, type Actor, type SaleOverview } from '@floodgate/contracts';
 import { Outbox } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { Exclusions } from '../../exclusion/exclusions.js';
 import { SellingGate } from '../../purchase/gate/selling-gate.js';
 import { QueueJob } from '../../queue/queue.job.js';
 import { QueueSales } from '../../queue/state/queue-sales.js';
@@ -226,6 +227,26 @@ describe('while an entry waits for an item that is in stock', () => {
     await queues.settle(saleId);
     const askedToAccept = Number(status === 'price-changed');
     expect(await overviewOf(saleId)).toMatchObject({ status, askedToAccept, total: { waiting: 1, left: 1 } });
+  });
+
+  it('nobody has a price to accept once the queue has ended', async () => {
+    const saleId = await saleOf([1]);
+    await queues.put(saleId, 'ann');
+    await raisePrice(saleId);
+    await queues.settle(saleId);
+    await queues.change(saleId, { state: 'ENDED' });
+    expect(await overviewOf(saleId)).toMatchObject({ status: 'ended', askedToAccept: 0, total: { waiting: 1 } });
+  });
+
+  it('an excluded entry has entered, but is not waiting', async () => {
+    const saleId = await saleOf([1], { opensAtMs: Date.now() + 3_600_000 });
+    for (const accountId of ['ann', 'bot']) await queues.put(saleId, accountId);
+    queues.answers['check-self-publishing'] = () => accept(true);
+    accepted(await at.get(Exclusions).create(merchant, saleId, { accountIds: ['bot'], reason: 'Resells' }));
+    await queues.open(saleId);
+    await queues.settle(saleId);
+    const counts = { entered: 2, waiting: 0 };
+    expect(await overviewOf(saleId)).toMatchObject({ total: counts, items: [counts] });
   });
 
   it('the status is stalled once the dispatcher has stopped attending to the queue', async () => {

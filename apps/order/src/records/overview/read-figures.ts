@@ -10,12 +10,16 @@ type Item = View.Schema<'OverviewItem'>;
 type Entries = Pick<Counts, 'entered' | 'waiting'>;
 export type Figures = Pick<View.Schema<'SaleOverview'>, 'total' | 'items'>;
 
+type ItemCount = { itemId: string; count: number };
+/** The entries without an order. The counters of waiting ones leave out those that are excluded. */
+type Unserved = Awaited<ReturnType<typeof countWaiting>> & { excluded?: ItemCount[] };
+
 const noEntries: Entries = { entered: 0, waiting: 0 };
 const noUnits = { units: 0, awaitingPayment: 0, paid: 0, expired: 0, left: 0, writtenOff: 0, passedOn: 0 };
 /** Stands for all items, as in `queue_demand`. */
 const wholeSale = '';
 
-/** The entries and units of every item. Waiting entries come from counters, so the cost grows only with the orders. */
+/** The entries and units of every item. Waiting entries come from counters, so the cost grows only with orders and exclusions. */
 export async function readFigures(
   from: Database | Transaction,
   { saleId, copy, document }: Pick<QueueSale, 'saleId' | 'copy' | 'document'>,
@@ -36,7 +40,7 @@ export async function readFigures(
 export async function keepUnserved(database: Database, saleId: string): Promise<void> {
   await database.query('UPDATE sale_archive SET unserved = $2 WHERE sale_id = $1 AND unserved IS NULL', [
     saleId,
-    JSON.stringify(await countWaiting(database, saleId)),
+    JSON.stringify(await countUnserved(database, saleId)),
   ]);
 }
 
@@ -58,25 +62,29 @@ async function readStock(from: Database | Transaction, saleId: string): Promise<
 }
 
 async function queueEntries(from: Database | Transaction, saleId: string): Promise<Map<string, Entries>> {
-  const [archive] = await from.query<{ unserved: Awaited<ReturnType<typeof countWaiting>> | null }>(
+  const [archive] = await from.query<{ unserved: Unserved | null }>(
     'SELECT unserved FROM sale_archive WHERE sale_id = $1',
     [saleId],
   );
-  const unserved = archive?.unserved ?? (await countWaiting(from, saleId));
+  const unserved = archive?.unserved ?? (await countUnserved(from, saleId));
   const counters = [{ itemId: wholeSale, waiting: unserved.waiting }, ...unserved.items];
   const entries = new Map(counters.map(({ itemId, waiting }) => [itemId, { entered: waiting, waiting }]));
-  const winners = await from.query<{ itemId: string; won: number }>(
-    `SELECT item_id AS "itemId", sum(count)::int AS won
-     FROM (SELECT items, count(*) FROM queue_entry WHERE sale_id = $1 AND rid IS NOT NULL GROUP BY 1) AS carts,
-       LATERAL (SELECT '' UNION ALL SELECT jsonb_array_elements(items) ->> 'itemId') AS asked (item_id) GROUP BY 1`,
-    [saleId],
-  );
-  for (const { itemId, won } of winners) {
-    const { waiting } = entries.get(itemId) ?? noEntries;
-    entries.set(itemId, { entered: waiting + won, waiting });
+  const winners = await from.query<ItemCount>(entriesByItemSql('rid IS NOT NULL'), [saleId]);
+  for (const { itemId, count } of [...winners, ...(unserved.excluded ?? [])]) {
+    const { entered, waiting } = entries.get(itemId) ?? noEntries;
+    entries.set(itemId, { entered: entered + count, waiting });
   }
   return entries;
 }
+
+async function countUnserved(from: Database | Transaction, saleId: string): Promise<Unserved> {
+  const excluded = await from.query<ItemCount>(entriesByItemSql(`rid IS NULL AND skip_reason = 'excluded'`), [saleId]);
+  return { ...(await countWaiting(from, saleId)), excluded };
+}
+
+const entriesByItemSql = (condition: string): string => `SELECT item_id AS "itemId", sum(count)::int AS count
+  FROM (SELECT items, count(*) FROM queue_entry WHERE sale_id = $1 AND ${condition} GROUP BY 1) AS carts,
+    LATERAL (SELECT '' UNION ALL SELECT jsonb_array_elements(items) ->> 'itemId') AS asked (item_id) GROUP BY 1`;
 
 async function raffleEntries(from: Database | Transaction, saleId: string): Promise<Map<string, Entries>> {
   const ofItem = 'SELECT count(*) FROM raffle_entry WHERE sale_id = i.sale_id AND item_id = i.item_id';

@@ -3,8 +3,8 @@ import { Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SellingGate } from '../../purchase/gate/selling-gate.js';
 import { areOtherSessionsSettled } from '../../purchase/order/sessions-sql.js';
+import { countUndecided } from '../../queue/demand/read-demand.js';
 import { QueueJob } from '../../queue/queue.job.js';
-import { countAskedToAccept } from '../../queue/state/entry-sql.js';
 import { rankedUpTo, readQueue, type Queue } from '../../queue/state/queue-row.js';
 import { servedUntilMs, waitlistUntilOf, type QueueSale } from '../../queue/state/queue-sales.js';
 import { readRaffle, takesNoEntries } from '../../raffle/raffle-row.js';
@@ -108,7 +108,7 @@ export class SaleOverviews {
       drawAtMs: queue?.drawAtMs ?? sale.opensAtMs,
       hold: this.holdOf(sale, 'queue') ?? (isAwaited ? await this.holdOfQueue(tx, sale) : null),
       prospect,
-      askedToAccept: await countAskedToAccept(tx, saleId),
+      askedToAccept: await countUndecided(tx, sale, nowMs),
       ...waitlistUntilOf(sale, nowMs),
     };
   }

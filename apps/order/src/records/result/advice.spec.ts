@@ -79,7 +79,7 @@ describe('the advice after a sale', () => {
   it('blames missing codes and not the price, only for the item that lacked them', () => {
     const items = [item('voucher', { left: 80, writtenOff: 4 }), item('mug', { left: 30 })];
     expect(resultFor(items, { withoutCodes: new Map([['voucher', 4]]) })).toEqual({
-      advice: [{ kind: 'unsold', count: 30 }],
+      advice: [{ kind: 'unsold', count: 110 }],
       obstacles: [{ kind: 'codes-missing', itemId: 'voucher', count: 4 }],
     });
   });
@@ -98,7 +98,7 @@ describe('the advice after a sale', () => {
     expect(resultFor(items)).toEqual({
       advice: [
         { kind: 'item-sold-out', itemId: 'wanted', afterMs: 900, count: 0, waiting: 800 },
-        { kind: 'unsold', itemId: 'unwanted', count: 80 },
+        { kind: 'unsold', count: 340 },
       ],
       obstacles: [
         { kind: 'winners-did-not-pay', itemId: 'not-paid', count: 400 },
@@ -117,7 +117,7 @@ describe('the advice after a sale', () => {
     expect(resultFor(items)).toEqual({
       advice: [
         { kind: 'item-sold-out', itemId: 'wanted', count: 800 },
-        { kind: 'unsold', itemId: 'unwanted', count: 80 },
+        { kind: 'unsold', itemId: 'unwanted', count: 150 },
       ],
       obstacles: [{ kind: 'entries-not-reached', itemId: 'not-paid', count: 400 }],
     });

@@ -30,7 +30,7 @@ export function adviceFor(figures: Figures): { advice: Advice[]; obstacles: Obst
   const obstacles = offered.flatMap((item) => obstaclesOf(item, withoutCodes.get(item.itemId) ?? 0));
   const hindered = new Set(obstacles.map(({ itemId }) => itemId));
   // Price and demand say nothing about units that an obstacle has kept from buyers.
-  const leftOver = unsold(offered.filter((item) => !hindered.has(item.itemId)));
+  const leftOver = unsold(offered, hindered);
   const advice = [
     ...(offered.some(isRaffled) ? oversubscribed(offered) : soldOut(offered, refusedFor('sold-out'))),
     ...notable('unpaid', orders.expired, orders.reserved),
@@ -102,10 +102,12 @@ const oversubscribed = (items: readonly ItemResult[]): Advice[] =>
     .slice(0, itemsNamedMax)
     .map(({ itemId, missed }) => ({ kind: 'item-sold-out', itemId, count: missed }));
 
-function unsold(items: readonly ItemResult[]): Advice[] {
+/** Only units that nobody wanted call for this advice, but it counts all that are unsold, like the sale's other figures. */
+function unsold(offered: readonly ItemResult[], hindered: ReadonlySet<string>): Advice[] {
+  const items = offered.filter(({ itemId }) => !hindered.has(itemId));
   const unwanted = items.filter((item) => !wasInDemand(item));
-  const count = sum(unwanted, unsoldUnits);
-  const [most] = unwanted.toSorted((a, b) => unsoldUnits(b) - unsoldUnits(a));
-  if (!most || count <= sum(items, ({ units }) => units) * notableShare) return [];
-  return [{ kind: 'unsold', count, ...(items.length > 1 && { itemId: most.itemId }) }];
+  if (sum(unwanted, unsoldUnits) <= sum(items, ({ units }) => units) * notableShare) return [];
+  const most = offered.reduce((best, item) => (unsoldUnits(item) > unsoldUnits(best) ? item : best));
+  const isNamed = offered.length > 1 && unwanted.includes(most);
+  return [{ kind: 'unsold', count: sum(offered, unsoldUnits), ...(isNamed && { itemId: most.itemId }) }];
 }
