@@ -1,3 +1,4 @@
+import { orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { Time, useLanguage } from '../parts/values.js';
@@ -11,6 +12,9 @@ type Values = Record<string, unknown> | null;
 export function AuditLog({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
   const language = useLanguage();
+  // An order's ID is that of its sale, a dot and its own part.
+  const titled = (id: string, title: string): string =>
+    id.includes('.') ? `${t.orderNamed(orderNumber(id))} · ${title}` : title;
   return (
     <ListSection
       title={t.log}
@@ -40,7 +44,11 @@ export function AuditLog({ place }: PageProps): JSX.Element {
         },
         {
           title: t.subject,
-          show: ({ subject, keyName }) => <a href={place.link({ subject })}>{named(subject, keyName)}</a>,
+          show: ({ subject, subjectTitle, keyName }) => (
+            <a href={place.link({ subject })} title={subject}>
+              {subjectTitle === undefined ? named(subject, keyName) : titled(subject, subjectTitle)}
+            </a>
+          ),
         },
         {
           title: t.person,

@@ -1,7 +1,9 @@
+import { Zip, ZipDeflate } from 'fflate';
 import type { Output } from '../frame/api.js';
 
 /** Enough for two million entries. A browser needs a whole file in memory to hash it; `floodgate sale export` has no limit. */
 export const exportBytesMax = 1e9;
+const pieceBytes = 1e6;
 
 /** The lines that the platform has prepared, and then the bytes that have arrived. */
 export type ExportProgress = { lines: number } | { bytes: number; total: number };
@@ -61,6 +63,24 @@ async function complete(
   return {
     files: [...files, { name: 'certificate.json', content: new Blob([`${JSON.stringify(certificate, null, 2)}\n`]) }],
   };
+}
+
+/** Packs the files under the names that the verifier expects. It works piece by piece, so that the page stays responsive. */
+export async function zipOf(files: readonly ExportFile[]): Promise<Blob> {
+  const parts: Blob[] = [];
+  const zip = new Zip((error, bytes) => {
+    if (error) throw error;
+    parts.push(new Blob([bytes]));
+  });
+  for (const { name, content } of files) {
+    const entry = new ZipDeflate(name, { level: 1 });
+    zip.add(entry);
+    for (let at = 0; at < content.size; at += pieceBytes)
+      entry.push(new Uint8Array(await content.slice(at, at + pieceBytes).arrayBuffer()));
+    entry.push(new Uint8Array(), true);
+  }
+  zip.end();
+  return new Blob(parts, { type: 'application/zip' });
 }
 
 async function digestOf(content: Blob): Promise<string> {

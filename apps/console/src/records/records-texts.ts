@@ -37,13 +37,16 @@ export const useRecordsTexts = textsOf({
     exclusionCounts: (total: string, late: string) => `${total} (${late} made or undone after the draw)`,
     asOf: 'As of',
     findings: 'Findings',
-    export: 'Ledger export',
-    exportAbout:
-      'All ledger entries, orders and payments, with pseudonymised accounts and a verifiable certificate. To verify, save the files in one folder and run verify.mjs.',
-    make: 'Create export',
+    proof: 'Proof',
+    proofAbout:
+      'All ledger entries, orders and payments, with pseudonymised accounts and a certificate that anyone can verify.',
+    download: 'Download proof',
+    howToVerify: 'To verify it, unzip it into a new folder and run this command there:',
+    verifierAbout:
+      'You need Node.js 20.19 or later. The command gets the verifier from the floodgate package on npm, so it doesn’t rely on this platform. To read it first, see tools/verify.mjs in that package.',
     preparing: (lines: number) => `${formatCount(lines)} lines`,
     tooLarge: 'This export is too large for a browser. Use: npx floodgate sale export',
-    damaged: (file: string) => `${file} was corrupted during download. Create the export again.`,
+    damaged: (file: string) => `${file} was corrupted during download. Download the proof again.`,
     size: (bytes: number) =>
       bytes < 1e6 ? `${formatCount(Math.ceil(bytes / 1e3))} kB` : `${formatCount(Math.round(bytes / 1e6))} MB`,
     log: 'Audit log',
@@ -56,6 +59,7 @@ export const useRecordsTexts = textsOf({
     change: 'Before → after',
     broken: 'tampered with',
     noLog: 'No entries found',
+    orderNamed: (number: string) => `Order ${number}`,
     settlements: 'Settlements',
     settlementsAbout: 'Reconcile payments against your payment provider’s records.',
     provider: 'Provider',
@@ -123,13 +127,15 @@ export const useRecordsTexts = textsOf({
     exclusionCounts: (total, late) => `${total}（其中 ${late} 项在抽签后新增或撤销）`,
     asOf: '核查时间',
     findings: '发现的问题',
-    export: '导出账本',
-    exportAbout:
-      '包含每条记录、订单和付款，以及可供他人验证的证书。账号以化名代替。请将所有文件放在同一文件夹，并用 verify.mjs 验证。',
-    make: '生成导出文件',
+    proof: '证明',
+    proofAbout: '包含每条记录、订单和付款，以及可供任何人验证的证书。账号以化名代替。',
+    download: '下载证明',
+    howToVerify: '如需验证，请将其解压到一个新文件夹，并在该文件夹中运行：',
+    verifierAbout:
+      '需要 Node.js 20.19 或更高版本。该命令从 npm 的 floodgate 包获取验证程序，不依赖本平台。其源码是包内的 tools/verify.mjs。',
     preparing: (lines) => `${formatCount(lines)} 行`,
     tooLarge: '导出内容对浏览器来说过大。请使用：npx floodgate sale export',
-    damaged: (file) => `${file} 在传输中损坏，请重新生成。`,
+    damaged: (file) => `${file} 在传输中损坏，请重新下载。`,
     size: (bytes) =>
       bytes < 1e6 ? `${formatCount(Math.ceil(bytes / 1e3))} kB` : `${formatCount(Math.round(bytes / 1e6))} MB`,
     log: '审计日志',
@@ -142,6 +148,7 @@ export const useRecordsTexts = textsOf({
     change: '之前 → 之后',
     broken: '事后被更改',
     noLog: '没有符合的记录',
+    orderNamed: (number) => `订单 ${number}`,
     settlements: '对账',
     settlementsAbout: '将支付平台的账目与我们的账目进行比较。',
     provider: '支付平台',

@@ -1,3 +1,4 @@
+import { orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useQuery } from '../parts/use-query.js';
@@ -57,7 +58,7 @@ export function Settlements({ place }: PageProps): JSX.Element {
             idOf={({ kind, paymentId, orderId }) => `${kind} ${paymentId} ${orderId}`}
             columns={[
               { title: t.kind, show: ({ kind }) => t.kinds[kind] },
-              { title: t.order, show: ({ orderId }) => orderId },
+              { title: t.order, show: ({ orderId }) => orderId && <span title={orderId}>{orderNumber(orderId)}</span> },
               { title: t.payment, show: ({ paymentId }) => paymentId },
               { title: t.ours, show: ({ here }) => here },
               { title: t.theirs, show: ({ there }) => there },

@@ -35,7 +35,7 @@ export function SaleQueueSettings(): JSX.Element {
             empty={<Empty>{t.noLines}</Empty>}
             idOf={({ saleId }) => saleId}
             columns={[
-              { title: t.sale, show: ({ saleId }) => saleId },
+              { title: t.sale, show: ({ saleId, title }) => title ?? saleId },
               { title: t.state, show: ({ state }) => t.states[state] },
               { title: t.waiting, show: ({ waiting }) => waiting.toLocaleString(), isNumber: true },
               { title: t.served, show: ({ counter }) => counter.toLocaleString(), isNumber: true },

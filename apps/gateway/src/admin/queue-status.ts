@@ -31,6 +31,7 @@ export function queueStatus(facts: QueueFacts): QueueStatusView {
   const units = unitsOf(document, lanes);
   return {
     saleId: document.saleId,
+    title: document.title,
     state: stateOf(facts, units),
     at: isoTime(snapshot.atMs),
     drawAt: isoTime(snapshot.drawAtMs),

@@ -18,13 +18,20 @@ export class AuditLogController {
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);
     const names = await this.log.keyNamesAmong(items.flatMap((entry) => [entry.accountId, entry.subject]));
+    const titles = await this.log.titlesAmong(items.map(({ subject }) => subject));
     // The gateway hides the mail address of a refused caller, unless it is that of a member of staff.
     const refused = items.filter((entry) => entry.action === 'refused' && isPersonalAddress(entry.accountId));
     const staff = await this.log.staffAmong(refused.map((entry) => entry.accountId));
     const named = items.map((entry) => {
       const keyName = names.get(entry.accountId) ?? names.get(entry.subject);
       const isStaff = entry.action === 'refused' && staff.has(entry.accountId);
-      return { ...entry, ...(keyName !== undefined && { keyName }), ...(isStaff && { isStaff }) };
+      const subjectTitle = titles.get(entry.subject);
+      return {
+        ...entry,
+        ...(subjectTitle !== undefined && { subjectTitle }),
+        ...(keyName !== undefined && { keyName }),
+        ...(isStaff && { isStaff }),
+      };
     });
     return accept({ items: named, nextCursor: next });
   }

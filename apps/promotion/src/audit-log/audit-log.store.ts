@@ -87,6 +87,17 @@ export class AuditLogStore {
     return new Map(rows.map(({ id, name }) => [id, name]));
   }
 
+  /** The title of each sale and activity among these IDs. An order or an item gets that of its sale, whose ID begins its own. */
+  async titlesAmong(ids: readonly string[]): Promise<Map<string, string>> {
+    const rows = await this.database.query<{ id: string; title: string }>(
+      `SELECT subject AS id, title FROM unnest($1::text[]) AS subject
+         JOIN sale ON sale.id IN (subject, regexp_replace(subject, '([.][^.@]+|-[0-9]+)$', ''))
+       UNION ALL SELECT id, title FROM activity WHERE id = ANY ($1::text[])`,
+      [texts(ids)],
+    );
+    return new Map(rows.map(({ id, title }) => [id, title]));
+  }
+
   /** Those of the accounts that have an entry of their own, apart from refused attempts. Buyers have none. */
   async staffAmong(accountIds: readonly string[]): Promise<Set<string>> {
     if (accountIds.length === 0) return new Set();

@@ -29,7 +29,10 @@ export type DeadLetterRunView = Schema<'DeadLetterRun'>;
 export type SaleWithdrawalView = Schema<'Withdrawal'>;
 /** `until` is null for a block that lasts until an operator lifts it. */
 export type BlockView = Schema<'BlockedAccount'>;
-export type AuditLogEntryView = Always<'AuditLogEntry', Exclude<keyof Schema<'AuditLogEntry'>, 'keyName' | 'isStaff'>>;
+export type AuditLogEntryView = Always<
+  'AuditLogEntry',
+  Exclude<keyof Schema<'AuditLogEntry'>, 'subjectTitle' | 'keyName' | 'isStaff'>
+>;
 
 /** A switch with its bounds. `changedAt` and `changedBy` are null while it has its default. */
 export interface SwitchView extends Schema<'Switch'> {

@@ -38,15 +38,12 @@ const responses = {
       ? page(sale('Autumn2026', 'Autumn sale', 2), sale('Kettles', 'Kettles', 26), sale('Tea', 'Tea', 50))
       : page(),
   'GET /v1/admin/sales/Autumn2026/audit': audit('Autumn2026'),
-  'GET /v1/admin/sales/Kettles': sale('Kettles', 'Kettles', 26),
+  'GET /v1/admin/sales/Kettles': {
+    ...sale('Kettles', 'Kettles', 26),
+    items: ['Glass kettle', 'Steel kettle'].map((title, at) => ({ id: `Kettles-${at + 1}`, skuId: `K${at}`, title })),
+  },
   'GET /v1/admin/sales/Kettles/audit': broken,
   'GET /v1/admin/sales/Tea/audit': audit('Tea', { verdict: 'unknown', settling: 4 }),
-  'GET /v1/admin/sales/Kettles/export': {
-    certificate: { chain: 1 },
-    file: 'ledger.ndjson',
-    text: '[]\n',
-    nextCursor: null,
-  },
 };
 
 export const scenes: Scenes = {
@@ -56,8 +53,7 @@ export const scenes: Scenes = {
     roles,
     at: '#/records/verdicts/Kettles',
     answers: responses,
-    act: (page) => page.locator('section.card button').click(),
-    shows: '.files a',
+    shows: 'main:has(td:has-text("Glass kettle")):has(.findings:has-text("Glass kettle")) .sale-proof code',
   },
   log: {
     roles,
@@ -66,11 +62,22 @@ export const scenes: Scenes = {
       'GET /v1/admin/sales': page(),
       'GET /v1/admin/audit-log': page(
         {
+          id: '4',
+          at: inMinutes(-2),
+          accountId: 'ann',
+          action: 'move-parcels',
+          subject: 'Autumn2026.x8cdefghijklmnopqr7Q2K',
+          subjectTitle: 'Autumn sale',
+          after: { step: 'shipped', orders: 1 },
+          intact: true,
+        },
+        {
           id: '3',
           at: inMinutes(-5),
           accountId: 'ann',
           action: 'pause',
           subject: 'Autumn2026',
+          subjectTitle: 'Autumn sale',
           reason: null,
           before: { state: 'OPEN' },
           after: { state: 'PAUSED' },
@@ -91,7 +98,7 @@ export const scenes: Scenes = {
         },
       ),
     },
-    shows: '.changed-fields',
+    shows: '.list:not(:has-text("Autumn2026"), :has-text("move-parcels")) .changed-fields',
   },
   settlement: {
     roles,

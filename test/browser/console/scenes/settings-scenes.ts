@@ -57,12 +57,22 @@ export const scenes: Scenes = {
         reservationsPerSecond: 287,
         calling: true,
         items: [
-          line('Autumn2026', { items: [{ itemId: 'Autumn2026-1', waiting: 18_204, servedUpToRank: 5_210 }] }),
-          line('Kettles', { state: 'joining', counter: 0, waiting: 812, unitsLeft: 400, stillSince: inMinutes(-3) }),
+          line('Autumn2026', {
+            title: 'Autumn sale',
+            items: [{ itemId: 'Autumn2026-1', waiting: 18_204, servedUpToRank: 5_210 }],
+          }),
+          line('Kettles', {
+            title: 'Kettle week',
+            state: 'joining',
+            counter: 0,
+            waiting: 812,
+            unitsLeft: 400,
+            stillSince: inMinutes(-3),
+          }),
         ],
       },
     },
-    shows: '.list tbody tr',
+    shows: '.list tbody tr:has-text("Autumn sale")',
   },
   block: {
     roles,

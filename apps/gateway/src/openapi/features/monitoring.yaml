@@ -73,6 +73,7 @@ components:
       required: [saleId, state, at, drawAt, opensAt, joined, counter, last, waiting, stillSince, unitsLeft]
       properties:
         saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string, description: The title of the sale. }
         state: { type: string, enum: [joining, drawn, calling, paused, sold-out, over] }
         at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }

@@ -317,6 +317,9 @@ components:
         after: {}
         id: { type: string }
         subject: { type: string, description: 'The ID of the changed sale, item, SKU, account or dead letter.' }
+        subjectTitle:
+          type: string
+          description: The current title of the sale or activity that is the subject. For an order or an item, that of its sale.
         reason: { type: [string, 'null'] }
         keyName: { type: string, description: 'The name of the key that has acted, or that is the subject.' }
         isStaff:
