@@ -56,11 +56,12 @@ CREATE TABLE audience_code (
 );
 CREATE UNIQUE INDEX audience_code_plain ON audience_code (sale_id, plain) WHERE plain IS NOT NULL;
 
--- Hashes of the accounts that joined a restricted sale with a code.
+-- Hashes of the accounts that joined or were removed from a restricted sale after its approval.
 CREATE TABLE audience_guest (
   sale_id text NOT NULL,
   hash bigint NOT NULL,
   seq bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  is_removed boolean NOT NULL DEFAULT false,
   PRIMARY KEY (sale_id, hash)
 );
 CREATE INDEX audience_guest_in_order ON audience_guest (sale_id, seq);

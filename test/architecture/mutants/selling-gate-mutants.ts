@@ -93,6 +93,22 @@ export const sellingGateMutants: readonly Mutant[] = [
     test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'gets no new unit if it is stored' },
   },
   {
+    name: 'removed-member-still-buys',
+    guard: 'an account that was removed from an audience cannot buy',
+    file: 'apps/gateway/src/admission/audience/audience.ts',
+    find: 'if (this.removed.has(hash)) return false;',
+    replace: '',
+    test: { path: 'apps/gateway/src/admission/audience/audience.spec.ts', name: 'refuses a member who was removed' },
+  },
+  {
+    name: 'audience-of-another-merchant-is-looked-up',
+    guard: 'only its merchant learns who is in an audience',
+    file: 'apps/promotion/src/audience/audience.controller.ts',
+    find: ' || !isOwner(sale, actor)',
+    replace: '',
+    test: { path: 'apps/promotion/src/audience/audience.int-spec.ts', name: 'only by its merchant' },
+  },
+  {
     name: 'audience-added-after-approval',
     guard: 'an approved sale cannot gain an audience that partners would miss',
     file: 'apps/promotion/src/sale/change/change-sale.ts',

@@ -110,6 +110,8 @@ const written: Record<string, Row> = {
   },
   addSessions: activity(({ draft }) => ({ copyOf: draft.id, sessions: [times()], units: 'planned' })),
   importAudience: draft(() => ({ accounts: ['ann'] })),
+  lookUpAudienceAccount: draft(() => ({ accountId: 'ann' })),
+  removeAudienceAccount: draft(() => ({ accountId: 'ann' })),
   addAudienceCodes: draft(() => ({ codes: [{ code: 'a-presale-code' }] })),
   getCodePool: voucher(),
   importCodes: voucher(() => 'code\nanother-code\n'),

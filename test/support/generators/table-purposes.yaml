@@ -102,7 +102,7 @@ promotion:
   activity: Groups of sales under one name.
   api_key: Hashed API keys and their rights. Revoked keys stay for the audit log.
   audience_code: Access codes for restricted sales.
-  audience_guest: Hashes of the accounts that joined a restricted sale with a code.
+  audience_guest: Hashes of the accounts that joined or were removed from a restricted sale after its approval.
   audience_member: Hashes of the accounts that the merchant listed for a restricted sale.
   audit_log: The append-only hash chain of staff actions.
   audit_text: The audit log's free texts, stored separately so that they can be erased.

@@ -205,6 +205,26 @@ export const draftOperations: Record<string, AdminOperation> = {
     },
     entry: { action: 'import-audience', after: { added: 2, duplicates: 1 } },
   },
+  lookUpAudienceAccount: {
+    role: 'merchant',
+    act: async ({ api }) => {
+      const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/sales', api.saleInput([{}])));
+      expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/audience`, { accounts: ['a', 'b'] }));
+      expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/audience/look-up`, { accountId: 'a' }));
+      return id;
+    },
+    entry: { action: 'look-up-audience', before: null, after: null },
+  },
+  removeAudienceAccount: {
+    role: 'merchant',
+    act: async ({ api }) => {
+      const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/sales', api.saleInput([{}])));
+      expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/audience`, { accounts: ['a', 'b'] }));
+      expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/audience/remove`, { accountId: 'a' }));
+      return id;
+    },
+    entry: { action: 'remove-from-audience', before: some({ state: 'DRAFT' }), after: some({ state: 'DRAFT' }) },
+  },
   addAudienceCodes: {
     role: 'merchant',
     act: async ({ api }) => {

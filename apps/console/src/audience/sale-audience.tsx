@@ -8,6 +8,7 @@ import { Facts } from '../parts/facts.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { AddAccounts } from './add-accounts.js';
 import { AddInvitations } from './add-invitations.js';
+import { FindAccount } from './find-account.js';
 import { GeneratedCodes } from './generated-codes.js';
 import type { Invitation } from './members.js';
 import { useMemberTexts } from './members-texts.js';
@@ -24,7 +25,7 @@ interface Props extends GeneratedProps {
   me: Me;
 }
 
-/** Who can buy. A draft can get an audience; that of an approved sale can only grow. */
+/** Who can buy. A draft can get an audience; an approved sale can only change the one that it has. */
 export function SaleAudience({ sale, me, generated, onGenerated }: Props): JSX.Element | null {
   const t = useMemberTexts();
   const [dialog, setDialog] = useState<'accounts' | 'codes' | null>(null);
@@ -35,7 +36,7 @@ export function SaleAudience({ sale, me, generated, onGenerated }: Props): JSX.E
   const canGrow = Boolean(audience) && ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(state);
   const mayAdd = may(me, 'importAudience', sale) && (isDraft || canGrow);
   if (!audience && !mayAdd) return null;
-  const effect = audience ? (isDraft ? null : t.forGood) : t.restricts;
+  const effect = audience ? (isDraft ? null : t.atOnce) : t.restricts;
   const adding = { saleId: id, effect, onClose: () => setDialog(null) };
   return (
     <section class="card sale-audience sale-part" aria-label={t.title}>
@@ -57,6 +58,9 @@ export function SaleAudience({ sale, me, generated, onGenerated }: Props): JSX.E
           <summary>{t.named(audience.accounts.length)}</summary>
           <textarea readOnly aria-label={t.accounts} value={audience.accounts.join('\n')} />
         </details>
+      )}
+      {size && size.accounts > 0 && may(me, 'lookUpAudienceAccount', sale) && (
+        <FindAccount key={id} saleId={id} isPublished={!isDraft} hasCodes={size.codes > 0} mayRemove={mayAdd} />
       )}
       {generated.map((codes) => (
         <GeneratedCodes

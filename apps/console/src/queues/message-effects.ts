@@ -98,6 +98,7 @@ const effects: Readonly<Record<string, Effects>> = {
   'fulfilment.note-draw': shopEvents,
   'fulfilment.note-selling-end': shopEvents,
   'fulfilment.note-wins': shopEvents,
+  'fulfilment.note-reminders': shopEvents,
   'fulfilment.note-deadlines': shopEvents,
   'fulfilment.note-losses': shopEvents,
   'notification.note-sale': noticeDetails,

@@ -3,6 +3,7 @@ import { InjectRepository } from '@nestjs/typeorm';
 import {
   accept,
   authorOf,
+  personKeyInSale,
   refuse,
   type Actor,
   type ResponseOf,
@@ -16,7 +17,7 @@ import { SaleEntity } from '../sale/sale.entity.js';
 import { findSales, lockSale, publicState, saveAudience, type SaleRepository } from '../sale/sale-rows.js';
 import { isRunningFor, checkEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { maySee } from '../sale/sale-transitions.js';
+import { isOwner, maySee } from '../sale/sale-transitions.js';
 import { AudienceMembers } from '../sale/audience-members.js';
 
 interface Added {
@@ -80,6 +81,48 @@ export class AudienceController {
     const { accounts, codes } = await this.members.count(saleId);
     const { guests, joined } = await this.members.countGuests(saleId);
     return accept({ accounts: accounts + guests, codes, joined });
+  }
+
+  @Answers('lookUpAudienceAccount')
+  async lookUp({
+    actor,
+    path,
+    body,
+  }: RequestOf<'lookUpAudienceAccount'>): Promise<ResponseOf<'lookUpAudienceAccount'>> {
+    const sale = await this.sales.find(path.id);
+    if (!sale || !isOwner(sale, actor)) return notFound();
+    return this.database.transaction(async (tx) => {
+      const isInvited = await this.members.has(tx, sale, body.accountId);
+      await this.auditLog.add(tx, { accountId: actor.accountId, action: 'look-up-audience', subject: sale.id });
+      return accept({ isInvited });
+    });
+  }
+
+  /** Refuses like {@link addAccounts}. An account that isn't on the list changes nothing, so it is safe to retry. */
+  @Answers('removeAudienceAccount')
+  remove({
+    actor,
+    path,
+    body,
+    nowMs,
+  }: RequestOf<'removeAudienceAccount'>): Promise<ResponseOf<'removeAudienceAccount'>> {
+    return this.database.transaction(async (tx) => {
+      const sale = await lockSale(tx.with(this.rows), path.id);
+      if (!sale) return notFound();
+      const isApproved = isRunningFor(sale, actor, nowMs);
+      const editable = checkEditor(sale, actor, nowMs);
+      if (!isApproved && !editable.ok) return editable;
+      if (!sale.audience || !(await this.members.has(tx, sale, body.accountId))) return accept({ isInvited: false });
+      await this.members.removeAccount(tx, sale, body.accountId);
+      const person = personKeyInSale(sale, body.accountId);
+      const accounts = sale.audience.accounts.filter((account) => personKeyInSale(sale, account) !== person);
+      // Gateways follow the guests, and with them the removals, only if `byCode` is set.
+      const changes: Partial<Sale> = isApproved
+        ? { audience: { accounts, byCode: true } }
+        : { audience: { ...sale.audience, accounts }, state: 'DRAFT', submittedBy: null, editedBy: authorOf(actor) };
+      await this.sales.write(tx, sale, { accountId: actor.accountId, action: 'remove-from-audience' }, changes);
+      return accept({ isInvited: false });
+    });
   }
 
   @Answers('list-audience')

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { audienceHash, unpackHashes, type Actor, type SaleView } from '@floodgate/contracts';
+import { audienceHash, unpackHashes, type Actor, type RequestOf, type SaleView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
 import { beforeMigration, callOf, type RunningService } from '@floodgate/platform/testing';
 import { personRule } from '../migrations/1777000077101-person-rule.migration.js';
@@ -58,6 +58,53 @@ async function members(saleId: string, ...accounts: string[]): Promise<boolean[]
   const secret = await secretOf(saleId);
   return accounts.map((account) => hashes.includes(audienceHash(secret, account)));
 }
+
+describe('an invited account', () => {
+  const callFor = (id: string, accountId: string, actor = merchant): RequestOf<'removeAudienceAccount'> =>
+    callOf({ actor, path: { id }, body: { accountId } });
+  const isInvited = async (saleId: string, accountId: string): Promise<boolean | null> => {
+    const found = await client.request('lookUpAudienceAccount', callFor(saleId, accountId));
+    return found.ok ? found.value.isInvited : null;
+  };
+  const remove = (...call: Parameters<typeof callFor>) => client.request('removeAudienceAccount', callFor(...call));
+  const guests = (saleId: string, after = 0) => client.request('list-guests', { saleId, after });
+
+  it('can be looked up and removed from a draft in any spelling, but only by its merchant', async () => {
+    const { id } = await draft({ accounts: ['ann@shop.example', 'ben'] });
+    const stranger: Actor = { ...merchant, accountId: 'merchant-2' };
+    expect(await remove(id, 'ben', stranger)).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await client.request('lookUpAudienceAccount', callFor(id, 'ben', stranger))).toMatchObject({
+      code: 'NOT_FOUND',
+    });
+    expect(await isInvited(id, 'Ann@shop.example')).toBe(true);
+    await remove(id, 'Ann@shop.example');
+    expect([await isInvited(id, 'ann@shop.example'), await isInvited(id, 'ben')]).toEqual([false, true]);
+    expect(await patch(id, { title: 'Another' })).toMatchObject({ value: { audience: { accounts: ['ben'] } } });
+    expect(await guests(id)).toMatchObject({ hashes: [], removed: [] });
+  });
+
+  it('is removed from an approved sale through the guests that gateways follow, and can be invited again', async () => {
+    const { id: saleId } = await draft({ accounts: ['ann', 'ben'] });
+    const secret = await secretOf(saleId);
+    const [ann, cem] = ['ann', 'cem'].map((account) => audienceHash(secret, account));
+    const add = (...accounts: string[]) => client.request('add-audience', { actor: merchant, saleId, accounts });
+    await approve(saleId);
+    await remove(saleId, 'ann');
+    const { sales } = await client.request('list-published', { cursor: null });
+    expect(sales.find((sale) => sale.saleId === saleId)?.audience).toEqual({ byCode: true });
+    await add('cem');
+    const first = await guests(saleId);
+    expect(first).toMatchObject({ hashes: [cem], removed: [ann] });
+    await remove(saleId, 'cem');
+    expect(await add('ann', 'ann')).toMatchObject({ value: { added: 1 } });
+    expect(await guests(saleId, first.last)).toMatchObject({ hashes: [ann], removed: [cem] });
+    expect([await isInvited(saleId, 'ann'), await isInvited(saleId, 'cem')]).toEqual([true, false]);
+    const size = await client.request('getAudience', callOf({ actor: merchant, path: { id: saleId } }));
+    expect(size).toMatchObject({ value: { accounts: 2 } });
+    const log = await client.request('listAuditLog', callOf({ query: { subject: saleId, limit: 1 } }));
+    expect(log).toMatchObject({ value: { items: [{ action: 'look-up-audience', subjectTitle: saleInput().title }] } });
+  });
+});
 
 describe('an audience', () => {
   it('is counted with all who came later, but not for other merchants', async () => {
@@ -211,6 +258,7 @@ describe('an audience', () => {
     );
     expect(await client.request('list-guests', { saleId: sale.id, after: first.last })).toEqual({
       hashes: [],
+      removed: [],
       last: first.last,
       more: false,
     });

@@ -52,6 +52,7 @@ import { submissions } from './1799172539018-submissions.migration.js';
 import { dropSaleCodes } from './1799174124728-drop-sale-codes.migration.js';
 import { references } from './1799183945569-references.migration.js';
 import { lastingActivities } from './1799184357393-lasting-activities.migration.js';
+import { removedGuests } from './1799185391755-removed-guests.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -108,4 +109,5 @@ export const migrations: readonly Migration[] = [
   dropSaleCodes,
   references,
   lastingActivities,
+  removedGuests,
 ];

@@ -8,6 +8,7 @@ import {
   packHashes,
   personKeyInSale,
   saleKey,
+  type ResponseOf,
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import type { Sale } from './sale.js';
@@ -67,12 +68,34 @@ export class AudienceMembers {
   async grow(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
     if (sale.approvedBy === null) return this.add(tx, sale, accounts);
     await lockGuests(tx, sale.id);
-    const rows = await tx.query(
-      `INSERT INTO audience_guest (sale_id, hash) SELECT $1, hash FROM unnest($2::bigint[]) AS hash
-       WHERE NOT EXISTS (SELECT FROM audience_member m WHERE m.sale_id = $1 AND m.hash = hash.hash) ON CONFLICT DO NOTHING RETURNING 1`,
-      [sale.id, accounts.map((account) => memberHash(sale, account))],
+    return admitGuests(
+      tx,
+      sale.id,
+      accounts.map((account) => memberHash(sale, account)),
     );
-    return rows.length;
+  }
+
+  /** Whether the account may buy. */
+  async has(from: Database | Transaction, sale: Sale, accountId: string): Promise<boolean> {
+    const rows = await from.query(
+      `SELECT FROM audience_member WHERE sale_id = $1 AND hash = ANY($2::bigint[])
+       UNION ALL SELECT FROM audience_guest WHERE sale_id = $1 AND hash = ANY($2::bigint[]) AND NOT is_removed`,
+      [sale.id, memberHashes(sale, accountId)],
+    );
+    return rows.length > 0;
+  }
+
+  /** Takes an account off the list. After the approval, a new row among the guests tells the gateways. */
+  async removeAccount(tx: Transaction, sale: Sale, accountId: string): Promise<void> {
+    const values = [sale.id, memberHashes(sale, accountId)];
+    await lockGuests(tx, sale.id);
+    await tx.query('DELETE FROM audience_member WHERE sale_id = $1 AND hash = ANY($2::bigint[])', values);
+    if (sale.approvedBy === null) return;
+    await tx.query(
+      `INSERT INTO audience_guest (sale_id, hash, is_removed) SELECT $1, unnest($2::bigint[]), true
+       ON CONFLICT (sale_id, hash) DO UPDATE SET is_removed = true, seq = DEFAULT`,
+      values,
+    );
   }
 
   /** @returns the number of new codes */
@@ -92,20 +115,15 @@ export class AudienceMembers {
 
   /** Makes the holder of a code a guest. False: the code is wrong or used up. A member or guest does not use it up. */
   async join(tx: Transaction, sale: Sale, accountId: string, code: string): Promise<boolean> {
-    const hash = memberHash(sale, accountId);
     await lockGuests(tx, sale.id);
-    const known = await tx.query(
-      'SELECT 1 FROM audience_guest WHERE sale_id = $1 AND hash = $2 UNION ALL SELECT 1 FROM audience_member WHERE sale_id = $1 AND hash = $2',
-      [sale.id, hash],
-    );
-    if (known.length > 0) return true;
+    if (await this.has(tx, sale, accountId)) return true;
     const used = await tx.query(
       `UPDATE audience_code SET used = used + 1 WHERE sale_id = $1 AND code = (SELECT code FROM audience_code
          WHERE sale_id = $1 AND (plain = $2 OR (plain IS NULL AND code = ANY($3))) AND used < uses ORDER BY code LIMIT 1) RETURNING 1`,
       [sale.id, codeHash(sale, entryCodeText(code)), likelyForms(code).map((form) => codeHash(sale, form))],
     );
     if (used.length === 0) return false;
-    await tx.query('INSERT INTO audience_guest (sale_id, hash) VALUES ($1, $2)', [sale.id, hash]);
+    await admitGuests(tx, sale.id, [memberHash(sale, accountId)]);
     return true;
   }
 
@@ -127,7 +145,7 @@ export class AudienceMembers {
   /** The accounts that came after the approval, and those of them that have used a code. */
   async countGuests(saleId: string): Promise<{ guests: number; joined: number }> {
     const [row] = await this.database.query<{ guests: number; joined: number }>(
-      `SELECT (SELECT count(*)::int FROM audience_guest WHERE sale_id = $1) AS guests,
+      `SELECT (SELECT count(*)::int FROM audience_guest WHERE sale_id = $1 AND NOT is_removed) AS guests,
          (SELECT coalesce(sum(used), 0)::int FROM audience_code WHERE sale_id = $1) AS joined`,
       [saleId],
     );
@@ -156,13 +174,14 @@ export class AudienceMembers {
   }
 
   /** @param after the number of the last guest of the previous page */
-  async pageOfGuests(saleId: string, after: number): Promise<{ hashes: number[]; last: number; more: boolean }> {
-    const rows = await this.database.query<{ hash: number; seq: number }>(
-      'SELECT hash, seq FROM audience_guest WHERE sale_id = $1 AND seq > $2 ORDER BY seq LIMIT $3',
+  async pageOfGuests(saleId: string, after: number): Promise<ResponseOf<'list-guests'>> {
+    const rows = await this.database.query<{ hash: number; seq: number; isRemoved: boolean }>(
+      'SELECT hash, seq, is_removed AS "isRemoved" FROM audience_guest WHERE sale_id = $1 AND seq > $2 ORDER BY seq LIMIT $3',
       [saleId, after, guestsPerPage],
     );
     return {
-      hashes: rows.map(({ hash }) => hash),
+      hashes: rows.filter(({ isRemoved }) => !isRemoved).map(({ hash }) => hash),
+      removed: rows.filter(({ isRemoved }) => isRemoved).map(({ hash }) => hash),
       last: rows.at(-1)?.seq ?? after,
       more: rows.length === guestsPerPage,
     };
@@ -175,6 +194,17 @@ export class AudienceMembers {
  */
 async function lockGuests(tx: Transaction, saleId: string): Promise<void> {
   await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [saleId]);
+}
+
+/** Call it with the lock. A guest who was removed gets a new number, so that gateways see them again. Returns how many are new. */
+async function admitGuests(tx: Transaction, saleId: string, hashes: readonly number[]): Promise<number> {
+  const rows = await tx.query(
+    `INSERT INTO audience_guest AS guest (sale_id, hash) SELECT $1, hash FROM unnest($2::bigint[]) AS hash
+     WHERE NOT EXISTS (SELECT FROM audience_member m WHERE m.sale_id = $1 AND m.hash = hash.hash)
+     ON CONFLICT (sale_id, hash) DO UPDATE SET is_removed = false, seq = DEFAULT WHERE guest.is_removed RETURNING 1`,
+    [saleId, [...new Set(hashes)]],
+  );
+  return rows.length;
 }
 
 /**

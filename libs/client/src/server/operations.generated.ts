@@ -1864,6 +1864,28 @@ export interface Operations {
         /** @constant */
         answerName: "AudienceImported";
     };
+    lookUpAudienceAccount: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["AudienceAccount"];
+        };
+        answer: Schemas["AudienceMembership"];
+        /** @constant */
+        answerName: "AudienceMembership";
+    };
+    removeAudienceAccount: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["AudienceAccount"];
+        };
+        answer: Schemas["AudienceMembership"];
+        /** @constant */
+        answerName: "AudienceMembership";
+    };
     addAudienceCodes: {
         input: {
             path: {
@@ -2465,6 +2487,8 @@ export const routes = {
   setInventory: ["PUT","/v1/admin/inventory/{skuId}"],
   getAudience: ["GET","/v1/admin/sales/{id}/audience"],
   importAudience: ["POST","/v1/admin/sales/{id}/audience"],
+  lookUpAudienceAccount: ["POST","/v1/admin/sales/{id}/audience/look-up"],
+  removeAudienceAccount: ["POST","/v1/admin/sales/{id}/audience/remove"],
   addAudienceCodes: ["POST","/v1/admin/sales/{id}/audience-codes"],
   getBlockedAccount: ["GET","/v1/admin/block-list/{accountId}"],
   blockAccount: ["PUT","/v1/admin/block-list/{accountId}"],

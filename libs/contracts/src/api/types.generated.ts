@@ -3050,9 +3050,19 @@ export interface Schemas {
         cancelUnpaid?: Schemas["CancelUnpaid"];
         laterSessions?: Schemas["LaterSessions"];
     };
+    SparedOrder: {
+        orderId: Schemas["Id"];
+        /**
+         * @description `released`: cleared to ship. `redeemed`: a voucher in it was used, but you can refund its other items with `refundOrder`.
+         * @enum {string}
+         */
+        cause: "released" | "shipped" | "redeemed" | "disputed" | "ended";
+    };
     HouseholdSettlementPreview: {
         /** @description The number of orders to refund. */
         refunds: number;
+        /** @description The other orders that won't be refunded. */
+        spared?: Schemas["SparedOrder"][];
         /** @description The units of goods that this frees. */
         units: number;
         /** @description How many of them other buyers are waiting for, ignoring purchase limits. */
@@ -3681,7 +3691,7 @@ export interface Schemas {
         /** @description The opening while `upcoming`, and the last moment to enter the draw while `joining`. */
         nextAt?: Schemas["Timestamp"];
         waitlistUntil?: Schemas["WaitlistUntil"];
-        /** @description Waiting entries that have yet to accept a higher price. */
+        /** @description Waiting entries that have yet to accept a higher price. Zero once the queue has ended. */
         askedToAccept: number;
         lapsingWins?: Schemas["LapsingWins"];
         /** @description Only in a first-come sale. The requests to reserve at all gateways, which report them every 5 seconds. */
@@ -3712,7 +3722,7 @@ export interface Schemas {
     OverviewStatus: "upcoming" | "joining" | "drawing" | "draw-late" | "paused" | "stopped" | "stalled" | "other-session" | "serving" | "price-changed" | "no-inventory" | "skipped" | "awaiting-payment" | "next-wave" | "needs-stock" | "selling" | "all-served" | "sold-out" | "waitlist" | "ended" | "cancelled";
     /** @description A cart counts once in the total, and once per item that it asked for. Units include those of direct orders. */
     OverviewFigures: {
-        /** @description Entries that are waiting or have won, without buyers who left the queue. In a raffle, every entry on its list. */
+        /** @description Entries that are waiting, have won or are excluded, without buyers who left the queue. In a raffle, every entry on its list. */
         entered: number;
         /** @description Entries without an order, including skipped ones. After the end, those that got nothing. */
         waiting: number;
@@ -3828,7 +3838,7 @@ export interface Schemas {
     };
     ResultAdvice: {
         /**
-         * @description `count` is reservations for `unpaid`, units for `unsold`, and otherwise refused attempts, or in a raffle entries.
+         * @description `count` is reservations for `unpaid`, all units that are left or were passed on for `unsold`, and otherwise refused attempts, or in a raffle entries.
          * @enum {string}
          */
         kind: "all-sold-out" | "item-sold-out" | "unpaid" | "unsold" | "limit" | "not-invited" | "busy";
@@ -3882,6 +3892,13 @@ export interface Schemas {
         codes: number;
         /** @description The accounts that have joined with a code. */
         joined: number;
+    };
+    AudienceAccount: {
+        /** @description An email address or account ID. */
+        accountId: Schemas["Account"];
+    };
+    AudienceMembership: {
+        isInvited: boolean;
     };
     AudienceImport: {
         /** @description Entries may be pasted address lines, such as `Ann Lee <ann@shop.example>; bo@shop.example`. */
@@ -4075,6 +4092,8 @@ export interface Schemas {
     /** @description A sale's buyer queue. `at` is when it was last read, usually within two seconds. */
     LineStatus: {
         saleId: Schemas["Id"];
+        /** @description The title of the sale. */
+        title?: string;
         /** @enum {string} */
         state: "joining" | "drawn" | "calling" | "paused" | "sold-out" | "over";
         at: Schemas["Timestamp"];
@@ -4421,6 +4440,8 @@ export interface Schemas {
         id?: string;
         /** @description The ID of the changed sale, item, SKU, account or dead letter. */
         subject?: string;
+        /** @description The current title of the sale or activity that is the subject. For an order or an item, that of its sale. */
+        subjectTitle?: string;
         reason?: string | null;
         /** @description The name of the key that has acted, or that is the subject. */
         keyName?: string;
@@ -7181,6 +7202,28 @@ export interface Operations {
         answer: Schemas["AudienceImported"];
         /** @constant */
         answerName: "AudienceImported";
+    };
+    lookUpAudienceAccount: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["AudienceAccount"];
+        };
+        answer: Schemas["AudienceMembership"];
+        /** @constant */
+        answerName: "AudienceMembership";
+    };
+    removeAudienceAccount: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["AudienceAccount"];
+        };
+        answer: Schemas["AudienceMembership"];
+        /** @constant */
+        answerName: "AudienceMembership";
     };
     addAudienceCodes: {
         input: {

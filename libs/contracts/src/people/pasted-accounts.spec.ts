@@ -123,3 +123,15 @@ it.each([
   expect(accountsInValue(exactAccount(id))).toEqual([id]);
   expect(accountsInLine(lineOfAccount(id))!.flatMap(accountsInValue)).toEqual([id]);
 });
+
+it.each(['bad@@x', 'ann@', 'ann@.example', 'ann@shop..example'])(
+  '%s is a typo, unless it is marked as exact',
+  (text) => {
+    expect([accountsInValue(text), accountsInLine(text), accountsInLine(`bo@b.example; ${text}`)]).toEqual([
+      null,
+      null,
+      null,
+    ]);
+    expect(accountsInValue(`exact:${text}`)).toEqual([text]);
+  },
+);

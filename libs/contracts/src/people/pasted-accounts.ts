@@ -13,6 +13,8 @@ const exactMark = 'exact:';
 export const isAccountId = (text: string): boolean => /^[ -~]{1,255}$/.test(text);
 /** The API would take `@a.example` for one account's ID, and match none of the domain's people. */
 export const isWholeDomain = (text: string): boolean => /^\*?@[^\s:.]+\.[^\s:]+$/.test(text);
+/** No address has these, and taken for an ID, `ann@@a.example` or `ann@a..example` would match nobody. */
+const mistypedAddress = /@[@.]|@$|@[\w-]+(?:\.[\w-]+)*\.\./;
 /** IDs that contain an address: `CN=Ann Lee, E=ann@a.example`, `samlp|Acme Inc|ann@a.example`, `sip:ann@a.example;user=ip`. */
 const structuredId = /^(?:[a-z]+=.*|[\w.-]+[|\\][^@<]*@[^@<;,]+|sips?:[^\s<]+|"[^"@]*"@[\w.-]+)$/i;
 const addressLineSigns = /[\s,;<>"()[\]]|^mailto:|^'.*'$|^(?:to|cc|bcc|from):|\.$/i;
@@ -25,7 +27,7 @@ const token = /(?<!\\)"(?:\\.|[^"\\])*"|<[^<>]*>|\([^()]*\)|\[[^[\]]*\]|[;,\t\n]
 
 /**
  * The accounts in one API value or one cell. `"Lee, Ann" <ann@a.example>; bo@b.example` has two, and `auth0|5f7c` is its own.
- * @returns null for an address line that can't be read completely, and for what could be one ID or several. Other invalid IDs are returned, for the caller to refuse.
+ * @returns null for a mistyped address, for an address line that can't be read completely, and for what could be one ID or several. Other invalid IDs are returned, for the caller to refuse.
  */
 export function accountsInValue(value: string): string[] | null {
   if (value.startsWith(exactMark) && !meansItself(value.slice(exactMark.length)))
@@ -33,7 +35,7 @@ export function accountsInValue(value: string): string[] | null {
   const text = plainText(value);
   if (mayListIds(text)) return null;
   if (!hasAddress(text) || structuredId.test(text)) return [asciiAccountOf(value)];
-  if (!addressLineSigns.test(text)) return [asciiAccountOf(value.trim())];
+  if (!addressLineSigns.test(text)) return mistypedAddress.test(text) ? null : [asciiAccountOf(value.trim())];
   // `tenant;ann@a.example` and `ann lee@a.example` are more likely IDs than lists, and must not be taken for another person.
   if (/^[^\s@<("[:;,]+[;, ][^\s@<>"();,]+@[\w.-]+$/.test(text) && !headerLabel.test(text)) return [value];
   // Without an address in it, nobody can be missed, and an ID may contain any punctuation.
@@ -176,7 +178,7 @@ function addressesIn(tokens: readonly string[]): string[] | null {
 
 function bareAccountOf(word: string): string[] | null {
   const text = word.replace(/^'(.*)'$/, '$1').replace(/(?<!\.)\.$/, '');
-  const isId = isAccountId(text) && !/^mailto:|[@.]$/i.test(text);
+  const isId = isAccountId(text) && !/^mailto:|\.$/i.test(text) && !mistypedAddress.test(text);
   return isId ? [text] : addressOf(text);
 }
 

@@ -140,6 +140,8 @@ export const saleRequests = {
   /** Accounts that joined the audience with a code after `after`, oldest first. */
   'list-guests': toPromotion({ saleId, after: z.int().min(0) }).checkedResponse({
     hashes: z.array(z.int().min(0)),
+    /** Members and guests whom the merchant has taken off the list. */
+    removed: z.array(z.int().min(0)).default([]),
     last: z.int().min(0),
     more: z.boolean(),
   }),

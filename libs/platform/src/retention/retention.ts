@@ -130,7 +130,7 @@ export const retention: readonly RetentionRule[] = [
     table,
     holds: {
       audience_member: 'hashes of the accounts that may buy in a sale',
-      audience_guest: 'hashes of the accounts that joined with a code',
+      audience_guest: 'hashes of the accounts that joined or were removed after the approval',
       audience_code: 'codes with which accounts join',
     }[table]!,
     keepMinutes: 30 * day,

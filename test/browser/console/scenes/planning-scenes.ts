@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core';
 import { inMinutes, openTab, refused, type Scenes } from '../scene.js';
 
 const day = 24 * 60;
@@ -58,6 +59,8 @@ const ofSale = (change: object = {}, ofActivity: object[] = sessions) => ({
     'GET /v1/admin/sales/club/preflight': { ok: true, rows: [] },
     'GET /v1/admin/sales/club/changes': { since: null, changes: [], more: 0 },
     'GET /v1/admin/sales/club/audience': { accounts: 1_204, codes: 100, joined: 0 },
+    'POST /v1/admin/sales/club/audience/look-up': { isInvited: true },
+    'POST /v1/admin/sales/club/audience/remove': { isInvited: false },
     'POST /v1/admin/sales/club/audience-codes': { added: 100, duplicates: 0 },
     'GET /v1/admin/activities/week': { id: 'week', title: 'Club week', merchantId: 'ann', sessions: ofActivity },
   },
@@ -92,6 +95,12 @@ const lastingChannel = {
     },
   },
 };
+
+async function beginRemoval(page: Page): Promise<void> {
+  await page.locator('.find-account input').fill('bo@shop.example');
+  await page.keyboard.press('Enter');
+  await page.locator('.find-account .danger').click();
+}
 
 const webhook = (name: string, change: object = {}) => ({
   merchantId: 'ann',
@@ -146,6 +155,15 @@ const connections = {
 };
 
 export const scenes: Scenes = {
+  'remove-guest': { ...ofSale({ state: 'APPROVED' }), act: beginRemoval, shows: 'dialog:has-text("bo@shop.example")' },
+  'guest-removed': {
+    ...ofSale(),
+    act: async (page) => {
+      await beginRemoval(page);
+      await page.locator('dialog .danger').click();
+    },
+    shows: '.find-account:not(:has(.danger)) [role=status]',
+  },
   invitations: {
     ...ofSale({ activityId: 'week' }),
     act: async (page) => {

@@ -56,7 +56,14 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   'it only creates, publishes and changes sales by the rules of operations that walks send': ['applySales'],
   'walks send it at their end': ['startOrderExport', 'purgeSale'],
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
-  'it only reads': ['previewExclusion', 'lookUpEntrant', 'queryForPartner', 'loginDeveloper', 'checkPaymentProvider'],
+  'it only reads': [
+    'previewExclusion',
+    'lookUpEntrant',
+    'lookUpAudienceAccount',
+    'queryForPartner',
+    'loginDeveloper',
+    'checkPaymentProvider',
+  ],
   'it checks the installation, and belongs to no sale and no order': [
     'probeUpload',
     'startTestPayment',
@@ -78,6 +85,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     'createChallenge',
     'importAudience',
     'addAudienceCodes',
+    'removeAudienceAccount',
     'removePartner',
     'copyExclusions',
   ],

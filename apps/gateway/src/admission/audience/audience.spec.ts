@@ -34,10 +34,12 @@ describe('a sale with an audience', () => {
   const open = aSale();
   const hashOf = (accountId: string) => audienceHash(sale.ridSecret, accountId);
   let guests: string[];
+  let removed: string[];
   let client: FakeClient;
   let gateway: Gateway;
   beforeEach(async () => {
     guests = [];
+    removed = [];
     client = new FakeClient();
     client.on('reserve', ({ attempts }: RequestOf<'reserve'>) => ({
       results: attempts.map(({ gate }): AttemptResult =>
@@ -49,6 +51,7 @@ describe('a sale with an audience', () => {
     );
     client.on('list-guests', ({ after }: RequestOf<'list-guests'>) => ({
       hashes: guests.slice(after).map(hashOf),
+      removed: removed.map(hashOf),
       last: guests.length,
       more: false,
     }));
@@ -93,6 +96,16 @@ describe('a sale with an audience', () => {
     await reserve('guest');
     guests.push('guest');
     expect((await reserve('guest')).status).toBe(202);
+  });
+
+  it('refuses a member who was removed, until they are invited again', async () => {
+    expect((await reserve('member')).status).toBe(202);
+    removed = ['member'];
+    await gateway.app.get(Audiences, { strict: false }).followAll();
+    expect((await reserve('member')).json).toMatchObject({ code: 'NOT_ELIGIBLE' });
+    removed = [];
+    guests.push('member');
+    expect((await reserve('member')).status).toBe(202);
   });
 
   it('is unavailable until the audience is loaded', async () => {

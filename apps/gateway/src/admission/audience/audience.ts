@@ -3,6 +3,7 @@ export class Audience {
   /** Guests are numbered in the order in which they joined. This is the last known number. */
   guestsTo = 0;
   private readonly guests = new Set<number>();
+  private readonly removed = new Set<number>();
 
   constructor(private readonly members: Float64Array) {}
 
@@ -11,12 +12,20 @@ export class Audience {
   }
 
   addGuests(hashes: readonly number[], last: number): void {
-    for (const hash of hashes) this.guests.add(hash);
+    for (const hash of hashes) {
+      this.guests.add(hash);
+      this.removed.delete(hash);
+    }
     this.guestsTo = Math.max(this.guestsTo, last);
+  }
+
+  remove(hashes: readonly number[]): void {
+    for (const hash of hashes) this.removed.add(hash);
   }
 
   /** @param hash see `audienceHash` */
   has(hash: number): boolean {
+    if (this.removed.has(hash)) return false;
     if (this.guests.has(hash)) return true;
     let low = 0;
     let high = this.members.length - 1;

@@ -125,6 +125,7 @@ export class Audiences implements OnApplicationBootstrap {
       if (!audience) return false;
       const page = await this.services.request('list-guests', { saleId, after: audience.guestsTo });
       if (isRefusal(page)) return false;
+      audience.remove(page.removed);
       audience.addGuests(page.hashes, page.last);
       if (!page.more) return true;
     }

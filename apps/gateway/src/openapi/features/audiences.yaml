@@ -8,7 +8,7 @@ paths:
       operationId: getAudience
       x-forward: { to: promotion }
       summary: Get the size of a sale's audience
-      description: Accounts and codes are stored as hashes, so they can only be counted.
+      description: Accounts and codes are stored as hashes, so they can be counted and looked up, but not listed.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
@@ -39,6 +39,44 @@ paths:
         '200':
           description: The numbers of added and known accounts.
           content: { application/json: { schema: { $ref: '#/components/schemas/AudienceImported' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/audience/look-up:
+    post:
+      operationId: lookUpAudienceAccount
+      x-forward: { to: promotion }
+      summary: Check whether an account is in a sale's audience
+      description: |-
+        This is a POST to keep the address out of proxy logs. The audit log records each look-up, without the address.
+      x-roles: [merchant]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/AudienceAccount' } } }
+      responses:
+        '200':
+          description: Whether the account was listed, uploaded, or has joined with a code.
+          content: { application/json: { schema: { $ref: '#/components/schemas/AudienceMembership' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/audience/remove:
+    post:
+      operationId: removeAudienceAccount
+      x-forward: { to: promotion }
+      summary: Remove an account from a sale's audience
+      description: |-
+        Takes effect at all gateways within about a second, and is safe to retry. The account keeps its entry and orders, and can
+        rejoin with a valid presale code. To skip its entry too, use `createExclusion`.
+      x-roles: [merchant]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/AudienceAccount' } } }
+      responses:
+        '200':
+          description: The account is not in the audience.
+          content: { application/json: { schema: { $ref: '#/components/schemas/AudienceMembership' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
 
@@ -117,6 +155,20 @@ components:
         accounts: { type: integer, description: 'All accounts that may buy: listed, uploaded, or joined with a code.' }
         codes: { type: integer, description: Includes codes that are used up. }
         joined: { type: integer, description: The accounts that have joined with a code. }
+    AudienceAccount:
+      type: object
+      required: [accountId]
+      properties:
+        accountId:
+          $ref: 'common.yaml#/components/schemas/Account'
+          x-pasted: one
+          description: An email address or account ID.
+      additionalProperties: false
+    AudienceMembership:
+      type: object
+      required: [isInvited]
+      properties:
+        isInvited: { type: boolean }
     AudienceImport:
       type: object
       required: [accounts]

@@ -280,7 +280,7 @@ components:
         not-text: []
         nothing-left-to-hand-over: []
         nothing-left-to-withdraw: []
-        nothing-to-settle: []
+        nothing-to-settle: [orderId, cause]
         nothing-to-undo: []
         null-character: []
         number-too-large: [max]

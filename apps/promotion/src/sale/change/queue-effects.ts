@@ -22,7 +22,7 @@ export const queueEffects: Record<TermName, 'none' | 'per-entry' | Notice> = {
   imageUrls: 'none',
   sizeGuideUrl: 'none',
   closesAtMs: (sale) => movedMs(sale, 'closesAtMs') < Math.min(0, movedMs(sale, 'opensAtMs')) && 'closing',
-  audience: 'none', // It can only grow.
+  audience: 'none', // It is checked only when a buyer joins.
   recipient: 'none',
   opensAtMs: () => 'opening',
   entriesCloseAtMs: 'none',
