@@ -103,7 +103,7 @@ describe('a pulled product', () => {
     await queue.put(saleId, 'bob');
     expect(accepted(await pull(saleId))).toMatchObject({ unpaidOrders: 1, waitingEntries: 1 });
     await at.close(saleId, [(await queue.entry(saleId, 'ann'))!.reservationId!]);
-    expect(await queue.put(saleId, 'cat')).toBe('ITEM_NOT_FOUND');
+    expect(await queue.put(saleId, 'cat')).toBe('item-pulled');
     await queue.put(saleId, 'dan', [0, 1]);
     await queue.settle(saleId);
     expect(await queue.winners(saleId)).toEqual(['ann', 'dan']);

@@ -42,8 +42,10 @@ export class CreateOrder {
   /** Writes a CLOSED row for purchases that failed a step, so that a repeated message is not decided again. */
   async refuse(work: SagaWork, refused: readonly Failure<Purchase, Closing>[]): Promise<void> {
     if (refused.length === 0) return;
-    for (const { subject, reason: closing } of refused)
-      subject.order = { ...subject.order, state: 'CLOSED', reason: closing.reason, payBy: null };
+    for (const { subject, reason: closing } of refused) {
+      const { reason, cause = subject.order.cause } = closing;
+      subject.order = { ...subject.order, state: 'CLOSED', reason, cause, payBy: null };
+    }
     const purchases = refused.map(({ subject }) => subject);
     await this.create(work, purchases);
   }
