@@ -27,7 +27,7 @@ const ask = (page: Page): Promise<void> =>
     .click();
 
 export const scenes: Scenes = {
-  confirmation: { ...products, act: ask, shows: 'dialog .pull-impact:has-text("12"):has-text("140")' },
+  confirmation: { ...products, act: ask, shows: 'dialog .consequence:has-text("12"):has-text("140")' },
   'whole-product': {
     ...products,
     act: async (page) => {

@@ -50,10 +50,10 @@ function Impact({ saleId, itemIds }: { saleId: string; itemIds: string[] }): JSX
   if (error) return <ErrorMessage error={error} onRetry={reload} />;
   if (!value) return <p role="status">{t.counting}</p>;
   return (
-    <ul class="pull-impact">
-      <li>{t.unpaid(value.unpaidOrders)}</li>
-      {value.waitingEntries > 0 && <li>{t.waiting(value.waitingEntries)}</li>}
-      {value.soldUnits > 0 && <li>{t.sold(value.soldUnits)}</li>}
-    </ul>
+    <>
+      <p>{t.unpaid(value.unpaidOrders)}</p>
+      {value.waitingEntries > 0 && <p>{t.waiting(value.waitingEntries)}</p>}
+      {value.soldUnits > 0 && <p>{t.sold(value.soldUnits)}</p>}
+    </>
   );
 }

@@ -29,7 +29,7 @@ export function ProductsTab({ sale, me, overview, shortage }: SaleProps): JSX.El
             show: (item) => (
               <span class="row">
                 {mayAdjust && <AdjustStock saleId={sale.id} item={item} left={left.get(item.id)} />}
-                {mayPull && <PullProduct sale={sale} item={item} />}
+                {mayPull && <PullProduct key={item.pulled ? 'restore' : 'pull'} sale={sale} item={item} />}
               </span>
             ),
           }
