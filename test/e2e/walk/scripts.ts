@@ -73,6 +73,26 @@ const reviewHome = (refunded: string, die: number): ScriptedAct => [
 
 export const scripts: readonly Script[] = [
   {
+    name: 'a product is pulled with a paid and an unpaid order, and another sale changes its products',
+    features: { units: 5 },
+    acts: [
+      buy('1 lamp'),
+      ['a buyer reserves in %', /1 lamp/],
+      ['staff pull a product from %, and restore it', /with 1 unpaid/],
+      buy('1 lamp'),
+      ['a product is added to % and another dropped, while a buyer waits for it', /^done$/],
+    ],
+  },
+  {
+    name: 'a product is pulled while a buyer waits for its unpaid units',
+    features: { units: 2, queue: true },
+    acts: [
+      ['a buyer reserves in %', /2 lamp/, 2],
+      ['a buyer joins the queue of %', /./],
+      ['staff pull a product from %, and restore it', /with 1 unpaid/, 1],
+    ],
+  },
+  {
     name: 'households that are settled, even while one order ships',
     features: { units: 5, recipient: 'address', household: true },
     acts: [reviewHome('2 of 3', 1), reviewHome('[0-2] of [23]', 2)],

@@ -49,7 +49,7 @@ export const acts: readonly Act[] = [
 export const noActs: Readonly<Record<string, readonly string[]>> = {
   'the walk of the queue sends it': ['restockSale', 'createExclusion', 'undoExclusion'],
   'each walk sends it at its start': [
-    ...['createSale', 'submitSale', 'approveSale', 'createActivity', 'submitActivity', 'approveActivity'],
+    ...['createActivity', 'submitActivity', 'approveActivity'],
     ...['publishSale', 'publishActivity'],
     ...['savePartner', 'changePartnerSecret'],
   ],

@@ -13,7 +13,7 @@ export const productActs = [
   act({
     does: 'staff pull a product from %, and restore it',
     weight: 3,
-    sends: ['pullProducts', 'restoreProducts'],
+    sends: ['pullProducts', 'createEntryToken', 'createReservation', 'restoreProducts'],
     // The records learn of the end of a pre-order only from its partner.
     on: (world) => (world.records.preOrders.some(({ isOpen }) => isOpen) ? [] : openSessions(world)),
     play: pullAndRestore,
@@ -22,7 +22,7 @@ export const productActs = [
   act({
     does: 'a product is added to % and another dropped, while a buyer waits for it',
     weight: 0.5,
-    sends: ['updateSale', 'approveProposal', 'putQueueEntry', 'withdrawSale'],
+    sends: ['createSale', 'submitSale', 'approveSale', 'updateSale', 'approveProposal', 'putQueueEntry', 'withdrawSale'],
     on: () => [nextSale],
     play: addAndDrop,
   }),
