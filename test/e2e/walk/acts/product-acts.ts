@@ -22,7 +22,15 @@ export const productActs = [
   act({
     does: 'a product is added to % and another dropped, while a buyer waits for it',
     weight: 0.5,
-    sends: ['createSale', 'submitSale', 'approveSale', 'updateSale', 'approveProposal', 'putQueueEntry', 'withdrawSale'],
+    sends: [
+      'createSale',
+      'submitSale',
+      'approveSale',
+      'updateSale',
+      'approveProposal',
+      'putQueueEntry',
+      'withdrawSale',
+    ],
     on: () => [nextSale],
     play: addAndDrop,
   }),
@@ -97,10 +105,9 @@ async function addAndDrop(scene: Scene): Promise<string> {
     });
     awaited(entry.isAccepted, 'buyers can join the queue of an approved sale', JSON.stringify(entry.body));
   });
-  const { proposal } = await caller.must(merchant, 'updateSale', {
-    at,
-    body: { items: [item('kept'), item('added')] },
-  });
+  await caller.must(merchant, 'updateSale', { at, body: { items: [item('kept'), item('added')] } });
+  // A repeated request has replaced the first proposal.
+  const { proposal } = await caller.read(merchant, 'getAdminSale', { at });
   await caller.must(cast.approver, 'approveProposal', { at, body: { proposedAt: proposal.proposedAt } });
   await caller.until(async () => {
     const ids = (await caller.read(null, 'getSale', { at })).items.map(({ id }: any) => id);
