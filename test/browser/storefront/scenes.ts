@@ -272,7 +272,7 @@ function session(): Scene {
   made.sales = (['ENDED', 'OPEN', 'ARMED', 'APPROVED'] as const).map((state, at) => {
     const opensIn = -64 + 60 * at;
     const times = { opensAt: inMinutes(opensIn), closesAt: inMinutes(opensIn + 60) };
-    return { ...listed!, ...activity, ...times, id: `S${at}`, state };
+    return { ...listed!, ...activity, ...times, id: `S${at}`, state, linkedSaleId: 'S1' };
   });
   return made;
 }

@@ -28,6 +28,7 @@ const secondsOf = {
   'operators.e2e': 45,
   'page-walk.e2e': 40,
   'console.e2e': 40,
+  'channel.e2e': 50,
   'waiting-line-pages.e2e': 30,
 };
 

@@ -13,6 +13,10 @@ export function returnedOrder(saleId?: string): string | null {
 /** Whether this tab was opened from an email about an entry in this sale's queue. */
 export const returnsToEntry = (saleId: string): boolean => takeParameter(entryParameter) === saleId;
 
+/** The sale of that order or entry. */
+export const returnedSale = (): string | null =>
+  takeParameter(parameter)?.split('.')[0] ?? takeParameter(entryParameter);
+
 /** A buyer who is logged in sees the order or the entry itself. */
 export function forgetReturn(): void {
   for (const name of [parameter, entryParameter]) tabStorage.removeItem(name);

@@ -1,32 +1,11 @@
-import { formatMoney, isRaffle, type Client, type SalePhase, type SaleSummary } from '@floodgate/client';
+import { formatMoney, isRaffle, type Client, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Countdown, ShortCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { useWords } from '../texts/words.js';
 import { useRaffleScript } from '../scripts/scripts.js';
 import { linkTo } from './route.js';
-
-export const isOver = ({ state }: SaleSummary): boolean => state === 'ENDED' || state === 'WITHDRAWN';
-export const isOpen = ({ state }: SaleSummary): boolean => state === 'OPEN' || state === 'PAUSED';
-
-/**
- * Leaves out all sessions of an activity but the one that is open, or opens next; if all are over, the last one.
- * @param sales in the order of their openings
- */
-export function withCurrentSessions(sales: readonly SaleSummary[]): SaleSummary[] {
-  const current = new Map<string, SaleSummary>();
-  for (const sale of sales) {
-    const known = current.get(sale.activityId ?? '');
-    if (!known || isOver(known)) current.set(sale.activityId ?? '', sale);
-  }
-  return sales.filter((sale) => sale.activityId === undefined || sale === current.get(sale.activityId));
-}
-
-export const phaseOf = (sale: SaleSummary): Exclude<SalePhase, 'loading'> => {
-  if (isOver(sale)) return 'ended';
-  if (sale.state === 'PAUSED') return 'paused';
-  return isOpen(sale) ? (sale.soldOut && !isRaffle(sale) ? 'sold-out' : 'open') : 'upcoming';
-};
+import { phaseOf } from './sale-phase.js';
 
 interface Props {
   sale: SaleSummary;

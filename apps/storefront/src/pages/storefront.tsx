@@ -11,7 +11,7 @@ import { useSalesScript, useSecondScript } from '../scripts/scripts.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
 import { linkTo, useRoute, type Route } from './route.js';
-import type { ShownActivity } from './session-links.js';
+import type { ShownActivity } from './sessions/session-links.js';
 import { Footer, Header, type Owner } from './shop-frame.js';
 
 interface StorefrontProps {
@@ -90,7 +90,12 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
         {shownSale && activity && (
           <div class="sessions-place">
             {lists && (
-              <lists.SessionLinks key={activity.id} client={logins.client} activity={activity} saleId={shownSale} />
+              <lists.StorefrontSessions
+                key={activity.id}
+                client={logins.client}
+                activity={activity}
+                saleId={shownSale}
+              />
             )}
           </div>
         )}

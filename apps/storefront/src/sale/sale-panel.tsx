@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { isShopLogin } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
-import { useProductsScript, useRaffleScript, useSecondScript } from '../scripts/scripts.js';
+import { useProductsScript, useRaffleScript, useSalesScript, useSecondScript } from '../scripts/scripts.js';
 import { useWords } from '../texts/words.js';
 import { StillLoading } from './outdated-banner.js';
 import { isOneProduct } from './product/products.js';
@@ -19,16 +19,20 @@ interface Props extends PurchaseProps {
 
 /** Loads and follows a sale, and shows it as a race or as a raffle. */
 export function SalePanel(props: Props): JSX.Element {
-  const { logins, emit, awayFrom } = props;
+  const { saleId, logins, emit, awayFrom } = props;
   const purchase = usePurchase(props);
   const { view, state } = purchase;
   useMailLanguage(logins.client, state.account, isShopLogin(logins));
   useEffect(() => emitStates(view.reservations, emit), [view.reservations, purchase.newest]);
   useEmitShown(awayFrom ? null : view.sale, emit);
   const second = useSecondScript(!!awayFrom);
+  // Only a page that follows an activity has loaded this script.
+  const lists = useSalesScript(false);
+  const activityId = view.sale?.activityId;
   return (
     <>
       {second && <second.TabAlert state={state} />}
+      {lists && activityId && <lists.SessionHold activityId={activityId} saleId={saleId} view={view} state={state} />}
       {awayFrom ? (
         second && <second.StateNotice state={state} saleUrl={awayFrom} />
       ) : (
@@ -76,10 +80,10 @@ function showServed(reservationId: string, session: SaleSession, emit: EmitStep)
 
 /** Tells the page around the panel which sale it shows. */
 function useEmitShown(sale: SaleView['sale'], emit: EmitStep): void {
-  const { title, shop, merchantId, activityId, activityTitle } = sale ?? {};
+  const { id: saleId, title, shop, merchantId, activityId, activityTitle } = sale ?? {};
   // Before the browser paints, so that the sale appears in the shop's colours and font.
   useLayoutEffect(() => {
-    if (title !== undefined) emit('shown', { title, shop, merchantId, activityId, activityTitle });
+    if (saleId && title !== undefined) emit('shown', { saleId, title, shop, merchantId, activityId, activityTitle });
   }, [title, JSON.stringify(shop)]);
 }
 

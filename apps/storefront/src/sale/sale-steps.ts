@@ -4,6 +4,7 @@ import { tabStorage } from '@floodgate/pages';
 /** The events that the element sends to the page around it. Their names are `floodgate-` and one of these words. */
 export interface SaleSteps {
   shown: {
+    saleId: string;
     title: string;
     shop: Schemas['Shop'] | undefined;
     merchantId: string | undefined;

@@ -600,6 +600,8 @@ export const saleList = {
   noSales: 'Zurzeit keine Aktion',
   noSalesHint: 'Die nächste erscheint hier automatisch.',
   ended: 'Kürzlich beendet',
+  toOpenSession: 'Zum laufenden Termin',
+  toNextSession: (time: string) => `Zum nächsten Termin: ${time}`,
 };
 
 export const checkout = {
