@@ -180,6 +180,7 @@ export const order = {
       'Der Shop hat Ihr Konto von diesem Verkauf ausgeschlossen und diese Bestellung storniert. Falls das ein Irrtum ist, wenden Sie sich bitte an den Shop.',
     'cancelled-by-partner': 'Der Verkäufer hat diese Bestellung storniert.',
     'price-changed': 'Der Preis hat sich geändert, daher wurde nichts bestellt. Ihnen entstehen keine Kosten.',
+    'processing-failed': 'Die Bestellung ist an einem technischen Problem gescheitert. Ihnen entstehen keine Kosten.',
     'not-collected': 'Diese Bestellung wurde nicht rechtzeitig abgeholt.',
     'product-pulled': 'Der Shop hat einen Artikel aus dem Verkauf genommen und diese Bestellung storniert.',
     'units-missing': 'Bei der Abholung fehlten einige Artikel. Die übrigen finden Sie in einer neuen Bestellung.',

@@ -44,6 +44,8 @@ export const endCauses = [
   'cancelled-by-partner',
   'not-collected',
   'price-changed',
+  /** A dead letter had parked the order, and was discarded or timed out. */
+  'processing-failed',
   'units-missing',
   'product-pulled',
   'codes-missing',

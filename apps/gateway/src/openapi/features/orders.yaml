@@ -288,7 +288,7 @@ components:
             `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own
             checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`,
             `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`,
-            `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new
+            `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`, `processing-failed`. Expect new
             values.
         hold: { $ref: '#/components/schemas/OrderHold' }
         declinable:

@@ -1,7 +1,7 @@
 import type { EndCause, SyncRow } from '@floodgate/contracts';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { OrderRow } from './order-row.js';
-import { causeOf, isSettled } from './order-transitions.js';
+import { causeOf, isSettled, wasStuck } from './order-transitions.js';
 
 /** The ends of an unpaid order that a hoarder can bring about. The platform, staff or a partner cause all others. */
 const buyersCauses: readonly (EndCause | null)[] = [
@@ -34,10 +34,9 @@ export const countedIn = (sale: SaleCopy, orders: readonly OrderRow[]): readonly
 
 /** Whether the buyer has let the order end without paying, or without collecting free goods. */
 export function isAbandoned(order: OrderRow): boolean {
-  // A buyer cannot pay an order that is stuck, and may well give up on it.
-  const wasStuck = order.payBy === null && order.version > 1;
   if (order.paidAt !== null) return order.amount === 0 && causeOf(order) === 'not-collected';
-  return !wasStuck && buyersCauses.includes(causeOf(order));
+  // A buyer cannot pay an order that is stuck, and may well give up on it.
+  return !wasStuck(order) && buyersCauses.includes(causeOf(order));
 }
 
 /** Whether the order counts for the limit. A free order is PAID at once, so a free pickup counts until it is handed over. */

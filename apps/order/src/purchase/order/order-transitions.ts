@@ -44,6 +44,9 @@ export const isBurnedSql = `(o.state = 'CLOSED' AND o.reason = 'out-of-inventory
  */
 export const isPaidBack = (order: { state: OrderState; reason: ReleaseReason | null; paidAt: Date | null }): boolean =>
   order.state === 'CLOSED' && order.reason === 'cancelled-by-buyer' && order.paidAt !== null;
+/** Whether the order ended while it was parked. A refused order never has a deadline either, but it is closed from the start. */
+export const wasStuck = ({ payBy, version }: { payBy: Date | null; version: number }): boolean =>
+  payBy === null && version > 1;
 /** Why the order has ended, or is being refunded. Null: it goes on. */
 export function causeOf(order: {
   state: OrderState;
@@ -51,10 +54,13 @@ export function causeOf(order: {
   cause: EndCause | null;
   paidAt: Date | null;
   missing: unknown;
+  payBy: Date | null;
+  version: number;
 }): EndCause | null {
   const { state, reason, cause, paidAt, missing } = order;
   if (state !== 'CLOSED' && state !== 'REFUNDING') return null;
   if (cause) return cause;
+  if (reason === 'order-rejected' && wasStuck(order)) return 'processing-failed';
   if (reason === 'out-of-inventory') return paidAt ? 'codes-missing' : missing ? 'units-missing' : reason;
   return reason === 'cancelled-by-buyer' && paidAt ? 'refunded' : reason;
 }

@@ -76,8 +76,9 @@ export class ReportStore {
   /** The number of closed orders by cause. */
   private async causes(saleId: string): Promise<Record<string, number>> {
     const groups = await this.database.query<Parameters<typeof causeOf>[0] & { count: number }>(
-      `SELECT state, reason, cause, min(paid_at) AS "paidAt", min(missing::text) AS missing, count(*) AS count FROM orders
-       WHERE sale_id = $1 AND state = 'CLOSED' GROUP BY state, reason, cause, paid_at IS NULL, missing IS NULL`,
+      `SELECT state, reason, cause, min(paid_at) AS "paidAt", min(missing::text) AS missing, min(pay_by) AS "payBy",
+         min(version) AS version, count(*) AS count FROM orders WHERE sale_id = $1 AND state = 'CLOSED'
+       GROUP BY state, reason, cause, paid_at IS NULL, missing IS NULL, pay_by IS NULL, version = 1`,
       [saleId],
     );
     const counts: Record<string, number> = {};

@@ -1,8 +1,9 @@
-import { moneyText, type ReleaseReason, type View } from '@floodgate/contracts';
+import { moneyText, type EndCause, type View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import type { Declared } from '../../purchase/order/buyer-withdrawal.js';
 import type { OrderRow } from '../../purchase/order/order-row.js';
+import { causeOf } from '../../purchase/order/order-transitions.js';
 
 /** A payment of an order, with its refunds. Amounts in minor units of the order's currency. */
 export interface PaymentFacts {
@@ -31,13 +32,28 @@ interface RefundFacts {
   reinstated: number;
 }
 
-const ends: Record<ReleaseReason, string> = {
+const ends: Record<EndCause, string> = {
   'payment-timeout': 'it was not paid in time',
   'payment-declined': 'the payment was declined',
   'cancelled-by-buyer': 'the buyer has cancelled it',
   'out-of-inventory': 'fewer units existed than the sale had offered',
   'order-rejected': 'too few units were left, or a limit was reached',
   'sale-withdrawn': 'the merchant has withdrawn the sale',
+  'cancelled-by-staff': 'staff cancelled it',
+  'buyer-excluded': 'the merchant has excluded the buyer from the sale',
+  'cancelled-by-partner': 'the sales partner cancelled it',
+  'not-collected': 'it was not picked up in time',
+  'price-changed': 'it would have cost more than the buyer had accepted',
+  'processing-failed': 'it was stuck, and its dead letter was discarded',
+  'units-missing': 'some units were missing at pickup',
+  'product-pulled': 'one of its products was pulled from the sale',
+  'codes-missing': 'no voucher code was left',
+  'one-per-household': 'the sale allows one order per household',
+  'refunded-by-staff': 'its money was refunded',
+  'refunded-at-provider': 'its money was refunded',
+  'refunded-by-shop': 'its money was refunded',
+  'refunded-by-partner': 'its money was refunded',
+  refunded: 'its money was refunded',
 };
 
 /** How a payment ended without money. The other states are told with the order or its refunds. */
@@ -63,6 +79,10 @@ export function orderTimeline(
     payments.some(({ refunds }) => refunds.some(({ isChargeback, isPart }) => isChargeback && !isPart));
   const timeline: [at: Date | null, text: string][] = [
     [order.reservedAt, `reserved ${goods(order.items)}`],
+    [
+      state === 'STUCK' ? order.createdAt : null,
+      'the order is stuck until an operator replays or discards its dead letter',
+    ],
     [payBy && order.createdAt, `got the order of ${money(amount)}, to be paid by ${payBy && isoTime(payBy.getTime())}`],
     ...payments.flatMap((payment) => paymentTimeline(payment, money)),
     [paidAt, `the order was paid with ${money(amount)}`],
@@ -85,13 +105,13 @@ export function orderTimeline(
     .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
 }
 
-function why({ reason, cause, paidAt, amount, maxTotal, currency }: OrderRow): string {
+function why(order: OrderRow): string {
+  const { amount, maxTotal, currency } = order;
   if (maxTotal !== null)
     return `it would have cost ${moneyText({ amount, currency })}, but the buyer had accepted ${moneyText({ amount: maxTotal, currency })}`;
-  if (cause === 'product-pulled') return 'one of its products was pulled from the sale';
-  if (cause === 'buyer-excluded') return 'the merchant has excluded the buyer from the sale';
-  // Buyers cannot cancel a paid order, so its money was returned by staff or at the provider.
-  return reason === 'cancelled-by-buyer' && paidAt ? 'its money was refunded' : ends[reason ?? 'order-rejected'];
+  // An order that is still closing has no final cause yet.
+  const cause = causeOf(order) ?? order.cause ?? order.reason;
+  return cause ? ends[cause] : 'no reason is recorded';
 }
 
 function paymentTimeline(
