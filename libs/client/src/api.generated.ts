@@ -995,7 +995,7 @@ export interface components {
             shopOrderNumber?: string;
             /** @description The fulfilment status of each item, in the same order as `items`. */
             lines?: components["schemas"]["OrderLine"][];
-            /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
+            /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`, `processing-failed`. Expect new values. */
             cause?: string;
             hold?: components["schemas"]["OrderHold"];
             /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
@@ -3105,6 +3105,10 @@ export interface components {
             paidAt: components["schemas"]["Timestamp"] | null;
             /** @description A full refund is in progress, so the order must not be delivered. The buyer still sees `PAID`. */
             refunding: boolean;
+            /** @description The order has expired or was cancelled, and ends as soon as its open payment is closed. It can't be paid, but the buyer still sees `ORDERED`. Absent otherwise. */
+            closing?: boolean;
+            /** @description The sale has `payment: "shop"`, so the shop takes the payment and delivers. Absent otherwise. */
+            paysInShop?: boolean;
             /** @description The shipping address or contact details. Null if not provided yet, and absent if temporarily unavailable. */
             recipient?: components["schemas"]["Recipient"] | null;
             /** @description Oldest first. */
@@ -3114,6 +3118,18 @@ export interface components {
             tax?: components["schemas"]["Tax"];
             /** @description Oldest first. */
             refunds: components["schemas"]["OrderRefundEntry"][];
+        };
+        OrderActs: {
+            items: components["schemas"]["OrderAct"][];
+        };
+        OrderAct: {
+            at: components["schemas"]["Timestamp"];
+            /** @enum {string} */
+            kind: "deadline-extended" | "checkout-started" | "recipient-changed" | "household-released" | "parcel-step-undone" | "codes-redeemed" | "codes-replaced" | "email-resent" | "goods-abandoned";
+            /** @description The new deadline, if the act moved it. */
+            payBy?: components["schemas"]["Timestamp"];
+            /** @description How many codes were redeemed or replaced. */
+            codes?: number;
         };
         OrderPayment: {
             /** @description The ID by which the provider knows the payment. */
@@ -4348,7 +4364,7 @@ export interface components {
             entries?: components["schemas"]["EntryOutcome"][];
             /** @description If `accountId` is an email address, the other accounts whose emails go to it, such as a shop's customer IDs. Absent if none are known. */
             accountsAtAddress?: string[];
-            /** @description If several shops log in their own customers, one merchant for each shop that has a customer with this ID. Pass it to `endLogins` to leave the others logged in. Absent if none are known, and for an email address. */
+            /** @description If several shops log in their own customers, one merchant for each shop that has a customer with this ID. Pass it as `merchantId` to reach only that shop's customer. Absent if none are known, and for an email address. */
             shopMerchantIds?: string[];
             /** @description The ongoing sales that limit unpaid reservations and in which the person has some. Absent if there are none. */
             unpaidReservations?: components["schemas"]["UnpaidReservations"][];

@@ -161,8 +161,8 @@ export const exclusionMutants: readonly Mutant[] = [
     name: 'entrant-shows-other-sales',
     guard: "a look-up shows nothing of a person's other sales",
     file: 'apps/order/src/records/timeline/look-up-entrant.controller.ts',
-    find: 'count.saleId === saleId',
-    replace: 'count',
+    find: ', { merchantIds: [], saleIds: [saleId] }',
+    replace: '',
     test: { path: 'apps/order/src/records/timeline/look-up-entrant.int-spec.ts', name: 'nothing from any other sale' },
   },
   {

@@ -154,4 +154,28 @@ export const shopsMutants: readonly Mutant[] = [
     replace: 'query.match',
     test: { path: 'apps/gateway/src/identity/shops.spec.ts', name: 'leaves out aliases' },
   },
+  {
+    name: 'timeline-mixes-shops',
+    guard: "support's timeline never mixes the customers of two shops",
+    file: 'apps/gateway/src/admin/person.controller.ts',
+    find: 'shopMerchantIds.length > 1',
+    replace: 'false',
+    test: { path: 'apps/gateway/src/identity/shops.spec.ts', name: 'never mixes the customers' },
+  },
+  {
+    name: 'timeline-ignores-shop',
+    guard: "the timeline of one shop's customer has no order from another shop",
+    file: 'apps/order/src/records/timeline/person-timelines.ts',
+    find: 'ordersMax, within',
+    replace: 'ordersMax',
+    test: { path: 'apps/order/src/records/timeline/timeline.int-spec.ts', name: 'with the same ID' },
+  },
+  {
+    name: 'order-acts-of-other-merchants',
+    guard: "a merchant can't read what staff did to another merchant's order",
+    file: 'apps/promotion/src/sale/order-acts.controller.ts',
+    find: ' || !maySeeSale(actor, sale)',
+    replace: '',
+    test: { path: 'apps/promotion/src/sale/order-acts.int-spec.ts', name: 'from other merchants' },
+  },
 ];

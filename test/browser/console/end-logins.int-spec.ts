@@ -3,7 +3,8 @@ import { looks, SceneTabs } from '../scene-tabs.js';
 import { fakeGateway } from './fake-gateway.js';
 import { scenes } from './scenes/support-scenes.js';
 
-const scene = scenes['several-shops']!;
+const scene = scenes['one-of-several-shops']!;
+const name = 'Log out everywhere';
 
 let tabs: SceneTabs;
 beforeAll(async () => {
@@ -12,10 +13,10 @@ beforeAll(async () => {
 afterAll(() => tabs?.close());
 
 it.each([
-  { shopMerchantIds: undefined, name: 'Log out everywhere', search: '' },
-  { shopMerchantIds: ['books'], name: 'Log out everywhere', search: '?merchantId=books' },
-  { shopMerchantIds: ['books', 'shoes'], name: 'Log out of shoes', search: '?merchantId=shoes' },
-])('support logs out only one customer, with the shops $shopMerchantIds', async ({ shopMerchantIds, name, search }) => {
+  { shopMerchantIds: undefined, search: '' },
+  { shopMerchantIds: ['books'], search: '?merchantId=books' },
+  { shopMerchantIds: ['books', 'shoes'], search: '?merchantId=shoes' },
+])('support logs out only one customer, with the shops $shopMerchantIds', async ({ shopMerchantIds, search }) => {
   const answers = {
     ...scene.answers,
     'GET /v1/admin/persons/17/story': { accountId: '17', events: [], shopMerchantIds },

@@ -26,6 +26,7 @@ const types: Record<string, string> = {
 
 /** Default responses, by the last segment of the path. */
 const empty: Record<string, object> = {
+  acts: { items: [] },
   mails: { items: [], byMail: true },
   overview: overviewOf('selling'),
   live: events(),

@@ -25,8 +25,6 @@ const elsewhere: Record<string, string> = {
   getReconciliation: byTerminal,
   reconcileSale: byTerminal,
   purgeSale: byTerminal,
-  exportPerson: byTerminal,
-  erasePerson: byTerminal,
   redeemCodes: shown('redeemAtTill'),
   listEvents: byProgram,
   startShopCheckout: byProgram,

@@ -220,6 +220,7 @@ const written: Record<string, Row> = {
   redeemAtTill: { aim: ({ code }) => ({ body: { codes: [code] } }) },
 
   // Mails.
+  listOrderActs: paid(),
   listOrderMails: paid(),
   sendMailAgain: paid(() => ({ mailId: 'paid' })),
   previewMail: { aim: ({ draft }) => ({ query: { kind: 'paid', saleId: draft.id } }) },

@@ -161,7 +161,13 @@ it('an export covers one of them, and is refused unless it says which', async ()
 
 it('support learns which shops have a customer with the ID', async () => {
   const timeline = expectStatus(200, await api.admin('support', 'GET', '/persons/17/story'));
-  expect(timeline.shopMerchantIds).toEqual(['books', 'shoes']);
+  expect(timeline).toMatchObject({ shopMerchantIds: ['books', 'shoes'], events: [] });
+  const orderIdsAt = async (shop: string): Promise<string[]> => {
+    const { events } = expectStatus(200, await api.admin('support', 'GET', `/persons/17/story?merchantId=${shop}`));
+    return events.map(({ orderId }: { orderId: string }) => orderId);
+  };
+  const [books, shoes] = [await orderIdsAt('books'), await orderIdsAt('shoes')];
+  expect([books.length > 0, shoes.length > 0, books.some((id) => shoes.includes(id))]).toEqual([true, true, false]);
 });
 
 it("logging out and erasing one shop's customer leaves the other's", async () => {

@@ -35,8 +35,18 @@ const reasons: Record<Entry['reason'], string> = {
 };
 
 /** A person's orders, and each of their entries with its outcome and emails. */
-export async function explainPerson(gateway: Call['gateway'], accountId: string, saleId?: string): Promise<Result> {
-  const story = await gateway.call('tellPerson', { path: { accountId }, query: { saleId } });
+export async function explainPerson(
+  gateway: Call['gateway'],
+  accountId: string,
+  query: { saleId: string | undefined; merchantId: string | undefined },
+): Promise<Result> {
+  const story = await gateway.call('tellPerson', { path: { accountId }, query });
+  const { shopMerchantIds: shops = [] } = story;
+  if (shops.length > 1 && !query.saleId && !query.merchantId)
+    return {
+      value: story,
+      lines: [`several shops have a customer ${accountId}; add --merchant with one of: ${shops.join(', ')}`],
+    };
   const entries = [];
   for (const entry of story.entries ?? []) entries.push({ ...entry, emails: await emailsOf(gateway, entry) });
   if (entries.length === 0) return { value: story, lines: eventLines(story) };

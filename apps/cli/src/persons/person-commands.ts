@@ -16,8 +16,9 @@ export const personCommands: readonly Command[] = [
     about: "explain a person's latest orders and their queue and raffle entries, including why they won or lost",
     operation: 'tellPerson',
     parameters: [account],
-    options: [{ flags: '--sale <id>', about: 'show only this sale, even if the person got nothing' }],
-    run: ({ gateway, args: [accountId], options }) => explainPerson(gateway, accountId, options.sale),
+    options: [{ flags: '--sale <id>', about: 'show only this sale, even if the person got nothing' }, merchant],
+    run: ({ gateway, args: [accountId], options }) =>
+      explainPerson(gateway, accountId, { saleId: options.sale, merchantId: options.merchant }),
   }),
   command({
     name: 'person reset-unpaid',

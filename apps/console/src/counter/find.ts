@@ -75,6 +75,7 @@ const verdicts = {
   shipped: 'shipped',
   delivered: 'shipped',
   collected: 'collected',
+  stuck: 'unpaid',
   unpaid: 'unpaid',
   released: 'cancelled',
   refunding: 'refunded',

@@ -48,9 +48,21 @@ export function OrderMails({ id, heading: Heading, maySend }: Props): JSX.Elemen
 }
 
 /** A buyer's reminder, queue and raffle emails. @param showsEmpty whether to say that there are none */
-export function SaleMails({ accountId, showsEmpty }: { accountId: string; showsEmpty: boolean }): JSX.Element | null {
+export function SaleMails({
+  accountId,
+  merchantId,
+  showsEmpty,
+}: {
+  accountId: string;
+  merchantId: string | undefined;
+  showsEmpty: boolean;
+}): JSX.Element | null {
   const t = useMailTexts();
-  const { value: mails, error, reload } = useQuery('listPersonMails', { path: { accountId: exactAccount(accountId) } });
+  const {
+    value: mails,
+    error,
+    reload,
+  } = useQuery('listPersonMails', { path: { accountId: exactAccount(accountId) }, query: { merchantId } });
   if (!mails) return <ErrorMessage error={error} onRetry={reload} />;
   if (mails.items.length === 0 && !showsEmpty) return <ServerDown {...mails} />;
   return (

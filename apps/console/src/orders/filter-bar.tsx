@@ -76,7 +76,7 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   const { any, failed } = useRefundTexts();
   const holds = useHoldTexts();
   return (name, value) => {
-    if (name === 'hold') return holds[value as keyof typeof holds]?.name ?? value;
+    if (name === 'hold') return holds[value as Exclude<keyof typeof holds, 'stuck'>]?.name ?? value;
     if (name === 'refund') return value === 'any' ? any : failed;
     if (name === 'buyerWithdrawal') return withdrew;
     if (name === 'state') return t.states[value as keyof typeof t.states] ?? value;

@@ -4,11 +4,12 @@ import { addressOf } from '../frame/place.js';
 import { useLanguage } from '../parts/values.js';
 import { holdKindOf, keptAfterReversal } from './chargebacks.js';
 import { useHoldTexts } from './hold-texts.js';
-import type { Order } from './order.js';
+import { standingOf, type Order } from './order.js';
 
-/** Says why an order is on hold, if it is. */
+/** Says why an order is stuck or on hold, if it is. */
 export function HoldWarning({ order, withAdvice }: { order: Order; withAdvice?: boolean }): JSX.Element | null {
   const t = useHoldTexts();
+  if (standingOf(order) === 'stuck') return <p class="hold-warning">{t.stuck.warning}</p>;
   if (!order.hold) return null;
   const { warning, advice } = t[holdKindOf(order.hold, order)];
   const reviews = addressOf('orders', ['reviews'], { saleId: order.saleId, order: order.id });

@@ -28,7 +28,7 @@ import { RefundDialog } from './refund-dialog.js';
 import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';
 import { StandingChip } from './standing.js';
-import { timelineOf } from './timeline-texts.js';
+import { Timeline } from './timeline.js';
 import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 interface Props {
@@ -234,7 +234,8 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
         {order.terms && <TermsFacts {...order.terms} />}
         <dt>{t.account}</dt>
         <dd>
-          {accountId} {mayHelp && <a href={addressOf('support', [accountId])}>{t.help}</a>}
+          {accountId}{' '}
+          {mayHelp && <a href={addressOf('support', [accountId], { shop: order.sale.merchantId })}>{t.help}</a>}
         </dd>
       </dl>
       <h2>{t.happened}</h2>
@@ -296,18 +297,5 @@ function Address({ recipient }: { recipient: Recipient }): JSX.Element {
         {t.copyAddress}
       </button>
     </>
-  );
-}
-
-/** What happened to an order, oldest first. */
-export function Timeline({ order }: { order: Order }): JSX.Element {
-  return (
-    <ol class="story">
-      {timelineOf(order, useLanguage()).map(({ at, text }, index) => (
-        <li key={index}>
-          <Time iso={at} withSeconds /> <span dir="auto">{text}</span>
-        </li>
-      ))}
-    </ol>
   );
 }

@@ -8,6 +8,7 @@ export type Recipient = NonNullable<Order['recipient']>;
 
 /** What somebody has to do with an order, or what became of it. Each has a text and a colour. */
 export type Standing =
+  | 'stuck'
   | 'unpaid'
   | 'waiting'
   | 'released'
@@ -22,6 +23,8 @@ export type Standing =
 export function standingOf(order: Order): Standing {
   const { state, refunding, paidAt, parcel, atPickup, handedOverAt } = order;
   if (state === 'RELEASED') return paidAt ? 'refunded' : 'released';
+  // An order that exists is only still queued while a dead letter has parked it.
+  if (state === 'QUEUED') return 'stuck';
   if (refunding) return 'refunding';
   if (handedOverAt) return 'collected';
   if (state !== 'PAID' && state !== 'FULFILLED') return atPickup ? 'waiting' : 'unpaid';

@@ -10,6 +10,7 @@ export const useOrdersTexts = textsOf({
     title: 'Orders',
     order: (id: string) => `Order ${id}`,
     standings: {
+      stuck: 'Stuck',
       unpaid: 'Unpaid',
       released: 'Cancelled',
       expired: 'Expired',
@@ -161,6 +162,7 @@ export const useOrdersTexts = textsOf({
     title: '订单',
     order: (id) => `订单 ${id}`,
     standings: {
+      stuck: '处理受阻',
       unpaid: '待付款',
       released: '已取消',
       expired: '已超时',

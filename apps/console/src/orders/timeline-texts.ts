@@ -1,5 +1,15 @@
-import { formatMoney, type Language, type Money, type ReservationItem } from '@floodgate/client';
+import {
+  formatMoney,
+  orderNumber,
+  type Language,
+  type Money,
+  type ReservationItem,
+  type Schemas,
+} from '@floodgate/client';
+import type { EndCause } from '@floodgate/contracts';
+import { timeText } from '../parts/time-text.js';
 import { hasEndedInChargeback } from './chargebacks.js';
+import { knownCauseOf } from './end-causes.js';
 import { itemsOf, type Order } from './order.js';
 import { refundReasonText } from './refund-reasons-texts.js';
 
@@ -7,6 +17,10 @@ export interface TimelineEvent {
   at: string;
   text: string;
 }
+
+type Act = Schemas['OrderAct'];
+/** The details that only some acts have, in words. */
+type Acts = Record<Act['kind'], (details: { payBy: string | undefined; codes: number | undefined }) => string>;
 
 /** The words in which the history of an order is told. */
 const english = {
@@ -43,6 +57,7 @@ const english = {
     'buyer-excluded': 'Cancelled: the buyer was excluded',
     'cancelled-by-partner': 'Cancelled by the sales partner',
     'price-changed': 'Rejected: the total was higher than the buyer agreed to',
+    'processing-failed': 'Cancelled: it was stuck, and its failed message was discarded',
     'not-collected': 'Expired: not picked up in time',
     'product-pulled': 'Cancelled: a product was pulled',
     'units-missing': 'Cancelled: out of stock at pickup',
@@ -53,7 +68,27 @@ const english = {
     'refunded-by-shop': 'Refunded by the shop',
     'refunded-by-partner': 'Refunded by the sales partner',
     refunded: 'Refunded and closed',
-  } as Record<string, string>,
+  } satisfies Record<EndCause, string>,
+  endedForUnknownReason: 'Cancelled: reason unknown',
+  stuck: 'Stuck: the order couldn’t be processed',
+  closing: 'Ending: waiting for its open payment to close',
+  replaces: (number: string) => `Replaces order ${number}`,
+  replacedBy: (number: string) => `Replaced by order ${number}`,
+  refundFailed: (amount: string) => `Refund of ${amount} failed`,
+  acts: {
+    'deadline-extended': ({ payBy }) => `Deadline extended${payBy ? ` to ${payBy}` : ''}`,
+    'checkout-started': ({ payBy }) => `Held for the shop’s checkout${payBy ? `, due by ${payBy}` : ''}`,
+    'recipient-changed': () => 'Address or contact details changed by staff',
+    'household-released': () => 'Household review: orders released',
+    'parcel-step-undone': () => 'Last shipping step undone',
+    'codes-redeemed': ({ codes }) =>
+      codes === 1 ? '1 voucher code redeemed' : `${codes ?? 'Some'} voucher codes redeemed`,
+    'codes-replaced': ({ codes }) =>
+      codes === 1 ? '1 voucher code replaced' : `${codes ?? 'Some'} voucher codes replaced`,
+    'email-resent': () => 'Email sent again',
+    'goods-abandoned': () => 'Delivery dropped to erase the buyer’s data',
+  } satisfies Acts as Acts,
+  incomplete: 'Staff actions, such as an extended deadline, can’t be loaded right now and may be missing here.',
   times: ' × ',
   and: ', ',
 };
@@ -88,6 +123,7 @@ const chinese: typeof english = {
     'buyer-excluded': '买家被排除，订单已取消',
     'cancelled-by-partner': '已由销售渠道取消',
     'price-changed': '金额高于买家确认的合计，未能下单',
+    'processing-failed': '处理受阻，失败消息已丢弃，订单已取消',
     'not-collected': '未及时取货，订单已释放',
     'product-pulled': '商品已下架，订单已取消',
     'units-missing': '取货时缺货，订单结束',
@@ -99,6 +135,24 @@ const chinese: typeof english = {
     'refunded-by-partner': '销售渠道已退款，订单结束',
     refunded: '已退款，订单结束',
   },
+  endedForUnknownReason: '已取消，原因未知',
+  stuck: '订单处理受阻',
+  closing: '即将结束，正在关闭未完成的付款',
+  replaces: (number) => `替代订单 ${number}`,
+  replacedBy: (number) => `已由订单 ${number} 替代`,
+  refundFailed: (amount) => `退款 ${amount} 失败`,
+  acts: {
+    'deadline-extended': ({ payBy }) => `付款时间已延长${payBy ? `至 ${payBy}` : ''}`,
+    'checkout-started': ({ payBy }) => `已为店铺结算保留${payBy ? `，截止 ${payBy}` : ''}`,
+    'recipient-changed': () => '员工修改了收货地址或联系方式',
+    'household-released': () => '同户审核：订单已放行',
+    'parcel-step-undone': () => '已撤回上一步发货操作',
+    'codes-redeemed': ({ codes }) => `已核销${codes ? ` ${codes} 个` : ''}兑换码`,
+    'codes-replaced': ({ codes }) => `已更换${codes ? ` ${codes} 个` : ''}兑换码`,
+    'email-resent': () => '已重新发送邮件',
+    'goods-abandoned': () => '为删除买家数据，已放弃发货',
+  },
+  incomplete: '暂时无法加载员工操作（如延长付款时间），此处记录可能不全。',
   times: ' × ',
   and: '、',
 };
@@ -118,14 +172,23 @@ export const unitsText = ({ items }: Order, units: readonly ReservationItem[], l
     .map(({ itemId, quantity }) => `${quantity} × ${items.find((item) => item.itemId === itemId)?.title ?? itemId}`)
     .join(words[language].and);
 
+export const incompleteText = (language: Language): string => words[language].incomplete;
+
 /** What happened to an order, oldest first. */
-export function timelineOf(order: Order, language: Language): TimelineEvent[] {
+export function timelineOf(order: Order, language: Language, acts: readonly Act[] = []): TimelineEvent[] {
   const t = words[language];
   const money = (value: Money): string => formatMoney(value, language);
   const hasVouchers = itemsOf(order).some(({ kind }) => kind === 'voucher');
+  const cause = knownCauseOf(order);
   const timeline: [at: string | null, text: string][] = [
     [order.reservedAt, t.reserved(itemsText(order, language))],
     [order.payBy && order.createdAt, t.ordered(money(order.amount))],
+    [order.replaces ? order.createdAt : null, t.replaces(orderNumber(order.replaces ?? ''))],
+    [order.state === 'QUEUED' ? order.createdAt : null, t.stuck],
+    ...acts.map(({ at, kind, payBy, codes }): [string, string] => [
+      at,
+      t.acts[kind]({ payBy: payBy && timeText(payBy, language), codes }),
+    ]),
     ...order.payments.flatMap(({ provider, state, createdAt, updatedAt }): [string, string][] => [
       [createdAt, t.paying(provider)],
       ...(state in t.notPaid ? [[updatedAt, t.notPaid[state as keyof typeof t.notPaid]] as [string, string]] : []),
@@ -148,10 +211,10 @@ export function timelineOf(order: Order, language: Language): TimelineEvent[] {
     ...order.refunds.flatMap((refund) => refundEvents(refund, language)),
     [
       order.state === 'RELEASED' ? order.updatedAt : null,
-      hasEndedInChargeback(order)
-        ? t.endedInChargeback
-        : (t.ended[order.cause ?? ''] ?? t.ended[order.reason ?? 'order-rejected']!),
+      hasEndedInChargeback(order) ? t.endedInChargeback : cause ? t.ended[cause] : t.endedForUnknownReason,
     ],
+    [order.closing ? order.updatedAt : null, t.closing],
+    [order.replacedBy ? order.updatedAt : null, t.replacedBy(orderNumber(order.replacedBy ?? ''))],
   ];
   const events = timeline.flatMap(([at, text]) => (at ? [{ at, text }] : []));
   // Several parcels are often packed together.
@@ -161,7 +224,7 @@ export function timelineOf(order: Order, language: Language): TimelineEvent[] {
 }
 
 function refundEvents(
-  { amount, reason, createdAt, madeAt, chargeback, reversal }: Order['refunds'][number],
+  { amount, reason, createdAt, madeAt, failedAt, chargeback, reversal }: Order['refunds'][number],
   language: Language,
 ): [at: string | null, text: string][] {
   const t = words[language];
@@ -174,6 +237,7 @@ function refundEvents(
     ];
   return [
     [createdAt, t.refunding(money(amount.amount), refundReasonText(reason, language))],
+    [failedAt ?? null, t.refundFailed(money(amount.amount))],
     [madeAt, t.refunded(money(amount.amount))],
   ];
 }

@@ -67,3 +67,24 @@ it('shows a chargeback and its reversal, and calls neither a refund', () => {
     'Chargeback reversed: €49.90 returned to you',
   ]);
 });
+
+it('shows what staff did between the order’s own events', () => {
+  const acts = [
+    { at: at(2), kind: 'deadline-extended', payBy: at(50) },
+    { at: at(6), kind: 'codes-replaced', codes: 2 },
+  ] as const;
+  expect(
+    timelineOf({ ...order, payments: [], refunds: [] }, 'en', acts)
+      .map(({ text }) => text)
+      .slice(2, 6),
+  ).toEqual([
+    expect.stringMatching(/^Deadline extended to .*27/),
+    'Paid €49.90',
+    'Shipped with DHL T1',
+    '2 voucher codes replaced',
+  ]);
+});
+
+it('does not guess the reason for an end that it does not know', () => {
+  expect(timelineOf({ ...order, cause: 'invented-later' }, 'en').at(-1)!.text).toBe('Cancelled: reason unknown');
+});

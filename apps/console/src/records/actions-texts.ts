@@ -28,6 +28,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'restore-product': ['Restored a product', '恢复商品'],
   'change-partner-secret': ['Rotated a partner’s secret', '更换销售渠道密钥'],
   'change-webhook-secret': ['Rotated a webhook’s secret', '更换 Webhook 密钥'],
+  'change-recipient': ['Changed an order’s recipient', '修改了订单的收件人'],
   'change-stock': ['Changed stock', '修改库存'],
   'check-provider': ['Tested a payment provider', '测试支付渠道'],
   'run-doctor': ['Checked the installation', '检查部署'],

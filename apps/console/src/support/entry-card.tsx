@@ -2,9 +2,10 @@ import { formatCount, formatMoney } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { itemsText } from '../orders/timeline-texts.js';
 import { useLanguage } from '../parts/values.js';
-import { AnswerBox } from './answer-box.js';
-import { answerForEntry, type Reader } from './answer-texts.js';
-import { entryReasons, type Entry } from './entry-texts.js';
+import { replyToEntry, type Entry } from './reply/entry-reply.js';
+import { entryWords } from './reply/entry-texts.js';
+import { letterOnEntry, type Reader } from './reply/letters.js';
+import { ReplyBox } from './reply/reply-box.js';
 import { useSupportTexts } from './support-texts.js';
 
 /** What a person asked for in a queue or raffle, and the reason for their outcome. */
@@ -12,7 +13,8 @@ export function EntryCard({ entry, reader, hasKey }: { entry: Entry; reader: Rea
   const t = useSupportTexts().entry;
   const language = useLanguage();
   const { kind, items, rank, maxTotal } = entry;
-  const [label] = entryReasons[language][entry.reason];
+  const { statement, outlook } = replyToEntry(entry);
+  const [label] = entryWords[language][statement];
   const positions = items.flatMap(({ title, ahead }) =>
     ahead === undefined ? [] : `${items.length > 1 ? `${title}: ` : ''}${formatCount(ahead)}`,
   );
@@ -27,7 +29,7 @@ export function EntryCard({ entry, reader, hasKey }: { entry: Entry; reader: Rea
     <section class="card case entrant">
       <div class="head">
         <h3>{label}</h3>
-        {entry.isWaiting && <span class="chip warn">{t.waiting}</span>}
+        {outlook && <span class="chip warn">{t.waiting}</span>}
       </div>
       <p>
         <span dir="auto">{entry.saleTitle}</span> · {t.kinds[kind]}
@@ -43,9 +45,9 @@ export function EntryCard({ entry, reader, hasKey }: { entry: Entry; reader: Rea
               </div>
             ))}
         </dl>
-        {entry.orderId === null && (
-          <AnswerBox
-            write={(chosen) => answerForEntry(entry, { ...reader, language: chosen })}
+        {statement !== 'won' && (
+          <ReplyBox
+            write={(chosen) => letterOnEntry(entry, { ...reader, language: chosen })}
             reader={reader}
             hasKey={hasKey}
           />

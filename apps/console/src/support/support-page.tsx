@@ -7,14 +7,17 @@ import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Form } from '../parts/form.js';
 import { findPersons, type Person } from './find-persons.js';
+import { ErasureReport, type Erasure } from './person-data.js';
 import { PersonTimeline } from './person-timeline.js';
 import './support.css';
 import { useSupportTexts } from './support-texts.js';
 
 const lastMax = 8;
+/** The choices that belong to one person. */
+const fresh = { saleId: null, shop: null };
 
 /** One search field, then what happened to the buyer, and what to answer. */
-export default function SupportPage({ place }: PageProps): JSX.Element {
+export default function SupportPage({ place, me }: PageProps): JSX.Element {
   const t = useSupportTexts();
   const q = place.query['q'] ?? '';
   const [chosen] = place.parts;
@@ -25,8 +28,14 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
   const field = useRef<HTMLInputElement>(null);
   const only = persons?.length === 1 ? persons[0]! : null;
   const person = chosen
-    ? { accountId: chosen, name: last.find(({ accountId }) => accountId === chosen)?.name ?? null }
+    ? (last.find(({ accountId }) => accountId === chosen) ?? { accountId: chosen, name: null })
     : only;
+  const [erasure, setErasure] = useState<Erasure | null>(null);
+  const forget = (erased: Erasure): void => {
+    setErasure(erased);
+    setLast([]);
+    place.go([], { ...fresh, q: null });
+  };
   useEffect(() => {
     if (person) setLast([person, ...last.filter(({ accountId }) => accountId !== person.accountId)].slice(0, lastMax));
     else field.current?.focus();
@@ -38,7 +47,7 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
       <ul>
         {list.map(({ accountId, name }) => (
           <li key={accountId}>
-            <a class="card" href={place.link([accountId], { saleId: null })}>
+            <a class="card" href={place.link([accountId], fresh)}>
               <b dir="auto">{name ?? accountId}</b> {name && <small>{accountId}</small>}
             </a>
           </li>
@@ -49,11 +58,7 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
   return (
     <>
       <h1>{t.title}</h1>
-      <Form
-        class="find-person"
-        role="search"
-        onSend={({ text }) => place.go([], { q: text('q').trim(), saleId: null })}
-      >
+      <Form class="find-person" role="search" onSend={({ text }) => place.go([], { ...fresh, q: text('q').trim() })}>
         <input
           key={q}
           ref={field}
@@ -72,10 +77,18 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
       </Form>
       <ErrorMessage error={error} onRetry={reload} />
       {!person && q !== '' && persons === null && !error && <p role="status">{t.looking}</p>}
-      {!person && persons?.length === 0 && <Empty next={t.nobodyHint}>{t.nobody}</Empty>}
+      {!person && q === '' && erasure && <ErasureReport erasure={erasure} />}
+      {!person && persons?.length === 0 && (
+        <>
+          <Empty next={t.nobodyHint}>{t.nobody}</Empty>
+          <p class="look-up">
+            <a href={place.link([q], fresh)}>{t.lookUp(q)}</a>
+          </p>
+        </>
+      )}
       {!person && persons !== null && persons.length > 1 && links(t.several, persons)}
       {!person && q === '' && last.length > 0 && links(t.last, last)}
-      {person && <PersonTimeline key={person.accountId} person={person} place={place} />}
+      {person && <PersonTimeline key={person.accountId} person={person} place={place} me={me} onErased={forget} />}
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { textsOf } from '@floodgate/pages';
-import type { RaffleEntry } from './answer-texts.js';
 
 export const useSupportTexts = textsOf({
   en: {
@@ -13,7 +12,16 @@ export const useSupportTexts = textsOf({
       'Enter a full name or email address. To find someone without an order, enter the email address or account they log in with.',
     several: 'Choose a buyer',
     last: 'Recent buyers',
-    noOrders: 'has no orders or entries.',
+    lookUp: (text: string) => `Look up “${text}” as an account`,
+    noOrders:
+      'No orders or entries. Attempts in a first-come sale leave no record, so choose the sale to see when it sold out.',
+    shops: {
+      label: 'Shops with this customer ID',
+      choose: 'Several shops have a customer with this ID, and they may be different people. Which one do you mean?',
+      showing: (shop: string) =>
+        `Showing the customer of ${shop}. Other shops use the same ID for their own customers.`,
+      customerOf: (shop: string) => `Customer of ${shop}`,
+    },
     otherAccounts:
       'This buyer also ordered under these spellings of their address, and must log in with each to see those orders:',
     whichSale: 'Which sale?',
@@ -41,8 +49,6 @@ export const useSupportTexts = textsOf({
     },
     excluded: 'The merchant has excluded this buyer from the sale.',
     lastPlace: (item: string, number: number) => `The last buyer to get ${item} was at position ${number}.`,
-    entered: ({ title, number, isOut }: RaffleEntry) =>
-      `Entered the raffle for ${title}${number === null ? '' : `, and drew number ${number}`}.${isOut ? ' The entry can no longer win.' : ''}`,
     copyKey: 'Copy latest reply',
     unpaid: {
       title: (sale: string) => `Unpaid reservations in “${sale}”`,
@@ -67,7 +73,14 @@ export const useSupportTexts = textsOf({
     nobodyHint: '姓名和邮箱须填写完整。没有订单的买家请按登录邮箱或账号查找。',
     several: '请选择买家',
     last: '最近协助的买家',
-    noOrders: '没有订单或报名记录。',
+    lookUp: (text) => `将“${text}”作为账号查询`,
+    noOrders: '没有订单或报名记录。先到先得活动中未成功的抢购不留记录，请选择活动查看售罄时间。',
+    shops: {
+      label: '使用此顾客 ID 的店铺',
+      choose: '多家店铺都有使用此 ID 的顾客，他们可能不是同一个人。请选择店铺。',
+      showing: (shop) => `当前显示 ${shop} 的顾客。其他店铺也有顾客使用此 ID。`,
+      customerOf: (shop) => `${shop} 的顾客`,
+    },
     otherAccounts: '该买家还用以下邮箱写法下过单，用相应写法登录后才能看到这些订单：',
     whichSale: '关于哪个活动？',
     chooseSale: '选择活动',
@@ -94,8 +107,6 @@ export const useSupportTexts = textsOf({
     },
     excluded: '商家已将此买家排除出本次活动。',
     lastPlace: (item, number) => `抢到 ${item} 的最大排队号码为 ${number}。`,
-    entered: ({ title, number, isOut }) =>
-      `报名了 ${title} 的抽签${number === null ? '' : `，号码为 ${number}`}。${isOut ? '该报名已失效。' : ''}`,
     copyKey: '复制最新的答复',
     unpaid: {
       title: (sale) => `“${sale}”中的未付款订单`,

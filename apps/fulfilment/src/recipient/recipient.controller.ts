@@ -1,6 +1,7 @@
 import { accept, refuse, saleOfReservation, type Refusal, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Batcher, Database, Outbox, RequestClient, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { adminAct } from '../audit-log/admin-act.js';
 import { findHolds } from '../common/find-holds.js';
 import { Households } from './household/households.js';
 import { RecipientStore, type IfGiven, type LockedOrder } from './recipient.store.js';
@@ -59,7 +60,7 @@ export class RecipientController {
 
   @Answers('set-recipient')
   set(change: Change): Promise<ResponseOf<'set-recipient'>> {
-    return change.isTaxedByCountry ? this.setAlone(change, 'replace') : this.changes.request(change);
+    return change.isTaxedByCountry || change.staff ? this.setAlone(change, 'replace') : this.changes.request(change);
   }
 
   @Answers('add-recipient')
@@ -75,7 +76,7 @@ export class RecipientController {
   }
 
   private setAlone(change: Change, ifGiven: IfGiven): Promise<ResponseOf<'set-recipient'>> {
-    const { rid, recipient, isTaxedByCountry, linkSavedAt } = change;
+    const { rid, recipient, isTaxedByCountry, linkSavedAt, staff } = change;
     return this.database.transaction(async (tx) => {
       // Unpaid orders, which come in a rush, don't keep their sale locked while the order service responds.
       await this.households.lockPaid(tx, [rid]);
@@ -88,6 +89,7 @@ export class RecipientController {
         await this.outbox.add(tx, 'recipient.saved-through-link', [
           { saleId: rid.split('.', 1)[0]!, rid, savedAtMs: linkSavedAt.getTime() },
         ]);
+      if (result!.ok && staff) await this.outbox.add(tx, 'admin.acted', [adminAct(staff, 'change-recipient', rid)]);
       await this.households.recheck(tx, [rid]);
       return result!;
     });

@@ -40,22 +40,35 @@ export class PersonController {
   async tellPerson({ path, query }: Call<'tellPerson'>): Promise<OperationResult<TimelineView>> {
     const accountId = path.accountId;
     const saleId = query.saleId ?? null;
-    const [timeline, accountsAtAddress, shopMerchantIds] = await Promise.all([
-      this.services.request('tell-person', { accountId, saleId }),
+    const [scope, accountsAtAddress, shopMerchantIds] = await Promise.all([
+      this.shopScope(query.merchantId),
       this.otherAccountsAt(accountId),
       this.shopsWithCustomer(accountId),
     ]);
+    if (!scope.ok) return scope;
+    if (isRefusal(shopMerchantIds)) return shopMerchantIds;
+    const isAmbiguous = !scope.value && shopMerchantIds.length > 1;
+    if (isAmbiguous && saleId === null) return accept({ accountId, events: [], shopMerchantIds });
+    const within = isAmbiguous ? { merchantIds: [], saleIds: [saleId!] } : scope.value;
+    const timeline = await this.services.request('tell-person', { accountId, saleId, within });
     if (!timeline.ok) return timeline;
     const settings = await this.services.request('get-message-settings', {
       accountId,
+      merchantIds: scope.value?.merchantIds,
       saleId: saleId ?? timeline.value.events[0]?.saleId ?? timeline.value.entries?.[0]?.saleId,
     });
     return accept({
       ...timeline.value,
       ...(settings.ok && settings.value),
       ...(accountsAtAddress.length > 0 && { accountsAtAddress }),
-      ...(!isRefusal(shopMerchantIds) && shopMerchantIds.length > 0 && { shopMerchantIds }),
+      ...(shopMerchantIds.length > 0 && { shopMerchantIds }),
     });
+  }
+
+  @Operation('listPersonMails')
+  async listPersonMails({ path: { accountId }, query }: Call<'listPersonMails'>): Promise<OperationResult> {
+    const scope = await this.shopScope(query.merchantId);
+    return scope.ok ? this.services.request('list-person-mails', { accountId, within: scope.value }) : scope;
   }
 
   /** A merchant must not learn whether someone outside their sale is known here, so only entrants get a language. */
@@ -107,7 +120,12 @@ export class PersonController {
 
   /** Without a merchant, the request is about the whole platform, unless that would mix up the customers of several shops. */
   private async scopeOf(accountId: string, merchantId: string | undefined): Promise<Outcome<PersonScope>> {
-    if (merchantId === undefined) return (await this.refusalIfAmbiguous(accountId)) ?? accept(undefined);
+    const refusal = merchantId === undefined ? await this.refusalIfAmbiguous(accountId) : null;
+    return refusal ?? this.shopScope(merchantId);
+  }
+
+  private async shopScope(merchantId: string | undefined): Promise<Outcome<PersonScope>> {
+    if (merchantId === undefined) return accept(undefined);
     const merchantIds = this.shops.sharingCustomersWith(merchantId);
     const sales = await this.services.request('find-merchant-sales', { merchantIds });
     if (isRefusal(sales)) return sales;

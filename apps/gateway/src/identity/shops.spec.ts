@@ -39,6 +39,8 @@ beforeAll(async () => {
     .on('find-buyer-merchants', () => ({ merchantIds: ['shoes', 'marketplace'] }))
     .on('find-contact-merchants', ({ accountId }) => ({ merchantIds: accountId === '17' ? ['comics'] : [] }))
     .on('find-merchant-sales', () => ({ saleIds: ['Books'] }))
+    .on('tell-person', ({ accountId }) => accept({ accountId, events: [] }))
+    .on('list-person-mails', () => accept({ items: [], byMail: true }))
     .on('find-buyer', () => accept({}))
     .on('find-account', () => accept({}));
   const settings = {
@@ -200,6 +202,17 @@ describe("a shop's customer", () => {
     };
     expect(await Promise.all(['Shoes', 'Books', 'Marketplace'].map(isValidIn))).toEqual([false, true, false]);
   });
+});
+
+it("support's timeline never mixes the customers of two shops", async () => {
+  const person = { accountId: '17' };
+  const { json } = await call('tellPerson', operator, person);
+  expect(json).toEqual({ ...person, events: [], shopMerchantIds: ['books', 'shoes'] });
+  await call('tellPerson', operator, person, '?merchantId=comics');
+  await call('listPersonMails', operator, person, '?merchantId=comics');
+  const within = { merchantIds: ['books', 'comics'], saleIds: ['Books'] };
+  const asked = [...gateway.client.bodies('tell-person'), ...gateway.client.bodies('list-person-mails')];
+  expect(asked).toMatchObject([{ within }, { within }]);
 });
 
 describe("a person's export", () => {

@@ -135,6 +135,7 @@ describe('the OpenAPI document and the routes', () => {
       'listConfiguredProviders',
       'listExclusions',
       'listHouseholdReviews',
+      'listOrderActs',
       'listOrderMails',
       'listPersonMails',
       'listSaleOrders',

@@ -91,6 +91,7 @@ export class RecipientController {
       recipient,
       isReplaceable,
       ...(order.value.isTaxedByCountry && { isTaxedByCountry: true }),
+      ...(hasRight(actor, 'sell') && !actor.key && { staff: actor }),
     };
     const stored = actor.isOrderLink
       ? await this.services.request('add-recipient', change)

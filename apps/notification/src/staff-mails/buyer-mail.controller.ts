@@ -38,9 +38,9 @@ export class BuyerMailController {
     return buyer.ok ? accept(await this.mails.aboutOrder(rid, buyer.value)) : buyer;
   }
 
-  @Answers('listPersonMails')
-  async listOfPerson({ path: { accountId } }: RequestOf<'listPersonMails'>): Promise<ResponseOf<'listPersonMails'>> {
-    return accept(await this.mails.aboutSales(accountId));
+  @Answers('list-person-mails')
+  async listOfPerson({ accountId, within }: RequestOf<'list-person-mails'>): Promise<ResponseOf<'list-person-mails'>> {
+    return accept(await this.mails.aboutSales(accountId, within?.saleIds));
   }
 
   @Answers('sendMailAgain')

@@ -28,9 +28,10 @@ export class BuyerMails {
     return this.viewOf(records.map(orderMailOf), { saleId: saleOfReservation(rid), accountId }, 'transactional');
   }
 
-  async aboutSales(accountId: string): Promise<Mails> {
-    const records = await this.saleMails.ofAccount(accountId);
-    return this.viewOf(records.map(saleMailOf), { saleId: records[0]?.saleId ?? null, accountId }, 'bulk');
+  async aboutSales(accountId: string, saleIds?: readonly string[]): Promise<Mails> {
+    const records = await this.saleMails.ofAccount(accountId, saleIds);
+    const saleId = records[0]?.saleId ?? saleIds?.[0] ?? null;
+    return this.viewOf(records.map(saleMailOf), { saleId, accountId }, 'bulk');
   }
 
   private async viewOf(mails: Mail[], buyer: BuyerInSale, stream: MailStream): Promise<Mails> {

@@ -1,5 +1,5 @@
 import { reminderLeavesByMs, type View } from '@floodgate/contracts';
-import { Database } from '@floodgate/platform';
+import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 /** What became of a mail about a sale. */
@@ -21,8 +21,8 @@ export class SaleMailStore {
   constructor(private readonly database: Database) {}
 
   /** The newest first. */
-  ofAccount(accountId: string): Promise<SaleMail[]> {
-    return this.database.query<SaleMail>(mailsSql, [accountId, reminderLeavesByMs]);
+  ofAccount(accountId: string, saleIds?: readonly string[]): Promise<SaleMail[]> {
+    return this.database.query<SaleMail>(mailsSql, [accountId, reminderLeavesByMs, saleIds ? texts(saleIds) : null]);
   }
 }
 
@@ -57,4 +57,5 @@ const mailsSql = `
 SELECT kind, sale_id AS "saleId", (SELECT title FROM digest_sale s WHERE s.sale_id = mail.sale_id) AS "saleTitle",
   state, problem, last_error AS "lastError",
   CASE WHEN state = 'sent' AND at <= statement_timestamp() THEN (extract(epoch FROM at) * 1000)::bigint END AS "sentAtMs"
-FROM (${remindersSql} UNION ALL ${resultsSql} UNION ALL ${queueUpdatesSql}) AS mail ORDER BY at DESC LIMIT ${mailsMax}`;
+FROM (${remindersSql} UNION ALL ${resultsSql} UNION ALL ${queueUpdatesSql}) AS mail
+WHERE $3::text[] IS NULL OR sale_id = ANY ($3) ORDER BY at DESC LIMIT ${mailsMax}`;

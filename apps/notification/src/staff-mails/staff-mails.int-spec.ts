@@ -191,7 +191,11 @@ it("a buyer's mails about sales are listed with their outcome, and no other buye
     INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
       SELECT 'Later.' || name, kind, name, 1, 'pending', now()
       FROM unnest('{ann,ben}'::text[]) AS name, unnest('{moved,paid}'::text[]) AS kind`);
-  const { items } = valueOf(await service.client.request('listPersonMails', callOf({ path: { accountId: 'ann' } })));
+  const within = { merchantIds: ['shoes'], saleIds: ['Later'] };
+  const ofShop = valueOf(await service.client.request('list-person-mails', { accountId: 'ann', within }));
+  expect(ofShop.items.map(({ saleId }) => saleId)).toEqual(expect.not.arrayContaining(['Told']));
+  expect(ofShop.items).toContainEqual(expect.objectContaining({ saleId: 'Later' }));
+  const { items } = valueOf(await service.client.request('list-person-mails', { accountId: 'ann' }));
   expect(
     items.map(({ kind, saleTitle, state, problem, sentAt }) => [kind, saleTitle, state, problem ?? sentAt]),
   ).toEqual([

@@ -16,6 +16,7 @@ import { CopyController } from './draft/copy.controller.js';
 import { DraftCodes } from './draft/draft-codes.js';
 import { DraftController } from './draft/draft.controller.js';
 import { LostData } from './draft/lost-data.js';
+import { OrderActsController } from './order-acts.controller.js';
 import { QueueLookupController } from './queue-lookup.controller.js';
 import { CodeShortageController } from './preflight/code-shortage.controller.js';
 import { PreflightFacts } from './preflight/preflight-facts.js';
@@ -43,6 +44,7 @@ import { SaleUnits } from './units/sale-units.js';
     ArchiveConsumer,
     ArmConsumer,
     CodeShortageController,
+    OrderActsController,
     ComparisonController,
     CopyController,
     DraftController,

@@ -1454,6 +1454,16 @@ export interface Operations {
         /** @constant */
         answerName: "OrderDocument";
     };
+    listOrderActs: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["OrderActs"];
+        /** @constant */
+        answerName: "OrderActs";
+    };
     refundOrder: {
         input: {
             path: {
@@ -1611,6 +1621,9 @@ export interface Operations {
         input: {
             path: {
                 accountId: Schemas["Account"];
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
             };
         };
         answer: Schemas["BuyerMails"];
@@ -2160,6 +2173,7 @@ export interface Operations {
             };
             query?: {
                 saleId?: Schemas["Id"];
+                merchantId?: Schemas["Account"];
             };
         };
         answer: Schemas["Story"];
@@ -2452,6 +2466,7 @@ export const routes = {
   previewHouseholdSettlement: ["GET","/v1/admin/household-reviews/{id}/settlement-preview"],
   settleHouseholdReview: ["POST","/v1/admin/household-reviews/{id}/settle"],
   getStaffOrder: ["GET","/v1/admin/orders/{id}"],
+  listOrderActs: ["GET","/v1/admin/orders/{id}/acts"],
   refundOrder: ["POST","/v1/admin/orders/{id}/refund"],
   startShopCheckout: ["POST","/v1/admin/orders/{id}/checkout"],
   extendOrder: ["POST","/v1/admin/orders/{id}/extend"],

@@ -992,7 +992,7 @@ export interface Schemas {
         shopOrderNumber?: string;
         /** @description The fulfilment status of each item, in the same order as `items`. */
         lines?: Schemas["OrderLine"][];
-        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. Expect new values. */
+        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`, `processing-failed`. Expect new values. */
         cause?: string;
         hold?: Schemas["OrderHold"];
         /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
@@ -3102,6 +3102,10 @@ export interface Schemas {
         paidAt: Schemas["Timestamp"] | null;
         /** @description A full refund is in progress, so the order must not be delivered. The buyer still sees `PAID`. */
         refunding: boolean;
+        /** @description The order has expired or was cancelled, and ends as soon as its open payment is closed. It can't be paid, but the buyer still sees `ORDERED`. Absent otherwise. */
+        closing?: boolean;
+        /** @description The sale has `payment: "shop"`, so the shop takes the payment and delivers. Absent otherwise. */
+        paysInShop?: boolean;
         /** @description The shipping address or contact details. Null if not provided yet, and absent if temporarily unavailable. */
         recipient?: Schemas["Recipient"] | null;
         /** @description Oldest first. */
@@ -3111,6 +3115,18 @@ export interface Schemas {
         tax?: Schemas["Tax"];
         /** @description Oldest first. */
         refunds: Schemas["OrderRefundEntry"][];
+    };
+    OrderActs: {
+        items: Schemas["OrderAct"][];
+    };
+    OrderAct: {
+        at: Schemas["Timestamp"];
+        /** @enum {string} */
+        kind: "deadline-extended" | "checkout-started" | "recipient-changed" | "household-released" | "parcel-step-undone" | "codes-redeemed" | "codes-replaced" | "email-resent" | "goods-abandoned";
+        /** @description The new deadline, if the act moved it. */
+        payBy?: Schemas["Timestamp"];
+        /** @description How many codes were redeemed or replaced. */
+        codes?: number;
     };
     OrderPayment: {
         /** @description The ID by which the provider knows the payment. */
@@ -4345,7 +4361,7 @@ export interface Schemas {
         entries?: Schemas["EntryOutcome"][];
         /** @description If `accountId` is an email address, the other accounts whose emails go to it, such as a shop's customer IDs. Absent if none are known. */
         accountsAtAddress?: string[];
-        /** @description If several shops log in their own customers, one merchant for each shop that has a customer with this ID. Pass it to `endLogins` to leave the others logged in. Absent if none are known, and for an email address. */
+        /** @description If several shops log in their own customers, one merchant for each shop that has a customer with this ID. Pass it as `merchantId` to reach only that shop's customer. Absent if none are known, and for an email address. */
         shopMerchantIds?: string[];
         /** @description The ongoing sales that limit unpaid reservations and in which the person has some. Absent if there are none. */
         unpaidReservations?: Schemas["UnpaidReservations"][];
@@ -6782,6 +6798,16 @@ export interface Operations {
         /** @constant */
         answerName: "OrderDocument";
     };
+    listOrderActs: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["OrderActs"];
+        /** @constant */
+        answerName: "OrderActs";
+    };
     refundOrder: {
         input: {
             path: {
@@ -6950,6 +6976,9 @@ export interface Operations {
         input: {
             path: {
                 accountId: Schemas["Account"];
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
             };
         };
         answer: Schemas["BuyerMails"];
@@ -7509,6 +7538,7 @@ export interface Operations {
             };
             query?: {
                 saleId?: Schemas["Id"];
+                merchantId?: Schemas["Account"];
             };
         };
         answer: Schemas["Story"];

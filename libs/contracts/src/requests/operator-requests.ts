@@ -5,6 +5,7 @@ import { reservationStates } from '../sales/sale-state.js';
 import type * as View from '../views/views.js';
 import type { ReconciliationView } from '../views/views.js';
 import { actor, listOf, nowMs, page, reason, rid, saleId } from './fields.js';
+import { within } from './person-requests.js';
 import { toOrder } from './row.js';
 
 /** How many orders a person of the support may refund or cancel a day. */
@@ -75,7 +76,7 @@ export const operatorRequests = {
     isFound: boolean;
     items: View.TimelineView[];
   }>(),
-  'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable() }).outcome<View.TimelineView>(),
+  'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable(), within }).outcome<View.TimelineView>(),
   /** Cancels an unpaid order for its buyer. */
   'cancel-buyers-order': toOrder({
     actor,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { PersonalRecords, Remainders } from '../people/personal-data.js';
+import type { Schema } from '../views/schema.js';
 import { accountId, actor, lane, rid, saleId, unfinished } from './fields.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
 
@@ -10,8 +11,8 @@ const subjects = z.array(z.string().min(1)).max(1_000);
 /** `address`: only the spellings that differ in letter case. Absent: all spellings. */
 const match = z.enum(['person', 'address']).optional();
 
-/** Limits an export or erasure to what these merchants and their sales know. Absent: the whole platform. */
-const within = z.object({ merchantIds: z.array(accountId), saleIds: z.array(saleId) }).optional();
+/** Limits a request about a person to what these merchants and their sales know. Absent: the whole platform. */
+export const within = z.object({ merchantIds: z.array(accountId), saleIds: z.array(saleId) }).optional();
 export type PersonScope = z.infer<typeof within>;
 type Merchants = { merchantIds: string[] };
 
@@ -41,6 +42,7 @@ export const personRequests = {
   'find-accounts-at-address': toNotification({ mail: z.string(), merchantId: accountId.nullish() }).response<{
     accountIds: string[];
   }>(),
+  'list-person-mails': toNotification({ accountId, within }).outcome<Schema<'BuyerMails'>>(),
   'erase-buyer-contact': toNotification({ accountId, within }).response<Remainders>(),
   /** The reasons and references in the audit log's entries about these subjects. */
   'find-audit-texts': toPromotion({ subjects }).response<PersonalRecords>(),

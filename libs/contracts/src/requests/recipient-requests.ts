@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { recipientSchema, type Recipient, type RecipientKind } from '../people/recipient.js';
 import type { OrderHold } from '../views/order-views.js';
-import { accountId, rid } from './fields.js';
+import { actor, accountId, rid } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
 
 const change = {
@@ -9,6 +9,8 @@ const change = {
   recipient: recipientSchema,
   isReplaceable: z.boolean(),
   isTaxedByCountry: z.boolean().optional(),
+  /** The member of staff who makes the change. Absent for a buyer and for a shop's server. */
+  staff: actor.optional(),
 };
 
 /** Who gets an order. The gateway has asked the order service whether the caller may know or change this. */

@@ -43,6 +43,46 @@ const responses = {
   },
 };
 
+const sharedId: Scene['answers'] = {
+  ...responses,
+  'GET /v1/admin/persons/17/story': ({ query }) => ({
+    accountId: '17',
+    events: query.has('merchantId') ? [event(paid.id)] : [],
+    shopMerchantIds: ['books', 'shoes'],
+  }),
+};
+const loser: Scene['answers'] = {
+  ...responses,
+  'GET /v1/admin/orders': pageOf([]),
+  'GET /v1/admin/persons/late%40mail.example/story': ({ query }) => ({
+    accountId: 'late@mail.example',
+    events: query.has('saleId')
+      ? [
+          event(null, { at: null, about: { kind: 'no-order' } }),
+          event(null, { about: { kind: 'sold-out', title: 'Wireless headphones' } }),
+        ]
+      : [],
+  }),
+  'DELETE /v1/admin/persons/late%40mail.example': {
+    accountId: 'late@mail.example',
+    kept: [{ place: 'promotion.blocked_account', reason: 'account blocked' }],
+    underPseudonym: [],
+  },
+};
+const request = { roles: ['operator'], at: '#/support?q=late@mail.example', answers: loser };
+
+const withOrder = (changes: object, shows: string, acts: object[] = []): Scene => ({
+  ...support,
+  at: '#/support/liwei',
+  answers: {
+    ...responses,
+    'GET /v1/admin/persons/liwei/story': { accountId: 'liwei', events: [event(paid.id)] },
+    [`GET /v1/admin/orders/${paid.id}`]: { ...paid, ...changes, id: paid.id },
+    [`GET /v1/admin/orders/${paid.id}/acts`]: { items: acts },
+  },
+  shows,
+});
+
 export const scenes: Scenes = {
   start: { ...support, at: '', answers: responses, shows: '.find-person input' },
   'won-but-nothing': { ...support, at: '#/support?q=Li+Wei', answers: responses, shows: '.answer .letter' },
@@ -60,18 +100,43 @@ export const scenes: Scenes = {
     },
     shows: '.unpaid button',
   },
-  'several-shops': {
+  'several-shops': { ...support, at: '#/support/17', answers: sharedId, shows: '.shops a' },
+  'one-of-several-shops': { ...support, at: '#/support/17?shop=shoes', answers: sharedId, shows: '.answer .letter' },
+  stuck: withOrder({ state: 'QUEUED', payBy: null, paidAt: null, payments: [] }, '.case:has(.letter) .hold-warning'),
+  discarded: withOrder({ ...late, payBy: null, reason: 'order-rejected', cause: 'processing-failed' }, '.letter'),
+  disputed: withOrder({ hold: 'dispute' }, '.case:has(.letter) .hold-warning'),
+  extended: withOrder({ state: 'ORDERED', paidAt: null, payments: [] }, '.story li:nth-child(3)', [
+    { at: inMinutes(-1), kind: 'deadline-extended', payBy: inMinutes(1_440) },
+  ]),
+  'first-come-loser': {
     ...support,
-    at: '#/support/17',
+    at: '#/support?q=late@mail.example',
+    answers: loser,
+    act: async (page) => void (await page.locator('.needed select').selectOption('S1')),
+    shows: '.answer .letter',
+  },
+  excluded: {
+    ...support,
+    at: '#/support/cleo',
     answers: {
       ...responses,
-      'GET /v1/admin/persons/17/story': {
-        accountId: '17',
-        events: [event(paid.id)],
-        shopMerchantIds: ['books', 'shoes'],
+      'GET /v1/admin/persons/cleo/story': {
+        accountId: 'cleo',
+        events: [],
+        entries: [{ ...entry, reason: 'excluded' }],
       },
     },
-    shows: '.person:has(.answer .letter) > .row button',
+    shows: '.entrant:not(:has(.chip)) .letter',
+  },
+  export: { ...request, act: (page) => page.locator('.person > .row > button').nth(1).click(), shows: 'dialog .tick' },
+  erase: { ...request, act: (page) => page.locator('.person > .row > .danger').click(), shows: 'dialog .tick' },
+  erased: {
+    ...request,
+    async act(page) {
+      await page.locator('.person > .row > .danger').click();
+      await page.locator('dialog .danger').click();
+    },
+    shows: '.erasure li',
   },
   several: {
     ...support,

@@ -30,7 +30,7 @@ import { standingOf, type Order, type Standing } from '../order.js';
 import './address.css';
 import { useAddressTexts } from './address-texts.js';
 
-const beforePacking: readonly Standing[] = ['unpaid', 'waiting', 'open'];
+const beforePacking: readonly Standing[] = ['stuck', 'unpaid', 'waiting', 'open'];
 
 /** Lets the merchant correct the recipient until the order is packed. A packed order can still get a missing one. */
 export function EditAddress({ order, me }: { order: Order; me: Me }): JSX.Element | null {

@@ -40,13 +40,14 @@ paths:
   /v1/admin/persons/{accountId}/mails:
     get:
       operationId: listPersonMails
-      x-forward: { to: notification }
       summary: List a buyer's sale emails and their delivery status
       description: |-
         Returns the latest 50, newest first: reminders, queue updates, and the latest email from each raffle that the
         account hasn't won. Login emails aren't listed. For order emails, use `listOrderMails`.
       x-roles: [operator, support]
-      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AccountId' }
+        - { $ref: 'persons.yaml#/components/parameters/CustomerOf' }
       responses:
         '200':
           description: The emails.

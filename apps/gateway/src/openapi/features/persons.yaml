@@ -33,10 +33,14 @@ paths:
         narrows it to one sale and adds the buyer's queue position. Rejected attempts leave no record, so for a buyer
         who missed out, it shows the last position that got each item and, if they have no order, when the items sold
         out.
+
+        If several shops have a customer with this ID, pass `merchantId` or `saleId`. Otherwise the timeline is empty, and
+        `shopMerchantIds` lists the shops to choose from.
       x-roles: [operator, support]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AccountId' }
         - { $ref: 'common.yaml#/components/parameters/SaleIdFilter' }
+        - { $ref: '#/components/parameters/CustomerOf' }
       responses:
         '200':
           description: The events of each order, oldest first. The newest order comes first.
@@ -186,7 +190,7 @@ components:
           items: { type: string }
         shopMerchantIds:
           type: array
-          description: If several shops log in their own customers, one merchant for each shop that has a customer with this ID. Pass it to `endLogins` to leave the others logged in. Absent if none are known, and for an email address.
+          description: If several shops log in their own customers, one merchant for each shop that has a customer with this ID. Pass it as `merchantId` to reach only that shop's customer. Absent if none are known, and for an email address.
           items: { type: string }
         unpaidReservations:
           type: array

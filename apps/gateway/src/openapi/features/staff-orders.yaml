@@ -17,6 +17,22 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/OrderDocument' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
+  /v1/admin/orders/{id}/acts:
+    get:
+      operationId: listOrderActs
+      x-forward: { to: promotion }
+      summary: List what staff have done to an order
+      description: |-
+        Returns the latest 200 acts that the order itself doesn't show with their time, oldest first. They come from the
+        audit log, so an act appears a moment after it succeeds. Who acted, and why, is only in the audit log.
+      x-roles: [merchant, approver, operator, auditor, support]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      responses:
+        '200':
+          description: The acts.
+          content: { application/json: { schema: { $ref: '#/components/schemas/OrderActs' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
   /v1/admin/orders/{id}/refund:
     post:
       operationId: refundOrder
@@ -278,6 +294,12 @@ components:
             refunding:
               type: boolean
               description: A full refund is in progress, so the order must not be delivered. The buyer still sees `PAID`.
+            closing:
+              type: boolean
+              description: The order has expired or was cancelled, and ends as soon as its open payment is closed. It can't be paid, but the buyer still sees `ORDERED`. Absent otherwise.
+            paysInShop:
+              type: boolean
+              description: 'The sale has `payment: "shop"`, so the shop takes the payment and delivers. Absent otherwise.'
             recipient:
               oneOf: [{ $ref: 'orders.yaml#/components/schemas/Recipient' }, { type: 'null' }]
               description: The shipping address or contact details. Null if not provided yet, and absent if temporarily unavailable.
@@ -286,6 +308,32 @@ components:
             tax: { $ref: 'tax.yaml#/components/schemas/Tax', description: Equals `money.tax`. }
             refunds:
               { type: array, items: { $ref: '#/components/schemas/OrderRefundEntry' }, description: Oldest first. }
+    OrderActs:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/OrderAct' } }
+    OrderAct:
+      type: object
+      required: [at, kind]
+      properties:
+        at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        kind:
+          type: string
+          enum:
+            - deadline-extended
+            - checkout-started
+            - recipient-changed
+            - household-released
+            - parcel-step-undone
+            - codes-redeemed
+            - codes-replaced
+            - email-resent
+            - goods-abandoned
+        payBy:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: The new deadline, if the act moved it.
+        codes: { type: integer, description: How many codes were redeemed or replaced. }
     OrderPayment:
       type: object
       required: [id, provider, amount, state, pays, createdAt, updatedAt]

@@ -1,4 +1,4 @@
-import { personKeyInSale, type PersonRule, type View } from '@floodgate/contracts';
+import { personKeyInSale, type PersonRule, type PersonScope, type View } from '@floodgate/contracts';
 import { bindPerson, Database, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { countedColumns, countsAsUnpaid, isAbandoned, type CountedOrder } from '../order/abandoned.js';
@@ -27,8 +27,9 @@ export class UnpaidStore {
   }
 
   /** The sales that are not over, and in which something counts. */
-  async inRunningSales(accountId: string): Promise<UnpaidView[]> {
-    const orders = await this.ordersOf(this.database, accountId);
+  async inRunningSales(accountId: string, within?: PersonScope): Promise<UnpaidView[]> {
+    const all = await this.ordersOf(this.database, accountId);
+    const orders = all.filter(({ saleId }) => !within || within.saleIds.includes(saleId));
     if (orders.length === 0) return [];
     const sales = await this.database.query<LimitedSale>(
       `${limitedSales} AND sale_id = ANY($1) AND state NOT IN ('ENDED', 'WITHDRAWN')

@@ -1,4 +1,11 @@
-import { idEndIn, idEndSql, moneyView, type OrderView, type ReservationState } from '@floodgate/contracts';
+import {
+  idEndIn,
+  idEndSql,
+  moneyView,
+  type OrderView,
+  type PersonScope,
+  type ReservationState,
+} from '@floodgate/contracts';
 import { Batcher, bindPerson, Database, packCursor, texts, unpackCursor } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { columnsOf } from '../../common/columns-of.js';
@@ -96,10 +103,10 @@ export class OrderListStore {
   }
 
   /** The newest orders of all spellings of an account. Only for staff: a buyer sees only the orders of one account. */
-  ofPerson(accountId: string, saleId: string | null, limit: number): Promise<OrderRow[]> {
+  ofPerson(accountId: string, saleId: string | null, limit: number, within?: PersonScope): Promise<OrderRow[]> {
     const sql = `${ordersOfPersonSql(orderColumns)} AND (:saleId IS NULL OR o.sale_id = :saleId)
       ORDER BY o.created_at DESC, o.rid DESC LIMIT ${limit}`;
-    return this.database.query<OrderRow>(...bindPerson(sql, { accountId, saleId }));
+    return this.database.query<OrderRow>(...bindPerson(sql, { accountId, saleId, within }));
   }
 
   /**

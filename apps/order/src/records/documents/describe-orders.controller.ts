@@ -109,6 +109,8 @@ async function describe(
       reservedAt: isoTime(order.reservedAt.getTime()),
       paidAt: order.paidAt && isoTime(order.paidAt.getTime()),
       refunding: order.state === 'REFUNDING',
+      ...(order.state === 'CLOSING' && { closing: true }),
+      ...(sales.get(order.saleId)!.isPaidInShop && { paysInShop: true }),
       ...holds.get(order.rid),
       payments: payments.get(order.rid) ?? [],
       money: inPaidCurrency(views[at]!.money!, payments.get(order.rid), refunds.get(order.rid)),

@@ -18,7 +18,7 @@ import { chargeTaxRatesOf } from '../../purchase/money/order-tax.js';
 import { sellerSql } from '../../stock/offer/offer-sql.js';
 import { readOffers, readSeller, termsOf } from '../../stock/offer/read-offers.js';
 
-export type SaleOfOrder = Omit<OrderDocumentView['sale'], 'title'>;
+export type SaleOfOrder = Omit<OrderDocumentView['sale'], 'title'> & { isPaidInShop: boolean };
 
 /** Refund `r` waits for staff, because the provider has refused it or the buyer's bank has sent it back. */
 export const hasFailedSql = `r.state = 'WAITING' AND r.next_attempt_at = ${neverSql} AND r.failed_at IS NOT NULL`;
@@ -58,7 +58,7 @@ export class OrderDocumentStore {
   async sales(orders: readonly OrderRow[]): Promise<Map<string, SaleOfOrder>> {
     const rows = await this.database.query<SaleOfOrder>({
       name: 'document-sales',
-      text: 'SELECT sale_id AS id, merchant_id AS "merchantId" FROM sale WHERE sale_id = ANY ($1::text[])',
+      text: 'SELECT sale_id AS id, merchant_id AS "merchantId", is_paid_in_shop AS "isPaidInShop" FROM sale WHERE sale_id = ANY ($1::text[])',
       values: [texts([...new Set(orders.map(({ saleId }) => saleId))])],
     });
     return new Map(rows.map((sale) => [sale.id, sale]));

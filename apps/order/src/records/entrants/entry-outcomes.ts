@@ -1,4 +1,4 @@
-import { isRaffle, personKeyInSale, type ItemSupply, type Schema } from '@floodgate/contracts';
+import { isRaffle, personKeyInSale, type ItemSupply, type PersonScope, type Schema } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -43,9 +43,9 @@ export class EntryOutcomes {
   ) {}
 
   /** The latest entry in each of the person's newest sales, or in the given one. It covers all spellings of the account. */
-  async ofPerson(accountId: string, saleId: string | null): Promise<EntryOutcome[]> {
+  async ofPerson(accountId: string, saleId: string | null, within?: PersonScope): Promise<EntryOutcome[]> {
     const outcomes: (EntryOutcome | null)[] = [];
-    for (const id of saleId === null ? await this.salesOf(accountId) : [saleId])
+    for (const id of saleId === null ? await this.salesOf(accountId, within) : [saleId])
       outcomes.push(await this.inSale(id, accountId));
     return outcomes.filter((outcome) => outcome !== null);
   }
@@ -57,11 +57,12 @@ export class EntryOutcomes {
     return outcome.kind === 'queue' && outcome.orderId === null ? { ...outcome, accountId } : null;
   }
 
-  private async salesOf(accountId: string): Promise<string[]> {
+  private async salesOf(accountId: string, within: PersonScope): Promise<string[]> {
     const places = await linePlacesOf(this.database, [accountId]);
     const raffles = await raffleEntriesOfPerson(this.database, accountId);
     const saleIds = [...places, ...raffles].map(({ saleId }) => saleId);
-    return (await newestSales(this.database, accountId, saleIds)).slice(0, salesMax);
+    const newest = await newestSales(this.database, accountId, saleIds);
+    return newest.filter((saleId) => !within || within.saleIds.includes(saleId)).slice(0, salesMax);
   }
 
   private async inSale(saleId: string, accountId: string): Promise<EntryOutcome | null> {
@@ -73,6 +74,8 @@ export class EntryOutcomes {
       kind === 'raffle' ? await this.inRaffle(sale, accountId) : queue && (await this.inQueue(sale, accountId, queue));
     if (!entry) return null;
     const { itemOf } = await readOffer(this.database, sale, [entry]);
+    // A raffle draws no winners for a pulled product, however low their numbers are.
+    const isPulled = entry.reason === 'not-drawn' && itemOf(entry.items[0]!.itemId)?.isPulled;
     const titles = await readTitles(this.database, saleId, entry.items, entry.namedAt ?? new Date());
     return {
       saleId,
@@ -88,7 +91,7 @@ export class EntryOutcomes {
       })),
       ...(entry.maxTotal !== null && { maxTotal: { amount: entry.maxTotal, currency: sale.currency } }),
       rank: entry.rank,
-      reason: entry.reason,
+      reason: isPulled ? 'item-removed' : entry.reason,
       isWaiting: entry.isWaiting ?? false,
       ...(entry.chance && { chance: entry.chance }),
       orderId: entry.orderId ?? null,

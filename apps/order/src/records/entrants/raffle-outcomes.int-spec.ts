@@ -32,6 +32,8 @@ it('support finds each entrant of a raffle, with the outcome that the buyer sees
   const [winner, loser, leaver] = (await Promise.all(accounts.map(outcomeOf))).sort((a, b) => a.rank! - b.rank!);
   expect(winner).toMatchObject({ reason: 'awaiting-payment', orderId: expect.any(String) });
   expect(loser).toMatchObject({ reason: 'not-drawn', rank: 2, isWaiting: true });
+  await at.database.query(`UPDATE sale_item SET pulled_by = 'merchant' WHERE sale_id = $1`, [raffle.saleId]);
+  expect(await outcomeOf(loser!.accountId)).toMatchObject({ reason: 'item-removed' });
   await raffle.withdraw(leaver!.accountId);
   expect(await outcomeOf(leaver!.accountId)).toMatchObject({ reason: 'left', isWaiting: false });
   await raffle.change({ state: 'WITHDRAWN' });

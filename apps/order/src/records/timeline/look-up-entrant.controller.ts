@@ -37,9 +37,7 @@ export class LookUpEntrantController {
     return accept({ isFound, items: isFound ? found : timelines.slice(0, 1) });
   }
 
-  private async inSale(saleId: string, accountId: string): Promise<View.TimelineView> {
-    const { unpaidReservations = [], ...timeline } = await this.timelines.of(accountId, saleId);
-    const counts = unpaidReservations.filter((count) => count.saleId === saleId);
-    return { ...timeline, ...(counts.length > 0 && { unpaidReservations: counts }) };
+  private inSale(saleId: string, accountId: string): Promise<View.TimelineView> {
+    return this.timelines.of(accountId, saleId, { merchantIds: [], saleIds: [saleId] });
   }
 }

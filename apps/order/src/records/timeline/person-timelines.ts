@@ -1,4 +1,4 @@
-import type { View } from '@floodgate/contracts';
+import type { PersonScope, View } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { UnpaidStore } from '../../purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
@@ -20,13 +20,13 @@ export class PersonTimelines {
 
   /**
    * Covers all spellings of the account. With `saleId`, also tells why the person may have got nothing in this sale.
-   * `unpaidReservations` always covers every running sale.
+   * `unpaidReservations` covers every running sale `within` the scope.
    */
-  async of(accountId: string, saleId: string | null): Promise<View.TimelineView> {
-    const entries = await this.outcomes.ofPerson(accountId, saleId);
-    const orders = await this.lists.ofPerson(accountId, saleId, ordersMax);
+  async of(accountId: string, saleId: string | null, within?: PersonScope): Promise<View.TimelineView> {
+    const entries = await this.outcomes.ofPerson(accountId, saleId, within);
+    const orders = await this.lists.ofPerson(accountId, saleId, ordersMax, within);
     const events = await this.timelines.ofOrders(orders);
-    const counts = await this.unpaid.inRunningSales(accountId);
+    const counts = await this.unpaid.inRunningSales(accountId, within);
     const otherAccounts = [...new Set(orders.map((order) => order.accountId))].filter((one) => one !== accountId);
     const person = {
       accountId,

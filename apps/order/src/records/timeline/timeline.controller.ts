@@ -28,8 +28,9 @@ export class TimelineController {
   }
 
   @Answers('tell-person')
-  async ofPerson({ accountId, saleId }: RequestOf<'tell-person'>): Promise<ResponseOf<'tell-person'>> {
-    const timeline = await this.people.of(accountId, saleId);
+  async ofPerson({ accountId, saleId, within }: RequestOf<'tell-person'>): Promise<ResponseOf<'tell-person'>> {
+    if (saleId !== null && within && !within.saleIds.includes(saleId)) return noSuchSale();
+    const timeline = await this.people.of(accountId, saleId, within);
     // Buyers can enter before this service has a copy of the sale.
     if (saleId !== null && !timeline.entries && !(await this.sales.find(saleId))) return noSuchSale();
     return accept(timeline);

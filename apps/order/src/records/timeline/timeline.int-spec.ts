@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, ResponseOf, TimelineView } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
+import { ParkedOrders } from '../../parked/dead-letter/parked-orders.js';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { OrderHarness, type Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
@@ -75,6 +76,34 @@ describe('the timeline of a person', () => {
     ['sale-withdrawn', 'the order ended: the merchant has withdrawn the sale'],
   ] as const)('says why an order ended: %s', async (reason, text) => {
     expect(textsOf(await timelineOf(await at.orderIn('CLOSED', { reason }))).at(-1)).toBe(text);
+  });
+
+  it('tells a stuck order that was given up from one that was refused', async () => {
+    const placed = await at.orderIn('STUCK');
+    expect(textsOf(await timelineOf(placed)).at(-1)).toMatch(/is stuck/);
+    await at.database.transaction((tx) => at.service.get(ParkedOrders).close(tx, [placed.rid]));
+    const sale = await at.sale({}, 1);
+    await at.order(sale);
+    const refused = at.reserved(sale);
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [refused.reservation]));
+    const { orders } = await at.service.client.request('describe-orders', {
+      rids: [placed.rid, refused.rid],
+      actor: null,
+    });
+    expect(orders.map(({ cause }) => cause)).toEqual(['processing-failed', 'order-rejected']);
+  });
+
+  it("leaves out another shop's customer with the same ID", async () => {
+    const limits = { perAccount: null, perIp: null, unpaidReservations: 3 };
+    const own = await at.order(await at.sale({ merchantId: 'shoes', limits }));
+    const other = await at.sale({ merchantId: 'books', limits });
+    const { reservation } = at.reserved(other, own.accountId);
+    await at.database.transaction((tx) => at.purchaseService.place(tx, other.saleId, 0, [reservation]));
+    const person = { accountId: own.accountId, within: { merchantIds: ['shoes'], saleIds: [own.saleId] } };
+    const tell = (saleId: string | null) => at.service.client.request('tell-person', { ...person, saleId });
+    const timeline = JSON.stringify(await tell(null));
+    expect([timeline.includes(own.rid), timeline.includes(other.saleId)]).toEqual([true, false]);
+    expect(await tell(other.saleId)).toMatchObject({ code: 'NOT_FOUND' });
   });
 
   it('says when the items were sold out if the person has no order in the sale', async () => {

@@ -1,13 +1,14 @@
-import type { Language } from '@floodgate/client';
+import type { Language, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { useKeys } from '../parts/keys.js';
-import { copy } from '../parts/toast.js';
-import type { Reader } from './answer-texts.js';
-import { useSupportTexts } from './support-texts.js';
+import { useKeys } from '../../parts/keys.js';
+import { copy } from '../../parts/toast.js';
+import { useLanguage } from '../../parts/values.js';
+import type { Reader } from './letters.js';
+import { useSupportTexts } from '../support-texts.js';
 
 /** The message to the buyer, in the buyer's language. */
-export function AnswerBox({
+export function ReplyBox({
   write,
   reader,
   hasKey = false,
@@ -38,4 +39,10 @@ export function AnswerBox({
       </div>
     </div>
   );
+}
+
+/** Staff's own language stands in while the buyer's is unknown. */
+export function useReader({ language, timeZone }: Schemas['Story']): Reader {
+  const pageLanguage = useLanguage();
+  return { language: language ?? pageLanguage, timeZone };
 }

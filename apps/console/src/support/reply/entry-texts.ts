@@ -1,17 +1,11 @@
-import type { Language, Schemas } from '@floodgate/client';
+import type { Language } from '@floodgate/client';
+import type { EntryStatement } from './entry-reply.js';
 
-export type Entry = Schemas['EntryOutcome'];
+/** How staff read a statement, and how a reply puts it. A winner's reply comes with their order instead. */
+type Words = { [Statement in EntryStatement]: [label: string, reply: Statement extends 'won' ? null : string] };
 
-/** How staff read a reason, and how a reply explains it. A winner's reply comes with their order instead. */
-type Reasons = Record<Entry['reason'], [label: string, reply?: string]>;
-
-const english: Reasons = {
-  'awaiting-payment': ['Won, and hasn’t paid yet'],
-  purchased: ['Won, and the order is confirmed'],
-  expired: ['Won, but missed the deadline'],
-  'payment-declined': ['Won, but the payment was declined'],
-  'order-cancelled': ['Won, but the order was cancelled'],
-  refunded: ['Won, and was later refunded'],
+const english: Words = {
+  won: ['Won an order', null],
   'awaiting-draw': ['Waiting for the draw', 'The draw hasn’t taken place yet.'],
   'awaiting-turn': ['Waiting for their turn', 'It isn’t your turn yet.'],
   'sold-out': ['Sold out before their turn', 'Unfortunately, the stock went to buyers ahead of you.'],
@@ -41,7 +35,7 @@ const english: Reasons = {
     'Skipped because of too many unpaid orders',
     'When your turn came, you had reached this sale’s limit on unpaid orders.',
   ],
-  excluded: ['Excluded from this sale by the merchant', 'Your entry was excluded from this sale.'],
+  excluded: ['Excluded from this sale by the merchant', 'Your entry was excluded from this sale, so it can’t win.'],
   'buyer-blocked': ['Skipped because the account was blocked', 'Your account wasn’t eligible for this sale.'],
   'other-session': [
     'Already bought in another session',
@@ -50,19 +44,14 @@ const english: Reasons = {
   left: ['Withdrew their entry', 'You then withdrew your entry, so no order was placed.'],
   'item-removed': [
     'The shop removed the stock they wanted',
-    'We’re sorry, but we had to reduce the stock and couldn’t fill your request.',
+    'We’re sorry, but we had to take items that you asked for off sale, and couldn’t fill your request.',
   ],
   'sale-ended': ['The sale ended before their turn', 'Unfortunately, the sale ended before your turn came.'],
   'sale-cancelled': ['The sale was cancelled', 'Unfortunately, the sale was cancelled.'],
 };
 
-const chinese: Reasons = {
-  'awaiting-payment': ['已抢到，尚未付款'],
-  purchased: ['已抢到，订单已确认'],
-  expired: ['已抢到，但订单已超时'],
-  'payment-declined': ['已抢到，但付款被拒绝'],
-  'order-cancelled': ['已抢到，但订单已取消'],
-  refunded: ['已抢到，后已退款'],
+const chinese: Words = {
+  won: ['已抢到，详见订单', null],
   'awaiting-draw': ['等待摇号或开奖', '结果尚未公布，请耐心等待。'],
   'awaiting-turn': ['尚未轮到', '目前还未排到您，请耐心等待。'],
   'sold-out': ['排到前已抢光', '很遗憾，排到您之前商品已抢光。'],
@@ -78,9 +67,9 @@ const chinese: Reasons = {
   'buyer-blocked': ['因账号被封禁被跳过', '您的账号暂无本场活动的购买资格。'],
   'other-session': ['已在其他场次购买', '您已在其他场次下单，每个账号限参与一场。'],
   left: ['已主动退出', '之后您已主动退出，未生成订单。'],
-  'item-removed': ['商家撤下了所需库存', '非常抱歉，因库存调整，无法为您下单。'],
+  'item-removed': ['商家撤下了所需库存', '非常抱歉，因商品下架或库存调整，无法为您下单。'],
   'sale-ended': ['轮到之前活动已结束', '很遗憾，活动已结束，未能排到您。'],
   'sale-cancelled': ['活动已取消', '很抱歉，本场活动已取消。'],
 };
 
-export const entryReasons: Record<Language, Reasons> = { en: english, 'zh-CN': chinese };
+export const entryWords: Record<Language, Words> = { en: english, 'zh-CN': chinese };
