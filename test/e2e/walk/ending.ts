@@ -27,6 +27,7 @@ import { compareOffers } from './offers.js';
 import { compareAudit, compareProof } from './proofs.js';
 import { giveRecipient, handOver, payOnline, reserve, type Scene } from './purchase.js';
 import { compareEntries, serveEntries, waitingEntries } from './raffle.js';
+import { compareEntryReplies, compareOrderReplies } from './replies.js';
 import { compareTax } from './tax.js';
 import { compareToDo } from './to-do.js';
 import { compareProductLimit, compareUnits, compareWriteOffs } from './units.js';
@@ -61,6 +62,8 @@ export const closingPhases: readonly Phase[] = [
   compareLists,
   compareEvents,
   compareEntries,
+  compareOrderReplies,
+  compareEntryReplies,
   compareProductLimit,
 ];
 

@@ -2,7 +2,10 @@ import { textsOf } from '@floodgate/pages';
 
 export const useHoldTexts = textsOf({
   en: {
-    stuck: { warning: 'This order is stuck after a technical failure, and can’t be paid. An operator can release it by replaying its failed message, or cancel it by discarding that message.' },
+    stuck: {
+      warning:
+        'This order is stuck after a technical failure, and can’t be paid. An operator can release it by replaying its failed message, or cancel it by discarding that message.',
+    },
     dispute: {
       name: 'Disputed',
       warning: 'The buyer has disputed this payment. Hold on to any goods until the bank decides.',
@@ -25,7 +28,9 @@ export const useHoldTexts = textsOf({
     },
   },
   'zh-CN': {
-    stuck: { warning: '此订单因系统故障处理受阻，无法付款。运营人员可重试其失败消息以恢复订单，或丢弃该消息以取消订单。' },
+    stuck: {
+      warning: '此订单因系统故障处理受阻，无法付款。运营人员可重试其失败消息以恢复订单，或丢弃该消息以取消订单。',
+    },
     dispute: {
       name: '付款争议',
       warning: '买家对这笔付款提出了争议。银行裁定前，请勿发货或交付商品。',

@@ -9,6 +9,7 @@ import { extraActs } from './extra-acts.js';
 import { announceSale, draw, open } from './queue-sale.js';
 import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
 import { endSelling } from './remainder-acts.js';
+import { compareReplies } from './replies.js';
 import { compareOverview, compareReason } from './reports.js';
 import { payAndKeep, resume, staffActs } from './staff-acts.js';
 import { waitlistActsOf } from './waitlist-acts.js';
@@ -51,6 +52,7 @@ export class QueueWalk {
       await caller.until(() => compareExclusions(scene));
       await caller.until(() => compareOverview(scene));
       for (const buyer of records.buyers) await caller.until(() => compareReason(scene, buyer));
+      await compareReplies(scene);
       await endSelling(scene);
     });
   }

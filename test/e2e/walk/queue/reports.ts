@@ -68,7 +68,7 @@ const outcomeOf = ({ ending, modelled }: Order): string =>
  * There is one reason, except that the model doesn't say which check a buyer failed. A failed check can also leave a cart short of
  * units at its next turn, and then both reasons are true.
  */
-function reasonsOf(records: QueueRecords, buyer: Buyer): (string | null | undefined)[] {
+export function reasonsOf(records: QueueRecords, buyer: Buyer): (string | null | undefined)[] {
   if (buyer.departure) return [buyer.departure === 'left' ? 'left' : undefined];
   if (!records.waiting.includes(buyer)) {
     const win = winsOf(records).findLast(({ person }) => person === buyer.account);

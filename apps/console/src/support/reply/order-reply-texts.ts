@@ -49,7 +49,8 @@ const english: Words = {
     'not-collected': (f) => `${reserved(f)}. The order wasn’t picked up ${by(f)}, so your reservation expired.`,
     'units-missing': (f) =>
       `Part of your order for ${f.items} was out of stock at pickup, so we moved the rest to ${newOrder(f)}.`,
-    'product-pulled': (f) => `${reserved(f)}, but we had to take a product in it off sale and cancel the order. We’re sorry.`,
+    'product-pulled': (f) =>
+      `${reserved(f)}, but we had to take a product in it off sale and cancel the order. We’re sorry.`,
     'codes-missing': (f) => `${order(f)} was cancelled because we ran out of voucher codes. We’re sorry.`,
     'one-per-household': (f) =>
       `${cancelled(f)} This sale is limited to one order per household, and yours shared an address or phone number with another.`,
