@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { audienceHash, unpackHashes, type Actor, type RequestOf, type SaleView } from '@floodgate/contracts';
+import { audienceHash, unpackHashes, type Actor, type SaleView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
 import { beforeMigration, callOf, type RunningService } from '@floodgate/platform/testing';
 import { personRule } from '../migrations/1777000077101-person-rule.migration.js';
@@ -60,20 +60,21 @@ async function members(saleId: string, ...accounts: string[]): Promise<boolean[]
 }
 
 describe('an invited account', () => {
-  const callFor = (id: string, accountId: string, actor = merchant): RequestOf<'removeAudienceAccount'> =>
-    callOf({ actor, path: { id }, body: { accountId } });
+  const lookUp = (id: string, accountId: string, actor = merchant) =>
+    client.request('lookUpAudienceAccount', callOf({ actor, path: { id }, body: { accountId } }));
   const isInvited = async (saleId: string, accountId: string): Promise<boolean | null> => {
-    const found = await client.request('lookUpAudienceAccount', callFor(saleId, accountId));
+    const found = await lookUp(saleId, accountId);
     return found.ok ? found.value.isInvited : null;
   };
-  const remove = (...call: Parameters<typeof callFor>) => client.request('removeAudienceAccount', callFor(...call));
+  const remove = (id: string, accountId: string, actor = merchant) =>
+    client.request('removeAudienceAccount', callOf({ actor, path: { id }, body: { accountId } }));
   const guests = (saleId: string, after = 0) => client.request('list-guests', { saleId, after });
 
   it('can be looked up and removed from a draft in any spelling, but only by its merchant', async () => {
     const { id } = await draft({ accounts: ['ann@shop.example', 'ben'] });
     const stranger: Actor = { ...merchant, accountId: 'merchant-2' };
     expect(await remove(id, 'ben', stranger)).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await client.request('lookUpAudienceAccount', callFor(id, 'ben', stranger))).toMatchObject({
+    expect(await lookUp(id, 'ben', stranger)).toMatchObject({
       code: 'NOT_FOUND',
     });
     expect(await isInvited(id, 'Ann@shop.example')).toBe(true);
