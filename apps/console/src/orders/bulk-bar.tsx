@@ -8,7 +8,7 @@ import { useKeys } from '../parts/keys.js';
 import { collect } from './collect.js';
 import { type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders-texts.js';
-import { moveParcels, type ParcelRow, type ParcelStep } from './parcels.js';
+import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';
 
@@ -24,6 +24,10 @@ interface Props {
 }
 
 const isConfirmed = ({ paidAt, atPickup }: Order): boolean => paidAt !== null || atPickup === true;
+
+/** Selecting a whole page also selects its unpaid orders, which have no parcel. */
+const parcelsOf = (orders: readonly Order[], carrier: string | undefined): ParcelInput[] =>
+  orders.filter(isConfirmed).map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
 
 /** What can be done with the selected orders. */
 export function BulkBar({ orders, filters, place, mayShip, onClear, children }: Props): JSX.Element {
@@ -41,10 +45,7 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
       setReadError(found);
       return found;
     }
-    // Selecting a whole page also selects its unpaid orders.
-    const moving = found.value.filter(isConfirmed);
-    const parcels = moving.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
-    const { rows, failure } = await moveParcels(run, step, parcels);
+    const { rows, failure } = await moveParcels(run, step, parcelsOf(found.value, carrier));
     const held = rows.filter(({ result }) => result === 'refused');
     setRefused(held);
     // The results are part of this bar, which goes away with the selection.

@@ -16,6 +16,8 @@ import type { Order } from '../order.js';
 import { useHouseholdTexts } from './household-texts.js';
 import { sparedIn, SparedOrders } from './spared-orders.js';
 
+type Scope = 'domain' | 'accounts';
+
 interface Props {
   review: Schemas['HouseholdReview'];
   orders: Order[];
@@ -30,7 +32,7 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
   // A household that already has an order shouldn't get a second one by default.
   const [keepOrderId, setKept] = useState((review.orders.find(({ status }) => status !== 'held') ?? review).id);
   // No default, because a domain can belong to a reseller or to a university.
-  const [scope, setScope] = useState<'domain' | 'accounts' | null>(null);
+  const [scope, setScope] = useState<Scope | null>(null);
   const path = { id: review.id };
   const byAccounts = useFreshQuery('previewHouseholdSettlement', { path, query: { keepOrderId } });
   const shared = byAccounts.value?.sharedDomain;
@@ -58,23 +60,7 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
           value={keepOrderId}
           onChoose={setKept}
         />
-        {shared && (
-          <fieldset>
-            <legend>{t.exclude}</legend>
-            {(['domain', 'accounts'] as const).map((value) => (
-              <label key={value} class="tick">
-                <input type="radio" name="scope" required checked={scope === value} onChange={() => setScope(value)} />
-                {value === 'domain' ? (
-                  t.domain(shared)
-                ) : (
-                  <span>
-                    {t.accounts} <small>{t.accountsHint(shared)}</small>
-                  </span>
-                )}
-              </label>
-            ))}
-          </fieldset>
-        )}
+        {shared && <ScopeChoice domain={shared} scope={scope} onChoose={setScope} />}
         {reach.boxes}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
         <SparedOrders spared={spared} orders={orders} />
@@ -96,6 +82,33 @@ export function KeepOneDialog({ review, orders, onClose }: Props): JSX.Element {
         )}
       </Form>
     </Dialog>
+  );
+}
+
+interface ScopeProps {
+  domain: string;
+  scope: Scope | null;
+  onChoose: (scope: Scope) => void;
+}
+
+function ScopeChoice({ domain, scope, onChoose }: ScopeProps): JSX.Element {
+  const t = useHouseholdTexts();
+  return (
+    <fieldset>
+      <legend>{t.exclude}</legend>
+      {(['domain', 'accounts'] as const).map((value) => (
+        <label key={value} class="tick">
+          <input type="radio" name="scope" required checked={scope === value} onChange={() => onChoose(value)} />
+          {value === 'domain' ? (
+            t.domain(domain)
+          ) : (
+            <span>
+              {t.accounts} <small>{t.accountsHint(domain)}</small>
+            </span>
+          )}
+        </label>
+      ))}
+    </fieldset>
   );
 }
 
