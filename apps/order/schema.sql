@@ -1335,6 +1335,7 @@ CREATE TABLE sale (
   -- The shop takes the payment, so none can be started here.
   is_paid_in_shop boolean NOT NULL DEFAULT false,
   is_totalled boolean NOT NULL DEFAULT false,
+  leftovers_version integer NOT NULL DEFAULT 0,
   PRIMARY KEY (sale_id),
   CHECK (lanes > 0),
   CHECK (payment_window_ms > 0)
@@ -1423,6 +1424,7 @@ CREATE TABLE sale_item (
   -- Who has taken the item off sale: merchant or operator. Null while it is on sale.
   pulled_by text,
   is_totalled boolean NOT NULL DEFAULT false,
+  leftovers_at_ms bigint,
   PRIMARY KEY (sale_id, item_id),
   FOREIGN KEY (sale_id) REFERENCES sale(sale_id),
   CHECK (later_units >= 0),

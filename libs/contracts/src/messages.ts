@@ -4,6 +4,7 @@ import { changedTerms } from './sales/changed-price.js';
 import { idSchema, items, maxTotal, shopOrderNumber, timeMs } from './message-parts/message-fields.js';
 import { offerMessages } from './sales/offer.js';
 import { orderEvents, orderEventSchema, parcelEvents } from './message-parts/order-events.js';
+import { awaitedLeftoversSchema, stockChangedSchema } from './message-parts/stock-messages.js';
 import { personRules } from './people/person.js';
 import { drawTermsSchema } from './draws/raffle-proof.js';
 import { saleEditsSchema } from './sales/sale-edits.js';
@@ -88,6 +89,7 @@ export const laneLoadSchema = z.object({
   productLimits: z.array(productLimitSchema).optional(),
   /** Buyers get units only with a grant from the sale's queue. A load never turns this off. */
   hasQueue: z.boolean().optional(),
+  leftovers: awaitedLeftoversSchema.optional(),
   items: z
     .array(
       z.object({
@@ -253,7 +255,7 @@ export const messages = {
    * order → seckill: rows and allotments of one lane as Postgres has them; apply only newer versions. An allotment that shrank comes
    * with the row that held its units; both are applied in one step. `given`: another lane that got units from this one, with its
    * new allotment. `decided`: numbers of new orders whose reservations Redis had in this epoch. An order without a row
-   * got what Redis had promised.
+   * got what Redis had promised. `leftovers` is applied after the allotments, so an item expects its units until it has them.
    */
   'sync-stock': z.object({
     saleId: idSchema,
@@ -261,23 +263,11 @@ export const messages = {
     rows: z.array(syncRowSchema),
     allotments: z.array(allotmentSchema).optional(),
     decided: decidedSchema.optional(),
+    leftovers: awaitedLeftoversSchema.optional(),
     given: z.object({ lane, allotment: allotmentSchema }).optional(),
   }),
-  /** order: units of an item were added or removed, a wave has come, or it was pulled or restored. Apply it only if `stockVersion` is newer. */
-  'stock.changed': z.object({
-    saleId: idSchema,
-    itemId: idSchema,
-    changeId: idSchema,
-    stockVersion: z.int().min(1),
-    quota: units,
-    quotaBefore: units,
-    ...releaseFields,
-    /** Absent for a change of the quota. */
-    action: z.enum(['pull-product', 'restore-product']).optional(),
-    accountId: accountSchema,
-    reason: z.string(),
-    atMs: timeMs,
-  }),
+  /** order: quotas have changed, or products were pulled or restored. Apply an item only if its `stockVersion` is newer. */
+  'stock.changed': stockChangedSchema,
   /** order: orders were created and wait for payment. */
   'order.created': orderEvents,
   /** order: these winners' long payment windows are nearly over. Each order is named once. */

@@ -296,21 +296,21 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'left-units-move-twice',
     guard: 'the units that are left of a session go to the next one once',
-    file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
-    find: 'counts.free - (counts.passedOn - counts.passedOut)',
-    replace: 'counts.free',
+    file: 'apps/order/src/stock/leftovers/leftovers.store.ts',
+    find: ' - (i.passed_on - i.passed_out)',
+    replace: '',
     test: {
-      path: 'apps/order/src/stock/stock-change/pass-on-units.int-spec.ts',
+      path: 'apps/order/src/stock/leftovers/pass-on-units.int-spec.ts',
       name: 'if an older version has passed them on',
     },
   },
   {
     name: 'passed-units-stay',
     guard: 'units that the next session has got cannot be sold in the old one',
-    file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
-    find: 'await this.recorder.passOut(tx, { ...from, isArchived: counts.isArchived }, change);',
+    file: 'apps/order/src/stock/leftovers/hand-over.ts',
+    find: 'await this.recorder.passOut(tx, { saleId, lanes, isArchived }, taker.saleId, passed);',
     replace: '',
-    test: { path: 'apps/order/src/stock/stock-change/pass-on-units.int-spec.ts', name: 'leave the old session' },
+    test: { path: 'apps/order/src/stock/leftovers/pass-on-units.int-spec.ts', name: 'share 289 units' },
   },
   {
     name: 'transfer-makes-units',

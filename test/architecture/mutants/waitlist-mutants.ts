@@ -41,7 +41,7 @@ export const waitlistMutants: readonly Mutant[] = [
   {
     name: 'waitlist-loses-units-to-rollover',
     guard: 'units roll over only after the waitlist has ended',
-    file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
+    file: 'apps/order/src/stock/leftovers/leftovers.store.ts',
     find: "AND NOT ${keepsWaitlistSql('e')}",
     replace: '',
     test: { path: afterClose, name: 'hands over to the next session' },

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { RequestClient, RequestError } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { issueMaxSeconds } from '../../../apps/order/src/delivery/partner/order/next-step.js';
-import { PassOnUnitsJob } from '../../../apps/order/src/stock/stock-change/pass-on-units.job.js';
+import { PassOnUnitsJob } from '../../../apps/order/src/stock/leftovers/pass-on-units.job.js';
 import { isSignedBy } from '../../../tools/scenario/src/partner/partner-client.js';
 import { codesOf, merchant, PartnerStage, statesOf } from './partner-stage.js';
 

@@ -259,6 +259,18 @@ it('a sale is announced, opens and ends, and its items are sold out and come bac
   expect(items[2]!.data).toMatchObject({ id: `${saleId}-1`, saleId, price: { amount: 250, currency: 'GBP' } });
 });
 
+it("an item that awaits an earlier session's leftovers hasn't sold out", async () => {
+  const { after } = await page(null);
+  const saleId = 'Next';
+  others.left.set(`${saleId}-1`, 0).set(`${saleId}-2`, 0);
+  others.awaitingLeftovers.add(`${saleId}-1`);
+  await publish('sale.approved', { ...mugSale(saleId), state: 'ARMED', opensAtMs: Date.now() });
+  await expectTypes(after, ['sale.opened', 'item.sold-out']);
+  expect((await page(after)).items[1]!.data).toMatchObject({ id: `${saleId}-2` });
+  await publish('sale.changed', { saleId, version: 5, state: 'ENDED' });
+  await expectTypes(after, ['sale.opened', 'item.sold-out', 'sale.ended']);
+});
+
 it('a raffle is drawn once, and its units that pass on are no news', async () => {
   const { after } = await page(null);
   const saleId = 'Draw';

@@ -83,9 +83,11 @@ export class WatchSalesJob {
   }
 }
 
+/** An item that expects the leftovers of an earlier session hasn't sold out yet. */
 function soldOutIn(lanes: readonly LaneUpdate[]): string[] {
   const left = new Map<string, number>();
   for (const { items } of lanes)
-    for (const [itemId, available] of items) left.set(itemId, (left.get(itemId) ?? 0) + available);
+    for (const [itemId, available, , leftoversAtMs] of items)
+      left.set(itemId, leftoversAtMs ? Infinity : (left.get(itemId) ?? 0) + available);
   return [...left].filter(([, units]) => units <= 0).map(([itemId]) => itemId);
 }

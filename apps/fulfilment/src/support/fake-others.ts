@@ -19,6 +19,7 @@ export const merchant = { accountId: 'm', roles: ['merchant'] };
 export const others = {
   /** The free units of each item. */
   left: new Map<string, number>(),
+  awaitingLeftovers: new Set<string>(),
   /** Sales whose records were deleted. */
   purged: new Set<string>(),
 };
@@ -92,7 +93,9 @@ class FakeOthers {
       admitted: [],
       items: [...others.left]
         .filter(([itemId]) => itemId.startsWith(`${saleId}-`))
-        .map(([itemId, units]): [string, number, number] => [itemId, units, 0]),
+        .map(([itemId, units]): [string, number, number, number?] =>
+          others.awaitingLeftovers.has(itemId) ? [itemId, units, 0, 1] : [itemId, units, 0],
+        ),
     }));
     return { atMs, lanes };
   }

@@ -67,7 +67,7 @@ function stateOf({ document, snapshot, lanes, isStopped, nowMs }: QueueFacts, un
   if (nowMs < document.opensAtMs) return snapshot.draw ? 'drawn' : 'joining';
   if (state === 'PAUSED' || isStopped) return 'paused';
   if (units.left > 0) return 'calling';
-  return units.unpaid > 0 || nextUnits(document, nowMs) ? 'sold-out' : 'over';
+  return units.unpaid > 0 || nextUnits(document, lanes, nowMs) ? 'sold-out' : 'over';
 }
 
 /** Before the sale is in Redis, all units of the opening are left. */

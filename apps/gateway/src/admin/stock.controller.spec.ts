@@ -75,9 +75,9 @@ describe('a change of stock', () => {
       version: sale.version + 1,
       items: [{ ...sale.items[0]!, itemId: 'x-1', quota: 10 }],
     });
-    gateway.catalogue.stockChanged({ saleId: 'x', itemId: 'x-1', quota: 10, stockVersion: 1 });
+    gateway.catalogue.stockChanged({ saleId: 'x', items: [{ itemId: 'x-1', quota: 10, stockVersion: 1 }] });
     expect(gateway.catalogue.get('x')?.items[0]).toMatchObject({ quota: 7, stockVersion: 1 });
-    gateway.catalogue.stockChanged({ saleId: 'x', itemId: 'x-1', quota: 12, stockVersion: 2 });
+    gateway.catalogue.stockChanged({ saleId: 'x', items: [{ itemId: 'x-1', quota: 12, stockVersion: 2 }] });
     expect(gateway.catalogue.get('x')?.items[0]).toMatchObject({ quota: 12, stockVersion: 2 });
   });
 

@@ -24,7 +24,7 @@ export class StockController {
     if (!changed.ok)
       return changed.code === 'NOT_FOUND' ? this.notFound(changed, actor, path) : withUnknownOutcome(changed);
     // This gateway knows the new stock before it answers, so that the caller's next request sees it.
-    this.catalogue.stockChanged({ ...changed.value.change, saleId });
+    this.catalogue.stockChanged({ saleId, items: [changed.value.change] });
     return withReplayHeader(changed.value.change, changed.value.replayed);
   }
 

@@ -25,7 +25,7 @@ import { currentSpan, isoTime, orderAttributes } from '@floodgate/platform';
 import { addressHash, ClientAddresses } from '../limits/client-address.js';
 import { Gates, type GateInput, type GateVerdict } from '../admission/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
-import { itemPulled, nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
+import { itemPulled, leftoversOf, nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
 import { reportedMayReturn } from '../sale-cache/returning-units.js';
 import { QueueSnapshots, servedUpToRank } from '../sale-cache/queue-snapshots.js';
 import { Sales } from '../sale-cache/sales.js';
@@ -151,9 +151,11 @@ export class ReserveItems {
     const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, request) ?? checked) : checked;
     const attempt = attemptOf(document, request, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid, ...orderAttributes(attempt.rid) });
+    // Read before the attempt, because the leftovers may arrive between Redis's refusal and our answer.
+    const leftovers = document.leftoversFrom ? leftoversOf(items, this.sales.saleCache.lanesOf(document.saleId)) : null;
     const result = await this.seckill.reserve(document.saleId, laneOf(document, accountId), attempt, request.waitedMs);
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
-    return this.outcomeOf(document, attempt, { ...result, verdict });
+    return this.outcomeOf(document, attempt, { ...result, verdict, leftovers });
   }
 
   /**
@@ -217,6 +219,7 @@ export class ReserveItems {
 
 interface CheckedResult extends AttemptResult {
   verdict: GateVerdict;
+  leftovers: ReturnType<typeof leftoversOf>;
 }
 
 function attemptOf(document: SaleDocument, request: UnitRequest, { gate }: GateVerdict): BuyerAttempt {
@@ -277,7 +280,7 @@ function refusalOf(document: SaleDocument, attempt: BuyerAttempt, result: Checke
       const { itemId = '', remaining = 0, mayReturn = false } = result;
       const item = document.items.find((one) => one.itemId === itemId);
       if (item?.pulled) return itemPulled(itemId);
-      const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
+      const nextUnitsAt = result.leftovers?.get(itemId) ?? (item && nextUnitsOf(item, document, [], nowMs));
       return soldOut('too-few-units', { itemId, remaining, mayReturn, nextUnitsAt });
     }
     case 'overloaded':

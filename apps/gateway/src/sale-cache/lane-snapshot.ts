@@ -28,11 +28,20 @@ export class LaneSnapshot {
   /** Since when the oldest reservation waits for Postgres, by Redis's clock. Null: none waits. */
   undecidedSinceMs: number | null = null;
   readonly items = new Map<string, ItemStock>();
+  /** The items that still expect units from an earlier session, with the time at which those are due. */
+  readonly leftoversAtMs = new Map<string, number>();
+  private firstDue: { atMs: number } | null = null;
   /** How many admissions the messages have named, even if some were missed. It shows whether the next message follows. */
   private admissions = 0;
   /** The load of this lane into Redis, and how many of its first admissions this gateway has without a gap. */
   load = '';
   admitted = 0;
+
+  /** The earliest of `leftoversAtMs`, or Infinity. It is kept, because a rush asks for it with every refusal. */
+  get firstLeftoversAtMs(): number {
+    this.firstDue ??= { atMs: Math.min(...this.leftoversAtMs.values()) };
+    return this.firstDue.atMs;
+  }
 
   /** @returns false if a message between the last one and this one is missing */
   apply(message: LaneUpdate, admitted: Set<number>): boolean {
@@ -54,6 +63,8 @@ export class LaneSnapshot {
     this.epoch = epoch;
     this.atMs = 0;
     this.items.clear();
+    this.leftoversAtMs.clear();
+    this.firstDue = null;
     this.itemsLeft = 0;
     this.unsettledUnits = 0;
     this.unsettledSinceMs = 0;
@@ -76,17 +87,24 @@ export class LaneSnapshot {
       this.undecidedSinceMs = message.undecidedSinceMs ?? null;
     }
     const wasSettled = this.items.size > 0 && this.unsettledUnits === 0;
-    for (const [itemId, available, unsettled] of message.items)
-      this.applyItem(itemId, { available, unsettled, unsettledSinceMs: message.atMs, atMs: message.atMs });
+    for (const [itemId, available, unsettled, leftoversAtMs] of message.items)
+      this.applyItem(
+        itemId,
+        { available, unsettled, unsettledSinceMs: message.atMs, atMs: message.atMs },
+        leftoversAtMs,
+      );
     if (wasSettled) this.unsettledSinceMs = message.atMs;
   }
 
-  private applyItem(itemId: string, stock: ItemStock): void {
+  private applyItem(itemId: string, stock: ItemStock, leftoversAtMs: number | undefined): void {
     const before = this.items.get(itemId);
     if (before && before.atMs > stock.atMs) return;
     if (before?.unsettled !== 0) stock.unsettledSinceMs = before?.unsettledSinceMs ?? 0;
     this.items.set(itemId, stock);
     this.itemsLeft += Number(stock.available > 0) - Number((before?.available ?? 0) > 0);
     this.unsettledUnits += stock.unsettled - (before?.unsettled ?? 0);
+    if (leftoversAtMs === undefined) this.leftoversAtMs.delete(itemId);
+    else this.leftoversAtMs.set(itemId, leftoversAtMs);
+    this.firstDue = null;
   }
 }

@@ -29,10 +29,7 @@ const nextOf = async () =>
 const waveCame = (stockVersion: number, ...wavesAddedAtMs: number[]) =>
   test.gateway.catalogue.stockChanged({
     saleId: sale.saleId,
-    itemId: sale.items[0]!.itemId,
-    quota: 10,
-    stockVersion,
-    wavesAddedAtMs,
+    items: [{ itemId: sale.items[0]!.itemId, quota: 10, stockVersion, wavesAddedAtMs }],
   });
 
 describe('while a wave is to come', () => {
@@ -66,6 +63,32 @@ describe('while a wave is to come', () => {
       opensAtMs: sale.opensAtMs + hour / 4,
     });
     expect(await nextOf()).toEqual([new Date(Date.parse(before) + hour / 4).toISOString(), undefined]);
+  });
+});
+
+describe('while the leftovers of an earlier session are on their way', () => {
+  const session = (): SaleDocument => ({ ...aSale({ saleId: sale.saleId }), leftoversFrom: 'Earlier' });
+  const awaiting = (available: number): Partial<LaneUpdate> => ({
+    items: [
+      [sale.items[0]!.itemId, available, 0, sale.opensAtMs],
+      [sale.items[1]!.itemId, 0, 0],
+    ],
+  });
+
+  it('only their items name the time, until they have come', async () => {
+    sale = session();
+    test.publish(sale, awaiting(0));
+    expect(await nextOf()).toEqual([at(0), undefined]);
+    expect((await test.reserve(sale)).json).toMatchObject({ code: 'SOLD_OUT', mayReturn: true, nextUnitsAt: at(0) });
+    test.publish(sale, empty());
+    expect((await test.reserve(sale)).json).toMatchObject({ code: 'SOLD_OUT', mayReturn: false });
+  });
+
+  it("Redis's own refusal isn't final either", async () => {
+    sale = session();
+    test.publish(sale, awaiting(1));
+    test.decide({ word: 'sold-out', itemId: sale.items[0]!.itemId, remaining: 0, mayReturn: false });
+    expect((await test.reserve(sale)).json).toMatchObject({ code: 'SOLD_OUT', mayReturn: true, nextUnitsAt: at(0) });
   });
 });
 

@@ -1,5 +1,6 @@
 import { laterWaves, refuse, type Cause, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
+import type { LaneSnapshot } from './lane-snapshot.js';
 
 type Item = SaleDocument['items'][number];
 
@@ -11,23 +12,48 @@ const arrivesWithinMs = 3_000;
 /** The items with waves, searched once for each version of a sale. */
 const planned = new WeakMap<SaleDocument, readonly Item[]>();
 
-/** When the sale releases more units of an item. Undefined if all have come. */
+/** When more units of an item are due, in a wave or from an earlier session. Undefined if all have come. */
 export function nextUnitsOf(
-  { waves, wavesAddedAtMs = [], pulled }: Item,
-  { opensAtMs }: Pick<SaleDocument, 'opensAtMs'>,
+  item: Item,
+  document: SaleDocument,
+  lanes: readonly LaneSnapshot[],
   nowMs: number,
 ): string | undefined {
-  if (!waves || pulled) return undefined;
-  const isArriving = nowMs < (wavesAddedAtMs.at(-1) ?? -Infinity) + arrivesWithinMs;
-  const next = laterWaves(waves)[wavesAddedAtMs.length - Number(isArriving)];
-  return next && isoTime(opensAtMs + next.afterMs);
+  const leftovers = lanes.map(({ leftoversAtMs }) => leftoversAtMs.get(item.itemId) ?? Infinity);
+  return earliest([nextWaveAtMs(item, document, nowMs), ...leftovers]);
 }
 
-/** When the sale releases more units of any item. Undefined if all have come. */
-export function nextUnits(document: SaleDocument, nowMs: number): string | undefined {
+/** When more units of any item are due. Undefined if all have come. */
+export function nextUnits(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number): string | undefined {
   let items = planned.get(document);
   if (!items) planned.set(document, (items = document.items.filter(({ waves }) => waves)));
-  return items.flatMap((item) => nextUnitsOf(item, document, nowMs) ?? []).sort()[0];
+  const waves = items.map((item) => nextWaveAtMs(item, document, nowMs));
+  return earliest([...waves, ...lanes.map((lane) => lane.firstLeftoversAtMs)]);
+}
+
+/** When the awaited leftovers of these items are due. Null if the sale expects none at all. */
+export function leftoversOf(
+  items: readonly { itemId: string }[],
+  lanes: readonly LaneSnapshot[],
+): Map<string, string | undefined> | null {
+  if (lanes.every(({ leftoversAtMs }) => leftoversAtMs.size === 0)) return null;
+  const dueAt = (itemId: string) => earliest(lanes.map(({ leftoversAtMs }) => leftoversAtMs.get(itemId) ?? Infinity));
+  return new Map(items.map(({ itemId }) => [itemId, dueAt(itemId)]));
+}
+
+function nextWaveAtMs(
+  { waves, wavesAddedAtMs = [], pulled }: Item,
+  { opensAtMs }: SaleDocument,
+  nowMs: number,
+): number {
+  if (!waves || pulled) return Infinity;
+  const isArriving = nowMs < (wavesAddedAtMs.at(-1) ?? -Infinity) + arrivesWithinMs;
+  return opensAtMs + (laterWaves(waves)[wavesAddedAtMs.length - Number(isArriving)]?.afterMs ?? Infinity);
+}
+
+function earliest(timesMs: readonly number[]): string | undefined {
+  const atMs = Math.min(...timesMs);
+  return atMs === Infinity ? undefined : isoTime(atMs);
 }
 
 interface SoldOut {

@@ -21,6 +21,8 @@ import { EarlierPrices } from './earlier-prices.js';
 import { secondsSinceLastOpening, secondsToNextOpening, secondsToNextSale } from './opening-times.js';
 import { PlatformClock } from './platform-clock.js';
 
+type ItemQuota = Pick<SaleDocument['items'][number], 'itemId' | 'quota' | 'stockVersion' | 'wavesAddedAtMs' | 'pulled'>;
+
 const reader = serviceActor('gateway');
 const publishedStates = new Set(['APPROVED', 'ARMED', 'OPEN', 'PAUSED', 'ENDED', 'WITHDRAWN']);
 /** The most look-ups of unknown ids at the same time. Clients can invent ids; each look-up reads one row. */
@@ -142,32 +144,12 @@ export class SaleCatalogue {
     if (known && !known.archived) this.set({ ...known, archived: true });
   }
 
-  /**
-   * Sets an item's quota, if the version is newer. An unknown sale is ignored: the next listing contains it with its
-   * quota.
-   */
-  stockChanged({
-    saleId,
-    itemId,
-    quota,
-    stockVersion,
-    wavesAddedAtMs,
-    pulled,
-  }: Pick<
-    MessageBody<'stock.changed'>,
-    'saleId' | 'itemId' | 'quota' | 'stockVersion' | 'wavesAddedAtMs' | 'pulled'
-  >): void {
+  /** Sets the quotas whose version is newer. An unknown sale is ignored: the next listing contains it with its quotas. */
+  stockChanged({ saleId, items }: { saleId: string; items: readonly ItemQuota[] }): void {
     const known = this.sales.get(saleId);
     if (!known) return;
-    const changed = (item: SaleDocument['items'][number]) =>
-      item.itemId === itemId && stockVersion > (item.stockVersion ?? 0);
-    if (known.items.some(changed))
-      this.set({
-        ...known,
-        items: known.items.map((item) =>
-          changed(item) ? { ...item, quota, stockVersion, wavesAddedAtMs, pulled } : item,
-        ),
-      });
+    const changed = withNewestStock(known, { items });
+    if (changed.items.some((item, at) => item !== known.items[at])) this.set(changed);
   }
 
   /**
@@ -289,7 +271,7 @@ function withPrices(items: SaleDocument['items'], prices: readonly ChangedPrice[
 /**
  * Keeps the newer stock of each item: a listing may have been read before a change that an event has already brought.
  */
-function withNewestStock(document: SaleDocument, known: SaleDocument): SaleDocument {
+function withNewestStock(document: SaleDocument, known: { items: readonly ItemQuota[] }): SaleDocument {
   const newest = new Map(
     known.items.filter(({ stockVersion }) => stockVersion !== undefined).map((item) => [item.itemId, item]),
   );

@@ -60,7 +60,7 @@ export class Sales {
     if (!empty || this.saleCache.isAdmitted(document.saleId, hash32(accountId))) return null;
     const item = document.items.find(({ itemId }) => itemId === empty.itemId);
     if (item?.pulled) return itemPulled(item.itemId);
-    const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
+    const nextUnitsAt = item && nextUnitsOf(item, document, lanes, nowMs);
     return soldOut('item-sold-out', {
       itemId: empty.itemId,
       remaining: 0,
@@ -160,6 +160,6 @@ function allSoldOut(document: SaleDocument, lanes: readonly LaneSnapshot[], nowM
     itemId,
     remaining: 0,
     mayReturn: mayReturn(document, lanes),
-    nextUnitsAt: nextUnits(document, nowMs),
+    nextUnitsAt: nextUnits(document, lanes, nowMs),
   });
 }

@@ -15,7 +15,7 @@ import { publicState } from '../sale-cache/sale-window.js';
 /** A sale as the public list shows it, with all that a page needs to present it. */
 export function listedSale(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number) {
   const summary = summaryOf(document, lanes, nowMs);
-  const nextUnitsAt = isOver(summary) ? undefined : nextUnits(document, nowMs);
+  const nextUnitsAt = isOver(summary) ? undefined : nextUnits(document, lanes, nowMs);
   return { ...summary, ...stockSummary(document, lanes, isOver(summary)), nextUnitsAt, ...offerOf(document) };
 }
 
@@ -165,7 +165,7 @@ export function stockOf(
   running: { document: SaleDocument; nowMs: number } | null,
 ): { remaining: number; unpaid: number; dueAfterClose?: true; nextUnitsAt: string | undefined; pulled?: true } {
   if (item.pulled) return { remaining: 0, unpaid: 0, nextUnitsAt: undefined, pulled: true };
-  const nextUnitsAt = running ? nextUnitsOf(item, running.document, running.nowMs) : undefined;
+  const nextUnitsAt = running ? nextUnitsOf(item, running.document, lanes, running.nowMs) : undefined;
   if (lanes.length === 0) return { remaining: running ? unitsAtOpening(item) : 0, unpaid: 0, nextUnitsAt };
   let remaining = 0;
   let unpaid = 0;

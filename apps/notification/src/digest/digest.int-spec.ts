@@ -11,7 +11,11 @@ const actor = { accountId: 'o-test', roles: ['operator'] };
 /** The time between digests. It is longer than any test takes, even on a slow machine. */
 const everyMs = 3_600_000;
 /** The figures that the simulated services order and seckill return, by sale. */
-const figures = new Map<string, { reserved: number; remaining: number; isAway?: boolean; wasSoldOut?: boolean }>();
+const figures = new Map<
+  string,
+  { reserved: number; remaining: number; isAway?: boolean; wasSoldOut?: boolean; leftoversAtMs?: number }
+>();
+const leftoversOf = (saleId: string): number[] => [figures.get(saleId)!.leftoversAtMs ?? []].flat();
 
 @Controller()
 class FakeOthers {
@@ -53,7 +57,9 @@ class FakeOthers {
               whole: true,
               admittedFrom: 0,
               admitted: [],
-              items: [[`${saleId}-1`, figures.get(saleId)!.remaining, 0] as [string, number, number]],
+              items: [
+                [`${saleId}-1`, figures.get(saleId)!.remaining, 0, ...leftoversOf(saleId)] as [string, number, number],
+              ],
             },
           ]
         : [],
@@ -239,6 +245,15 @@ describe('a sale', () => {
     });
   });
 
+  it('is not sold out while it awaits the leftovers of an earlier session', async () => {
+    const sale = document();
+    figures.set(sale.saleId, { reserved: 0, remaining: 0, leftoversAtMs: 1 });
+    await publish(sale);
+    await tickUntil(sale.saleId, ['OPEN: Ten phones']);
+    await tick();
+    expect(await titlesOf(sale.saleId)).toEqual(['OPEN: Ten phones']);
+  });
+
   it('is not sold out while it releases more units later', async () => {
     const sale = document();
     const { saleId } = sale;
@@ -249,10 +264,11 @@ describe('a sale', () => {
     await tickUntil(saleId, titles);
     await tick();
     expect(await titlesOf(saleId)).toEqual(titles);
-    const wave = { saleId, itemId: `${saleId}-1`, changeId: 'w', stockVersion: 1, quota: 10, quotaBefore: 10 };
+    const wave = { itemId: `${saleId}-1`, stockVersion: 1, quota: 10, quotaBefore: 10, wavesAddedAtMs: [1] };
     await service.publisher.publish('stock.changed', {
-      ...wave,
-      wavesAddedAtMs: [1],
+      saleId,
+      changeId: 'w',
+      items: [wave],
       accountId: 'platform',
       reason: 'wave 2',
       atMs: 1,
@@ -269,7 +285,7 @@ describe('a sale', () => {
       { quota: 30, stockVersion: 2 },
       { quota: 20, stockVersion: 1 },
     ];
-    const change = { saleId, itemId: `${saleId}-1`, quotaBefore: 10, accountId: 'o', reason: 'a pallet', atMs: 1 };
+    const change = { saleId, accountId: 'o', reason: 'a pallet', atMs: 1 };
     await tickUntil(saleId, ['OPEN: Ten phones', 'SOLD OUT: Ten phones']);
     figures.set(saleId, { reserved: 10, remaining: 20, wasSoldOut: true });
     // The older change comes last. Through RabbitMQ, the two would be handled concurrently.
@@ -277,8 +293,7 @@ describe('a sale', () => {
       await service.get(SaleStore).noteStock({
         ...change,
         changeId: `c${stockVersion}`,
-        quota,
-        stockVersion,
+        items: [{ itemId: `${saleId}-1`, quotaBefore: 10, quota, stockVersion }],
       });
       await service.get(SaleStore).note(sale);
     }

@@ -37,12 +37,13 @@ export class FiguresClient {
       const stockUpdate = await unlessSilent(
         this.client.request('get-board', { saleIds: part, known: 'all' }, { timeoutMs: stockTimeoutMs }),
       );
-      for (const [saleId, lanes] of Map.groupBy(stockUpdate?.lanes ?? [], (lane) => lane.saleId))
-        if (lanes.every(({ selling }) => selling))
-          left.set(
-            saleId,
-            lanes.flatMap(({ items }) => items).reduce((sum, [, available]) => sum + available, 0),
-          );
+      for (const [saleId, lanes] of Map.groupBy(stockUpdate?.lanes ?? [], (lane) => lane.saleId)) {
+        const items = lanes.flatMap((lane) => lane.items);
+        const units = items.reduce((sum, [, available]) => sum + available, 0);
+        // An empty session that expects leftovers hasn't sold out, and nobody knows yet how many units it has.
+        const isAwaiting = units === 0 && items.some(([, , , leftoversAtMs]) => leftoversAtMs);
+        if (lanes.every(({ selling }) => selling) && !isAwaiting) left.set(saleId, units);
+      }
     }
     return left;
   }

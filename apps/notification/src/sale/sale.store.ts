@@ -140,17 +140,13 @@ export class SaleStore {
     });
   }
 
-  async noteStock({ saleId, itemId, ...stock }: MessageBody<'stock.changed'>): Promise<void> {
-    const { quota, stockVersion, wavesAddedAtMs } = stock;
+  async noteStock({ saleId, items }: MessageBody<'stock.changed'>): Promise<void> {
     await this.find([saleId]);
     await this.database.transaction(async (tx) => {
       const goods = await lockGoods(tx, saleId);
       // The message is tried again.
       if (!goods) throw new Error(`the items of the sale ${saleId} are not known yet`);
-      const changed = goods.map((item) =>
-        item.itemId === itemId ? { ...item, quota, stockVersion, wavesAddedAtMs } : item,
-      );
-      await keepGoods(tx, saleId, newest(goods, changed));
+      await keepGoods(tx, saleId, newest(items, goods));
     });
   }
 
@@ -229,13 +225,18 @@ async function keepGoods(tx: Transaction, saleId: string, goods: readonly Goods[
 }
 
 /** The given items, each with the stock that changed last. */
-const newest = (known: readonly Goods[], items: readonly Goods[]): Goods[] =>
-  items.map(({ itemId, title, product, deliveryNote, laterWaves: later, ...item }) => {
-    const stored = known.find((one) => one.itemId === itemId);
-    const isOld = (stored?.stockVersion ?? 0) > (item.stockVersion ?? 0);
-    const { quota, stockVersion, wavesAddedAtMs } = isOld ? stored! : item;
+function newest(
+  known: readonly Pick<Goods, 'itemId' | 'quota' | 'stockVersion' | 'wavesAddedAtMs'>[],
+  items: readonly Goods[],
+): Goods[] {
+  const knownById = new Map(known.map((item) => [item.itemId, item]));
+  return items.map(({ itemId, title, product, deliveryNote, laterWaves: later, ...item }) => {
+    const other = knownById.get(itemId);
+    const isOld = (other?.stockVersion ?? 0) > (item.stockVersion ?? 0);
+    const { quota, stockVersion, wavesAddedAtMs } = isOld ? other! : item;
     return { itemId, title, product, deliveryNote, laterWaves: later, quota, stockVersion, wavesAddedAtMs };
   });
+}
 
 const goodsOf = ({ waves, ...item }: Goods & { waves?: readonly Wave[] | undefined }): Goods => ({
   ...item,

@@ -122,6 +122,7 @@ import { dropCalledLine } from './drop-called-line.migration.js';
 import { limitWishesToPromise } from './limit-wishes-to-promise.migration.js';
 import { renameQueueTables } from './rename-queue-tables.migration.js';
 import { addHasAudience } from './add-has-audience.migration.js';
+import { addAwaitedLeftovers } from './add-awaited-leftovers.migration.js';
 import { addLeftoversFrom } from './add-leftovers-from.migration.js';
 import { addPaidInShop } from './1799172522697-paid-in-shop.migration.js';
 import { dropNeedsAllCodes } from './drop-needs-all-codes.migration.js';
@@ -264,4 +265,5 @@ export const migrations: readonly Migration[] = [
   addTotalledItems,
   addTotalledCounters,
   indexExcludedEntries,
+  addAwaitedLeftovers,
 ];

@@ -33,7 +33,9 @@ import { ShopTermsConsumer } from './sale/shop-terms.consumer.js';
 import { AddWavesJob } from './stock-change/add-waves.job.js';
 import { Restock } from './stock-change/restock.js';
 import { ChangeStock } from './stock-change/change-stock.js';
-import { PassOnUnitsJob } from './stock-change/pass-on-units.job.js';
+import { HandOver } from './leftovers/hand-over.js';
+import { LeftoversStore } from './leftovers/leftovers.store.js';
+import { PassOnUnitsJob } from './leftovers/pass-on-units.job.js';
 import { QuotaRecorder } from './stock-change/quota-recorder.js';
 import { StockChangeController } from './stock-change/stock-change.controller.js';
 import { StockChangeStore } from './stock-change/stock-change.store.js';
@@ -92,6 +94,8 @@ const exported = [
     AddWavesJob,
     ChangeStock,
     PassOnUnitsJob,
+    HandOver,
+    LeftoversStore,
     QuotaRecorder,
     StockChangeStore,
     TransferRecorder,

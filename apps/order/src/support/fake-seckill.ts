@@ -8,6 +8,8 @@ interface FakeLane {
   relayLength: number;
   /** Absent: 1. */
   epoch?: number;
+  /** Redis's clock hasn't reached the close yet. */
+  mayAdmit?: boolean;
   versions?: Map<string, number>;
   /** The response to `hold-take-back` is lost: before the units are held, or afterwards. */
   holding?: 'lost-before' | 'lost-after';
@@ -78,6 +80,7 @@ export class FakeSeckill {
     return accept({
       epoch: lane.epoch ?? 1,
       selling: true,
+      mayAdmit: lane.mayAdmit ?? false,
       stock,
       relayLength: lane.relayLength,
       reservations: lane.rows.size,

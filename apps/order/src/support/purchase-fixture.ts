@@ -53,7 +53,7 @@ interface SaleOptions {
 class QuietPlatform {
   static with(database: Database): DynamicModule {
     const unused = [Fallback, Publisher, RequestClient].map((provide) => ({ provide, useValue: {} }));
-    const jobs = { provide: Jobs, useValue: { wake: () => {}, run: async () => {} } };
+    const jobs = { provide: Jobs, useValue: { wake: () => {}, wakeIn: () => {}, run: async () => {} } };
     const providers = [{ provide: Database, useValue: database }, Outbox, Shutdown, jobs, ...unused];
     return { module: QuietPlatform, providers, exports: providers };
   }

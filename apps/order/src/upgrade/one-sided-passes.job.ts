@@ -41,7 +41,8 @@ export class OneSidedPassesJob {
       item.saleId,
       item.itemId,
     ]);
-    for (const received of changes) await this.recorder.passOut(tx, { ...item, ...sale }, received);
+    for (const { saleId, rid, delta } of changes)
+      await this.recorder.passOut(tx, { ...item, ...sale }, saleId, [{ itemId: item.itemId, rid, units: delta }]);
   }
 }
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import type { Actor, MessageBody, SaleView } from '@floodgate/contracts';
+import type { Actor, ChangedItem, MessageBody, SaleView } from '@floodgate/contracts';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
@@ -41,17 +41,13 @@ async function approved(): Promise<SaleView> {
   return made.value;
 }
 
-const change = (sale: SaleView, changes: Partial<MessageBody<'stock.changed'>>): MessageBody<'stock.changed'> => ({
+const change = (sale: SaleView, changes: Partial<ChangedItem>): MessageBody<'stock.changed'> => ({
   saleId: sale.id,
-  itemId: sale.items[0]!.id,
   changeId: randomUUID(),
-  stockVersion: 1,
-  quota: 7,
-  quotaBefore: 5,
+  items: [{ itemId: sale.items[0]!.id, stockVersion: 1, quota: 7, quotaBefore: 5, ...changes }],
   accountId: 'operator-1',
   reason: 'found more',
   atMs: Date.now(),
-  ...changes,
 });
 const logged = async (saleId: string) =>
   (await auditEntriesAbout(service, saleId))
@@ -97,6 +93,14 @@ it('changes that arrive out of order are all logged, and the newest one applies'
   expect(await quotaOf(sale.id)).toBe(9);
 });
 
+it('a change of several items is one entry in the audit log', async () => {
+  const sale = await approved();
+  const items = sale.items.map(({ id }) => ({ itemId: id, stockVersion: 1, quota: 7, quotaBefore: 5 }));
+  await service.publisher.publish('stock.changed', { ...change(sale, {}), items });
+  await eventually(async () => expect(await quotaOf(sale.id)).toBe(7));
+  expect(await logged(sale.id)).toMatchObject([{ after: { stocks: [{ quota: 7 }, { quota: 7 }] } }]);
+});
+
 it('a copy of the sale has the planned quota, without units that were left of an earlier session', async () => {
   const sale = await approved();
   await service.publisher.publish('stock.changed', change(sale, { received: 2 }));
@@ -114,7 +118,7 @@ it('a copy of the sale has the planned quota, without units that were left of an
 
 it('a pulled product is shown and logged, and a copy gets none of its units', async () => {
   const sale = await approved();
-  await service.publisher.publish('stock.changed', change(sale, { action: 'pull-product', pulled: true }));
+  await service.publisher.publish('stock.changed', { ...change(sale, { pulled: true }), action: 'pull-product' });
   await eventually(async () => expect(await quotaOf(sale.id)).toBe(7));
   const published = await service.client.request('get-published', { saleId: sale.id });
   expect(published.sale?.items[0]?.pulled).toBe(true);

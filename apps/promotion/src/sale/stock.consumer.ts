@@ -1,15 +1,15 @@
-import type { MessageBody } from '@floodgate/contracts';
+import type { ChangedItem } from '@floodgate/contracts';
 import { Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
-import { idOfItem } from './sale.js';
+import { idOfItem, type SaleItem } from './sale.js';
 import { SaleEntity } from './sale.entity.js';
 import { lockSale, type SaleRepository } from './sale-rows.js';
 
 /**
- * Stores changes of a sale's stock, by staff or because a wave has come: updates the quota and the mark `pulled` that the API shows, and adds
- * an entry to the audit log.
+ * Stores changes of a sale's stock, whether from staff, a wave or another session: updates the quotas and `pulled` marks that the
+ * API shows, and adds one entry to the audit log.
  */
 @Controller()
 export class StockConsumer {
@@ -26,19 +26,8 @@ export class StockConsumer {
     await this.database.transaction(async (tx) => {
       const sale = await lockSale(tx.with(this.rows), change.saleId);
       if (!sale) throw new Error(`stock of the unknown sale ${change.saleId} has changed`);
-      const newer = sale.items.map((item) =>
-        idOfItem(sale, item) === change.itemId && change.stockVersion > (item.stockVersion ?? 0)
-          ? {
-              ...item,
-              quota: change.quota,
-              stockVersion: change.stockVersion,
-              pulled: change.pulled,
-              ...(change.wavesAddedAtMs ? { wavesAddedAtMs: change.wavesAddedAtMs } : {}),
-              ...(change.received ? { received: change.received } : {}),
-              ...(change.passedOn ? { passedOn: change.passedOn } : {}),
-            }
-          : item,
-      );
+      const changed = new Map(change.items.map((item) => [item.itemId, item]));
+      const newer = sale.items.map((item) => withStock(item, changed.get(idOfItem(sale, item))));
       // The sale's version does not change, because its approved fields are unchanged. Services that read the quota compare `stockVersion`.
       await tx.with(this.rows).update(sale.id, { items: newer, updatedAtMs: Math.max(sale.updatedAtMs, change.atMs) });
       await this.auditLog.addOnce(
@@ -49,8 +38,8 @@ export class StockConsumer {
           action: change.action ?? 'change-stock',
           subject: change.saleId,
           reason: change.reason,
-          before: stockOf(change, change.quotaBefore, change.stockVersion - 1),
-          after: stockOf(change, change.quota, change.stockVersion),
+          before: logged(change.items.map((item) => stockOf(item, item.quotaBefore, item.stockVersion - 1))),
+          after: logged(change.items.map((item) => stockOf(item, item.quota, item.stockVersion))),
         },
         tx,
       );
@@ -58,6 +47,20 @@ export class StockConsumer {
   }
 }
 
-const stockOf = ({ itemId }: MessageBody<'stock.changed'>, quota: number, stockVersion: number) => ({
-  stock: { itemId, quota, stockVersion },
-});
+function withStock(item: SaleItem, change: ChangedItem | undefined): SaleItem {
+  if (!change || change.stockVersion <= (item.stockVersion ?? 0)) return item;
+  const { quota, stockVersion, wavesAddedAtMs, received, passedOn, pulled } = change;
+  return {
+    ...item,
+    quota,
+    stockVersion,
+    pulled,
+    ...(wavesAddedAtMs ? { wavesAddedAtMs } : {}),
+    ...(received ? { received } : {}),
+    ...(passedOn ? { passedOn } : {}),
+  };
+}
+
+const stockOf = ({ itemId }: ChangedItem, quota: number, stockVersion: number) => ({ itemId, quota, stockVersion });
+
+const logged = (stocks: readonly object[]) => (stocks.length === 1 ? { stock: stocks[0] } : { stocks });

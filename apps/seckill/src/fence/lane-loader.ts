@@ -111,6 +111,7 @@ export class LaneLoader {
     for (const each of loading) {
       const now = states.get(each.lane.name) ?? each.load;
       await this.stock.sync(each.lane.keys, [], allotmentsOf(now));
+      if (now.leftovers) await this.stock.awaitLeftovers(each.lane.keys, now.leftovers);
       if (each.load.hasQueue || now.hasQueue) await this.stock.enforceQueue(each.lane.keys);
       const word = await this.loads.open(each.lane.keys, each.token, now, undecided * reservationsPerMessageMax);
       if (word === 'restarted') throw new InfrastructureError(`redis restarted while ${each.lane.name} was loaded`);

@@ -65,7 +65,9 @@ export class RecordsController {
         available,
         unsettled,
       }));
-      return accept({ epoch: lane.epoch, selling: lane.open, stock, ...counts });
+      const { view } = lane;
+      const mayAdmit = !!view && view.nowMs < view.closesAtMs && view.state !== 'ENDED' && view.state !== 'WITHDRAWN';
+      return accept({ epoch: lane.epoch, selling: lane.open, mayAdmit, stock, ...counts });
     });
   }
 

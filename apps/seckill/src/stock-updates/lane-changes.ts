@@ -75,11 +75,10 @@ export function admissionsIn(known: RequestOf<'get-board'>['known'] = []): (lane
  * Units in transfer to another lane count as available. They arrive there in a moment, so the gateways must not refuse buyers because of
  * the transfer.
  */
-const itemUpdate = ({ itemId, available, unsettled, moving }: Item): LaneUpdate['items'][number] => [
-  itemId,
-  Math.max(available, 0) + moving,
-  unsettled - moving,
-];
+function itemUpdate({ itemId, available, unsettled, moving, leftoversAtMs }: Item): LaneUpdate['items'][number] {
+  const units = [itemId, Math.max(available, 0) + moving, unsettled - moving] as const;
+  return leftoversAtMs === undefined ? [...units] : [...units, leftoversAtMs];
+}
 
 /**
  * The message about a lane that Redis has lost before this process could read it: the lane does not sell. Null if the lane was never

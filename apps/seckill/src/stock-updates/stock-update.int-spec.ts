@@ -41,6 +41,21 @@ describe('the stock update of a lane', () => {
     await eventually(() => expect(sent().at(-1)).toMatchObject({ selling: true }));
   });
 
+  it('says which items expect leftovers, until a newer version brings them', async () => {
+    const sync = { saleId: lane.saleId, lane: 0, rows: [] };
+    const awaiting = { ...sync, leftovers: { version: 1, dueAtMs: { [lane.item(1)]: 7 } } };
+    const items = () =>
+      sent()
+        .flatMap((update) => update.items)
+        .filter(([itemId]) => itemId === lane.item(1));
+    await harness.publisher.publish('sync-stock', awaiting);
+    await eventually(() => expect(items().at(-1)).toEqual([lane.item(1), 5, 0, 7]));
+    const allotments = [{ itemId: lane.item(1), version: 9, allotment: 8 }];
+    await harness.publisher.publish('sync-stock', { ...sync, allotments, leftovers: { version: 2, dueAtMs: {} } });
+    await harness.publisher.publish('sync-stock', awaiting);
+    await eventually(() => expect(items().at(-1)).toEqual([lane.item(1), 8, 0]));
+  });
+
   it('first contains all items, then only changed items and the newly admitted accounts', async () => {
     // The first update may leave during the load, before the lane sells.
     expect(sent().find(({ items }) => items.length > 0)).toMatchObject({
@@ -200,6 +215,7 @@ describe('the stock update of a lane', () => {
         value: {
           epoch: 1,
           selling: true,
+          mayAdmit: true,
           relayLength: 0,
           reservations: 1,
           stock: [

@@ -8,6 +8,7 @@ export const scripts = {
   reserve: new RedisScript('reserve.lua'),
   sync: new RedisScript('sync.lua'),
   decided: new RedisScript('decided.lua'),
+  awaitLeftovers: new RedisScript('await-leftovers.lua'),
   changeState: new RedisScript('change-state.lua'),
   enforceQueue: new RedisScript('enforce-queue.lua'),
   load: new RedisScript('load.lua'),

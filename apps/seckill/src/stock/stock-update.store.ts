@@ -1,4 +1,4 @@
-import type { LaneLoad } from '@floodgate/contracts';
+import type { AwaitedLeftovers, LaneLoad } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane-keys.js';
@@ -21,7 +21,7 @@ export interface LaneView {
   /** The run id of the Redis server that loaded the lane. */
   runId: string;
   load: string;
-  items: (ItemUnits & { itemId: string })[];
+  items: (ItemUnits & { itemId: string; leftoversAtMs?: number })[];
   /** The version of `items`. */
   stockVersion: string;
   admittedFrom: number;
@@ -149,12 +149,14 @@ export class StockUpdateStore {
 function readItems(stock: string[]): LaneView['items'] {
   const items: LaneView['items'] = [];
   const held = { unsettled: new Map<string, number>(), moving: new Map<string, number>() };
+  let dueAtMs: AwaitedLeftovers['dueAtMs'] = {};
   for (let i = 0; i < stock.length; i += 2) {
     // Without `split`, which took a sixth of seckill's time in a sale with thousands of items.
     const field = stock[i] as string;
     const bar = field.indexOf('|');
     const units = Number(stock[i + 1]);
     if (bar === -1) items.push({ itemId: field, available: units, unsettled: 0, moving: 0 });
+    else if (field === '|leftovers') dueAtMs = JSON.parse(stock[i + 1] as string) as typeof dueAtMs;
     else if (units === 0) continue;
     else if (field.endsWith('|unsettled')) held.unsettled.set(field.slice(0, bar), units);
     else if (field.endsWith('|moving')) held.moving.set(field.slice(0, bar), units);
@@ -162,6 +164,7 @@ function readItems(stock: string[]): LaneView['items'] {
   for (const item of items) {
     item.unsettled = held.unsettled.get(item.itemId) ?? 0;
     item.moving = held.moving.get(item.itemId) ?? 0;
+    if (item.itemId in dueAtMs) item.leftoversAtMs = dueAtMs[item.itemId]!;
   }
   return items;
 }

@@ -1,5 +1,13 @@
 import { packItems, unpackItems } from '@floodgate/contracts';
-import type { Allotment, Attempt, AttemptResult, Decided, Reservation, SyncRow } from '@floodgate/contracts';
+import type {
+  Allotment,
+  AwaitedLeftovers,
+  Attempt,
+  AttemptResult,
+  Decided,
+  Reservation,
+  SyncRow,
+} from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane-keys.js';
@@ -203,6 +211,11 @@ export class StockStore {
    */
   renameBuyer(keys: LaneKeys, rids: readonly string[], name: string): Promise<'renamed' | 'no-lane'> {
     return scripts.renameBuyer.run(this.redis, [keys.resv, keys.buyer, keys.admitted, keys.sale], [name, ...rids]);
+  }
+
+  /** Notes which items still expect units from an earlier session, if the version is newer. @throws InfrastructureError */
+  awaitLeftovers(keys: LaneKeys, { version, dueAtMs }: AwaitedLeftovers): Promise<'noted' | 'older' | 'no-lane'> {
+    return scripts.awaitLeftovers.run(this.redis, [keys.sale, keys.stock], [version, JSON.stringify(dueAtMs)]);
   }
 
   /** From now on, buyers need a grant from the sale's queue. The times are by Redis's clock. @throws InfrastructureError */

@@ -1,4 +1,4 @@
-import type { Allotment, Decided, SyncRow } from '@floodgate/contracts';
+import type { Allotment, AwaitedLeftovers, Decided, SyncRow } from '@floodgate/contracts';
 import { crashPoint } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
@@ -21,6 +21,12 @@ export class LaneSync {
   async noteDecided(saleId: string, lane: number, decided: Decided): Promise<void> {
     if ((await this.stock.noteDecided(keysOf(saleId, lane), decided)) === 'noted')
       rowsSynced.inc({ outcome: 'noted' }, decided.numbers.length);
+  }
+
+  async awaitLeftovers(saleId: string, number: number, leftovers: AwaitedLeftovers): Promise<void> {
+    const word = await this.stock.awaitLeftovers(keysOf(saleId, number), leftovers);
+    const lane = this.lanes.get(saleId, number);
+    if (lane && word === 'noted') this.broadcaster.touch(lane);
   }
 
   async apply(

@@ -35,6 +35,7 @@ export class SyncStockConsumer {
       // Updates lanes that got units from this lane first, so that the units are in at least one lane at any time.
       for (const { given } of changes) if (given) await this.lanes.apply(saleId, given.lane, [], [given.allotment]);
       await this.lanes.apply(saleId, lane, rows, allotments);
+      for (const { leftovers } of changes) if (leftovers) await this.lanes.awaitLeftovers(saleId, lane, leftovers);
       for (const { decided } of changes) if (decided) await this.lanes.noteDecided(saleId, lane, decided);
       return 'done';
     } catch (error) {

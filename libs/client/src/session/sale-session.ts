@@ -297,6 +297,7 @@ class Session implements SaleSession {
       isRaffle: isRaffle(sale),
       hasQueue: response.ok && !!sale?.queue,
       isAtLimit: hasPaidForAll(this.view),
+      areUnitsDue: sale?.items.some(({ nextUnitsAt }) => nextUnitsAt && nextUnitsAt <= sale.asOf) ?? false,
       lookAgainMs,
     });
     if (pauseMs !== null) this.#lookIn(pauseMs);

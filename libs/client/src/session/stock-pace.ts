@@ -10,6 +10,8 @@ export interface StockPace {
   /** Whether the buyer has all that the limits allow. */
   isAtLimit?: boolean;
   hasQueue?: boolean;
+  /** Whether a wave or an earlier session's leftovers are about to arrive. */
+  areUnitsDue?: boolean;
   /** As the stock has named it last. */
   lookAgainMs: number | undefined;
 }
@@ -41,12 +43,12 @@ export function nextStockLookMs(pace: StockPace): number | null {
 
 /** The same for a page that has no waiting entry. @param openMs the least pause while the sale is open */
 export function stockLookMs(
-  { phase, isRaffle, isAtLimit, hasQueue, lookAgainMs = 0 }: Omit<StockPace, 'place'>,
+  { phase, isRaffle, isAtLimit, hasQueue, areUnitsDue, lookAgainMs = 0 }: Omit<StockPace, 'place'>,
   openMs = 1_000,
 ): number | null {
   if (phase === 'ended') return null;
   if (phase === 'upcoming' && hasQueue) return spread(beforeJoiningMs);
-  const sellingMs = phase === 'open' ? openMs : slowLookMs;
+  const sellingMs = phase === 'open' || areUnitsDue ? openMs : slowLookMs;
   const leastMs = phase === 'upcoming' || isAtLimit ? changesLookMs : sellingMs;
   return spread(Math.max(isRaffle ? raffleLookMs : leastMs, lookAgainMs));
 }

@@ -4710,7 +4710,7 @@ export interface Schemas {
     Currency: string;
     /**
      * Format: date-time
-     * @description When the next wave is released. Absent if there are no more.
+     * @description When the next wave or an earlier session's leftovers are due. It is in the past while they are on their way, and absent if no more are expected.
      */
     NextUnitsAt: string;
     /** @description An `https://` URL, or a path on the gateway's host. */

@@ -17,8 +17,8 @@ export const laneUpdateSchema = z.object({
   atMs: timeMs,
   /** True: `items` has all items. False: only those changed since the last message. */
   whole: z.boolean(),
-  /** itemId, available, unsettled (held by unpaid orders, may return). */
-  items: z.array(z.tuple([idSchema, z.int(), z.int()])),
+  /** itemId, available, unsettled (held by unpaid orders, may return), and when an earlier session's leftovers are due, if any. */
+  items: z.array(z.tuple([idSchema, z.int(), z.int(), timeMs.optional()])),
   /** The number of admissions before those in `admitted`. A gateway with another count requests the whole stock update. */
   admittedFrom: z.int().min(0),
   /** `hash32` of the accounts admitted since. */

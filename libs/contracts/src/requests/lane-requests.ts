@@ -137,6 +137,8 @@ export interface RedisCheck {
 export interface LaneRecord {
   epoch: number;
   selling: boolean;
+  /** True until the sale has ended by Redis's own state and clock. */
+  mayAdmit?: boolean;
   stock: { itemId: string; available: number; unsettled: number }[];
   /** Batches whose message is not known to be confirmed. */
   relayLength: number;

@@ -28,7 +28,10 @@ export interface ItemSupply {
   unpaid: number;
   /** The units of the waves that are still to come. */
   inWaves: number;
+  /** When the next wave or an earlier session's leftovers are due. */
   nextWaveAtMs: number | null;
+  /** When those leftovers are due. Nobody knows yet how many there will be. Absent if none are expected. */
+  leftoversAtMs?: number;
 }
 
 /** Where an entry stands after its items have sold out. */

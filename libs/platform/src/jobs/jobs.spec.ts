@@ -51,6 +51,15 @@ afterEach(async () => {
 });
 
 describe('a job', () => {
+  it('wakes at the time that was planned last', async () => {
+    await start(Worker);
+    for (const delayMs of [10, 40]) app.get(Jobs).wakeIn('work', delayMs);
+    await jest.advanceTimersByTimeAsync(39);
+    expect(runs()).toBe(0);
+    await jest.advanceTimersByTimeAsync(1);
+    expect(runs()).toBe(1);
+  });
+
   it('starts at each interval, and skips a start while the previous run is under way', async () => {
     await start(Worker);
     await jest.advanceTimersByTimeAsync(300);

@@ -65,6 +65,11 @@ export class Jobs implements OnModuleInit, OnApplicationBootstrap {
     this.find(name).wake();
   }
 
+  /** Wakes a job after this time, for work whose time is known. It replaces the wake-up that an earlier call has planned. */
+  wakeIn(name: string, delayMs: number): void {
+    this.find(name).wakeIn(delayMs);
+  }
+
   /** Stops the named jobs, or all of them. Resolves when their runs under way have ended. */
   async stop(...names: string[]): Promise<void> {
     const jobs = names.length > 0 ? names.map((name) => this.find(name)) : [...this.jobs.values()];

@@ -17,6 +17,7 @@ export class RepeatedJob {
   private readonly stopping = new AbortController();
   private inFlight: Promise<void> | null = null;
   private isWanted = false;
+  private alarm: NodeJS.Timeout | undefined;
   private failures = 0;
   private restsUntilMs = 0;
   private beats = 0;
@@ -56,6 +57,11 @@ export class RepeatedJob {
   wake(): void {
     if (this.inFlight) this.isWanted = true;
     else void this.run();
+  }
+
+  wakeIn(delayMs: number): void {
+    clearTimeout(this.alarm);
+    this.alarm = setTimeout(() => this.wake(), Math.ceil(delayMs)).unref();
   }
 
   /** Aborts the signal of the run under way, and starts no other run. */

@@ -7,6 +7,7 @@ import { crowd } from './crowd-comparison.js';
 import { database } from './database-comparison.js';
 import { drop } from './drop-comparison.js';
 import { entry } from './entry-comparison.js';
+import { leftovers } from './leftovers-comparison.js';
 import { openSale } from './open-sale-comparison.js';
 import { overload } from './overload-comparison.js';
 import { shopAccepted, shopRefused } from './own-shop-comparisons.js';
@@ -32,6 +33,7 @@ export const comparisons: readonly Comparison[] = [
   overload,
   entry,
   openSale,
+  leftovers,
   scaleOut,
   crowd,
   arrivals,

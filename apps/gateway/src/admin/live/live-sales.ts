@@ -65,7 +65,7 @@ export class LiveSales {
       isCacheCurrent: this.sales.saleCache.isCurrent(),
       isSelling: lanes.length >= document.lanes && lanes.every(({ selling }) => selling),
       left: units.left,
-      mayReturn: units.unpaid > 0 || nextUnits(document, nowMs) !== undefined,
+      mayReturn: units.unpaid > 0 || nextUnits(document, lanes, nowMs) !== undefined,
       undecidedMs,
       line: line && {
         waiting: line.waiting,

@@ -196,7 +196,7 @@ components:
     NextUnitsAt:
       type: string
       format: date-time
-      description: When the next wave is released. Absent if there are no more.
+      description: When the next wave or an earlier session's leftovers are due. It is in the past while they are on their way, and absent if no more are expected.
     PictureInput:
       type: string
       minLength: 1

@@ -10,7 +10,7 @@ export interface Items {
 }
 
 type ChangedItem = Pick<
-  MessageBody<'stock.changed'>,
+  MessageBody<'stock.changed'>['items'][number],
   'itemId' | 'quota' | 'stockVersion' | 'wavesAddedAtMs' | 'received' | 'passedOn'
 >;
 

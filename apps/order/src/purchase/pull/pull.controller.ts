@@ -102,17 +102,15 @@ export class PullController {
   private async write(tx: Transaction, request: Request, puller: Puller | null): Promise<void> {
     const { saleId, itemIds, actor, reason } = request;
     if (itemIds.length === 0) return;
-    const events = (await writePuller(tx, request, puller)).map((item) => ({
+    const items = (await writePuller(tx, request, puller)).map((item) => ({
       ...item,
-      ...(puller ? { pulled: true, action: 'pull-product' as const } : { action: 'restore-product' as const }),
-      saleId,
-      changeId: randomUUID(),
+      ...(puller && { pulled: true as const }),
       quotaBefore: item.quota,
-      accountId: actor.accountId,
-      reason,
-      atMs: Date.now(),
     }));
-    await this.outbox.add(tx, 'stock.changed', events);
+    const action = puller ? 'pull-product' : 'restore-product';
+    await this.outbox.add(tx, 'stock.changed', [
+      { saleId, changeId: randomUUID(), items, action, accountId: actor.accountId, reason, atMs: Date.now() },
+    ]);
     for (const [lane, ofLane] of Map.groupBy(await renewAllotments(tx, request), (one) => one.lane)) {
       const allotments = ofLane.map(({ itemId, version, allotment }) => ({ itemId, version, allotment }));
       await this.outbox.add(tx, 'sync-stock', [{ saleId, lane, rows: [], allotments }]);

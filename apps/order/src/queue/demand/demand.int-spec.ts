@@ -141,6 +141,13 @@ describe('a restock', () => {
     expect((await at.counters(saleId)).free).toBe(2);
   });
 
+  it('announces a delivery of several items in one message', async () => {
+    const saleId = await soldOutSale();
+    await restock(saleId, [2, 3]);
+    const items = [{ itemId: `${saleId}-1` }, { itemId: `${saleId}-2` }];
+    expect(await at.messages('stock.changed', saleId)).toMatchObject([{ items }]);
+  });
+
   it.each([true, false])('adds nothing if one item is refused (dry run: %s)', async (dryRun) => {
     const saleId = await soldOutSale({}, { inventory: 1 });
     const extra = { itemId: `${saleId}-2`, available: 1 };

@@ -22,9 +22,11 @@ export function chancesOf(
   const missing = wanted.filter((item) => left(item) < item.quantity);
   if (missing.length === 0 || fills(left)) return null;
 
-  // Most winners pay, so at best half of the unpaid units come back. The client's `prospectsOf` follows the same rule.
+  // Any number of leftovers may come. Most winners pay, so at best half of the unpaid units come back. The client's `prospectsOf` follows the same rule.
   const likely: Count = (item) =>
-    Math.max(left(item), item.free + item.inWaves + Math.ceil(item.unpaid / 2) - item.ahead);
+    item.leftoversAtMs
+      ? Infinity
+      : Math.max(left(item), item.free + item.inWaves + Math.ceil(item.unpaid / 2) - item.ahead);
   if (fills(likely)) return { chance: 'some', missing };
   return { chance: fills(({ free, inWaves, unpaid }) => free + inWaves + unpaid) ? 'low' : 'restock', missing };
 }

@@ -3,9 +3,16 @@ import type { Transaction } from '@floodgate/platform';
 import type { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 
+type SupplyRow = Omit<ItemSupply, 'leftoversAtMs'> & {
+  skuId: string;
+  scarce: boolean;
+  granted: number;
+  dueAtMs: number | null;
+};
+
 /** The units that waiting entries can hope for, in the sale's order of items. It locks no lane, so it doesn't hold up orders. */
 export async function readSupply(tx: Transaction, sale: SaleCopy, inventory: InventoryStore): Promise<ItemSupply[]> {
-  const rows = await tx.query<ItemSupply & { skuId: string; scarce: boolean; granted: number }>({
+  const rows = await tx.query<SupplyRow>({
     name: 'queue-supply',
     text: supplySql,
     values: [sale.saleId, sale.opensAtMs, sale.closesAtMs],
@@ -14,8 +21,10 @@ export async function readSupply(tx: Transaction, sale: SaleCopy, inventory: Inv
     rows.flatMap(({ skuId, scarce, free }) => (free > 0 && (scarce || sale.stockFreed) ? skuId : [])),
   );
   const spare = doubtful.size > 0 ? await inventory.spare(tx, sale, [...doubtful]) : null;
-  return rows.map(({ skuId, scarce: _, granted, ...item }) => ({
+  return rows.map(({ skuId, scarce: _, granted, dueAtMs, ...item }) => ({
     ...item,
+    ...(dueAtMs !== null &&
+      !sale.stockFreed && { leftoversAtMs: dueAtMs, nextWaveAtMs: Math.min(dueAtMs, item.nextWaveAtMs ?? Infinity) }),
     free: Math.max(0, Math.min(item.free, spare?.get(skuId) ?? Infinity) - granted),
     // Orders that are paid at pickup don't expire while the queue is served.
     unpaid: sale.collectByMs === null ? item.unpaid + granted : 0,
@@ -24,7 +33,8 @@ export async function readSupply(tx: Transaction, sale: SaleCopy, inventory: Inv
 
 /** A grant briefly outlives the creation of its order, which the ledger already counts. An item that staff pulled or cut to zero hasn't sold out. */
 const supplySql = `
-SELECT item_id AS "itemId", sku_id AS "skuId", scarce, free, unpaid, coalesce(granted, 0) AS granted, waves.*
+SELECT item_id AS "itemId", sku_id AS "skuId", scarce, free, unpaid, coalesce(granted, 0) AS granted, waves.*,
+  leftovers_at_ms::float8 AS "dueAtMs"
 FROM sale_item i
 JOIN (SELECT item_id, sum(allotment - held - sold - burned) AS free, sum(held) AS unpaid
   FROM lane_item WHERE sale_id = $1 GROUP BY 1) AS ledger USING (item_id)
@@ -34,4 +44,4 @@ LEFT JOIN (SELECT item ->> 'itemId' AS item_id, sum((item ->> 'quantity')::int) 
 LATERAL (SELECT coalesce(sum((wave ->> 'units')::int), 0) AS "inWaves", $2::bigint + min((wave ->> 'afterMs')::bigint) AS "nextWaveAtMs"
   FROM jsonb_array_elements(later_waves) WITH ORDINALITY AS later (wave, nth)
   WHERE nth > cardinality(waves_added_at_ms) AND $2::bigint + (wave ->> 'afterMs')::bigint < $3) AS waves
-WHERE i.sale_id = $1 AND quota + later_units > 0 AND pulled_by IS NULL ORDER BY item_no`;
+WHERE i.sale_id = $1 AND (quota + later_units > 0 OR leftovers_at_ms IS NOT NULL) AND pulled_by IS NULL ORDER BY item_no`;

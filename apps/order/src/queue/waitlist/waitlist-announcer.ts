@@ -1,4 +1,4 @@
-import { isRehearsal } from '@floodgate/contracts';
+import { isRehearsal, type ItemSupply } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
@@ -37,7 +37,9 @@ export class WaitlistAnnouncer {
     // an entry which takes the last unit in between is seen to have won.
     const supply = await this.database.transaction((tx) => readSupply(tx, copy, this.inventory));
     const page = await readPage(this.database, saleId);
-    const free = new Map(supply.map((item) => [item.itemId, item.free]));
+    // Leftovers that are due arrive in a moment, and may fill any entry.
+    const isArriving = ({ leftoversAtMs = Infinity }: ItemSupply): boolean => leftoversAtMs <= copy.readAtMs;
+    const free = new Map(supply.map((item) => [item.itemId, isArriving(item) ? Infinity : item.free]));
     const firstUndecided = page.findIndex((entry) => entry.isCompeting && canFill(entry, free));
     const decided = firstUndecided < 0 ? page : page.slice(0, firstUndecided);
     if (decided.length === 0) return 'done';

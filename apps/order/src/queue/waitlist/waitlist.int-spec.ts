@@ -39,6 +39,19 @@ async function soldOut(buyers: number): Promise<string> {
 }
 
 describe('announcing the waitlist', () => {
+  it('waits for leftovers that are due, and gives hope if they come later', async () => {
+    const saleId = await soldOut(3);
+    const expectAt = (atMs: number) =>
+      at.database.query('UPDATE sale_item SET leftovers_at_ms = $2 WHERE sale_id = $1', [saleId, atMs]);
+    await expectAt(Date.now() - 1);
+    expect(await announce(saleId)).toEqual([]);
+    const nextWaveAtMs = Date.now() + 60_000;
+    await expectAt(nextWaveAtMs);
+    expect(await announce(saleId)).toEqual(['b1', 'b2']);
+    const { prospects } = await at.get(ProspectsController).get({ saleId, accountId: 'b2' });
+    expect(prospects).toMatchObject({ chance: 'some', missing: [{ nextWaveAtMs }] });
+  });
+
   it('names each entry once, page by page, and then rests until someone joins', async () => {
     const saleId = await soldOut(1_100);
     await runJob();

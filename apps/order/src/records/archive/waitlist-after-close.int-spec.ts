@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { SaleDocument } from '@floodgate/contracts';
-import { isoTime, Outbox } from '@floodgate/platform';
+import { Jobs, isoTime, Outbox } from '@floodgate/platform';
 import { eventually, neverStopping } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { areOtherSessionsSettled } from '../../purchase/order/sessions-sql.js';
@@ -8,7 +8,7 @@ import { readDemand } from '../../queue/demand/read-demand.js';
 import { QueueJob } from '../../queue/queue.job.js';
 import { readQueue } from '../../queue/state/queue-row.js';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
-import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
+import { PassOnUnitsJob } from '../../stock/leftovers/pass-on-units.job.js';
 import { Restock } from '../../stock/stock-change/restock.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture } from '../../support/queue-fixture.js';
@@ -33,7 +33,7 @@ const selling = (): SellingEnd => new SellingEnd(at.database, at.get(Outbox));
 async function runJobs(): Promise<void> {
   await at.get(QueueJob).run(neverStopping);
   const audit = { isSettling: async () => false } as unknown as AuditSale;
-  await new FreeStockJob(at.database, at.inventory, audit).run(neverStopping);
+  await new FreeStockJob(at.database, at.inventory, audit, at.get(Jobs)).run(neverStopping);
   await at.get(PassOnUnitsJob).run(neverStopping);
   await selling().run(neverStopping);
 }

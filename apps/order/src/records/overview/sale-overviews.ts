@@ -70,7 +70,7 @@ export class SaleOverviews {
     const { saleId } = sale;
     const figures = await readFigures(tx, sale);
     const waves = await tx.query<{ itemId: string }>(
-      'SELECT item_id AS "itemId" FROM sale_item WHERE sale_id = $1 AND later_units > 0',
+      'SELECT item_id AS "itemId" FROM sale_item WHERE sale_id = $1 AND (later_units > 0 OR leftovers_at_ms IS NOT NULL)',
       [saleId],
     );
     const inWaves = new Set(waves.map(({ itemId }) => itemId));

@@ -1,4 +1,4 @@
-import { Outbox } from '@floodgate/platform';
+import { Jobs, Outbox } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
@@ -125,7 +125,7 @@ it('a sale with a pending grant is not settled, keeps its stock and is not archi
     const postgres = (await new PostgresRecordsStore(at.database).read(saleId))!;
     const { settling } = compare({ postgres, redis: 'unreachable', book: [], messages: 0, relay: 0 });
     // No lane was loaded, so the job does not consult the audit.
-    await new FreeStockJob(at.database, at.inventory, {} as AuditSale).run(signal);
+    await new FreeStockJob(at.database, at.inventory, {} as AuditSale, at.get(Jobs)).run(signal);
     const freed = await at.database.query('SELECT FROM sale WHERE sale_id = $1 AND stock_freed', [saleId]);
     return { settling, isFreed: freed.length > 0, isArchived: await archive(saleId) };
   };

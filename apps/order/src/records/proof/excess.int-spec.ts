@@ -4,7 +4,7 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import type { SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { addMoves, type NewMove } from '../../purchase/order/order-lines.store.js';
-import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
+import { HandOver } from '../../stock/leftovers/hand-over.js';
 import { StockRecorder } from '../../stock/stock-change/stock-recorder.js';
 import type { OrderHarness, Placed } from '../../support/order-harness.js';
 import { exportableSale, payOrder, SaleExportHarness } from '../../support/sale-export-harness.js';
@@ -78,11 +78,10 @@ describe('two sessions of an activity', () => {
       activity: first.activity!,
       items: [{ ...first.items[0]!, itemId: `${saleId}-1` }],
     });
-    const [from, to] = [first, second].map(({ saleId, items }) => ({ saleId, itemId: items[0]!.itemId, lanes: 1 }));
-    const { skuId } = first.items[0]!;
-    expect(await at.service.get(PassOnUnitsJob).passOn({ ...second, from: from!, to: to!, kind: 'goods', skuId })).toBe(
-      2,
-    );
+    await at.database.query('UPDATE sale SET stock_freed = true WHERE sale_id = $1', [first.saleId]);
+    const moves = [{ from: { ...first.items[0]!, saleId: first.saleId, lanes: 1 }, toItemId: `${saleId}-1` }];
+    await at.service.get(HandOver).carryOut(second, { moves, dueAtMs: new Map() });
+    expect(await at.units(second)).toMatchObject({ free: 4 });
     return [first, second];
   }
 

@@ -317,6 +317,18 @@ describe('the audit, while messages are under way', () => {
     await eventually(() => expect(unsettledIn(at)).toBe(0));
   });
 
+  it('waits just after the close until Redis has closed too, and Postgres has its last reservation', async () => {
+    const made = await scene();
+    const isSettling = () => at.service.get(AuditSale).isSettling(made.sale.saleId, true);
+    expect(await isSettling()).toBe(false);
+    laneOf(made).mayAdmit = true;
+    expect(await isSettling()).toBe(true);
+    laneOf(made).mayAdmit = false;
+    const { rid, reservation } = at.reserved(made.sale);
+    laneOf(made).rows.set(rid, { ...reservation, version: 0, holds: true, settled: false });
+    expect(await isSettling()).toBe(true);
+  });
+
   /** `isSettling` is about units, so it ignores messages that move none. */
   const traces: Record<string, { leave: (made: Scene) => unknown; isSettling: boolean }> = {
     'a reservation has no order yet': {

@@ -86,19 +86,24 @@ export class AuditSale {
     return records && { records, result: compare(records) };
   }
 
-  /** Is data of the sale in transit, or is that unknown? Needs only a few requests, whatever the size of the sale. */
-  async isSettling(saleId: string): Promise<boolean> {
+  /**
+   * Is data of the sale in transit, or is that unknown? Needs only a few requests, whatever the size of the sale.
+   * @param hasJustClosed Redis's clock may be behind, and another instance may be storing a reservation that no queue shows. So Redis
+   * must have closed too, and have the same free units as Postgres
+   */
+  async isSettling(saleId: string, hasJustClosed = false): Promise<boolean> {
     if (await this.postgres.hasPendingGrants(saleId)) return true;
     const numbers = await this.postgres.lanes(saleId);
     const read = await this.counters(saleId, numbers);
     if (read.some((lane) => lane === 'unreachable' || lane.relayLength > 0)) return true;
+    if (hasJustClosed && (read as LaneRecord[]).some(({ mayAdmit }) => mayAdmit)) return true;
     const isReloaded = read.some(mayHaveLost);
     const [undecided, unsynced] = await Promise.all([
       this.messages.toPostgres(saleId, isReloaded),
       this.messages.toRedis(saleId),
     ]);
     if (undecided === 'unreachable' || unsynced === 'unreachable' || undecided.own > 0) return true;
-    if (undecided.ofAnySale + unsynced.ofAnySale === 0) return false;
+    if (undecided.ofAnySale + unsynced.ofAnySale === 0 && !hasJustClosed) return false;
     if (isReloaded && undecided.ofAnySale > 0) return true;
     // Redis takes units first, and Postgres returns them first. So both kinds of messages leave Redis with fewer free units.
     const available = new Map(

@@ -1,18 +1,25 @@
-import { Database, Job } from '@floodgate/platform';
+import { Database, Job, Jobs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
+import { passOnUnits } from '../../stock/leftovers/pass-on-units.job.js';
 import { keepsWaitlistSql } from '../../stock/sale/waitlist-sql.js';
 import { AuditSale } from './audit-sale.js';
 import { pendingGrantsSql } from './pending-grants-sql.js';
 
+const name = 'free-stock';
 const everyMs = 1_000;
+/** Longer than an idle job's pause, so that it sees the close of a session coming. */
+const lookAheadMs = 10_000;
+/** The next session may be waiting for the units, so the last reservations of a session are awaited at this pace for a while. */
+const justClosed = { everyMs: 100, forMs: 5_000 };
 /** Sales per run. Each costs a few requests to seckill and the broker. */
 const salesMax = 20;
 
+const nowMs = 'extract(epoch FROM clock_timestamp()) * 1000';
 /** The closing time can change while the job runs. */
-const isOver = `(state IN ('ENDED', 'WITHDRAWN') OR closes_at_ms <= extract(epoch FROM clock_timestamp()) * 1000)`;
+const isOver = `(state IN ('ENDED', 'WITHDRAWN') OR closes_at_ms <= ${nowMs})`;
 
 interface EndedSale {
   saleId: string;
@@ -20,6 +27,9 @@ interface EndedSale {
   lanes: number;
   /** False: no lane was ever loaded, so nothing was reserved. */
   sold: boolean;
+  isOver: boolean;
+  /** Negative once it has closed. Null unless it is a session. */
+  closesInMs: number | null;
 }
 
 /**
@@ -32,28 +42,43 @@ export class FreeStockJob {
     private readonly database: Database,
     private readonly inventory: InventoryStore,
     private readonly audit: AuditSale,
+    private readonly jobs: Jobs,
   ) {}
 
-  @Job({ name: 'free-stock', everyMs, watches: ['sale', 'inventory'] })
+  @Job({ name, everyMs, watches: ['sale', 'inventory'] })
   async run(stopping: AbortSignal): Promise<void> {
-    const ended = await this.database.query<EndedSale>(
+    const sales = await this.database.query<EndedSale>(
       `SELECT sale_id AS "saleId", merchant_id AS "merchantId", lanes, EXISTS (SELECT FROM lane l
-         WHERE l.sale_id = s.sale_id AND l.loaded_epoch > 0) AS sold
-       FROM sale s WHERE NOT stock_freed AND ${isOver} AND NOT ($2 AND ${keepsWaitlistSql('s')})
-       ORDER BY closes_at_ms LIMIT $1`,
+         WHERE l.sale_id = s.sale_id AND l.loaded_epoch > 0) AS sold, ${isOver} AS "isOver",
+         CASE WHEN activity_id IS NOT NULL THEN (least(closes_at_ms, ended_at_ms) - ${nowMs})::float8 END AS "closesInMs"
+       FROM sale s WHERE NOT stock_freed AND (${isOver} OR activity_id IS NOT NULL AND closes_at_ms <= ${nowMs} + ${lookAheadMs})
+         AND NOT ($2 AND ${keepsWaitlistSql('s')})
+       ORDER BY "isOver" DESC, closes_at_ms LIMIT $1`,
       [salesMax, this.inventory.returnsFreedUnits],
     );
-    for (const sale of ended) {
+    const readAtMs = performance.now();
+    let nextAtMs = Infinity;
+    for (const sale of sales) {
       if (stopping.aborted) return;
-      // The last reservations may still be on their way. If their units were freed too early, another sale could get
-      // them.
-      if (!sale.sold || !(await this.audit.isSettling(sale.saleId))) await unlessLocked(this.free(sale));
+      const { closesInMs } = sale;
+      const hasJustClosed = closesInMs !== null && closesInMs > -justClosed.forMs;
+      if (!sale.isOver) nextAtMs = Math.min(nextAtMs, readAtMs + closesInMs!);
+      else if (await this.freeIfSettled(sale, hasJustClosed)) {
+        if (closesInMs !== null) this.jobs.wake(passOnUnits);
+      } else if (hasJustClosed) nextAtMs = Math.min(nextAtMs, performance.now() + justClosed.everyMs);
     }
+    if (nextAtMs < Infinity) this.jobs.wakeIn(name, Math.max(0, nextAtMs - performance.now()));
     await this.reviewScarce();
   }
 
-  private async free({ saleId, merchantId, lanes }: EndedSale): Promise<void> {
-    await this.database.transaction(async (tx) => {
+  /** The last reservations may still be on their way. If their units were freed too early, another sale could get them. */
+  private async freeIfSettled(sale: EndedSale, hasJustClosed: boolean): Promise<boolean> {
+    if (sale.sold && (await this.audit.isSettling(sale.saleId, hasJustClosed))) return false;
+    return (await unlessLocked(this.free(sale))) ?? false;
+  }
+
+  private async free({ saleId, merchantId, lanes }: EndedSale): Promise<boolean> {
+    return this.database.transaction(async (tx) => {
       // After all lanes were locked, every later order of this sale sees `stock_freed`, and checks the real stock.
       await lockAllLanes(tx, { saleId, lanes });
       const freed = await tx.query(
@@ -61,6 +86,7 @@ export class FreeStockJob {
         [saleId],
       );
       if (freed.length > 0) await this.inventory.balance(tx, merchantId, await this.skusOf(saleId));
+      return freed.length > 0;
     });
   }
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { AddWavesJob } from '../../stock/stock-change/add-waves.job.js';
-import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
+import { PassOnUnitsJob } from '../../stock/leftovers/pass-on-units.job.js';
 import { accepted } from '../../support/accepted.js';
 import type { Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';

@@ -12,6 +12,7 @@ import { InventoryStore, StockShortError } from '../inventory/inventory.store.js
 import type { LedgerEntry } from '../ledger/ledger-entries.js';
 import { allotmentOf, lockAllLanes } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
+import { awaitLeftovers } from '../sale/leftovers-sql.js';
 import { SaleMissingError, SaleStore } from '../sale/sale.store.js';
 import { ArmingMessages } from './arming-messages.js';
 
@@ -76,6 +77,8 @@ export class CopySaleConsumer {
     const skuIds = items.map((item) => item.skuId);
     // A rehearsal has no real stock, and no warehouse may deliver any for it.
     if (!isRehearsal(saleId)) await this.inventory.setAside(tx, sale.merchantId, skuIds);
+    // The sale may open at once, so every item expects leftovers until `PassOnUnitsJob` knows better.
+    if (sale.leftoversFrom) await awaitLeftovers(tx, saleId, new Map(itemIds.map((id) => [id, sale.opensAtMs])));
     await this.messages.load(tx, 'arm', lanes);
   }
 }

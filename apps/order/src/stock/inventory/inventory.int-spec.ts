@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { Jobs } from '@floodgate/platform';
 import type { AuditSale } from '../../records/reconcile/audit-sale.js';
 import { FreeStockJob } from '../../records/reconcile/free-stock.job.js';
 import { accepted } from '../../support/accepted.js';
@@ -34,13 +35,35 @@ const ordered = async (saleId: string, quantity = 1) => {
 };
 const stateOf = async (rid: string) => (await at.statesOf([{ rid }]))[0];
 const runJob = (isSettling = async () => settling) =>
-  new FreeStockJob(at.database, at.inventory, { isSettling } as unknown as AuditSale).run(new AbortController().signal);
+  new FreeStockJob(at.database, at.inventory, { isSettling } as unknown as AuditSale, at.get(Jobs)).run(
+    new AbortController().signal,
+  );
 /** Ends the sale, and lets the job free its units. */
 async function end(saleId: string): Promise<void> {
   await at.database.query('UPDATE sale SET closes_at_ms = 1 WHERE sale_id = $1', [saleId]);
   await at.database.query('UPDATE lane SET loaded_epoch = 1 WHERE sale_id = $1', [saleId]);
   await runJob();
 }
+
+it('a session is freed at its close, and then wakes the job that passes on its units', async () => {
+  const saleId = await sale(2);
+  const [wake, wakeIn] = [jest.spyOn(at.get(Jobs), 'wake'), jest.spyOn(at.get(Jobs), 'wakeIn')];
+  const closeIn = (ms: number) =>
+    at.database.query("UPDATE sale SET activity_id = 'day', closes_at_ms = $2 WHERE sale_id = $1", [
+      saleId,
+      Date.now() + ms,
+    ]);
+  await at.database.query('UPDATE lane SET loaded_epoch = 1 WHERE sale_id = $1', [saleId]);
+  await closeIn(9_000);
+  await runJob();
+  expect(wakeIn.mock.lastCall![1]).toBeGreaterThan(5_000);
+  await closeIn(-1);
+  await runJob(async () => true);
+  expect(wakeIn.mock.lastCall![1]).toBeLessThanOrEqual(100);
+  expect(wake).not.toHaveBeenCalled();
+  await runJob();
+  expect(wake).toHaveBeenCalledWith('pass-on-units');
+});
 
 describe('a SKU that was never counted', () => {
   it('follows the quota of each sale, so that it can be sold again after it was sold out', async () => {

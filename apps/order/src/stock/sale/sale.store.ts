@@ -10,6 +10,7 @@ import {
   termInMode,
   type Actor,
   type ChargeTerms,
+  type AwaitedLeftovers,
   type LaneLoad,
   type MessageBody,
   type PersonRule,
@@ -26,6 +27,7 @@ import { lockAllLanes } from '../ledger/lane-stock.js';
 import { redisAllotmentSql } from '../ledger/redis-allotments.js';
 import { termsHistorySql, type TermsVersion } from '../offer/offer-history.js';
 import { copyItems } from './copy-items.js';
+import { awaitedLeftoversSql } from './leftovers-sql.js';
 import { productLimitsSql } from './product-limits-sql.js';
 import { honouredVersions, withVersion, type SaleVersion } from './sale-versions.js';
 
@@ -76,7 +78,8 @@ export interface VersionedSale extends SaleCopy {
   versions: SaleVersion[] | null;
 }
 
-interface LaneLoadRow extends Omit<LaneLoad, 'unpaidMax' | 'productLimits'> {
+interface LaneLoadRow extends Omit<LaneLoad, 'unpaidMax' | 'productLimits' | 'leftovers'> {
+  leftovers: AwaitedLeftovers | null;
   loadedEpoch: number;
   unpaidMax: number | null;
   productLimits: ProductLimit[] | null;
@@ -277,6 +280,7 @@ export class SaleStore {
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
          CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
          s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
+         ${awaitedLeftoversSql('s')} AS leftovers,
          EXISTS (SELECT FROM queue_upgrade WHERE s.sale_id = ANY (pending)) OR ${hasQueueSql('s')},
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', ${redisAllotmentSql('li')},
              'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
@@ -286,11 +290,12 @@ export class SaleStore {
       },
       lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
     );
-    return rows.map(({ unpaidMax, productLimits, hasQueue, ...load }) => ({
+    return rows.map(({ unpaidMax, productLimits, hasQueue, leftovers, ...load }) => ({
       ...load,
       ...(unpaidMax !== null && { unpaidMax }),
       ...(productLimits && { productLimits }),
       ...(hasQueue && { hasQueue }),
+      ...(leftovers && { leftovers }),
     }));
   }
 

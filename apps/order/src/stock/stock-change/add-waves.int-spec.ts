@@ -103,10 +103,7 @@ describe('a wave', () => {
         ),
       ).toMatchObject([
         {
-          quota: 100,
-          quotaBefore: 100,
-          stockVersion: 1,
-          wavesAddedAtMs: [expect.any(Number)],
+          items: [{ quota: 100, quotaBefore: 100, stockVersion: 1, wavesAddedAtMs: [expect.any(Number)] }],
           reason: 'wave 2: 35 units',
         },
       ]),

@@ -11,13 +11,14 @@ import {
 } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockAllLanes } from '../ledger/lane-stock.js';
+import { StockShortError } from '../inventory/inventory.store.js';
+import { lockAllLanes, type LaneItem } from '../ledger/lane-stock.js';
 import { readPricedItems } from '../offer/present-prices.js';
 import type { SaleCopy } from '../sale/sale.store.js';
 import { unitsMax } from '../warehouse/warehouse.js';
 import { refusalForShortage, refusalToAdd } from './change-stock.js';
 import { changeId, StockChangeStore } from './stock-change.store.js';
-import { StockRecorder } from './stock-recorder.js';
+import { CodesShortError, StockRecorder } from './stock-recorder.js';
 
 export interface RestockRequest {
   sale: SaleCopy;
@@ -39,26 +40,35 @@ export class Restock {
   /** A refusal leaves the transaction without changes. The caller checks the rights. */
   async add(tx: Transaction, request: RestockRequest): Promise<Outcome<StockChangeView[]>> {
     const { sale, accountId, items, reason } = request;
-    const { saleId, lanes } = sale;
-    await lockAllLanes(tx, sale);
+    const { saleId } = sale;
+    const itemIds = items.map(({ itemId }) => itemId);
+    const stock = await lockAllLanes(tx, sale, itemIds);
     const decided =
       (await this.replay(tx, request)) ??
       (await refusalToAdd(tx, sale, sale.readAtMs)) ??
       (await refusalForItems(tx, request));
     if (decided) return decided;
+    const changes = items.map(({ itemId, quantity: delta }, index) => ({
+      saleId,
+      rid: ridOf(request, index),
+      lane: 0,
+      itemId,
+      delta,
+      accountId,
+      reason,
+    }));
     await tx.query('SAVEPOINT restock');
-    const added: StockChangeView[] = [];
-    for (const [index, { itemId, quantity: delta }] of items.entries()) {
-      const change = { saleId, rid: ridOf(request, index), lane: 0, itemId, delta, accountId, reason };
-      try {
-        added.push((await this.recorder.add(tx, change, lanes)).answer!);
-      } catch (error) {
-        const refusal = refusalForShortage(error, delta);
-        await tx.query('ROLLBACK TO restock');
-        return { ...refusal, extra: { ...refusal.extra, itemId } };
-      }
+    try {
+      const added = await this.recorder.addAll(tx, sale, changes);
+      await this.recorder.sync(tx, sale, itemIds);
+      return accept(added);
+    } catch (error) {
+      const short = changes.find(({ itemId }) => isShort(stock.get(0, itemId), error));
+      if (!short) throw error;
+      const refusal = refusalForShortage(error, short.delta);
+      await tx.query('ROLLBACK TO restock');
+      return { ...refusal, extra: { ...refusal.extra, itemId: short.itemId } };
     }
-    return accept(added);
   }
 
   /** The result of an earlier request with this key, or null if there was none. */
@@ -81,6 +91,10 @@ export class Restock {
 export const restockView = (added: readonly StockChangeView[]): View.Schema<'Restock'> => ({
   items: added.map(({ itemId, quota }) => ({ itemId, quota })),
 });
+
+const isShort = ({ itemId, skuId }: LaneItem, error: unknown): boolean =>
+  (error instanceof CodesShortError && error.itemId === itemId) ||
+  (error instanceof StockShortError && error.short[0]!.skuId === skuId);
 
 /** Depends on the position instead of the item, so that reusing a key for other items is noticed. */
 const ridOf = ({ sale, ridSecret, accountId, key }: RestockRequest, index: number): string =>

@@ -105,7 +105,7 @@ describe('adding units', () => {
     await settles(sale, 15);
     await eventually(() =>
       expect(announced(sale)).toMatchObject([
-        { quota: 15, quotaBefore: 10, stockVersion: 1, accountId: 'operator', reason: 'because' },
+        { items: [{ quota: 15, quotaBefore: 10, stockVersion: 1 }], accountId: 'operator', reason: 'because' },
       ]),
     );
   });

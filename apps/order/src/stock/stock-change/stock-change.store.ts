@@ -2,11 +2,12 @@ import {
   stockAccount,
   stockChangeId,
   type Allotment,
+  type ChangedItem,
   type StockChangeView,
   type SyncRow,
   type TakeBack,
 } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { Database, numbers, storableJson, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { redisAllotmentSql } from '../ledger/redis-allotments.js';
 
@@ -52,16 +53,8 @@ export interface ItemForChange {
 
 type ItemFacts = Omit<StockChangeView, 'delta' | 'available' | 'itemId'>;
 
-/** The item after a change, with the quota that the sale shows: it contains waves that are still to come. */
-interface ChangedQuota {
-  item: ItemFacts;
-  quotaBefore: number;
-  wavesAddedAtMs: number[];
-  /** The units that came from earlier sessions. */
-  received: number;
-  /** The units that went to later sessions. */
-  passedOn: number;
-}
+/** An item after a change. Its quota is the one that the sale shows, which includes waves that are still to come. */
+type ChangedQuota = ItemFacts & Required<Pick<ChangedItem, 'wavesAddedAtMs' | 'received'>>;
 
 const changeSql = `SELECT sale_id AS "saleId", rid, lane, item_id AS "itemId", delta, account_id AS "accountId", reason, state, answer
   FROM stock_change WHERE sale_id = $1 AND rid = $2`;
@@ -160,6 +153,17 @@ export class StockChangeStore {
     );
   }
 
+  /** Stores changes as booked, whether or not they were written before. */
+  async book(tx: Transaction, changes: readonly (NewStockChange & { answer: StockChangeView })[]): Promise<void> {
+    await tx.query(
+      `INSERT INTO stock_change (sale_id, rid, lane, item_id, delta, account_id, reason, other_sale_id, answer, state, decided_at)
+       SELECT *, 'BOOKED', clock_timestamp() FROM json_to_recordset($1) AS n ("saleId" text, rid text, lane int, "itemId" text,
+         delta int, "accountId" text, reason text, "otherSaleId" text, answer jsonb)
+       ON CONFLICT (sale_id, rid) DO UPDATE SET state = 'BOOKED', answer = excluded.answer, decided_at = excluded.decided_at`,
+      [storableJson(changes)],
+    );
+  }
+
   /** Stores units that move to another lane. The result is final at once, because no operator waits for a response. */
   async addTransfer(
     tx: Transaction,
@@ -174,58 +178,62 @@ export class StockChangeStore {
     );
   }
 
-  /** Changes the quota of the item. */
-  async moveQuota(tx: Transaction, { saleId, itemId, delta, otherSaleId }: NewStockChange): Promise<ChangedQuota> {
-    const setSql = `quota = i.quota + $3${otherSaleId && delta > 0 ? ', received = i.received + $3' : ''}`;
-    const changed = await this.changeItem(tx, [saleId, itemId, delta], setSql);
-    return { ...changed, quotaBefore: changed.item.quota - delta };
-  }
-
-  /** Moves the units of the next wave into the quota that is on sale. */
-  async releaseWave(
+  /**
+   * Changes the quotas of different items of one sale. A wave's units move from the planned ones to those on sale.
+   * @returns the items by id
+   */
+  async moveQuotas(
     tx: Transaction,
     saleId: string,
-    itemId: string,
-    units: number,
+    changes: readonly NewStockChange[],
     atMs: number,
-  ): Promise<ChangedQuota> {
-    const changed = await this.changeItem(
-      tx,
-      [saleId, itemId, units, atMs],
-      'quota = i.quota + $3, later_units = i.later_units - $3, waves_added_at_ms = i.waves_added_at_ms || $4::float8',
-    );
-    return { ...changed, quotaBefore: changed.item.quota };
-  }
-
-  private async changeItem(
-    tx: Transaction,
-    values: unknown[],
-    setSql: string,
-  ): Promise<Omit<ChangedQuota, 'quotaBefore'>> {
-    const [row] = await tx.query<ItemFacts & Pick<ChangedQuota, 'wavesAddedAtMs' | 'received' | 'passedOn'>>(
-      `UPDATE sale_item i SET ${setSql}, stock_version = i.stock_version + 1 FROM sale s
-       WHERE s.sale_id = i.sale_id AND i.sale_id = $1 AND i.item_id = $2
+  ): Promise<Map<string, ChangedQuota>> {
+    // The sale's id comes from the subquery, so that Postgres looks up each item by its key.
+    const items = await tx.query<ChangedQuota>(
+      `UPDATE sale_item i SET quota = i.quota + c.delta, received = i.received + c.received, stock_version = i.stock_version + 1,
+         later_units = i.later_units - CASE WHEN c.is_wave THEN c.delta ELSE 0 END,
+         waves_added_at_ms = CASE WHEN c.is_wave THEN i.waves_added_at_ms || $2::float8 ELSE i.waves_added_at_ms END
+       FROM (SELECT $1::text AS sale_id, (SELECT currency FROM sale WHERE sale_id = $1) AS currency, *
+         FROM unnest($3::text[], $4::int[], $5::int[], $6::boolean[]) AS n (item_id, delta, received, is_wave) OFFSET 0) AS c
+       WHERE i.sale_id = c.sale_id AND i.item_id = c.item_id
        RETURNING i.item_id AS id, i.sku_id AS "skuId", i.title, i.image_url AS "imageUrl", i.kind,
          i.quota + i.later_units AS quota, i.per_account AS "perAccount", i.stock_version AS "stockVersion",
-           i.waves_added_at_ms AS "wavesAddedAtMs", i.received,
-         (SELECT coalesce(-sum(c.delta), 0)::int FROM stock_change c
-           WHERE s.activity_id IS NOT NULL AND c.sale_id = $1 AND c.item_id = $2 AND c.other_sale_id IS NOT NULL
-             AND c.delta < 0) AS "passedOn", json_build_object('amount', i.price, 'currency', s.currency) AS price,
-         CASE WHEN i.list_price IS NOT NULL THEN json_build_object('amount', i.list_price, 'currency', s.currency) END AS "listPrice"`,
-      values,
+         i.waves_added_at_ms AS "wavesAddedAtMs", i.received, json_build_object('amount', i.price, 'currency', c.currency) AS price,
+         CASE WHEN i.list_price IS NOT NULL THEN json_build_object('amount', i.list_price, 'currency', c.currency) END AS "listPrice"`,
+      [
+        saleId,
+        atMs,
+        texts(changes.map(({ itemId }) => itemId)),
+        numbers(changes.map(({ delta }) => delta)),
+        numbers(changes.map(({ delta, otherSaleId }) => (otherSaleId ? Math.max(0, delta) : 0))),
+        changes.map(({ isWave = false }) => isWave),
+      ],
     );
-    const { wavesAddedAtMs, received, passedOn, ...item } = row!;
-    return { item, wavesAddedAtMs, received, passedOn };
+    return new Map(items.map((item) => [item.id, item]));
   }
 
-  /** The allotment of an item in one lane for Redis, as this transaction leaves it. */
-  async allotment(tx: Transaction, saleId: string, lane: number, itemId: string): Promise<Allotment> {
-    const [row] = await tx.query<Omit<Allotment, 'itemId'>>(
-      `SELECT allotment_version AS version, ${redisAllotmentSql('l')} AS allotment FROM lane_item l
-       WHERE sale_id = $1 AND lane = $2 AND item_id = $3`,
-      [saleId, lane, itemId],
+  /** The units that have gone to later sessions, by item. */
+  async passedOn(tx: Transaction, saleId: string): Promise<Map<string, number>> {
+    const rows = await tx.query<{ itemId: string; units: number }>(
+      `SELECT item_id AS "itemId", -sum(delta)::int AS units FROM stock_change
+       WHERE sale_id = $1 AND other_sale_id IS NOT NULL AND delta < 0 GROUP BY 1`,
+      [saleId],
     );
-    return { itemId, ...row! };
+    return new Map(rows.map(({ itemId, units }) => [itemId, units]));
+  }
+
+  /** The allotments of items in one lane for Redis, as this transaction leaves them. */
+  allotments(tx: Transaction, saleId: string, lane: number, itemIds: readonly string[]): Promise<Allotment[]> {
+    return tx.query<Allotment>(
+      `SELECT found.* FROM unnest($3::text[]) AS wanted (item_id) CROSS JOIN LATERAL (
+         SELECT item_id AS "itemId", allotment_version AS version, ${redisAllotmentSql('l')} AS allotment
+         FROM lane_item l WHERE sale_id = $1 AND lane = $2 AND item_id = wanted.item_id OFFSET 0) AS found`,
+      [saleId, lane, texts(itemIds)],
+    );
+  }
+
+  async allotment(tx: Transaction, saleId: string, lane: number, itemId: string): Promise<Allotment> {
+    return (await this.allotments(tx, saleId, lane, [itemId]))[0]!;
   }
 }
 

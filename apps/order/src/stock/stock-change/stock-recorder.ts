@@ -1,9 +1,9 @@
-import { because, type TakeBack, type Why } from '@floodgate/contracts';
+import { because, type AwaitedLeftovers, type StockChangeView, type TakeBack, type Why } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../codes/pool/missing-codes.store.js';
 import type { LedgerEntry } from '../ledger/ledger-entries.js';
-import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
+import { allotmentOf, freeUnits, lockAllLanes, lockStock, type LaneStock } from '../ledger/lane-stock.js';
 import { SaleMissingError } from '../sale/sale.store.js';
 import { QuotaRecorder } from './quota-recorder.js';
 import { noteRemoval, requestEntryReview } from './removed-units-sql.js';
@@ -14,11 +14,26 @@ export class CodesShortError extends Error {
   override name = 'CodesShortError';
   readonly why: Why;
 
-  constructor(readonly missing: number) {
+  constructor(
+    readonly itemId: string,
+    readonly missing: number,
+  ) {
     const why = because('codes-short-for-units', { missing });
     super(why.detail);
     this.why = why;
   }
+}
+
+interface Lanes {
+  saleId: string;
+  lanes: number;
+}
+
+/** Units of an ended session's item that a later session has got, under the id of its own change. */
+export interface PassedUnits {
+  itemId: string;
+  rid: string;
+  units: number;
 }
 
 /**
@@ -34,63 +49,97 @@ export class StockRecorder {
     private readonly outbox: Outbox,
   ) {}
 
-  /**
-   * Adds units to all lanes in equal shares. A repeated call with the same id changes nothing and returns the stored
-   * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside
-   * already. Throws CodesShortError if a voucher would have fewer codes than units.
-   */
+  /** Like {@link addAll} for one item, and tells Redis. A repeated call with the same id changes nothing and returns the stored change. */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid, delta } = change;
-    const stock = await lockAllLanes(tx, { saleId, lanes }, [itemId]);
+    await lockAllLanes(tx, { saleId, lanes }, [itemId]);
     await this.changes.write(tx, change);
     const row = (await this.changes.lock(tx, saleId, rid))!;
     if (row.state !== 'ASKED' || row.delta !== delta || row.reason !== change.reason) return row;
-    const entries = Array.from({ length: lanes }, (_, lane): LedgerEntry => ({
-      lane,
-      operationId: operationIdOf(rid, lane),
-      itemId,
-      entry: 'STOCK_IN',
-      quantity: allotmentOf(delta, lane, lanes),
-    })).filter(({ quantity }) => quantity > 0);
-    const response = await this.quota.record(tx, stock, change, entries);
-    // A wave has had its codes since the arming, and units of an earlier session bring theirs.
-    if (response.kind === 'voucher' && !change.isWave && !change.otherSaleId) {
-      const missing = await this.codes.shortage(tx, saleId, itemId);
-      if (missing > 0) throw new CodesShortError(missing);
+    const [answer] = await this.addAll(tx, { saleId, lanes }, [change]);
+    await this.sync(tx, { saleId, lanes }, [itemId]);
+    return { ...row, state: 'BOOKED', answer: answer! };
+  }
+
+  /**
+   * Adds units of different items to all lanes in equal shares. The caller knows that the ids are new, and then calls {@link sync}.
+   * Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside already. Throws
+   * CodesShortError if a voucher would have fewer codes than units.
+   */
+  async addAll(tx: Transaction, sale: Lanes, changes: readonly NewStockChange[]): Promise<StockChangeView[]> {
+    const stock = await lockAllLanes(
+      tx,
+      sale,
+      changes.map(({ itemId }) => itemId),
+    );
+    const entries = changes.flatMap(({ rid, itemId, delta }) =>
+      Array.from({ length: Math.min(delta, sale.lanes) }, (_, lane): LedgerEntry => ({
+        lane,
+        operationId: operationIdOf(rid, lane),
+        itemId,
+        entry: 'STOCK_IN',
+        quantity: allotmentOf(delta, lane, sale.lanes),
+      })),
+    );
+    const added = await this.book(tx, stock, changes, entries);
+    for (const { itemId, isWave, otherSaleId } of changes) {
+      // A wave has had its codes since the arming, and units of an earlier session bring theirs.
+      if (stock.get(0, itemId).kind !== 'voucher' || isWave || otherSaleId) continue;
+      const missing = await this.codes.shortage(tx, sale.saleId, itemId);
+      if (missing > 0) throw new CodesShortError(itemId, missing);
     }
-    await this.syncAllotments(tx, saleId, entries);
-    await this.changes.decide(tx, row, { state: 'BOOKED', answer: response, taken: null });
-    return { ...row, state: 'BOOKED', answer: response };
+    return added;
   }
 
   /**
    * Takes units that a later session has got out of an ended one. No buyer is admitted there any more, so Redis holds nothing first: if
    * it still reserves one of them for a partner, the purchase service refuses the order. Takes fewer units if fewer are free.
-   * @param received the later session's change
    */
   async passOut(
     tx: Transaction,
-    ended: { saleId: string; itemId: string; lanes: number; isArchived: boolean },
-    received: { saleId: string; rid: string; delta: number },
+    ended: Lanes & { isArchived: boolean },
+    otherSaleId: string,
+    passed: readonly PassedUnits[],
   ): Promise<void> {
-    const { saleId, itemId, lanes } = ended;
-    const { rid, saleId: otherSaleId } = received;
-    const stock = await lockAllLanes(tx, { saleId, lanes }, [itemId]);
-    const entries: LedgerEntry[] = [];
-    let delta = 0;
-    for (let lane = 0; lane < lanes; lane++) {
-      const quantity = Math.min(received.delta + delta, freeUnits(stock.get(lane, itemId)));
-      if (quantity > 0)
-        entries.push({ lane, operationId: operationIdOf(rid, lane), itemId, entry: 'STOCK_OUT', quantity });
-      delta -= quantity;
-    }
-    if (entries.length === 0) return;
+    const { saleId, lanes } = ended;
+    const itemIds = passed.map(({ itemId }) => itemId);
+    const stock = await lockAllLanes(tx, ended, itemIds);
     const reason = `unsold units went to session ${otherSaleId}`;
-    const taken = { saleId, rid, lane: 0, itemId, delta, accountId: 'platform', reason, otherSaleId };
-    await this.changes.write(tx, taken);
-    const response = await this.quota.record(tx, stock, taken, entries);
-    if (!ended.isArchived) await this.syncAllotments(tx, saleId, entries);
-    await this.changes.decide(tx, taken, { state: 'BOOKED', answer: response, taken: null });
+    const entries: LedgerEntry[] = [];
+    const changes: NewStockChange[] = [];
+    for (const { itemId, rid, units } of passed) {
+      let taken = 0;
+      for (let lane = 0; lane < lanes; lane++) {
+        const quantity = Math.min(units - taken, freeUnits(stock.get(lane, itemId)));
+        if (quantity > 0)
+          entries.push({ lane, operationId: operationIdOf(rid, lane), itemId, entry: 'STOCK_OUT', quantity });
+        taken += quantity;
+      }
+      if (taken > 0)
+        changes.push({ saleId, rid, lane: 0, itemId, delta: -taken, accountId: 'platform', reason, otherSaleId });
+    }
+    if (changes.length === 0) return;
+    await this.book(tx, stock, changes, entries);
+    if (!ended.isArchived) await this.sync(tx, ended, itemIds);
+  }
+
+  /** Sends Redis the allotments of these items, in one message per lane. */
+  async sync(
+    tx: Transaction,
+    { saleId, lanes }: Lanes,
+    itemIds: readonly string[],
+    leftovers?: AwaitedLeftovers,
+  ): Promise<void> {
+    for (let lane = 0; lane < lanes; lane++) {
+      // Redis already has an allotment that has never changed.
+      const allotments = (await this.changes.allotments(tx, saleId, lane, itemIds)).filter(
+        ({ version }) => version > 0,
+      );
+      if (allotments.length > 0 || leftovers)
+        await this.outbox.add(tx, 'sync-stock', [
+          { saleId, lane, rows: [], allotments, ...(leftovers && { leftovers }) },
+        ]);
+    }
   }
 
   /**
@@ -110,9 +159,9 @@ export class StockRecorder {
       return row;
     }
     const isFree = freeUnits(item) >= quantity;
-    const response = isFree
-      ? await this.quota.record(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
-      : null;
+    const [response = null] = isFree
+      ? await this.quota.record(tx, stock, [row], [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
+      : [];
     if (isFree) await noteRemoval(tx, saleId, itemId);
     const state = isFree ? 'BOOKED' : 'REJECTED';
     await this.changes.decide(tx, row, { state, answer: response, taken: takeBack });
@@ -140,12 +189,18 @@ export class StockRecorder {
     return { ...written, state: 'REJECTED' };
   }
 
-  private async syncAllotments(tx: Transaction, saleId: string, entries: readonly LedgerEntry[]): Promise<void> {
-    for (const { lane, itemId } of entries) {
-      await this.outbox.add(tx, 'sync-stock', [
-        { saleId, lane, rows: [], allotments: [await this.changes.allotment(tx, saleId, lane, itemId)] },
-      ]);
-    }
+  private async book(
+    tx: Transaction,
+    stock: LaneStock,
+    changes: readonly NewStockChange[],
+    entries: readonly LedgerEntry[],
+  ): Promise<StockChangeView[]> {
+    const answers = await this.quota.record(tx, stock, changes, entries);
+    await this.changes.book(
+      tx,
+      changes.map((change, at) => ({ ...change, answer: answers[at]! })),
+    );
+    return answers;
   }
 
   /** Sends one message, because Redis has to apply the smaller allotment together with the row that held the units. */

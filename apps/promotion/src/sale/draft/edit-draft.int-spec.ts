@@ -130,11 +130,8 @@ describe('a sale that a client sends back exactly as it was returned', () => {
     const sale = await at.armed({ items: [star, box] });
     await at.service.publisher.publish('stock.changed', {
       saleId: sale.id,
-      itemId: sale.items[0]!.id,
       changeId: sale.id,
-      stockVersion: 1,
-      quotaBefore: 500,
-      quota: 2 ** 31 - 1,
+      items: [{ itemId: sale.items[0]!.id, stockVersion: 1, quotaBefore: 500, quota: 2 ** 31 - 1 }],
       accountId: 'operator-1',
       reason: 'found more',
       atMs: Date.now(),

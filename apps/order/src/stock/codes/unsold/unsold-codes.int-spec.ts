@@ -3,7 +3,7 @@ import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { pools } from '../../../support/fake-pools.js';
 import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher-harness.js';
-import { PassOnUnitsJob } from '../../stock-change/pass-on-units.job.js';
+import { PassOnUnitsJob } from '../../leftovers/pass-on-units.job.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {

@@ -9,8 +9,9 @@ import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price } from '../../support/order-harness.js';
 import { payOrder } from '../../support/sale-export-harness.js';
 import { OneSidedPassesJob } from '../../upgrade/one-sided-passes.job.js';
+import { SaleStore } from '../sale/sale.store.js';
 import { PassOnUnitsJob } from './pass-on-units.job.js';
-import { StockRecorder } from './stock-recorder.js';
+import { StockRecorder } from '../stock-change/stock-recorder.js';
 
 let at: OrderHarness;
 let job: PassOnUnitsJob;
@@ -83,8 +84,8 @@ describe('the units that are left of a session', () => {
           name === 'stock.changed' && body.saleId === second.saleId ? [body] : [],
         ),
       ).toMatchObject([
-        { quotaBefore: 10, quota: 18, received: 8, reason: `8 units left of session ${first.saleId}` },
-        { quotaBefore: 18, quota: 19, received: 9 },
+        { items: [{ quotaBefore: 10, quota: 18, received: 8 }], reason: `8 units left of session ${first.saleId}` },
+        { items: [{ quotaBefore: 18, quota: 19, received: 9 }] },
       ]),
     );
   });
@@ -130,25 +131,28 @@ describe('the units that are left of a session', () => {
       const heard = at.service.heard.filter(({ body }) => 'saleId' in body && body.saleId === first.saleId);
       const allotments = heard.flatMap(({ name, body }) => (name === 'sync-stock' ? (body.allotments ?? []) : []));
       expect(allotments.map(({ allotment }) => allotment).sort((a, b) => a - b)).toEqual([0, 1]);
-      expect(heard.find(({ name }) => name === 'stock.changed')?.body).toMatchObject({ quota: 1, passedOn: 9 });
+      expect(heard.find(({ name }) => name === 'stock.changed')?.body).toMatchObject({
+        items: [{ quota: 1, passedOn: 9 }],
+      });
     });
   });
 
   it.each([0, 3])(
     'leave it later if an older version has passed them on, except %i that it sold again',
     async (sold) => {
-      const { first, second, skuId } = await sessions();
+      const { first, second } = await sessions();
       for (let count = 0; count < sold; count++) await at.order(first);
-      const [from, to] = [first, second].map(({ saleId }) => ({ saleId, itemId: `${saleId}-1`, lanes: 1 }));
+      const to = { saleId: second.saleId, itemId: `${second.saleId}-1` };
       const rid = `${second.saleId}.old`;
       const reason = `10 units left of session ${first.saleId}`;
       await at.database.transaction(async (tx) => {
-        const change = { ...to!, rid, lane: 0, delta: 10, accountId: 'platform', reason };
+        const change = { ...to, rid, lane: 0, delta: 10, accountId: 'platform', reason };
         await at.service.get(StockRecorder).add(tx, change, 1);
         await tx.query('UPDATE sale_item SET passed_on = 10 WHERE sale_id = $1', [first.saleId]);
       });
-      expect(await job.passOn({ ...second, from: from!, to: to!, kind: 'goods', skuId })).toBe(0);
       await end(first);
+      await run();
+      expect(await quota(second)).toBe(20);
       const upgrade = new OneSidedPassesJob(at.database, at.service.get(StockRecorder));
       for (const each of [upgrade, job, upgrade]) await each.run(new AbortController().signal);
       expect(await changesOf(first)).toEqual([{ id: rid, units: sold - 10 }]);
@@ -207,6 +211,107 @@ describe('the units that are left of a session', () => {
     await end(over.first);
     await run();
     for (const { second } of [vouchers, withdrawn, over]) expect(await quota(second)).toBe(10);
+  });
+});
+
+describe('back-to-back sessions', () => {
+  /** Each session offers these SKUs with these quotas. */
+  async function channel(...offers: Record<string, number>[]): Promise<SaleDocument[]> {
+    const activity = { id: newId(), title: 'Hours' };
+    const made: SaleDocument[] = [];
+    for (const [number, offer] of offers.entries()) {
+      const saleId = newId();
+      const item = { title: 'Item', imageUrl: null, kind: 'goods', price, listPrice: null, perAccount: null } as const;
+      const items = Object.entries(offer).map(([sku, units], index) => ({
+        ...item,
+        itemId: `${saleId}-${index + 1}`,
+        skuId: `${sku}-${activity.id}`,
+        quota: units,
+      }));
+      const opensAtMs = Date.now() + number * hour - 1_000;
+      const terms = { opensAtMs, closesAtMs: opensAtMs + hour, leftoversFrom: made.at(-1)?.saleId };
+      made.push(await at.sale({ saleId, activity, items, ...terms }));
+    }
+    await at.database.query('UPDATE sale SET armed = true WHERE activity_id = $1', [activity.id]);
+    return made;
+  }
+  const awaited = async ({ saleId }: SaleDocument) =>
+    (await at.service.get(SaleStore).laneLoads(at.database, [{ saleId, lane: 0 }]))[0]!.leftovers?.dueAtMs;
+  async function freeIn(all: readonly SaleDocument[]): Promise<number[]> {
+    const rows = await at.database.query<{ free: number }>(
+      `SELECT sum(allotment - held - sold - burned)::int AS free FROM lane_item WHERE sale_id = ANY ($1::text[])
+       GROUP BY sale_id ORDER BY array_position($1::text[], sale_id)`,
+      [all.map(({ saleId }) => saleId)],
+    );
+    return rows.map(({ free }) => free);
+  }
+  const heardOf = ({ saleId }: SaleDocument) =>
+    at.service.heard.filter(({ body }) => 'saleId' in body && body.saleId === saleId);
+  /** Tries to order this many single units, whatever Redis would have said. */
+  const rush = ({ saleId, ...sale }: SaleDocument, count: number) => {
+    const reservations = Array.from({ length: count }, () => at.reserved({ saleId, ...sale }).reservation);
+    return at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, reservations));
+  };
+
+  it('share 289 units and never sell more, even if reservations arrive during and after each move', async () => {
+    const all = await channel({ kettle: 289 }, { kettle: 0 }, { kettle: 0 });
+    for (const session of all) {
+      await rush(session, 70);
+      await end(session);
+      await Promise.all([run(), rush(session, 20), run()]);
+      await rush(session, 120);
+    }
+    const held = await Promise.all(all.map(async (session) => (await at.units(session)).held));
+    expect(Math.min(...held)).toBeGreaterThanOrEqual(70);
+    expect(held.reduce((sum, units) => sum + units)).toBe(289);
+  });
+
+  it('move all matching products in one message, which also ends the wait for them', async () => {
+    const many = Object.fromEntries(Array.from({ length: 300 }, (_, nth) => [`p${nth}`, 2]));
+    const [first, second] = (await channel({ ...many, only: 5 }, { ...many, other: 0 })) as [
+      SaleDocument,
+      SaleDocument,
+    ];
+    const matching = second.items.slice(0, 300);
+    await run();
+    expect(await awaited(second)).toEqual(Object.fromEntries(matching.map(({ itemId }) => [itemId, second.opensAtMs])));
+    await end(first);
+    await run();
+    expect(await awaited(second)).toEqual({});
+    expect(await freeIn([first, second])).toEqual([5, 1_200]);
+    await eventually(() => {
+      const changes = heardOf(second).flatMap(({ name, body }) => (name === 'stock.changed' ? body.items.length : []));
+      const syncs = heardOf(second).flatMap(({ name, body }) =>
+        name === 'sync-stock' && body.allotments?.length ? body : [],
+      );
+      expect(changes).toEqual([300]);
+      expect(syncs.map(({ allotments, leftovers }) => [allotments!.length, leftovers?.dueAtMs])).toEqual([[300, {}]]);
+    });
+  });
+
+  it('expect leftovers from the moment they are armed', async () => {
+    const { first } = await sessions();
+    const late = await at.sale({ activity: first.activity!, leftoversFrom: first.saleId });
+    expect(await awaited(late)).toEqual({ [late.items[0]!.itemId]: late.opensAtMs });
+  });
+
+  it('neither pass on, take nor expect a pulled product', async () => {
+    const all = await channel({ mug: 3, pan: 4, pot: 5 }, { mug: 0, pan: 0, pot: 0 });
+    const pulled = [all[0]!.items[0]!.itemId, all[1]!.items[1]!.itemId];
+    await at.database.query("UPDATE sale_item SET pulled_by = 'merchant' WHERE item_id = ANY ($1)", [pulled]);
+    await run();
+    expect(Object.keys((await awaited(all[1]!))!)).toEqual([all[1]!.items[2]!.itemId]);
+    await end(all[0]!);
+    await run();
+    expect(await freeIn(all)).toEqual([7, 5]);
+  });
+
+  it('pass a product over a session that lacks it, and otherwise to the nearest one', async () => {
+    const all = await channel({ mug: 3, pan: 4 }, { mug: 0 }, { mug: 0, pan: 0 });
+    await end(all[0]!);
+    await run();
+    expect(await freeIn(all)).toEqual([0, 3, 4]);
+    expect(Object.keys((await awaited(all[2]!))!)).toEqual([all[2]!.items[0]!.itemId]);
   });
 });
 
