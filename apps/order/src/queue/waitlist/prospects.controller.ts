@@ -7,7 +7,7 @@ import { findEntries } from '../state/entry-sql.js';
 import { readQueue } from '../state/queue-row.js';
 import { readCopiedSale, servedUntilMs } from '../state/queue-sales.js';
 import { chancesOf } from './chances.js';
-import { readSupply } from './supply.js';
+import { readLateItems, readSupply } from './supply.js';
 
 const notWaitlisted = { prospects: null };
 
@@ -30,7 +30,9 @@ export class ProspectsController {
     const queue = await readQueue(this.database, saleId);
     const position = (await readPositions(this.database, saleId, queue, [entry])).get(entry);
     const supply = await this.database.transaction((tx) => readSupply(tx, sale.copy, this.inventory));
-    const chances = position && chancesOf(entry, supply, position);
+    const late = await readLateItems(this.database, saleId, items, servedUntilMs(sale));
+    const inTime = supply.map((item) => (late.has(item.itemId) ? { ...item, unpaid: 0 } : item));
+    const chances = position && chancesOf(entry, inTime, position);
     if (!chances) return notWaitlisted;
 
     const isOpen = sale.state !== 'PAUSED' && sale.copy.readAtMs < sale.closesAtMs;

@@ -1,5 +1,5 @@
 import type { ItemSupply } from '@floodgate/contracts';
-import type { Transaction } from '@floodgate/platform';
+import type { Database, Transaction } from '@floodgate/platform';
 import type { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 
@@ -30,6 +30,24 @@ export async function readSupply(tx: Transaction, sale: SaleCopy, inventory: Inv
     unpaid: sale.collectByMs === null ? item.unpaid + granted : 0,
   }));
 }
+
+/** The items whose unpaid orders are all due after the queue has ended, so that nobody can wait for them. Pages get this as `dueAfterClose`. */
+export async function readLateItems(
+  database: Database,
+  saleId: string,
+  items: readonly { itemId: string }[],
+  servedUntilMs: number,
+): Promise<Set<string>> {
+  const values = [saleId, items.map(({ itemId }) => itemId), new Date(servedUntilMs)];
+  return new Set((await database.query<{ itemId: string }>(lateItemsSql, values)).map(({ itemId }) => itemId));
+}
+
+const unpaidOrderSql = `
+SELECT FROM orders WHERE sale_id = $1 AND state = 'PENDING' AND items @> jsonb_build_array(jsonb_build_object('itemId', item_id))`;
+
+const lateItemsSql = `
+SELECT item_id AS "itemId" FROM unnest($2::text[]) AS item_id
+WHERE CASE WHEN EXISTS (${unpaidOrderSql} AND pay_by >= $3) THEN NOT EXISTS (${unpaidOrderSql} AND pay_by < $3) END`;
 
 /** A grant briefly outlives the creation of its order, which the ledger already counts. An item that staff pulled or cut to zero hasn't sold out. */
 const supplySql = `

@@ -145,6 +145,13 @@ describe('the prospects of an entry', () => {
     expect(await prospectsOf(saleId, 'b1')).toMatchObject({ availableItemIds: [] });
   });
 
+  it('do not count on orders that are due after the queue has ended', async () => {
+    const saleId = await soldOut(2);
+    expect(await prospectsOf(saleId, 'b1')).toMatchObject({ chance: 'some', missing: [{ unpaid: 1 }] });
+    await at.database.query("UPDATE orders SET pay_by = pay_by + interval '100 years' WHERE sale_id = $1", [saleId]);
+    expect(await prospectsOf(saleId, 'b1')).toMatchObject({ chance: 'restock', missing: [{ unpaid: 0 }] });
+  });
+
   it('count on neither pickup orders nor an item that was taken out of the sale', async () => {
     const saleId = await soldOut(2);
     await at.database.query('UPDATE sale SET collect_by_ms = closes_at_ms WHERE sale_id = $1', [saleId]);
