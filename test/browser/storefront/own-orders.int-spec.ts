@@ -31,11 +31,9 @@ function open(made: Scene, place: string, responses: Record<string, () => object
 const expectTitles = (page: Page, titles: string[]): Promise<void> =>
   eventually(async () => expect(await page.locator('.order-state h3:visible').allInnerTexts()).toEqual(titles));
 
-it('both cards of an embedded order show a withdrawal, and neither offers its code, also after a reload', async () => {
-  const bought = reservation('FULFILLED');
-  const { id, items, updatedAt } = bought;
-  const price = bought.amount!;
-  const order: Schemas['Order'] = {
+function orderOf({ id, updatedAt, amount }: ReturnType<typeof reservation>): Schemas['Order'] {
+  const price = amount!;
+  return {
     id,
     reservationId: id,
     saleId: 'S1',
@@ -46,9 +44,27 @@ it('both cards of an embedded order show a withdrawal, and neither offers its co
     updatedAt,
     items: [{ itemId: 'S1-1', skuId: 'L-1', title: 'Gift voucher', quantity: 1, price }],
     amount: price,
-    codes: ['GIFT-1234'],
-    withdrawable: items,
   };
+}
+
+it('both cards of an embedded order stop asking for the recipient once one of them has saved it', async () => {
+  const bought = reservation('FULFILLED');
+  const made = scene({ itemCount: 1 }, { reservations: [bought], orders: [orderOf(bought)] });
+  made.sale.recipient = 'contact';
+  const page = await open(made, '/embed', { me: () => ({ accountId: 'Ann' }), messages: () => ({ language: 'en' }) });
+  await buttonOf(page, 'My orders').click();
+  const forms = page.locator('.recipient form');
+  await eventually(async () => expect(await forms.count()).toBe(2));
+  for (const [kind, text] of Object.entries({ name: 'Ann Lee', email: 'ann@shop.example', tel: '+44 7700 900123' }))
+    for (const field of await forms.first().locator(`[autocomplete$="${kind}"]`).all()) await field.fill(text);
+  await page.keyboard.press('Enter');
+  await eventually(async () => expect(await page.locator('.recipient.given').count()).toBe(2));
+});
+
+it('both cards of an embedded order show a withdrawal, and neither offers its code, also after a reload', async () => {
+  const bought = reservation('FULFILLED');
+  const { items, updatedAt } = bought;
+  const order: Schemas['Order'] = { ...orderOf(bought), codes: ['GIFT-1234'], withdrawable: items };
   const made = scene({ itemCount: 1 }, { reservations: [bought], orders: [order] });
   made.sale.items[0]!.kind = 'voucher';
   const withdrawal = { number: 1, items, reason: null, state: 'open', declaredAt: updatedAt, answeredAt: null };

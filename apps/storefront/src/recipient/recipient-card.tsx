@@ -11,6 +11,7 @@ import { CancelPaid } from './cancel-paid.js';
 import { GivenRecipient } from './given-recipient.js';
 import { keptRecipient, type KeptRecipient } from './kept-recipient.js';
 import { RecipientForm } from './recipient-form.js';
+import { announceSaved, useStoredRecipient } from './stored-recipient.js';
 import { useRecipientTexts } from './recipient-texts.js';
 import type { Occasion } from './use-recipient.js';
 
@@ -43,7 +44,7 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const ordered = sale?.items.filter(({ id }) => items.some(({ itemId }) => itemId === id));
   const served = servedCountries(sale?.shipping, ordered ?? []);
   const root = useRef<HTMLElement>(null);
-  const [stored, setStored] = useState<OrderRecipient | null>(null);
+  const [stored, setStored] = useStoredRecipient(orderId);
   /** What the form begins with. Null while nothing is known. */
   const [last, setLast] = useState<{ account: string | null; kept: KeptRecipient | null } | null>(null);
   useHeldPress(orderId, last === null, savedElsewhereAt(stored) !== undefined);
@@ -71,7 +72,7 @@ export function RecipientCard(props: Props): JSX.Element | null {
     // A buyer who has only left the form may come back to it.
     setChanging(saved !== null && occasion === 'leave');
     if (saved && link) noteSavedHere(orderId);
-    if (saved) setStored(saved);
+    if (saved) announceSaved(saved);
     else void load();
     if (occasion === 'press') root.current?.focus();
   };
