@@ -36,13 +36,17 @@ export function SalePanel(props: Props): JSX.Element {
       {awayFrom ? (
         second && <second.StateNotice state={state} saleUrl={awayFrom} />
       ) : (
-        <ChoiceContext.Provider value={state.itemsAfterLogin ?? state.request ?? state.items}>
+        <ChoiceContext.Provider value={state.itemsAfterLogin ?? state.request ?? pickedItems(purchase)}>
           <ShownSale {...props} purchase={purchase} />
         </ChoiceContext.Provider>
       )}
     </>
   );
 }
+
+/** On the page of a single product, the selection is only the variant that is shown. */
+const pickedItems = ({ view: { sale }, state: { items }, quantity }: Purchase): Purchase['state']['items'] =>
+  sale && isOneProduct(sale.items) ? items.map(({ itemId }) => ({ itemId, quantity })) : items;
 
 function ShownSale({ logins, emit, purchase }: Props & { purchase: Purchase }): JSX.Element {
   const { session, view } = purchase;

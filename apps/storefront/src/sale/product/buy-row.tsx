@@ -42,8 +42,8 @@ export function BuyRow(props: Props): JSX.Element {
   const words = useWords();
   const { t } = words;
   const { id = '', title = '' } = item ?? {};
-  // The link in a login email selects the quantity too.
-  const [wanted, setWanted] = useState(purchase.state.selection.find(({ itemId }) => itemId === id)?.quantity ?? 1);
+  const own = useState(purchase.state.selection.find(({ itemId }) => itemId === id)?.quantity ?? 1);
+  const [wanted, setWanted] = hasOthers ? own : [purchase.quantity, purchase.setQuantity];
   const { left, reached } = item ? quantitiesOf(item, view) : { left: 0, reached: null };
   const { state } = purchase;
   // On a product page, the selection is just the variant that is shown.

@@ -5,7 +5,7 @@ import {
   type PurchaseState,
   type PurchaseView,
 } from '@floodgate/client';
-import { tabStorage } from '@floodgate/pages';
+import { tabStorage, useStoredState } from '@floodgate/pages';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { openProvider, paymentRequest } from '../../checkout/open-provider.js';
 import { forgetReturn, returnedOrder, returnsToEntry } from '../../checkout/returned-order.js';
@@ -29,6 +29,9 @@ export interface Purchase {
   state: PurchaseState;
   /** The ID of the reservation that the buyer has just made. */
   newest: string | null;
+  /** The quantity that is picked on the page of a single product. It survives a reload and a login. */
+  quantity: number;
+  setQuantity: (quantity: number) => void;
   isPaidInShop: boolean;
   /** The provider's URL, if the frame around the element has not let the page open it. */
   blockedUrl: string | null;
@@ -66,5 +69,7 @@ export function usePurchase({ saleId, logins, emit, isPaidInShop }: PurchaseProp
   useEffect(() => {
     if (state.account) forgetReturn();
   }, [state.account]);
-  return { session, view, state, newest, isPaidInShop, blockedUrl };
+  // The link in a login email selects the quantity too.
+  const [quantity, setQuantity] = useStoredState(`floodgate quantity ${saleId}`, state.selection[0]?.quantity ?? 1);
+  return { session, view, state, newest, quantity, setQuantity, isPaidInShop, blockedUrl };
 }
