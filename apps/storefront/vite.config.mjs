@@ -87,7 +87,7 @@ const inlineEntry = {
 };
 
 /** Only a shop's own page runs these, so they stay in `floodgate-sale.js`. */
-const elementOnly = /(shop-login\.ts|shop-tokens\.ts|embedded-(account|activity)\.tsx)$/;
+const elementOnly = /(shop-login\.ts|shop-tokens\.ts|embedded-login\.ts|embedded-(account|activity)\.tsx)$/;
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {

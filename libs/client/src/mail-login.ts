@@ -6,7 +6,7 @@ import type { ReservationItem, Schemas } from './types.js';
 /** A login whose code was sent. */
 export type PendingLogin = Schemas['PendingLogin'];
 /** What the link in a login mail contains. */
-export type LoginLink = Pick<Schemas['LoginLinkTry'], 'email' | 'secret'>;
+export type LoginLink = Pick<Schemas['LoginLinkTry'], 'email' | 'secret' | 'returnUrl'>;
 /** `staff`: the login to the console. Buyers have none. */
 export type LoginArea = 'staff';
 
@@ -48,9 +48,12 @@ export const logInWithLink = (
 ): Promise<Result<Schemas['MailLogin']>> => post(client, 'link', link, area);
 
 /** The end of a login link. Browsers send the part after `#` to no server, so it is in no log. */
-export function loginLinkHash({ email, secret }: LoginLink, items: readonly ReservationItem[] = []): string {
+export function loginLinkHash({ email, secret, returnUrl }: LoginLink, items: readonly ReservationItem[] = []): string {
   const address = btoa(email).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  return [`#login=${address}.${secret}`, ...items.map(({ itemId, quantity }) => `${itemId}:${quantity}`)].join('/');
+  const page = returnUrl ? `&${new URLSearchParams({ page: returnUrl }).toString()}` : '';
+  return (
+    [`#login=${address}.${secret}`, ...items.map(({ itemId, quantity }) => `${itemId}:${quantity}`)].join('/') + page
+  );
 }
 
 /** The items that the guest had chosen. Anyone can request a link for any address, so only select them, and never order them. */
@@ -65,8 +68,9 @@ export function parseLoginLink(url: string): LoginLink | null {
   const [, address, secret] = /#login=([\w-]{4,340})\.([\w-]{43})(?![\w-])/.exec(url) ?? [];
   if (address === undefined || secret === undefined || address.length % 4 === 1) return null;
   const email = atob(address.replaceAll('-', '+').replaceAll('_', '/'));
+  const returnUrl = new URLSearchParams(url.split('#login=')[1]).get('page')?.slice(0, 2_048);
   // Pages show this text before the gateway has checked it, so it must not be a stranger's sentence.
-  return /^[!-~]+$/.test(email) ? { email, secret } : null;
+  return /^[!-~]+$/.test(email) ? { email, secret, ...(returnUrl && { returnUrl }) } : null;
 }
 
 const post = <T>(client: Client, step: string, body: object, area?: LoginArea): Promise<Result<T>> =>

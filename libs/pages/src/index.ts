@@ -1,5 +1,6 @@
 export { isOpenedByLoginLink } from './login/link-login.js';
-export { LoginLinkSheet, showLoginLink } from './login/mail-login-link.js';
+export { showLoginLink } from './login/mail-login-link.js';
+export { takeOverLogin } from './login/login-handover.js';
 export { LoginForm } from './login/login-form.js';
 export { LoginSheet } from './login/login-sheet.js';
 export { LoginStore } from './login/login-store.js';

@@ -15,7 +15,7 @@ export const loginsMutants: readonly Mutant[] = [
   },
   {
     name: 'login-link-to-any-origin',
-    guard: "a login link opens a shop's page only on an origin in CORS_ORIGINS",
+    guard: "a login continues on a shop's page only on an origin in CORS_ORIGINS",
     file: 'apps/gateway/src/admission/mail-login/return-page.ts',
     find: '!origins.includes(url.origin)',
     replace: 'origins.length === 0',
@@ -25,14 +25,14 @@ export const loginsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'login-link-through-a-redirect',
-    guard: "a login link cannot take its secret through a redirect on the shop's host",
-    file: 'apps/gateway/src/admission/mail-login/return-page.ts',
-    find: 'plainWord.test(one)',
-    replace: 'one.length >= 0',
+    name: 'login-link-opens-the-requested-page',
+    guard: 'whoever requests a login link cannot choose the page that gets its secret',
+    file: 'apps/notification/src/login/login-link.ts',
+    find: 'pageUrl : storefront',
+    replace: 'pageUrl : (returnPage ?? storefront)',
     test: {
-      path: 'apps/gateway/src/admission/mail-login/return-page.spec.ts',
-      name: 'names no target for a redirect',
+      path: 'apps/notification/src/login/login-code.int-spec.ts',
+      name: 'but opens the storefront',
     },
   },
   {

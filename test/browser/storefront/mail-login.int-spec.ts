@@ -25,6 +25,18 @@ const salePage = (): string =>
 const shopPage = `<!doctype html><html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
   <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><main><floodgate-sale sale="S1"></floodgate-sale></main>`;
 
+function fourEach(): Scene {
+  const made = realShop(scene());
+  made.sale.limits = { perAccount: 4 };
+  for (const item of made.sale.items) Object.assign(item, { perAccount: null, productLimit: undefined });
+  return made;
+}
+
+async function continueAtShop(page: Page): Promise<Page> {
+  const [tab] = await Promise.all([page.waitForEvent('popup'), buttonOf(page, 'Continue on shop.localhost').click()]);
+  return tab;
+}
+
 /** A gateway whose code is `123 456`, and that sends two codes. @param requests gets the bodies of the requests for codes, and of links */
 function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): FakeGateway {
   const gateway = fake({ ...made, account: null }, shopPage);
@@ -38,7 +50,9 @@ function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): Fak
       return { loginId, email, expiresAt: inAnHour(), codeLength: 6 };
     },
     '/v1/login/link': (body) =>
-      requests.push(body) === 1 ? { token, accountId: email, expiresAt: inAnHour() } : { code: 'UNAUTHENTICATED' },
+      requests.push(body) === 1
+        ? { token, accountId: email, expiresAt: inAnHour(), returnUrl: body['returnUrl'] }
+        : { code: 'UNAUTHENTICATED' },
     '/v1/login/token': ({ code }) =>
       code === '123 456'
         ? { token, accountId: email, expiresAt: inAnHour() }
@@ -178,11 +192,23 @@ describe('the login by mail', () => {
     await buttonOf(other, 'Join the queue: Trail Runner (42)').click({ trial: true });
   });
 
+  it('keeps the quantity of a guest who logs in before pressing Buy', async () => {
+    const requests: object[] = [];
+    const made = fourEach();
+    made.sale.firstCome = true;
+    const page = await tabs.open(withMailLogin(made, 'none', requests), '/sale/S1', looks[0]);
+    await page.getByRole('radio', { name: '42', exact: true }).check();
+    await page.locator('.buy').getByRole('combobox').selectOption('2');
+    await page.reload();
+    await page.getByRole('button', { name: 'Log in', exact: true }).click();
+    await type(page, email);
+    await page.locator('#login-code').waitFor();
+    expect(requests).toMatchObject([{ items: [{ itemId: expect.stringMatching(/42$/), quantity: 2 }] }]);
+  });
+
   it("continues on the shop's own page, with the size and the quantity that the guest had chosen", async () => {
     const requests: object[] = [];
-    const made = realShop(scene());
-    made.sale.limits = { perAccount: 4 };
-    for (const item of made.sale.items) Object.assign(item, { perAccount: null, productLimit: undefined });
+    const made = fourEach();
     const page = await tabs.open(withMailLogin(made, 'none', requests), '/blank', looks[0]);
     await page.goto(`${shopUrl}/drop?p=7`);
     await page.getByRole('radio', { name: '42', exact: true }).check();
@@ -195,17 +221,43 @@ describe('the login by mail', () => {
 
     // An email app's browser knows nothing of the first visit.
     await page.evaluate('localStorage.clear(), sessionStorage.clear()');
-    const hash = loginLinkHash({ email, secret }, (requests.pop() as { items: ReservationItem[] }).items);
-    await page.goto(`${gatewayUrl}/blank`);
-    await page.goto(`${shopUrl}/drop?p=7${hash}&sale=S1`);
-    await shows(page, `Log in as ${email}?`);
-    expect([requests, page.url()]).toEqual([[], `${shopUrl}/drop?p=7`]);
-    expect(await layoutErrors(page, 'mail-login-link-embedded')).toEqual([]);
-    await page.getByRole('dialog').getByRole('button', { name: 'Log in' }).click();
-    await page.getByTitle(email).waitFor();
-    expect(await page.getByRole('radio', { name: '42', exact: true }).isChecked()).toBe(true);
-    expect([await page.getByRole('combobox').inputValue(), made.reservations]).toEqual(['2', []]);
-    expect(await layoutErrors(page, 'mail-login-continued')).toEqual([]);
+    const link = { email, secret, returnUrl: `${shopUrl}/drop?p=7` };
+    await page.goto(
+      `${gatewayUrl}/sale/S1${loginLinkHash(link, (requests.pop() as { items: ReservationItem[] }).items)}`,
+    );
+    await buttonOf(page, 'Log in').click();
+    await shows(page, "You're logged in");
+    expect(await layoutErrors(page, 'mail-login-return')).toEqual([]);
+    const shop = await continueAtShop(page);
+    await shop.getByTitle(email).waitFor();
+    expect([requests, shop.url()]).toEqual([[link], link.returnUrl]);
+    expect(await shop.getByRole('radio', { name: '42', exact: true }).isChecked()).toBe(true);
+    expect([await shop.getByRole('combobox').inputValue(), made.reservations]).toEqual(['2', []]);
+    expect(await layoutErrors(shop, 'mail-login-continued')).toEqual([]);
+    await shop.evaluate('localStorage.clear()');
+    await shop.close();
+  });
+
+  it("gives the login to no other site that the shop's page forwards to", async () => {
+    const gateway = withMailLogin(scene());
+    const otherUrl = 'http://other.localhost:5173/';
+    const pages: Record<string, string> = {
+      [`${shopUrl}/out`]: `<script>location.replace('${otherUrl}' + location.hash)</script>`,
+      [otherUrl]: `<script>got = []; onmessage = ({ data }) => got.push(data); opener.postMessage('floodgate-login-request', '*')</script>`,
+    };
+    const answer: FakeGateway['answer'] = (route) => {
+      const body = pages[route.request().url()];
+      return body ? route.fulfill({ contentType: 'text/html', body }) : gateway.answer(route);
+    };
+    const hash = loginLinkHash({ email, secret, returnUrl: `${shopUrl}/out` });
+    const page = await tabs.open({ ...gateway, answer }, `/sale/S1${hash}`, looks[0]);
+    await buttonOf(page, 'Log in').click();
+    // Messages arrive in order, so this one follows any answer.
+    await page.evaluate(`onmessage = ({ source }) => setTimeout(() => source.postMessage('last', '*')), null`);
+    const other = await continueAtShop(page);
+    await other.waitForFunction(`globalThis.got?.includes('last')`);
+    expect([await other.evaluate('got'), other.url()]).toEqual([['last'], `${otherUrl}#login=floodgate&sale=S1`]);
+    await other.close();
   });
 
   it('has a link that only a press uses, and that leads to the sale', async () => {

@@ -13,7 +13,7 @@ const ofMailboxMax = 8;
 const ofClientMax = 4;
 const paceMs = 1_800_000;
 /** So a guesser has 15 tries a day at six digits, and 265 at ten. That is a chance of 1 in 66,000, without locking the owner out. */
-export const digits = { calm: 6, frequent: 10 };
+const digits = { calm: 6, frequent: 10 };
 
 /** A login mail of the last day, to any spelling of the person's address. */
 export interface SentMail {

@@ -180,14 +180,15 @@ describe('the link in a login mail', () => {
     expect([itemsInLoginLink(link), await follow(link)]).toEqual([items, true]);
   });
 
-  it("leads to the shop's own page, until the owner may have no other way in", async () => {
+  it("names the shop's own page, but opens the storefront", async () => {
     const items = [{ itemId: 'Sale1-7', quantity: 2 }];
-    const login = newLogin({ saleId: 'Sale1', items, returnPage: 'https://own.example/drop', hasSolvedPuzzle: true });
-    for (let count = 0; count < 4; count++) await codeOf(login);
-    const links = linksTo(login.mail);
-    expect(links.map((link) => new URL(link).host)).toEqual([...Array<string>(3).fill('own.example'), 'shop.example']);
-    expect(links[0]).toMatch(/^https:\/\/own\.example\/drop#login=.+&sale=Sale1$/);
-    expect([itemsInLoginLink(links[0]!), await follow(links[0]!)]).toEqual([items, true]);
+    const returnPage = 'https://own.example/go/Sale1-8:3?to=elsewhere&p=1';
+    const login = newLogin({ saleId: 'Sale1', items, returnPage });
+    await codeOf(login);
+    const [link = ''] = linksTo(login.mail);
+    expect(link).toMatch(/^https:\/\/shop\.example\/sale\/Sale1#login=/);
+    expect(parseLoginLink(link)?.returnUrl).toBe(returnPage);
+    expect([itemsInLoginLink(link), await follow(link)]).toEqual([items, true]);
   });
 
   it('is for one address, and expires after an hour', async () => {

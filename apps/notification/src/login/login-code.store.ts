@@ -2,7 +2,7 @@ import { createHash, createHmac, randomBytes, randomInt } from 'node:crypto';
 import { personKey, type RequestOf } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { codeLifeMs, digits, linkLifeMs, MailboxLimits, triesMax, type SentMail } from './code-rules.js';
+import { codeLifeMs, linkLifeMs, MailboxLimits, triesMax, type SentMail } from './code-rules.js';
 
 /** What a request gets. `link-only` and `no-mail`: no code before `waitMs`. */
 export type Added =
@@ -130,9 +130,7 @@ async function insert(
   request: RequestOf<'send-login-code'>,
   codeLength: number | null,
 ): Promise<number> {
-  const { mail, area, client, loginId, linkPrefix, language, saleId, items, pageUrl } = request;
-  // Once a stranger has used up the codes, the link is the owner's way in. It must not lead to a page that may lack our script.
-  const returnPage = codeLength === digits.calm ? request.returnPage : undefined;
+  const { mail, area, client, loginId, linkPrefix, language, saleId, items, pageUrl, returnPage } = request;
   const draft: LoginDraft = { area, language, saleId, items, pageUrl, returnPage, codeLength, linkPrefix };
   const hashes = codeLength === null ? [Buffer.of(), Buffer.of()] : [hashOf(loginId), notIssued];
   const isStaff = area === 'staff';

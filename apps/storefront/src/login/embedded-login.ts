@@ -1,4 +1,3 @@
-import type { Client } from '@floodgate/client';
 import { loadSecondScript } from '../scripts/scripts.js';
 import { loginStoreOf, type Logins } from './logins.js';
 import { shopLoginOf, type TokenSource } from './shop-login.js';
@@ -8,30 +7,18 @@ export function embeddedLoginOf(element: HTMLElement, gateway: string, token: To
   return shopLoginOf(element, gateway, token) ?? Object.assign(loginStoreOf(gateway), { returnUrl });
 }
 
-/** The link needs the part after `#` for its secret, so it cannot return to a page that keeps its route there. */
+/** The way back needs the part after `#`, so it cannot lead to a page that keeps its route there. */
 const returnUrl = (): string | undefined =>
   /^#[/!]/.test(location.hash) ? undefined : (location.origin + location.pathname + location.search).slice(0, 2_048);
 
-/** A shop's page may use `#login=` for itself. */
-const saleInLink = (url: string): string | undefined => /#login=[\w-]+\.[\w-]{43}\S*&sale=([\w.~-]+)$/.exec(url)?.[1];
-
-let received: string | null = null;
-
-/** If the link of a login email has opened this page, takes its secret out of the URL at once, and selects the guest's choice. */
-export async function receiveLoginLink(client: Client): Promise<void> {
-  // A link that opens in the tab of its page changes only the part after `#`, which loads nothing.
-  addEventListener('hashchange', ({ newURL }) => saleInLink(newURL) && location.reload());
+/** If the storefront has opened this page after a login by link, selects the guest's choice and takes over the login. */
+export async function continueLinkLogin(gateway: string): Promise<void> {
   const { hash, pathname, search } = location;
-  const saleId = saleInLink(hash);
+  const saleId = /^#login=floodgate\S*&sale=([\w.~-]+)$/.exec(hash)?.[1];
   if (!saleId) return;
   history.replaceState(history.state, '', pathname + search);
-  received = hash;
-  (await loadSecondScript()).selectLinkedItems(client, saleId, hash);
-}
-
-/** Returns the link only once, so that a page with several sales asks once. */
-export function takeLoginLink(): string | null {
-  const link = received;
-  received = null;
-  return link;
+  const { selectLinkedItems, takeOverLogin } = await loadSecondScript();
+  const logins = loginStoreOf(gateway);
+  selectLinkedItems(logins.client, saleId, hash);
+  takeOverLogin(logins, gateway);
 }

@@ -3,4 +3,4 @@ import { addStyles } from './styles.js';
 
 addStyles(css);
 
-export { LoginLinkSheet, LoginSheet } from '@floodgate/pages';
+export { LoginSheet } from '@floodgate/pages';

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { takeLoginLink } from '../login/embedded-login.js';
 import { logOut } from '../login/log-out.js';
 import { isShopLogin, type Logins } from '../login/logins.js';
 import { useAccount } from '../login/use-account.js';
@@ -15,8 +14,7 @@ export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: st
   const { t } = useWords();
   const [isOpen, setOpen] = useState(false);
   const account = useAccount(logins, isOpen);
-  const [link, setLink] = useState(() => (isShopLogin(logins) ? null : takeLoginLink()));
-  const second = useSecondScript(isOpen || !!link);
+  const second = useSecondScript(isOpen);
   return (
     <>
       <div class="row" style={{ justifyContent: 'space-between', marginTop: '0.8rem' }}>
@@ -32,9 +30,6 @@ export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: st
       </div>
       {isOpen && second && account !== undefined && (
         <second.EmbeddedOrders logins={logins} saleId={saleId} account={account} />
-      )}
-      {link && second && !isShopLogin(logins) && (
-        <second.LoginLinkSheet logins={logins} link={second.parseLoginLink(link)} onDone={() => setLink(null)} />
       )}
     </>
   );

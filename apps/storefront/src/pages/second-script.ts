@@ -1,11 +1,10 @@
 // Everything that follows a press. The first view gets these parts from `useSecondScript`, and they import each other as usual.
 // One script rather than an `import()` for each part, because each script is a request that can fail at the buyer's turn.
-export { parseLoginLink } from '@floodgate/client';
-export { showLoginLink } from '@floodgate/pages';
+export { showLoginLink, takeOverLogin } from '@floodgate/pages';
 export { ProviderNames } from '../checkout/provider-names.js';
 export { selectLinkedItems } from '../login/linked-items.js';
 export { saveOpening } from '../look/calendar.js';
-export { LoginLinkSheet, LoginSheet } from '../look/login-dialog.js';
+export { LoginSheet } from '../look/login-dialog.js';
 export { EmbeddedOrders } from './embedded-orders.js';
 export { LinkHeader } from './link-header.js';
 export { MissingPage } from './missing-page.js';

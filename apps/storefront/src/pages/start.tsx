@@ -34,7 +34,7 @@ export async function startStorefront(): Promise<void> {
     const { LinkHeader, selectLinkedItems, showLoginLink } = await secondScriptFor(app);
     if (route.page === 'sale') selectLinkedItems(logins.client, route.saleId);
     const header = route.page === 'sale' && <LinkHeader logins={logins} saleId={route.saleId} />;
-    await showLoginLink(logins, app, shownLanguage(), header);
+    await showLoginLink(logins, app, shownLanguage(), header, route.page === 'sale' ? route.saleId : undefined);
     // A login without a sale began at the buyer's orders.
     if (location.pathname === '/') location.replace('#/orders');
   }

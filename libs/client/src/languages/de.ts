@@ -689,6 +689,9 @@ export const mailLogin = {
   spentLink:
     'Dieser Link ist abgelaufen oder wurde schon benutzt. Auf der nächsten Seite können Sie einen neuen anfordern.',
   goOn: 'Weiter',
+  loggedIn: 'Sie sind angemeldet',
+  goOnAt: (host: string) => `Weiter auf ${host}`,
+  stayHere: 'Hier bleiben',
   notListed:
     'Diese Adresse steht nicht auf der Mitarbeiterliste. Prüfen Sie die Schreibweise, oder lassen Sie sie eintragen.',
   byMail: 'Mit E-Mail anmelden',

@@ -326,10 +326,8 @@ export interface Schemas {
         /** @description What the guest has chosen in that sale. The link selects these items in any browser, but never orders them. */
         items?: Schemas["ReservationItemInput"][];
         /**
-         * @description Your page with this sale, which the link then opens instead of the storefront. It needs a `saleId`, an origin in
-         *     `CORS_ORIGINS`, and a path of only letters, digits, `_`, `-`, `~` and single slashes, optionally ending in `.html`, `.php` or
-         *     `.aspx`. Otherwise, and after three unused codes in a day, the link opens the storefront. Query parameters are kept
-         *     if their name and value are at most 40 letters, digits, `_` or `-`.
+         * @description Your page that embeds this sale. After the login, the storefront offers to continue there. Ignored without a `saleId`,
+         *     or if its origin isn't in `CORS_ORIGINS`.
          */
         returnUrl?: string;
         /** @description The solution to the `puzzle` in a 403 response, in the format described under `createChallenge`. */
@@ -371,11 +369,15 @@ export interface Schemas {
         secret: string;
         /** @description Send this if the same browser requested the email. Its code is then invalidated too, and stops counting against the mailbox's limit. */
         loginId?: Schemas["LoginId"];
+        /** @description The page that a buyer's link names. */
+        returnUrl?: string;
     };
     MailLogin: {
         token: string;
         accountId: Schemas["Account"];
         expiresAt: Schemas["Timestamp"];
+        /** @description The page that the link names, if its origin is in `CORS_ORIGINS`. */
+        returnUrl?: string;
     };
     LoginPuzzleProblem: Schemas["Problem"] & {
         /** @constant */

@@ -40,7 +40,7 @@ export const loginRequests = {
     saleId: idSchema.optional(),
     /** What the link selects in that sale. */
     items: z.array(itemQuantitySchema).max(20).optional(),
-    /** The shop's own page with that sale. The gateway has checked that a link's secret is safe there. */
+    /** The shop's own page with that sale. The link names it, but never opens it. */
     returnPage: z.url({ protocol: /^https?$/ }).optional(),
     /** The page to which the link of staff leads. It must come from the gateway's settings, never from a request. */
     pageUrl: z.url({ protocol: /^https?$/ }).optional(),

@@ -21,7 +21,7 @@ import { LoginSecrets } from './login-secrets.js';
 import { returnPageOf } from './return-page.js';
 
 /** The address whose mails the caller can read, as an account. */
-type Proof = Outcome<{ mail: string }>;
+export type Proof = Outcome<{ mail: string; returnUrl?: string | undefined }>;
 
 /** Finds out whether somebody can read the mails to an address. The caller decides what token that is worth. */
 @Injectable()
@@ -107,7 +107,9 @@ export class LoginFlow {
     if (mail === null) return noAddress();
     const { secret: linkSecret, loginId } = body;
     const check = () => this.services.request('use-login-link', { mail, area, linkSecret, loginId });
-    return this.use(request, mail, linkSecret.slice(0, linkPrefixLength), check);
+    const proof = await this.use(request, mail, linkSecret.slice(0, linkPrefixLength), check);
+    // Anybody can edit a link, so its page is checked again.
+    return proof.ok ? accept({ mail, returnUrl: returnPageOf(body.returnUrl, this.config.CORS_ORIGINS) }) : proof;
   }
 
   /** The limits here only spare the database: it counts the tries of each code itself. */

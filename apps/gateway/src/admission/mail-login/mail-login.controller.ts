@@ -1,9 +1,9 @@
-import { accept, refuse, type Outcome, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, type Refusal } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { MailLoginTokens } from '../../identity/mail-login-tokens.js';
 import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
-import { LoginFlow } from './login-flow.js';
+import { LoginFlow, type Proof } from './login-flow.js';
 
 /** Buyers log in with the code or the link in a mail. */
 @Controller()
@@ -35,11 +35,11 @@ export class MailLoginController {
   }
 }
 
-function tokenFor(proof: Outcome<{ mail: string }>, tokens: MailLoginTokens): OperationResult {
+function tokenFor(proof: Proof, tokens: MailLoginTokens): OperationResult {
   if (!proof.ok) return proof;
-  const { mail } = proof.value;
+  const { mail, returnUrl } = proof.value;
   const { token, expiresMs } = tokens.issue(mail, Date.now());
-  return accept({ token, accountId: mail, expiresAt: isoTime(expiresMs) });
+  return accept({ token, accountId: mail, expiresAt: isoTime(expiresMs), returnUrl });
 }
 
 const switchedOff = (): Refusal => refuse('NOT_FOUND', 'mail-login-off');

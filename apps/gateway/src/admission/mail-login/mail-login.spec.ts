@@ -96,6 +96,19 @@ describe('the login by mail', () => {
     expect(pages.slice(-2)).toEqual(['https://own.example/drop', undefined]);
   });
 
+  it("confirms a link's page only on a listed origin", async () => {
+    const pages: unknown[] = [];
+    for (const returnUrl of ['https://own.example/drop', 'https://other.example/drop']) {
+      const body = { email: 'own@shop.example', secret: 'a'.repeat(43), returnUrl };
+      const { status, json } = await callOperation(gateway.app, 'logInWithLink', { headers: from(19), body });
+      pages.push([status, json.returnUrl]);
+    }
+    expect(pages).toEqual([
+      [200, 'https://own.example/drop'],
+      [200, undefined],
+    ]);
+  });
+
   it('refuses what is no address or no code, and asks no service', async () => {
     const before = client.count('send-login-code') + client.count('use-login-code');
     for (const email of [

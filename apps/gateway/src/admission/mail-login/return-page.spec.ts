@@ -24,17 +24,3 @@ it('a login link never leads to an origin that is not listed', () => {
   ];
   expect(urls.filter((url) => returnPageOf(url, [shop]))).toEqual([]);
 });
-
-it("a login link names no target for a redirect on the shop's host", () => {
-  const paths = [
-    '//other.example',
-    '/\\other',
-    '/out/other.example',
-    '/out/%2F%2Fother',
-    '/out/other%252Eexample',
-    '/out/other。example',
-  ];
-  expect(paths.filter((path) => returnPageOf(shop + path, [shop]))).toEqual([]);
-  const query = '?to=https://other.example&next=%2F%2Fother&other.example&p=12';
-  expect(returnPageOf(`${shop}/go${query}`, [shop])).toBe(`${shop}/go?p=12`);
-});

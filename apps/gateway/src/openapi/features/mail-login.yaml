@@ -9,7 +9,7 @@ paths:
       summary: Email a login code
       description: |-
         Emails a single-use, six-digit code that is valid for ten minutes and five attempts. If the notification service
-        has a `PUBLIC_URL`, the email also contains a single-use login link to the storefront or `returnUrl`, valid for an hour. The
+        has a `PUBLIC_URL`, the email also contains a single-use login link to the storefront, valid for an hour. The
         response doesn't wait for the email, or reveal whether the address is known. Returns 404 unless
         `MAIL_LOGIN_SECRET` is set.
 
@@ -86,7 +86,7 @@ paths:
       summary: Log in with an emailed link
       description: |-
         The link ends with `#login=`, the email address in base64url, a dot and the secret, then `/itemId:quantity` for
-        each chosen item, and `&sale=ID` if it opens a `returnUrl`. The storefront sends this request only when the buyer clicks a button, so an email scanner
+        each chosen item, and `&page=` with the URL-encoded `returnUrl`, if there is one. The storefront sends this request only when the buyer clicks a button, so an email scanner
         can't use up the link by opening it. Returns the same kind of token as `logInWithCode`.
       security: []
       x-roles: []
@@ -147,10 +147,8 @@ components:
           type: string
           maxLength: 2048
           description: |-
-            Your page with this sale, which the link then opens instead of the storefront. It needs a `saleId`, an origin in
-            `CORS_ORIGINS`, and a path of only letters, digits, `_`, `-`, `~` and single slashes, optionally ending in `.html`, `.php` or
-            `.aspx`. Otherwise, and after three unused codes in a day, the link opens the storefront. Query parameters are kept
-            if their name and value are at most 40 letters, digits, `_` or `-`.
+            Your page that embeds this sale. After the login, the storefront offers to continue there. Ignored without a `saleId`,
+            or if its origin isn't in `CORS_ORIGINS`.
         solution:
           {
             type: string,
@@ -211,6 +209,7 @@ components:
         loginId:
           $ref: '#/components/schemas/LoginId'
           description: Send this if the same browser requested the email. Its code is then invalidated too, and stops counting against the mailbox's limit.
+        returnUrl: { type: string, maxLength: 2048, description: The page that a buyer's link names. }
       additionalProperties: false
     MailLogin:
       type: object
@@ -219,6 +218,7 @@ components:
         token: { type: string }
         accountId: { $ref: 'common.yaml#/components/schemas/Account' }
         expiresAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        returnUrl: { type: string, description: 'The page that the link names, if its origin is in `CORS_ORIGINS`.' }
     LoginPuzzleProblem:
       allOf:
         - { $ref: 'problems.yaml#/components/schemas/Problem' }
