@@ -95,6 +95,20 @@ export function createClock(request: () => Promise<number | null>): SettableCloc
     },
     sync,
     offer: (timeMs, tripMs) => void (offsetMs === null && set(timeMs, tripMs)),
+    ...timersOf({ now, known, sleptMs, isEstimate }),
+  };
+}
+
+interface TimeSource {
+  now: () => number;
+  /** Resolves once the platform's time is known. Null if it is already. */
+  known: () => Promise<void> | null;
+  sleptMs: () => number;
+  isEstimate: () => boolean;
+}
+
+function timersOf({ now, known, sleptMs, isEstimate }: TimeSource): Pick<ServerClock, 'at' | 'countdown'> {
+  return {
     at: (timeMs, callback) =>
       repeat(known(), () => {
         // The device's clock may have been set forward, and a callback cannot be taken back.
