@@ -1561,7 +1561,7 @@ CREATE TABLE stock_total (
   gone bigint NOT NULL,
   PRIMARY KEY (id)
 );
-CREATE INDEX stock_total_of_sku ON stock_total (merchant_id, sku_id);
+CREATE INDEX stock_total_of_sku ON stock_total (sku_id, merchant_id);
 
 -- The Stripe Checkout Session of each payment.
 CREATE TABLE stripe_session (

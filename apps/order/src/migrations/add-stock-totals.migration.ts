@@ -15,7 +15,7 @@ export const addStockTotals: Migration = {
       allotment bigint NOT NULL,
       held bigint NOT NULL,
       gone bigint NOT NULL)`,
-    'CREATE INDEX stock_total_of_sku ON stock_total (merchant_id, sku_id)',
+    'CREATE INDEX stock_total_of_sku ON stock_total (sku_id, merchant_id)',
     'ALTER TABLE sale ADD COLUMN is_totalled boolean NOT NULL DEFAULT false',
     'CREATE INDEX sale_to_total ON sale (selling_ended_at_ms) WHERE stock_freed AND NOT is_totalled',
   ],
@@ -33,7 +33,8 @@ export const addTotalledCounters: Migration = {
   name: 'AddTotalledCounters1799184357395',
   sql: [
     'ALTER TABLE lane_item ADD COLUMN is_totalled boolean NOT NULL DEFAULT false',
-    `CREATE FUNCTION correct_stock_total() RETURNS trigger LANGUAGE plpgsql AS $$
+    `CREATE FUNCTION correct_stock_total() RETURNS trigger LANGUAGE plpgsql
+      SET search_path FROM CURRENT SET enable_seqscan = off AS $$
     BEGIN
       -- NEW is null after a deletion.
       INSERT INTO stock_total (merchant_id, sku_id, allotment, held, gone)

@@ -1,6 +1,7 @@
 import { crashPoint, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockQueue } from '../../queue/state/queue-row.js';
+import { compactTotals } from '../../stock/inventory/stock-position.store.js';
 import { keepUnserved } from '../overview/read-figures.js';
 
 /** Rows per statement. With 50,000 orders the slowest took 0.3 s on a busy machine, and it holds no lock that others wait for. */
@@ -191,6 +192,7 @@ export class PurgedRowsStore {
          WHERE c.merchant_id = skus.merchant_id AND c.sku_id = skus.sku_id`,
         [saleId],
       );
+      await compactTotals(tx, saleId);
     });
   }
 

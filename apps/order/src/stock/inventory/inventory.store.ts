@@ -214,7 +214,9 @@ export class InventoryStore {
   private async merchants(from: Transaction | Database, skuId: string): Promise<string[]> {
     const rows = await from.query<{ merchantId: string }>(
       `SELECT merchant_id AS "merchantId" FROM stock_count WHERE sku_id = $1
-       UNION SELECT s.merchant_id FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sku_id = $1 ORDER BY 1`,
+       UNION SELECT merchant_id FROM stock_total WHERE sku_id = $1
+       UNION SELECT (SELECT merchant_id FROM sale WHERE sale_id = i.sale_id) FROM sale_item i WHERE sku_id = $1 AND NOT is_totalled
+       ORDER BY 1`,
       [skuId],
     );
     return rows.map((row) => row.merchantId);

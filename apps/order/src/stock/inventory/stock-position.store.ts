@@ -101,13 +101,29 @@ export class StockPositionStore {
          -- Grouping both by item, instead of joining them, stays linear whatever the planner estimates.
          added AS (SELECT max(sku_id) AS sku_id, sum(allotment) AS allotment, sum(held) AS held, sum(gone) AS gone
            FROM (SELECT item_id, sku_id, 0 AS allotment, 0 AS held, 0 AS gone FROM items
-             UNION ALL SELECT item_id, NULL, allotment, held, gone FROM counters) AS parts GROUP BY item_id)
+             UNION ALL SELECT item_id, NULL, allotment, held, gone FROM counters) AS parts GROUP BY item_id
+           -- A purge may have deleted the counters already.
+           HAVING count(*) > 1)
        INSERT INTO stock_total (merchant_id, sku_id, allotment, held, gone)
        SELECT $2, sku_id, sum(allotment), sum(held), sum(gone)
        FROM (SELECT * FROM added UNION ALL SELECT * FROM earlier) AS parts GROUP BY sku_id`,
       [saleId, merchantId, skuIds],
     );
   }
+}
+
+/** Merges the totals of a purged sale's SKUs, to which each deleted counter has added a row. Totals of nothing are deleted. */
+export async function compactTotals(tx: Transaction, saleId: string): Promise<void> {
+  await tx.query(
+    `WITH parts AS (DELETE FROM stock_total WHERE id = ANY (ARRAY(
+         SELECT id FROM stock_total WHERE merchant_id = (SELECT merchant_id FROM sale WHERE sale_id = $1)
+           AND sku_id = ANY (ARRAY(SELECT sku_id FROM sale_item WHERE sale_id = $1)) FOR UPDATE SKIP LOCKED))
+       RETURNING merchant_id, sku_id, allotment, held, gone)
+     INSERT INTO stock_total (merchant_id, sku_id, allotment, held, gone)
+     SELECT merchant_id, sku_id, sum(allotment), sum(held), sum(gone) FROM parts GROUP BY merchant_id, sku_id
+     HAVING (sum(allotment), sum(held), sum(gone)) <> (0, 0, 0)`,
+    [saleId],
+  );
 }
 
 /** A running sale has set its units aside; after its end, an order may take only units that no other sale has set aside. */
