@@ -80,11 +80,12 @@ const lastingChannel = {
   ...channel,
   answers: {
     ...channel.answers,
-    'GET /v1/admin/activities/week': {
+    'GET /v1/admin/activities/week': ({ query }: { query: URLSearchParams }) => ({
       ...channel.answers['GET /v1/admin/activities/week'],
-      sessions: [...pastSessions(1), ...sessions],
-      nextCursor: 'earlier',
-    },
+      ...(query.get('cursor') === 'earlier'
+        ? { sessions: pastSessions(21) }
+        : { sessions: [...pastSessions(1), ...sessions], nextCursor: 'earlier' }),
+    }),
     'GET /v1/admin/sale-totals': {
       items: pastSessions(1).map(({ saleId }, at) => ({
         saleId,
@@ -199,7 +200,16 @@ export const scenes: Scenes = {
     },
     shows: '[name=opening][aria-invalid]',
   },
-  'past-sessions': { ...lastingChannel, shows: '.sale-sessions [name=earlier]:enabled' },
+  'past-sessions': {
+    ...lastingChannel,
+    act: async (page) => {
+      await page.locator('.sale-sessions [name=earlier]').click();
+      await page.locator('.sale-sessions a[href$="/past-40"]').waitFor();
+      await page.locator('.sale-sessions [name=earlier]:disabled').waitFor();
+      await page.locator('.sale-sessions [name=later]').click();
+    },
+    shows: '.sale-sessions a[href$="/past-1"]',
+  },
   'add-sessions': {
     ...channel,
     act: async (page) => {
