@@ -2201,9 +2201,9 @@ export interface components {
             /** @description Changes whenever a session that is yet to be approved changes. */
             revision?: string;
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
-            /** @description The sessions that haven't closed and a page of past ones, ordered by opening time. */
+            /** @description The sessions that haven't closed, ordered by opening time. `getActivity` also returns a page of past ones. */
             sessions: components["schemas"]["Session"][];
-            /** @description Present if there are earlier sessions. Pass it to `getActivity` as `cursor`. */
+            /** @description Returned by `getActivity` if there are earlier sessions. Pass it as `cursor`. */
             nextCursor?: string;
             /** @description Returned when you create an activity, add sessions or submit them. */
             warnings?: {

@@ -12,7 +12,7 @@ import { movedHandOver } from '../sale/sessions/hand-over.js';
 import { isUnclosed } from '../sale/sessions/session-limits.js';
 import { ActivityEntity } from './activity.entity.js';
 import { noSuchActivity } from './activity-view.js';
-import { readSessionPage, withSessions, type PageQuery, type SessionPage } from './session-page.js';
+import { readSessionPage, readUnclosed, withSessions, type PageQuery, type SessionPage } from './session-page.js';
 
 /** A request that puts sales into an activity. */
 export interface Joining {
@@ -85,13 +85,13 @@ export class ActivityStore {
       const rows = tx.with(this.rows);
       const earlier = request && (await madeEarlier(tx, this.rows, request));
       if (earlier && !earlier.ok) return earlier;
-      if (earlier) return accept({ page: await readSessionPage(rows, activity.id, nowMs), isNew: false });
+      if (earlier) return accept({ page: await readUnclosed(rows, activity.id, nowMs), isNew: false });
       // Without this, the sessions that a concurrent request adds would escape the row locks.
       await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`adding to ${activity.id}`]);
       await this.lock(tx, activity.id, nowMs, saleIds);
       const named = await findSales(rows, { where: { id: In(saleIds) } });
       const linkedIds = named.flatMap(({ id, leftoversFrom }) => (leftoversFrom ? [id, leftoversFrom] : [id]));
-      const page = await readSessionPage(rows, activity.id, nowMs, { saleIds: linkedIds });
+      const page = await readUnclosed(rows, activity.id, nowMs, linkedIds);
       if (page.sessions.length === 0) return noSuchActivity();
       const drafts = named.filter((sale) => sale.activity?.id !== activity.id);
       const members = arrange(drafts, page.sessions);
@@ -118,7 +118,7 @@ export class ActivityStore {
   ): Promise<Outcome<SessionPage>> {
     return this.database.transaction(async (tx): Promise<Outcome<SessionPage>> => {
       const lockedIds = await this.lock(tx, activityId, nowMs, []);
-      const page = await readSessionPage(tx.with(this.rows), activityId, nowMs);
+      const page = await readUnclosed(tx.with(this.rows), activityId, nowMs);
       const before = page.sessions.filter((sale) => lockedIds.has(sale.id) && isUnclosed(sale, nowMs));
       before.sort((a, b) => a.opensAtMs - b.opensAtMs);
       const others = page.sessions.filter((sale) => !before.includes(sale));

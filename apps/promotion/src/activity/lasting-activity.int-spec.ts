@@ -92,7 +92,7 @@ describe('adding sessions', () => {
     expect(await addAt(0)).toMatchObject({ detail: expect.stringContaining('a minute between') });
     await addPastSessions(database, copyOf, 98);
     valueOf(await addAt(1));
-    expect(await addAt(2)).toMatchObject({ detail: expect.stringContaining('at most 100') });
+    expect(await addAt(2)).toMatchObject({ detail: expect.stringContaining('100 in total if it limits each buyer') });
   });
 });
 
@@ -127,7 +127,8 @@ describe('an activity with 1,000 past sessions', () => {
       valueOf(await sales.delete(sessions.at(-1)!.saleId, merchant.accountId, () => accept(null)));
       const { revision } = valueOf(await move(id, 'submit'));
       const approved = valueOf(await move(id, 'approve', revision));
-      expect(approved.sessions.slice(-2).map(({ state }) => state)).toEqual(['APPROVED', 'APPROVED']);
+      expect(sessions).toHaveLength(3);
+      expect(approved.sessions.map(({ state }) => state)).toEqual(['APPROVED', 'APPROVED']);
     });
     expect(rows).toHaveLength(5);
     expect(Math.max(...rows)).toBeLessThan(200);

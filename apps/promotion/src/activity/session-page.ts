@@ -43,6 +43,17 @@ export async function readSessionPage(
   };
 }
 
+/** For a change, whose response shows only the unclosed sessions. The latest past ones are still read, because they pass on leftovers. */
+export async function readUnclosed(
+  rows: SaleRepository,
+  activityId: string,
+  nowMs: number,
+  saleIds: readonly string[] = [],
+): Promise<SessionPage> {
+  const { sessions } = await readSessionPage(rows, activityId, nowMs, { saleIds });
+  return { sessions, shownIds: sessions.filter((sale) => isUnclosed(sale, nowMs)).map(({ id }) => id) };
+}
+
 /** The page after these sessions were added or changed. */
 export function withSessions(page: SessionPage, written: readonly Sale[]): SessionPage {
   const ids = new Set(written.map(({ id }) => id));

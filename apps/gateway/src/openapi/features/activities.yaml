@@ -255,10 +255,10 @@ components:
         sessions:
           type: array
           items: { $ref: '#/components/schemas/Session' }
-          description: The sessions that haven't closed and a page of past ones, ordered by opening time.
+          description: The sessions that haven't closed, ordered by opening time. `getActivity` also returns a page of past ones.
         nextCursor:
           type: string
-          description: Present if there are earlier sessions. Pass it to `getActivity` as `cursor`.
+          description: Returned by `getActivity` if there are earlier sessions. Pass it as `cursor`.
         warnings:
           type: array
           items:
