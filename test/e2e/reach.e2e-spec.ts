@@ -96,3 +96,22 @@ it("promise: a queue's entries say who will tell the winner, and the email arriv
   expectStatus(202, await first.cancel(reservationId));
   await expectPayLink('bo@buyers.example', id);
 });
+
+it('promise: the shop is asked to remind a customer who has no email address, before the sale is armed', async () => {
+  expectStatus(200, await api.admin('merchant', 'PUT', '/shop', { ...shop, notifiesWinners: true }));
+  // Reminders leave 15 minutes before the opening, and arming begins at 10.
+  const [opensAt, closesAt] = [14, 60].map((minutes) => new Date(Date.now() + minutes * 60_000).toISOString());
+  const input = api.saleInput([{}], { firstCome: true, opensAt, closesAt });
+  const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/sales', input));
+  expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/submit`));
+  expectStatus(200, await api.admin('approver', 'POST', `/sales/${id}/approve`));
+
+  const reminder = await api.call('PUT', `/v1/sales/${id}/reminder`, { token: shopToken('customer-5') });
+  expect(expectStatus(200, reminder)).toMatchObject({ notifiedBy: 'shop' });
+  await eventually(async () => {
+    const { items } = expectStatus(200, await api.admin('merchant', 'GET', '/events?feed=reminders&after=0'));
+    expect(items).toMatchObject([
+      { type: 'reminder.due', data: { accountId: 'customer-5', sale: { id, state: 'APPROVED' } } },
+    ]);
+  }, patiently);
+});

@@ -22,6 +22,8 @@ export const others = {
   awaitingLeftovers: new Set<string>(),
   /** Sales whose records were deleted. */
   purged: new Set<string>(),
+  /** Sales that only promotion knows so far. */
+  unarmed: new Set<string>(),
 };
 
 /** Answers this service's questions to promotion, seckill and order. */
@@ -33,7 +35,9 @@ class FakeOthers {
   findSales({ saleIds }: RequestOf<'find-sold-sales'>): ResponseOf<'find-sold-sales'> {
     const { kept = [], purged = [] } = Object.groupBy(saleIds, (id) => (others.purged.has(id) ? 'purged' : 'kept'));
     return {
-      sales: kept.map((saleId) => ({ saleId, merchantId: 'm', isArchived: false, onePerHousehold: false })),
+      sales: kept
+        .filter((saleId) => !others.unarmed.has(saleId))
+        .map((saleId) => ({ saleId, merchantId: 'm', isArchived: false, onePerHousehold: false })),
       purged,
     };
   }
@@ -73,6 +77,7 @@ class FakeOthers {
     const times = { opensAt: '2026-01-01T00:00:00.000Z', closesAt: '2026-01-02T00:00:00.000Z' };
     return accept({
       id: saleId,
+      merchantId: 'm',
       mode: 'lottery',
       state: 'OPEN',
       version: 3,

@@ -1,7 +1,16 @@
-import { isErasedAccount, isRehearsal, type EventType, type OptInFeed, type OrderEvent } from '@floodgate/contracts';
-import { Consume, Jobs, RequestClient, type DeliveryOf } from '@floodgate/platform';
+import {
+  isErasedAccount,
+  isRehearsal,
+  serviceActor,
+  type EventType,
+  type OptInFeed,
+  type OrderEvent,
+} from '@floodgate/contracts';
+import { Consume, InfrastructureError, Jobs, RequestClient, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OptInFeedStore, type NewEvent } from './opt-in-feed.store.js';
+
+const reader = serviceActor('fulfilment');
 
 const reminderTypes = {
   reminder: 'reminder.due',
@@ -60,11 +69,22 @@ export class NoteOutcomesConsumer {
     saleVersion?: number,
   ): Promise<void> {
     if (events.length === 0 || isRehearsal(saleId)) return;
-    // A purged sale isn't found, so a late message doesn't bring its entrants back.
-    const [sale] = (await this.client.request('find-sold-sales', { saleIds: [saleId] })).sales;
-    if (!sale) return;
-    await this.feeds.append(sale.merchantId, feed, events, saleVersion);
+    const merchantId = await this.merchantOf(saleId);
+    if (merchantId === null) return;
+    await this.feeds.append(merchantId, feed, events, saleVersion);
     this.jobs.wake('send-webhooks');
+  }
+
+  /** Null for a purged sale, so that a late message doesn't bring its buyers back. */
+  private async merchantOf(saleId: string): Promise<string | null> {
+    const { sales, purged } = await this.client.request('find-sold-sales', { saleIds: [saleId] });
+    if (purged.length > 0) return null;
+    if (sales[0]) return sales[0].merchantId;
+    // Reminders leave before the sale is armed, when only promotion knows it.
+    const found = await this.client.request('get-sale', { actor: reader, saleId, nowMs: Date.now() });
+    if (found.ok) return found.value.merchantId;
+    if (found.code === 'NOT_FOUND' || found.code === 'SALE_NOT_FOUND') return null;
+    throw new InfrastructureError(`the merchant of the sale ${saleId} is not known: ${found.code}`);
   }
 }
 

@@ -118,7 +118,8 @@ describe('the feeds', () => {
     );
   });
 
-  it('report a reminder with its sale, once per version of the sale, until its buyer is forgotten', async () => {
+  it('report a reminder before its sale is armed, once per version of the sale, until its buyer is forgotten', async () => {
+    others.unarmed.add('Soon');
     const reminders = await follow('reminders');
     const { types } = await receive(['reminder.sale-moved']);
     for (const [kind, saleVersion] of [
