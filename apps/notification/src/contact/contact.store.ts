@@ -70,7 +70,9 @@ export class ContactStore {
   /** The merchants whose shops have logged in a customer with this ID. */
   async merchantsOf(accountId: string): Promise<string[]> {
     const rows = await this.database.query<{ id: string }>(
-      `SELECT merchant_id AS id FROM buyer_contact WHERE account_id = $1 AND merchant_id <> ''`,
+      `SELECT merchant_id AS id FROM buyer_contact WHERE account_id = $1 AND merchant_id <> ''
+       UNION SELECT merchant_id FROM sale_merchant JOIN reminder USING (sale_id)
+       WHERE account_id = $1 AND channel = 'shop' AND merchant_id IS NOT NULL`,
       [accountId],
     );
     return rows.map(({ id }) => id);

@@ -3,6 +3,7 @@ import type { MessageBody, StoredSaleState } from '@floodgate/contracts';
 import { Database, Jobs, Outbox } from '@floodgate/platform';
 import { callOf, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
+import { noteSaleMerchants } from '../sale/sale-merchants.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { ShopRemindersJob } from './shop-reminders.job.js';
 
@@ -68,6 +69,13 @@ describe('on a platform without email', () => {
     });
     await service.client.request('erase-buyer-contact', { accountId: 'cid' });
     expect(await passedOn()).toMatchObject([{ accountIds: ['dee'] }]);
+  });
+
+  it('a reminder alone makes its buyer a customer of the shop, so an erasure cannot mix up two shops', async () => {
+    await noteSaleMerchants(service.get(Database), [{ saleId: 'AtMall', merchantId: 'mall' }]);
+    await ask('AtMall', '42');
+    const found = await service.client.request('find-contact-merchants', { accountId: '42' });
+    expect(found).toEqual({ merchantIds: ['mall'] });
   });
 
   it('a long list goes out in one run, with each buyer once', async () => {
