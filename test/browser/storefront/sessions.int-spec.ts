@@ -63,6 +63,19 @@ describe('the storefront', () => {
     await expectShown(page, 'S2');
   });
 
+  it('does not move a hidden page until it is shown', async () => {
+    const made = inChannel();
+    const page = await open(made);
+    await page.locator('.session[aria-current]').waitFor();
+    // The page is hidden from the moment that it learns of the change.
+    await page.evaluate(`document.addEventListener('visibilitychange', () =>
+      Object.defineProperty(document, 'hidden', { value: true, configurable: true }), { once: true })`);
+    await changeSession(page, made);
+    await expectLinkOnly(page, 'S1');
+    await page.evaluate('delete document.hidden');
+    await expectShown(page, 'S2');
+  });
+
   it('keeps a buyer who has typed into a form', async () => {
     const made = inChannel();
     made.sale.acceptsCodes = true;

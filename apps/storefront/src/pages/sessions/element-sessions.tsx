@@ -19,6 +19,12 @@ export function ElementSessions({ client, activityId, saleId, onChoose }: Activi
   if (!saleId) return <NoSession isEmpty={sessions?.length === 0} refusal={refusal} />;
   if (!sessions?.[0]) return null;
   return (
-    <SessionLinks title={sessions[0].activityTitle ?? ''} sessions={sessions} saleId={saleId} onChoose={onChoose} />
+    <SessionLinks
+      client={client}
+      title={sessions[0].activityTitle ?? ''}
+      sessions={sessions}
+      saleId={saleId}
+      onChoose={onChoose}
+    />
   );
 }

@@ -33,10 +33,13 @@ export function StorefrontSessions({
   const { sessions } = useSessions(client, activity.id);
   // The buyer may have gone on to a sale that is no session. Its own page has not said so yet.
   const isOfSale = activity.saleId === saleId || sessions?.some(({ id }) => id === saleId);
-  return sessions && isOfSale ? <SessionLinks title={activity.title} sessions={sessions} saleId={saleId} /> : null;
+  return sessions && isOfSale ? (
+    <SessionLinks client={client} title={activity.title} sessions={sessions} saleId={saleId} />
+  ) : null;
 }
 
 interface Props {
+  client: Client;
   title: string;
   sessions: readonly SaleSummary[];
   saleId: string;
@@ -45,10 +48,10 @@ interface Props {
 }
 
 /** Leads to the sessions of an activity, each with its time and state, and follows them as they change. */
-export function SessionLinks({ title, sessions, saleId, onChoose }: Props): JSX.Element {
+export function SessionLinks({ client, title, sessions, saleId, onChoose }: Props): JSX.Element {
   const { t, time } = useWords();
   const own = useSaleListTexts();
-  const next = useFollowing(sessions, saleId, onChoose ?? ((id) => goTo(linkTo.sale(id), true)));
+  const next = useFollowing(client, sessions, saleId, onChoose ?? ((id) => goTo(linkTo.sale(id), true)));
   const list = useRef<HTMLUListElement>(null);
   useLayoutEffect(() => {
     const current = list.current!.querySelector<HTMLElement>('[aria-current]');
