@@ -66,9 +66,10 @@ describe('promise: an open page follows its channel from one session to the next
     return { page, order, pay, picture: (name: string) => takePicture(page, `channel-${locale}-${name}`) };
   }
 
-  /** The example shop's home page, with a stand-in for its server. */
+  /** The example shop's home page, with a stand-in for its server, on a device whose clock is an hour fast. */
   async function openWidget(activityId: string): Promise<{ page: Page; cacheControls: string[] }> {
     const page = await browser.newPage({ viewport });
+    await page.addInitScript('{ const { now } = Date; Date.now = () => now() + 3_600_000; }');
     const cacheControls: string[] = [];
     page.on('response', (one) => one.url().includes('/v1/') && cacheControls.push(one.headers()['cache-control']!));
     await page.route('http://shop.localhost/**', (route) => {
@@ -96,6 +97,7 @@ describe('promise: an open page follows its channel from one session to the next
           const [, unpaid] = await Promise.all([ann.order('Mug').then(ann.pay), li.order('Mug')]);
           const widget = await openWidget(activityId);
           expect(await widget.page.locator('#channel li').count()).toBe(4);
+          expect(await widget.page.getByRole('timer').textContent()).toMatch(/^Ends in 00:(?!00:00)/);
           await Promise.all([
             ann.picture('1-first'),
             li.picture('1-first'),

@@ -4,15 +4,19 @@ const { url, activityId } = await (await fetch('/channel')).json();
 const money = ({ amount, currency }) => (amount / 100).toLocaleString('en', { style: 'currency', currency });
 const add = (parent, tag, properties) => parent.appendChild(Object.assign(document.createElement(tag), properties));
 let countdown;
+// A device's clock can be wrong by minutes, so the time comes from Floodgate's responses.
+let offsetMs = 0;
+const msUntil = (time) => Date.parse(time) - Date.now() - offsetMs;
 
 async function refresh() {
   let pauseMs = 30_000;
   try {
     const response = await fetch(`${url}/v1/activities/${activityId}?products=4&next=1`);
     if (!response.ok) throw new Error(`Floodgate answered ${response.status}`);
+    offsetMs = Date.parse(response.headers.get('date')) - Date.now();
     const { current, next, changesAt } = await response.json();
     show(current ?? next[0], Boolean(current));
-    if (changesAt) pauseMs = Math.min(pauseMs, Math.max(0, Date.parse(changesAt) - Date.now()));
+    if (changesAt) pauseMs = Math.min(pauseMs, Math.max(0, msUntil(changesAt)));
   } catch (error) {
     // The rest of the home page works without the channel.
     console.warn(error);
@@ -45,7 +49,7 @@ function show(session, isOpen) {
 function tick() {
   if (!countdown) return;
   const [label, time] = countdown;
-  const seconds = Math.max(0, Math.ceil((Date.parse(time) - Date.now()) / 1000));
+  const seconds = Math.max(0, Math.ceil(msUntil(time) / 1000));
   const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];
   const clock = parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':');
   widget.querySelector('[role=timer]').textContent = `${label} ${clock}`;

@@ -1,5 +1,5 @@
 /** The headers that scripts of other origins may read. */
-export const exposedHeaders = 'etag, idempotency-replayed, retry-after, x-request-id';
+export const exposedHeaders = 'date, etag, idempotency-replayed, retry-after, x-request-id';
 
 /** The default of all responses. Browsers obey `no-store`, but Fastly obeys only `private`. */
 export const neverCached = { 'cache-control': 'private, no-store' } as const;
