@@ -120,6 +120,7 @@ export const intendedBreaks: readonly IntendedBreak[] = [
     gain: 'A shop that notifies buyers itself can remind those who have no email address.',
     http: [/\/feed .*reminders/],
   },
+  { gain: 'Reading a reminder says how it would reach the buyer, which takes a sale that still exists.' },
   { gain: 'The chart replaces the Kustomize overlays, so Kubernetes needs one image and its values are validated.' },
   { gain: "The upgrade takes a short stop, so 2.0's safe defaults apply at once and no 1.4 service can bypass them." },
 ];
