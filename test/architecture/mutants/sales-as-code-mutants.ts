@@ -62,8 +62,8 @@ export const salesAsCodeMutants: readonly Mutant[] = [
     name: 'scheduled-units-offered-again',
     guard: 'units of a sale that can still sell are not offered again',
     file: 'apps/promotion/src/new-sale/apply/stock-left.ts',
-    find: 'onOffer.has(sale.id)',
-    replace: 'false',
+    find: 'onOffer.has(sale) ? null',
+    replace: 'false ? null',
     test: { path: 'apps/promotion/src/new-sale/apply/apply.int-spec.ts', name: 'ten nights' },
   },
   {
@@ -73,6 +73,14 @@ export const salesAsCodeMutants: readonly Mutant[] = [
     find: 'ids.add(sourceOf.get(id))',
     replace: 'ids.add(id)',
     test: { path: 'apps/promotion/src/new-sale/apply/apply.int-spec.ts', name: 'on their way' },
+  },
+  {
+    name: 'counted-leftovers-offered-twice',
+    guard: 'leftovers from before the count are not offered again',
+    file: 'apps/promotion/src/new-sale/apply/stock-left.ts',
+    find: 'deduct(skuId, unsold.get(skuId))',
+    replace: 'deduct(skuId, 0)',
+    test: { path: 'apps/promotion/src/new-sale/apply/apply.int-spec.ts', name: 'ended before the count' },
   },
   {
     name: 'wanted-product-dropped',

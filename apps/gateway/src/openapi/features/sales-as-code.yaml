@@ -77,7 +77,7 @@ components:
       description: >-
         Lowers the quotas in this request to what is left of your stock, serving earlier sales first. Each of your sales that could
         sell at `countedAt` or later is deducted, up to 500 of them: in full while it can still sell, and after that without its unsold
-        units. SKUs that you don't list aren't limited, and an item with `waves` is refused instead of lowered.
+        units. So are leftovers that a later session will take. SKUs that you don't list aren't limited, and an item with `waves` is refused instead of lowered.
       properties:
         countedAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         items:

@@ -244,4 +244,25 @@ describe('a counted stock', () => {
       { quotas: [{ requested: 10, quota: 0, limitedBy: 'stock' }] },
     ]);
   });
+
+  it('does not offer leftovers twice if their session ended before the count', async () => {
+    const [first, second] = await applied([mugs(10), session(14, [item('pan')], { leftoversFrom: 'at-10' })]);
+    await end(first!, 3);
+    await end(second!, 0);
+    const nowMs = firstNightMs + 26 * hourMs;
+    const options = { stock: { ...stock(12), countedAt: new Date(nowMs).toISOString() }, nowMs };
+    const file = [mugs(34, { leftoversFrom: 'at-14' })];
+    expect(await applied(file, options)).toMatchObject([{ units: 5 }]);
+    expect(await applied(file, options)).toMatchObject([{ outcome: 'unchanged' }]);
+    expect(await applied([mugs(38)], options)).toMatchObject([{ units: 0 }]);
+  });
+
+  it("offers a cancelled session's units again, because it passes none on", async () => {
+    const options = { stock: stock(12) };
+    const file = [mugs(10), mugs(14, { leftoversFrom: 'at-10' })];
+    const [first] = await applied(file, options);
+    await arm(first!.saleId);
+    valueOf(await at.move(first!.saleId!, 'withdraw', operator));
+    expect(await applied(file, options)).toMatchObject([{ outcome: 'over' }, { units: 10 }]);
+  });
 });

@@ -22,7 +22,7 @@ import { newSaleId } from '../../sale/sale-id.js';
 import { findSales, lockSales, sessionsOf, type SaleRepository } from '../../sale/sale-rows.js';
 import { SaleStore } from '../../sale/sale.store.js';
 import { limitErrors } from '../../sale/sessions/session-limits.js';
-import { refusalOfSale, type ApplyRequest, type Snapshot, type Step } from './plan.js';
+import { newSourcesOf, refusalOfSale, type ApplyRequest, type Snapshot, type Step } from './plan.js';
 
 /** The most sales that are deducted from a counted stock, because each is read whole and may cost a request. */
 const sellingMax = 500;
@@ -51,11 +51,12 @@ export class ApplyStore {
     const ids = (await this.findSelling(this.database, request)).map(({ id }) => id);
     if (ids.length > sellingMax)
       return refuseField('/stock/countedAt', because('stock-count-too-old', { max: sellingMax }));
-    const [named, selling] = await Promise.all([
+    const [found, selling] = await Promise.all([
       findSales(this.rows, { where: namedIn(request) }),
       findSales(this.rows, { where: { id: In(ids) } }),
     ]);
-    return accept({ named: new Map(named.map((sale) => [sale.reference!, sale])), selling });
+    const named = new Map(found.map((sale) => [sale.reference!, sale]));
+    return accept({ named, selling, earlier: await this.findEarlier(request, { named, selling }) });
   }
 
   /** Writes all steps or none. A dry run writes them too and then rolls back, so it meets every check that the real run does. */
@@ -124,6 +125,16 @@ export class ApplyStore {
     return { id, title };
   }
 
+  private async findEarlier(request: ApplyRequest, { named, selling }: Omit<Snapshot, 'earlier'>): Promise<Sale[]> {
+    if (!request.stock) return [];
+    const known = new Set(selling.map(({ id }) => id));
+    const isEarlier = (id: string): boolean => !known.has(id);
+    const sources = [...selling.flatMap(({ leftoversFrom }) => leftoversFrom ?? []), ...newSourcesOf(request, named)];
+    const chain = await this.database.query<{ id: string }>(chainSql, [sources.filter(isEarlier)]);
+    const ids = chain.map(({ id }) => id).filter(isEarlier);
+    return findSales(this.rows, { where: { id: In(ids), merchantId: merchantOf(request.actor) } });
+  }
+
   private async findSelling(from: Database | Transaction, { actor, stock, nowMs }: ApplyRequest): Promise<Revised[]> {
     if (!stock) return [];
     // A count from the future would overlook the sales that are running now.
@@ -156,3 +167,12 @@ WHERE merchant_id = $1 AND state <> ALL (ARRAY['DRAFT', 'SUBMITTED', 'REJECTED']
   AND closes_at > $2::timestamptz - interval '${waitlistDaysMax} days'
   AND (closes_at > $2 OR selling_ended_at > $2 OR (selling_ended_at IS NULL AND arm_asks > 0 AND NOT archived))
 LIMIT $3`;
+
+/** The sales $1, and the sessions whose leftovers can reach them. Leftovers skip at most 100 sessions. */
+const chainSql = `
+WITH RECURSIVE chain (id, steps) AS (
+  SELECT unnest($1::text[]), 1
+  UNION SELECT source.id, steps + 1 FROM chain CROSS JOIN LATERAL (
+    SELECT more_terms ->> 'leftoversFrom' AS id FROM sale WHERE sale.id = chain.id OFFSET 0) AS source
+    WHERE source.id IS NOT NULL AND steps < 100)
+SELECT DISTINCT id FROM chain`;

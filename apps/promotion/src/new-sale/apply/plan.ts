@@ -10,7 +10,16 @@ export interface Snapshot {
   named: ReadonlyMap<string, Sale>;
   /** The sales that could sell since the stock was counted. Empty if the file has no stock. */
   selling: readonly Sale[];
+  /** Sessions that ended before the count, but whose leftovers can still reach one of those sales, or a new one. */
+  earlier: readonly Sale[];
 }
+
+/** The IDs of the stored sales whose leftovers a new session of the file will take. */
+export const newSourcesOf = ({ sales }: ApplyRequest, named: Snapshot['named']): string[] =>
+  sales
+    .filter(({ reference }) => !named.has(reference))
+    .map(({ leftoversFrom = '', terms }) => named.get(leftoversFrom)?.id ?? terms['leftoversFrom'])
+    .filter((id) => typeof id === 'string');
 
 /** What has to happen to one sale of the file. */
 export interface Step extends Pick<Schema<'AppliedSale'>, 'outcome' | 'quotas'> {
