@@ -28,6 +28,7 @@ components:
         action-needs-role: [action, roles]
         activity-fixed: []
         activity-not-found: []
+        activity-title-fixed: [title]
         activity-too-large: [size, max]
         address-needed: []
         address-needed-to-pay: []

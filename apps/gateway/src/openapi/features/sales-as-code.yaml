@@ -65,7 +65,7 @@ components:
             reference: { $ref: '#/components/schemas/OwnReference' }
             title: { type: string, minLength: 1, maxLength: 500 }
           additionalProperties: false
-          description: The activity that the sale is a session of. It is created on first use, and keeps that title. A sale can't join or change its activity later.
+          description: The activity that the sale is a session of. It is created on first use, and a different title is refused after that. A sale can't join or change its activity later.
         leftoversFrom:
           $ref: '#/components/schemas/OwnReference'
           description: The reference of an earlier session of the activity, whose unsold units this one takes.

@@ -140,6 +140,11 @@ describe('a file of sales', () => {
       session(20, [item('a')], { activity: { reference: 'other', title: 'Other' } }),
       '/sales/1/activity',
     ],
+    [
+      'a new title for its activity',
+      session(20, [item('a')], { activity: { reference: 'daily', title: 'Renamed' } }),
+      '/sales/1/activity/title',
+    ],
   ])('changes nothing if it has %s', async (_, bad, path) => {
     await applied([session(20, [item('a')])]);
     const before = await traces();

@@ -94,6 +94,8 @@ export class ApplyStore {
     const activity = declared.activity && (await this.activityOf(tx, sale.merchantId, declared.activity));
     if (!isNew && activity && activity.id !== sale.activity?.id)
       return refuseField(`/sales/${at}/activity`, 'activity-fixed');
+    if (activity && activity.title !== declared.activity?.title)
+      return refuseField(`/sales/${at}/activity/title`, because('activity-title-fixed', { title: activity.title }));
     if (!write) return accept(sale);
     const refusal = isNew && (await this.add(tx, { ...sale, reference: declared.reference, activity }, step));
     if (refusal) return refusal;

@@ -238,6 +238,10 @@ export const requestReasons = {
   'listed-twice': 'must not be listed twice',
   'reference-unknown': 'must be the reference of an earlier sale',
   'activity-fixed': "can't be added or changed once the sale is published",
+  'activity-title-fixed': withParams(
+    { title: 'Daily deals' },
+    ({ title }) => `must be "${title}", because an activity can't be renamed`,
+  ),
   'too-many-items-in-file': withParams({ max: 20_000 }, ({ max }) => `must have at most ${max} items in total`),
   'stock-count-too-old': withParams(
     { max: 500 },
