@@ -98,7 +98,7 @@ export function selfPublishingCases(
       expect((await apply(priced(500))).out).toContain('cli: created (sale ');
       expect((await apply(priced(600), ' --dry-run')).out).toMatch(/~ mug price: .*5\.00.* -> .*6\.00/);
       expect((await apply(priced(500))).out).toContain('cli: unchanged');
-      expect((await apply('{', '', 2)).err).toContain('is not valid JSON');
+      expect((await apply('{', '', 2)).err).toContain('cannot be read as JSON');
       rmSync(folder, { recursive: true });
     },
     'staff forbid-publishing': async () => {

@@ -1,21 +1,22 @@
 import { moneyText, type Money, type Schema } from '@floodgate/contracts';
 import { command, type Command } from '../command/command.js';
-import { readFile } from '../command/read-file.js';
-import { usageFailure } from '../failure.js';
+import { Failure } from '../failure.js';
 import { forGatewayToCheck } from '../gateway/checked-input.js';
+import { refusal } from '../gateway/refusal.js';
 import { warningLines } from '../output/warnings.js';
+import { readDocument } from './read-document.js';
 
 type Applied = Schema<'AppliedSale'>;
 
 export const applyCommand: Command = command({
   name: 'sale apply',
-  about: 'create or update the sales in a JSON file by your own references, and publish them',
+  about: 'create or update the sales in a JSON or YAML file by your own references, and publish them',
   details: [
-    'The file is the body of `applySales`. If one sale is refused, nothing changes, and neither does applying the same file again.',
+    'The file is the body of `applySales`. If one sale is refused, nothing changes. Applying the same file again changes nothing either.',
   ],
   operation: 'applySales',
   roleNote: 'Merchants need self-publishing permission.',
-  parameters: [{ name: 'file', about: 'the sales, as JSON' }],
+  parameters: [{ name: 'file', about: 'a JSON file, a .yaml or .yml file, or - for JSON on stdin' }],
   options: [
     { flags: '--dry-run', about: 'show the differences without changing anything' },
     { flags: '--force-drop', about: 'drop products even if they have voucher codes or waiting buyers' },
@@ -23,19 +24,27 @@ export const applyCommand: Command = command({
   ],
   async run({ gateway, args: [file], options: { dryRun, forceDrop, honourPrices } }) {
     const query = { dryRun, forceDrop, priceRise: honourPrices && ('honour' as const) };
-    const value = await gateway.call('applySales', { query, body: forGatewayToCheck(jsonIn(file)) });
+    const body = await readDocument(file);
+    const value = await gateway.call('applySales', { query, body: forGatewayToCheck(body) }).catch((error: unknown) => {
+      throw withNames(error, body);
+    });
     return { value, lines: [...value.sales.flatMap(saleLines), ...(dryRun ? ['dry run: nothing was changed'] : [])] };
   },
 });
 
-function jsonIn(file: string): object {
-  // Some Windows editors start a file with a byte order mark.
-  const text = readFile(file).replace(/^\uFEFF/, '');
-  try {
-    return JSON.parse(text) as object;
-  } catch (error) {
-    throw usageFailure(`${file} is not valid JSON: ${(error as Error).message}`);
-  }
+/** The gateway points at a field by positions, which are hard to find in a long file, so this adds the sale's reference and the SKU. */
+function withNames(error: unknown, body: unknown): unknown {
+  if (!(error instanceof Failure) || !error.problem?.errors) return error;
+  const { sales } = (body ?? {}) as Partial<Schema<'SalesFile'>>;
+  const errors = error.problem.errors.map(({ path, message }) => {
+    const [, saleAt, itemAt] = /^\/sales\/(\d+)(?:\/terms\/items\/(\d+))?/.exec(path) ?? [];
+    // The file is invalid, so any part of it may be missing.
+    const sale = sales?.[Number(saleAt)];
+    const skuId = sale?.terms?.items?.[Number(itemAt)]?.skuId;
+    const names = [sale?.reference && `sale ${sale.reference}`, skuId && `item ${skuId}`].filter(Boolean);
+    return { path: names.length > 0 ? `${names.join(', ')}: ${path}` : path, message };
+  });
+  return new Failure(error.ending, refusal('POST', { ...error.problem, errors }, null).message, error.problem);
 }
 
 function saleLines(sale: Applied): string[] {

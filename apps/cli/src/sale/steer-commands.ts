@@ -1,12 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { text } from 'node:stream/consumers';
 import type { SaleView } from '@floodgate/contracts';
 import { command, type Command, type Parameter, type Result } from '../command/command.js';
 import { repeatedLines, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { forGatewayToCheck } from '../gateway/checked-input.js';
 import { withUploadedPictures } from '../pictures/local-pictures.js';
+import { readDocument } from './read-document.js';
 
 const reason = { flags: '--reason <text>', about: 'the reason', required: true } as const;
 const units: Parameter = { name: 'units', about: 'units to add (20), or unsold units to remove (-20)' };
@@ -21,9 +20,9 @@ export const steerCommands: readonly Command[] = [
       "Images with a relative path, such as ./shoe.jpg, are uploaded first. Paths are resolved from the JSON file's folder.",
     ],
     operation: 'createSale',
-    parameters: [{ name: 'file', about: 'the JSON file, or - for stdin' }],
+    parameters: [{ name: 'file', about: 'a JSON file, a .yaml or .yml file, or - for JSON on stdin' }],
     async run({ gateway, args: [file] }) {
-      const content = await contentOf(file);
+      const content = await readDocument(file);
       // The same file again makes no second draft.
       const merchant = (content as { merchantId?: unknown } | null)?.merchantId;
       const own = typeof merchant === 'string' ? gateway.asAccount(merchant) : gateway;
@@ -112,14 +111,6 @@ export const steerCommands: readonly Command[] = [
     },
   }),
 ];
-
-async function contentOf(file: string): Promise<unknown> {
-  try {
-    return JSON.parse(file === '-' ? await text(process.stdin) : readFileSync(file, 'utf8'));
-  } catch (error) {
-    throw usageFailure(`${file} cannot be read as JSON: ${(error as Error).message}`);
-  }
-}
 
 const changed = (sale: SaleView, notes: readonly string[] = []): Result => ({
   value: sale,

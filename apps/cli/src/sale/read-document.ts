@@ -1,0 +1,31 @@
+import { readFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
+import { fileFailure, usageFailure } from '../failure.js';
+
+/** Reads a file as YAML if it is named so, and otherwise as JSON. `-` is the standard input. @throws Failure usage */
+export async function readDocument(file: string): Promise<unknown> {
+  const text = await readText(file);
+  const isYaml = /\.ya?ml$/i.test(file);
+  try {
+    // Only this kind of file pays for loading the parser.
+    return isYaml ? (await import('yaml')).parse(text, { merge: true, maxAliasCount: 20_000 }) : JSON.parse(text);
+  } catch (error) {
+    // A YAML error goes on to quote the file.
+    const why = (error as Error).message.replace(/:?\r?\n[^]*/, '');
+    throw usageFailure(`${file} cannot be read as ${isYaml ? 'YAML' : 'JSON'}: ${why}`);
+  }
+}
+
+/** Windows editors start a file with a byte order mark, and PowerShell's `>` writes UTF-16. */
+async function readText(file: string): Promise<string> {
+  const bytes = await (file === '-' ? buffer(process.stdin) : readFile(file)).catch((error: unknown) => {
+    throw fileFailure(file, 'read', error);
+  });
+  try {
+    return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8', { fatal: true }).decode(
+      bytes,
+    );
+  } catch {
+    throw usageFailure(`${file} has an unsupported encoding: save it as UTF-8`);
+  }
+}
