@@ -73,6 +73,11 @@ export const scenes: Scenes = {
     answers: { ...drop.answers, ...ofSale({ state: 'DRAFT', items }) },
     shows: '.sale-summary [data-mode=live] + [data-mode=unknown]',
   },
+  'from-a-file': {
+    ...drop,
+    answers: { ...drop.answers, ...ofSale({ state: 'APPROVED', items, reference: 'daily-2030-03-31-10' }) },
+    shows: '.sale-reference:has-text("daily-2030-03-31-10")',
+  },
   'all-figures': {
     ...drop,
     act: (page) => page.locator('.size-grid a[href$="stock=table"]').click(),

@@ -9,6 +9,8 @@ export const useWorkspaceTexts = textsOf({
     tabsLabel: 'Sale',
     tabs: { overview: 'Overview', entrants: 'Entrants', orders: 'Orders', products: 'Products', settings: 'Settings' },
     moreActions: 'More actions',
+    fromFile: (reference: string) =>
+      `Managed by your sales file as “${reference}”. Applying the file again overwrites edits to the terms it lists.`,
     waitlistRuns: 'Its waitlist is still selling.',
     steps: {
       submit: 'Submit this sale when it’s ready',
@@ -38,6 +40,8 @@ export const useWorkspaceTexts = textsOf({
     tabsLabel: '活动',
     tabs: { overview: '概览', entrants: '参与者', orders: '订单', products: '商品', settings: '设置' },
     moreActions: '更多操作',
+    fromFile: (reference) =>
+      `此活动由活动文件管理，标识为“${reference}”。再次应用该文件时，文件中列出的规则会覆盖您的修改。`,
     waitlistRuns: '候补仍在进行中。',
     steps: {
       submit: '准备好后请提交审批',

@@ -60,6 +60,7 @@ export function Workspace({ me, place, id }: PageProps & { id: string }): JSX.El
           <p class="sale-standing">
             <StateChip state={sale.state} /> <Standing {...props} />
           </p>
+          {sale.reference && <p class="sale-standing sale-reference">{t.fromFile(sale.reference)}</p>}
         </div>
         <SaleActions {...props} />
       </div>
