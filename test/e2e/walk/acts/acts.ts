@@ -17,6 +17,7 @@ import { productActs } from './product-acts.js';
 import { raffleActs } from './raffle-acts.js';
 import { refusalActs } from './refusal-acts.js';
 import { saleActs } from './sale-acts.js';
+import { salesFileActs } from './sales-file-acts.js';
 import { shippingActs } from './shipping-acts.js';
 import { stopActs } from './stop-acts.js';
 import { buyerWithdrawalActs } from './buyer-withdrawal-acts.js';
@@ -35,6 +36,7 @@ export const acts: readonly Act[] = [
   ...saleActs,
   ...offerActs,
   ...productActs,
+  ...salesFileActs,
   ...erasureActs,
   ...hoarderActs,
   ...collectorActs,
@@ -53,7 +55,6 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['publishSale', 'publishActivity'],
     ...['savePartner', 'changePartnerSecret'],
   ],
-  'it only creates, publishes and changes sales by the rules of operations that walks send': ['applySales'],
   'walks send it at their end': ['startOrderExport', 'purgeSale'],
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
   'it only reads': [
