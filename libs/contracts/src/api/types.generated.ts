@@ -2042,7 +2042,7 @@ export interface Schemas {
     };
     DeclaredSale: {
         reference: Schemas["OwnReference"];
-        /** @description The activity that the sale is a session of. It is created on first use, and keeps that title. A sale can't join or change its activity later. */
+        /** @description The activity that the sale is a session of. It is created on first use, and a different title is refused after that. A sale can't join or change its activity later. */
         activity?: {
             reference: Schemas["OwnReference"];
             title: string;
@@ -2051,7 +2051,7 @@ export interface Schemas {
         leftoversFrom?: Schemas["OwnReference"];
         terms: Schemas["SaleInput"];
     };
-    /** @description Lowers the quotas in this request to what is left of your stock, serving earlier sales first. Each of your sales that could sell at `countedAt` or later is deducted, up to 500 of them: in full while it can still sell, and after that without its unsold units. SKUs that you don't list aren't limited, and an item with `waves` is refused instead of lowered. */
+    /** @description Lowers the quotas in this request to what is left of your stock, serving earlier sales first. Each of your sales that could sell at `countedAt` or later is deducted, up to 500 of them: in full while it can still sell, and after that without its unsold units. So are leftovers that a later session will take. SKUs that you don't list aren't limited, and an item with `waves` is refused instead of lowered. */
     CountedStock: {
         countedAt: Schemas["TimestampInput"];
         items: {

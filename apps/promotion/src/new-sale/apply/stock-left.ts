@@ -47,8 +47,13 @@ export class StockLeft {
  * @param newSources the IDs of the sales whose leftovers a new session will take
  */
 function stillOnOffer(sales: readonly Sale[], newSources: readonly string[], nowMs: number): Set<Sale> {
-  const sourceOf = new Map<string | undefined, string | undefined>(sales.map(({ id, leftoversFrom }) => [id, leftoversFrom]));
-  const ids = new Set<string | undefined>([...sales.filter((sale) => canSell(sale, nowMs)).map(({ id }) => id), ...newSources]);
+  const sourceOf = new Map<string | undefined, string | undefined>(
+    sales.map(({ id, leftoversFrom }) => [id, leftoversFrom]),
+  );
+  const ids = new Set<string | undefined>([
+    ...sales.filter((sale) => canSell(sale, nowMs)).map(({ id }) => id),
+    ...newSources,
+  ]);
   // A set's iterator also visits what is added on the way, so this follows each chain to its start.
   for (const id of ids) ids.add(sourceOf.get(id));
   // A session that was cancelled or never armed keeps its units.
