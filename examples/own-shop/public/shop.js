@@ -19,8 +19,8 @@ async function send(method, path, body = {}) {
   await refresh();
 }
 
-function productRow({ skuId, title, price, remaining }) {
-  const buy = (quantity) => () => send('PUT', `/orders/${crypto.randomUUID()}`, { sku: skuId, quantity });
+function productRow({ saleId, skuId, title, price, remaining }) {
+  const buy = (quantity) => () => send('PUT', `/orders/${crypto.randomUUID()}`, { saleId, sku: skuId, quantity });
   return [`${title}, ${money(price.amount, price.currency)} (${remaining} left)`, { 'Buy 1': buy(1), 'Buy 2': buy(2) }];
 }
 

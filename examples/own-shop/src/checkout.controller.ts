@@ -10,7 +10,9 @@ import { OrderStore, type Order } from './order.store.js';
 /** The page chooses order numbers and refund IDs, so that it can repeat a request whose answer was lost. */
 const id = z.string().regex(/^[\w-]{1,64}$/);
 const units = z.object({ quantity: z.int().min(1).max(100) });
-const cart = units.extend({ sku: z.string().min(1).max(64) });
+const cart = units.extend({ sku: z.string().min(1).max(64), saleId: id.default(config.SALE_ID) });
+
+type Product = Schemas['PublicSaleItem'] & { saleId: string };
 
 @Controller()
 export class CheckoutController {
@@ -19,9 +21,12 @@ export class CheckoutController {
     private readonly floodgate: FloodgateSync,
   ) {}
 
+  /** The products of the shop's sale, and of its channel's current session. */
   @Get('products')
-  async products(): Promise<Schemas['PublicSaleItem'][]> {
-    return unwrap(await floodgate.call('getSale', { path: { saleId: config.SALE_ID } })).items;
+  async products(): Promise<Product[]> {
+    const channel = config.CHANNEL_ID && (await floodgate.call('getChannel', { path: { id: config.CHANNEL_ID } }));
+    const session = channel && channel.ok ? channel.value.current : null;
+    return (await Promise.all([config.SALE_ID, ...(session ? [session.id] : [])].map(productsOf))).flat();
   }
 
   @Get('orders')
@@ -34,11 +39,12 @@ export class CheckoutController {
     @Customer() customer: string,
     @Ip() ip: string,
     @Param('number', { schema: id }) number: string,
-    @Body({ schema: cart }) { sku, quantity }: z.infer<typeof cart>,
+    @Body({ schema: cart }) { saleId, sku, quantity }: z.infer<typeof cart>,
   ): Promise<Order> {
-    this.orders.add({ number, customer, ip, sku, quantity });
+    this.orders.add({ number, customer, ip, saleId, sku, quantity });
     const order = this.ownOrder(customer, number);
-    if (order.sku !== sku || order.quantity !== quantity) throw new ConflictException('This number has another cart.');
+    if (order.saleId !== saleId || order.sku !== sku || order.quantity !== quantity)
+      throw new ConflictException('This number has another cart.');
     return this.floodgate.sync(number);
   }
 
@@ -78,4 +84,9 @@ export class CheckoutController {
     if (order?.customer !== customer) throw new NotFoundException('You have no order with this number.');
     return order;
   }
+}
+
+async function productsOf(saleId: string): Promise<Product[]> {
+  const { items } = unwrap(await floodgate.call('getSale', { path: { saleId } }));
+  return items.map((item) => ({ ...item, saleId }));
 }

@@ -33,6 +33,8 @@ export function sessionsOn(day: string): Schemas['SalesFile'] {
     activity: { reference: 'daily', title: 'Daily deals' },
     terms: {
       title: `Deals at ${opens}:00`,
+      firstCome: true,
+      payment: 'shop' as const,
       opensAt: timeOf(day, opens),
       closesAt: timeOf(day, closes),
       items: products.filter(({ hour }) => hour === opens).map(itemOf),

@@ -8,8 +8,8 @@ database.exec(`
   PRAGMA journal_mode = WAL;
   CREATE TABLE IF NOT EXISTS sessions (id TEXT PRIMARY KEY, customer TEXT NOT NULL);
   CREATE TABLE IF NOT EXISTS orders (
-    number TEXT PRIMARY KEY, customer TEXT NOT NULL, ip TEXT NOT NULL, sku TEXT NOT NULL, quantity INTEGER NOT NULL,
-    state TEXT NOT NULL, reason TEXT, price INTEGER, currency TEXT, changedAtMs INTEGER NOT NULL);
+    number TEXT PRIMARY KEY, customer TEXT NOT NULL, ip TEXT NOT NULL, saleId TEXT NOT NULL, sku TEXT NOT NULL,
+    quantity INTEGER NOT NULL, state TEXT NOT NULL, reason TEXT, price INTEGER, currency TEXT, changedAtMs INTEGER NOT NULL);
   CREATE TABLE IF NOT EXISTS refunds (
     number TEXT NOT NULL REFERENCES orders, id TEXT NOT NULL, quantity INTEGER NOT NULL, amount INTEGER NOT NULL,
     isReported INTEGER NOT NULL DEFAULT 0, changedAtMs INTEGER NOT NULL, PRIMARY KEY (number, id));

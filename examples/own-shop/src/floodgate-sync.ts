@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isTemporary, unwrap } from '@floodgate/client/server';
 import { Injectable, Logger } from '@nestjs/common';
-import { config, floodgate } from './config.js';
+import { floodgate } from './config.js';
 import { OrderStore, type Order, type Refund } from './order.store.js';
 
 /**
@@ -34,10 +34,10 @@ export class FloodgateSync {
     }
   }
 
-  private async place({ number, customer, ip, sku, quantity }: Order): Promise<void> {
+  private async place({ number, customer, ip, saleId, sku, quantity }: Order): Promise<void> {
     const result = await floodgate.call('placeShopOrder', {
       path: { orderNumber: number },
-      body: { saleId: config.SALE_ID, customer: { id: customer, ip }, items: [{ skuId: sku, quantity }] },
+      body: { saleId, customer: { id: customer, ip }, items: [{ skuId: sku, quantity }] },
     });
     if (!result.ok && !isTemporary(result))
       return this.orders.move(number, ['placing'], 'refused', { reason: result.code });

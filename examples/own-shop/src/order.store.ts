@@ -12,7 +12,7 @@ export type State =
   | 'cancelling'
   | 'cancelled';
 
-type Cart = { number: string; customer: string; ip: string; sku: string; quantity: number };
+type Cart = { number: string; customer: string; ip: string; saleId: string; sku: string; quantity: number };
 /** Floodgate's answer: why it refused, or the price of one unit in cents. */
 type Outcome = { reason: string; price: number; currency: string };
 export type Order = Cart & Outcome & { state: State; refundedAmount: number; refundedQuantity: number };
@@ -21,10 +21,10 @@ export type Refund = { id: string; quantity: number; amount: number };
 @Injectable()
 export class OrderStore {
   /** Does nothing if the number is taken. */
-  add({ number, customer, ip, sku, quantity }: Cart): void {
-    const sql = `INSERT INTO orders (number, customer, ip, sku, quantity, state, changedAtMs)
-      VALUES (?, ?, ?, ?, ?, 'placing', ?) ON CONFLICT DO NOTHING`;
-    database.prepare(sql).run(number, customer, ip, sku, quantity, Date.now());
+  add({ number, customer, ip, saleId, sku, quantity }: Cart): void {
+    const sql = `INSERT INTO orders (number, customer, ip, saleId, sku, quantity, state, changedAtMs)
+      VALUES (?, ?, ?, ?, ?, ?, 'placing', ?) ON CONFLICT DO NOTHING`;
+    database.prepare(sql).run(number, customer, ip, saleId, sku, quantity, Date.now());
   }
 
   /** Does nothing unless the order is in a `from` state, which makes repeated and late calls harmless. */
