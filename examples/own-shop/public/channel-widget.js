@@ -29,14 +29,15 @@ async function refresh() {
 function show(session, isOpen) {
   widget.hidden = !session;
   if (!session) return;
-  const link = `${url}/sale/${session.id}`;
+  // The shop sells an open session's products in its own list.
+  const link = '#products';
   Object.assign(widget.querySelector('h2 a'), { textContent: session.title, href: link });
   countdown = isOpen ? ['Ends in', session.closesAt] : ['Opens in', session.opensAt];
   tick();
   const list = widget.querySelector('ul');
   list.replaceChildren();
-  for (const { itemId, title, imageUrl, price, listPrice, soldOut, percentSold } of session.products) {
-    const tile = add(add(list, 'li'), 'a', { href: `${link}?product=${itemId}` });
+  for (const { title, imageUrl, price, listPrice, soldOut, percentSold } of session.products) {
+    const tile = add(add(list, 'li'), 'a', { href: link });
     if (imageUrl) add(tile, 'img', { src: new URL(imageUrl, url), alt: '' });
     add(tile, 'span', { textContent: title });
     const prices = add(tile, 'b', { textContent: `${money(price)} ` });
