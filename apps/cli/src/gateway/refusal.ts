@@ -22,13 +22,8 @@ export function refusal(method: string, problem: Problem, retryAfter: string | n
   const why = errors.length > 0 ? errors.join('; ') : problem.detail;
   const words = `${problem.code}${why ? `: ${why}` : ''}`;
   const later = retryAfter !== null && /^\d+$/.test(retryAfter) ? `; try again in ${retryAfter} s` : '';
-  if (problem.status >= 400 && problem.status < 500)
-    return new Failure('refused', `${words}${hintFor(problem)}${later}`, problem);
+  const hint = problem.status === 401 ? ' (the token is invalid or has expired)' : '';
+  if (problem.status >= 400 && problem.status < 500) return new Failure('refused', `${words}${hint}${later}`, problem);
   const maybe = method === 'GET' ? '' : '; the request may have gone through, so check before retrying';
   return new Failure('unknown', `${words}${maybe}${later}`, problem);
-}
-
-function hintFor({ status, rights }: Problem): string {
-  if (status === 401) return ' (the token is invalid or has expired)';
-  return status === 403 && !rights ? ' (your account does not have the required role)' : '';
 }
