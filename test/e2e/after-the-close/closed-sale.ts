@@ -57,8 +57,8 @@ export async function openTicketSale(caller: Caller, spare: { units: number; cod
   await caller.must(cast.approver, 'approveSale', { at });
   // Buyers can win before promotion hears that the arming has succeeded, but until then its merchant has no waitlist to end.
   await caller.until(async () => {
-    const { state } = await caller.read(cast.merchant, 'getAdminSale', { at });
-    awaited(state === 'OPEN', 'the sale opens', state);
+    const { state, armError } = await caller.read(cast.merchant, 'getAdminSale', { at });
+    awaited(state === 'OPEN', 'the sale opens', armError ?? state);
   });
   const entry = { at, body: { items: [{ itemId: items[0].id, quantity: 1 }] } };
   await caller.accepted(cast.winner, 'putQueueEntry', entry);

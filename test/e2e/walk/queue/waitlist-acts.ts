@@ -60,7 +60,9 @@ async function honourRise(scene: QueueScene): Promise<string> {
 /** The model needs no event, because the close changes nothing for those who are already waiting. */
 async function reachClosingTime(scene: QueueScene): Promise<string> {
   const { stage, caller, cast, dice, records, saleId } = scene;
-  const spare = { units: dice.pick([1, 2, 4])!, codes: dice.pick([1, 3, 6])! };
+  const units = dice.pick([1, 2, 4])!;
+  // A sale isn't armed unless each of its vouchers has a code.
+  const spare = { units, codes: units + dice.pick([0, 2, 5])! };
   const tickets = openTicketSale(caller, spare).then((sale) => moveCodesAfterClose(scene, sale, spare));
   const at = [saleId];
   const closing = caller.until(async () => {
