@@ -4,6 +4,7 @@ import { command, type Call, type Command, type Parameter } from '../command/com
 import { auditReason, limitOption } from '../command/options.js';
 import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
+import { withActs } from '../persons/order-acts.js';
 import { timelineLines } from '../persons/timeline-lines.js';
 import { chargePairs, paymentPairs } from './money-pairs.js';
 import { taxPairs } from './tax-pairs.js';
@@ -93,7 +94,10 @@ export const orderCommands: readonly Command[] = [
     async run({ gateway, args: [text] }) {
       const id = await idOf(gateway, text);
       const timeline = await gateway.call('explainReservation', { path: { id } });
-      return { value: timeline, lines: timelineLines(timeline) };
+      return {
+        value: timeline,
+        lines: timelineLines({ ...timeline, events: await withActs(gateway, timeline.events ?? []) }),
+      };
     },
   }),
   refundOrderCommand,

@@ -3,6 +3,7 @@ import type { Call, Result } from '../command/command.js';
 import { Failure } from '../failure.js';
 import { mailListOf } from '../mails/mail-commands.js';
 import { pairs } from '../output/table.js';
+import { withActs } from './order-acts.js';
 import { timelineLines } from './timeline-lines.js';
 
 type Entry = Schema<'EntryOutcome'>;
@@ -49,28 +50,32 @@ export async function explainPerson(
     };
   const entries = [];
   for (const entry of story.entries ?? []) entries.push({ ...entry, emails: await emailsOf(gateway, entry) });
-  if (entries.length === 0) return { value: story, lines: eventLines(story) };
+  if (entries.length === 0) return { value: story, lines: await eventLines(gateway, story) };
   const details = entries.flatMap(({ emails, ...entry }) => [
     '',
     ...entryLines(entry),
     ...(emails ? mailListOf(emails).lines : ['the status of their emails is unavailable right now']),
   ]);
-  return { value: { ...story, entries }, lines: [...eventLines(story), ...details] };
+  return { value: { ...story, entries }, lines: [...(await eventLines(gateway, story)), ...details] };
 }
 
 /** The same for a merchant's own sale, without the emails. */
 export async function explainEntrant(gateway: Call['gateway'], id: string, accountId: string): Promise<Result> {
   const value = await gateway.call('lookUpEntrant', { path: { id }, body: { accountId } });
-  const lines = value.items.flatMap((story) => [
-    ...eventLines(story as TimelineView),
-    ...(story.entries ?? []).flatMap((entry) => ['', ...entryLines(entry)]),
-  ]);
+  const lines: string[] = [];
+  for (const story of value.items)
+    lines.push(
+      ...(await eventLines(gateway, story as TimelineView)),
+      ...(story.entries ?? []).flatMap((entry) => ['', ...entryLines(entry)]),
+    );
   return { value, lines: value.isFound ? lines : [`${accountId} has no entry or order in this sale`, ...lines] };
 }
 
 /** Next to an entry's actual reason, general facts about the sale would suggest other ones. */
-const eventLines = (story: TimelineView): string[] =>
-  timelineLines({ ...story, events: story.events.filter(({ orderId }) => orderId !== null || !story.entries?.length) });
+async function eventLines(gateway: Call['gateway'], story: TimelineView): Promise<string[]> {
+  const events = story.events.filter(({ orderId }) => orderId !== null || !story.entries?.length);
+  return timelineLines({ ...story, events: await withActs(gateway, events) });
+}
 
 function entryLines({ kind, saleId, saleTitle, items, maxTotal, rank, reason, isWaiting, orderId }: Entry): string[] {
   const request = items.map(
