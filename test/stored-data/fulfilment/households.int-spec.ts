@@ -215,6 +215,21 @@ it('releases a group, and needs a new review for a newcomer', async () => {
   expect(await held(first, second, newcomer)).toEqual([false, false, true]);
 });
 
+it('records a release for each order that it frees, and for no other', async () => {
+  const shop = await newShop();
+  const rids = [await shop.buy(home(1)), await shop.buy(home(1)), await shop.buy(home(1))];
+  const review = (await shop.reviews()).items[0]!;
+  const chosen = rids.filter((rid) => rid !== review.id);
+  accepted(await shop.release(review, chosen));
+  const subjects = () =>
+    orders.service.heard.flatMap(({ name, body }) =>
+      name === 'admin.acted' && body.action === 'release-household' && rids.includes(body.subject)
+        ? [body.subject]
+        : [],
+    );
+  await eventually(() => expect(subjects().sort()).toEqual(chosen.toSorted()));
+});
+
 it('hides reviews from other merchants, and pages through them', async () => {
   const [shop, stranger] = [await newShop(), await newShop()];
   const rids = await Promise.all([1, 1, 2, 2].map((number) => shop.buy(home(number))));

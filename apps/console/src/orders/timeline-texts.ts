@@ -79,7 +79,7 @@ const english = {
     'deadline-extended': ({ payBy }) => `Deadline extended${payBy ? ` to ${payBy}` : ''}`,
     'checkout-started': ({ payBy }) => `Held for the shop’s checkout${payBy ? `, due by ${payBy}` : ''}`,
     'recipient-changed': () => 'Address or contact details changed by staff',
-    'household-released': () => 'Household review: orders released',
+    'household-released': () => 'Released after a household review',
     'parcel-step-undone': () => 'Last shipping step undone',
     'codes-redeemed': ({ codes }) =>
       codes === 1 ? '1 voucher code redeemed' : `${codes ?? 'Some'} voucher codes redeemed`,

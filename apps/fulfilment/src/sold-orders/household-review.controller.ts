@@ -52,11 +52,11 @@ export class HouseholdReviewController {
       const members = new Set(review.orders.map((order) => order.id));
       const rids = body.orderIds ?? [...members];
       if (!rids.every((rid) => members.has(rid))) return refuseField('/orderIds', 'order-not-in-review');
-      const count = await this.households.changing(tx, rids, () => this.reviews.release(tx, rids));
-      if (count > 0)
-        await this.outbox.add(tx, 'admin.acted', [
-          adminAct(actor, 'release-household', id, { after: { orders: count } }),
-        ]);
+      const released = await this.households.changing(tx, rids, () => this.reviews.release(tx, rids));
+      const acts = released.map((rid) =>
+        adminAct(actor, 'release-household', rid, { after: { orders: released.length } }),
+      );
+      if (acts.length > 0) await this.outbox.add(tx, 'admin.acted', acts);
       const orders = review.orders.map((order) =>
         order.status === 'held' && rids.includes(order.id) ? { ...order, status: 'released' as const } : order,
       );

@@ -48,11 +48,11 @@ export class ReviewStore {
   }
 
   /** Allows the orders to share their current homes and phone numbers. Returns the number of orders that needed this. */
-  async release(tx: Transaction, rids: readonly string[]): Promise<number> {
-    const rows = await tx.query(
-      'UPDATE recipient SET household_released = household_hashes WHERE rid = ANY ($1::text[]) AND household_flagged RETURNING 1',
+  async release(tx: Transaction, rids: readonly string[]): Promise<string[]> {
+    const rows = await tx.query<{ rid: string }>(
+      'UPDATE recipient SET household_released = household_hashes WHERE rid = ANY ($1::text[]) AND household_flagged RETURNING rid',
       [texts(rids)],
     );
-    return rows.length;
+    return rows.map(({ rid }) => rid);
   }
 }
