@@ -57,7 +57,7 @@ describe('the reply to a buyer', () => {
     [/cancelled after you disputed/, chargedBack(0, 0)],
     [/We refunded €0.90/, chargedBack(4900, 4990)],
     [/technical problem on our side kept us.*not charged/, ended('processing-failed')],
-    [/our records don’t say which/, ended('order-rejected')],
+    [/our records don’t show the exact reason/, ended('order-rejected')],
     [/can’t see the reason/, ended('invented-later')],
     [/can’t be paid until our technical team releases it/, { ...unpaid, state: 'QUEUED', payBy: null }],
     [/checking whether your payment went through/, { ...unpaid, state: 'ORDERED', closing: true }],

@@ -39,7 +39,7 @@ const english: Words = {
     'cancelled-by-partner': (f) => `${order(f)} was cancelled by the seller you ordered from.`,
     'out-of-inventory': (f) => `${reserved(f)}, but we’re sorry to say we ran out of stock.`,
     'order-rejected': (f) =>
-      `${reserved(f)}, but we couldn’t accept the order. This happens when too few units are left or a purchase limit is reached, and our records don’t say which it was.`,
+      `${reserved(f)}, but we couldn’t accept the order. This usually means that too few items were left or a purchase limit was reached, but our records don’t show the exact reason.`,
     'processing-failed': (f) =>
       `${reserved(f)}, but a technical problem on our side kept us from placing your order. We’re sorry.`,
     'price-changed': (f) => `${reserved(f)}, but the price changed, so your order wasn’t placed.`,
@@ -132,7 +132,7 @@ const chinese: Words = {
     'cancelled-by-staff': (f) => `${won(f)}，已由我们在付款前取消。`,
     'cancelled-by-partner': (f) => `${yours(f)}已由您下单的卖家取消。`,
     'out-of-inventory': (f) => `非常抱歉，${won(f)}，因库存不足，订单已取消。`,
-    'order-rejected': (f) => `${won(f)}未能下单。原因是库存不足或超出限购，我们的记录无法确定是哪一种。`,
+    'order-rejected': (f) => `${won(f)}未能下单。通常是因为库存不足或超出限购，但我们没有记录具体原因。`,
     'processing-failed': (f) => `非常抱歉，${won(f)}，因我们的系统故障未能下单。`,
     'price-changed': (f) => `${won(f)}，因价格有变动，未生成订单。`,
     'sale-withdrawn': (f) => `很抱歉，“${f.sale}”活动已取消，${yours(f)}也已一并取消。`,
