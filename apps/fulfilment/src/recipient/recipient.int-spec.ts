@@ -68,6 +68,15 @@ async function sold(rid: string, delivery = 'open'): Promise<void> {
   );
 }
 
+it("a change by staff goes to the audit log without the address, and a buyer's doesn't", async () => {
+  const staff = { accountId: 'sam', roles: ['merchant' as const] };
+  await set('Audited.1');
+  await at.client.request('set-recipient', { rid: 'Audited.2', recipient: odd, isReplaceable: false, staff });
+  const acts = () => at.heard.flatMap(({ name, body }) => (name === 'admin.acted' ? [body] : []));
+  const entry = { action: 'change-recipient', subject: 'Audited.2', accountId: 'sam', before: null, after: null };
+  await eventually(() => expect(acts()).toMatchObject([entry]));
+});
+
 it('each of several that arrive together goes to its own order, and gets its own result', async () => {
   await sold('Together.2', 'packed');
   const changes = Object.entries({ Cleo: 'Together.3', Ben: 'Together.2', An: 'Together.1', Ann: 'Together.1' });

@@ -62,6 +62,7 @@ describe('the recipient of an order', () => {
         recipient: address,
       });
     expect(client.bodies('set-recipient')[0]).toEqual({ rid, recipient: address, isReplaceable: false });
+    expect(client.bodies('set-recipient')[1]).toMatchObject({ staff: { accountId: 'shop' } });
     for (const [account, role] of [
       ['bob', 'buyer'],
       ['bob', 'merchant'],
