@@ -4,6 +4,8 @@ import type { ProviderName } from '../../support/payments/dashboards.js';
 // moment, so the records store facts whose sequence does not matter. fate.ts derives from them what the platform must show.
 
 export interface Product {
+  /** Staff have pulled it from a session at least once. */
+  wasPulled?: true;
   readonly name: string;
   readonly skuId: string;
   readonly kind: 'goods' | 'voucher';

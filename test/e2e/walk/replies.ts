@@ -89,7 +89,7 @@ function afterEnd({ features }: Scene, order: Order): Statement[] {
     ['cancelled-by-buyer', !isPaid || order.end !== null],
     ['cancelled-by-staff', !isPaid],
     ['cancelled-by-partner', order.buyer.startsWith('partner:')],
-    ['product-pulled', !isPaid],
+    ['product-pulled', !isPaid && order.items.some(({ product }) => product.wasPulled)],
     ['payment-timeout', !isPaid],
     ['payment-declined', !isPaid],
     ['not-collected', features.payment === 'at-pickup'],

@@ -41,6 +41,7 @@ async function pullAndRestore(scene: Scene, session: Session, die: number): Prom
   const product = pick(records.products, Math.floor(die / 2));
   const staff = pick([cast.merchant, cast.operator], die);
   const request = { at: [session.id], body: { itemIds: [session.itemIds.get(product)], reason: 'Walk' } };
+  product.wasPulled = true;
   await caller.must(staff, 'pullProducts', request);
   const unpaid = records.orders.filter(
     (order) =>

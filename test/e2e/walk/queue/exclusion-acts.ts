@@ -38,6 +38,7 @@ export async function excludeWinner(scene: QueueScene): Promise<string | null> {
   buyer.exclusion = { id, isAfterDraw: isAfterDraw(scene) };
   records.exclusions.push(buyer.exclusion);
   order.ending = 'order-cancelled';
+  order.isTakenBack = true;
   records.model.end(order.modelled);
   return `the merchant excludes ${buyer.name}, and takes back ${records.describe(order.items)}`;
 }

@@ -56,6 +56,8 @@ export interface Order extends ModelOrder {
   /** The same order in the model. */
   readonly modelled: TrackedOrder;
   ending?: 'order-cancelled' | 'expired' | 'refunded';
+  /** It was cancelled by the exclusion of its buyer. */
+  isTakenBack?: true;
 }
 
 /** The reference model of one sale, with the conditions that it asks for. */

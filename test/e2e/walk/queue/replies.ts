@@ -11,7 +11,7 @@ const statements: Record<NonNullable<Order['ending']> | 'paid' | 'unpaid', State
   paid: ['to-ship'],
   expired: ['payment-timeout'],
   refunded: ['refunded-by-staff'],
-  'order-cancelled': ['cancelled-by-buyer', 'cancelled-by-staff', 'buyer-excluded'],
+  'order-cancelled': ['cancelled-by-buyer'],
 };
 
 /** The reasons for which the queue passes an entry over at every turn. */
@@ -28,7 +28,7 @@ async function compareOrderReply({ caller, cast, records }: QueueScene, order: O
   const { statement, money } = replyToOrder(await caller.read(cast.operator, 'getStaffOrder', { at: [order.id] }));
   const fate = order.ending ?? (order.modelled.state === 'paid' ? 'paid' : 'unpaid');
   const name = records.describeOrder(order);
-  expectOneOf(name, statement, statements[fate]);
+  expectOneOf(name, statement, order.isTakenBack ? ['buyer-excluded'] : statements[fate]);
   expectOneOf(name, money, [fate === 'refunded' ? 'refunded' : order.ending ? 'not-charged' : null]);
 }
 
