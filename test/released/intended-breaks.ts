@@ -103,6 +103,7 @@ export const intendedBreaks: readonly IntendedBreak[] = [
   { gain: 'A value that could list several account IDs is refused, so an exclusion never misses them all.' },
   { gain: 'Held and withdrawn orders are refused in every format, so no goods leave for money that is going back.' },
   { gain: "A person's export leaves out aliases, who may be other people, without being asked to." },
+  { gain: "Support's timeline asks which shop a shared customer ID means, so it never mixes up different people." },
   { gain: "Buyers see a public merchant ID, so they can neither read a merchant's email address nor confirm a guess." },
   {
     gain: 'A session sells only its approved quota unless it names its leftovers, so no unit is offered twice or too cheaply.',
