@@ -41,6 +41,14 @@ export const productMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/purchase/pull/pull.int-spec.ts', name: 'cancels the unpaid orders that contain it' },
   },
   {
+    name: 'pulled-product-paid',
+    guard: 'a payment that completes after the pull is refunded',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
+    find: "pulled, 'product-pulled')",
+    replace: "pulled.slice(0, 0), 'product-pulled')",
+    test: { path: 'apps/order/src/payment/race/pulled-product.int-spec.ts', name: 'is refunded if the provider' },
+  },
+  {
     name: 'pulled-stock-handed-over',
     guard: 'a copy takes over no units of a pulled product',
     file: 'apps/order/src/records/overview/item-units.ts',

@@ -287,7 +287,7 @@ components:
             Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For
             `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own
             checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`,
-            `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`,
+            `refunded-at-provider`, `product-pulled` (if paid), and in old orders `refunded`. For `out-of-inventory`: `codes-missing`,
             `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`, `processing-failed`. Expect new
             values.
         hold: { $ref: '#/components/schemas/OrderHold' }

@@ -13,7 +13,7 @@ paths:
         the sale goes on. It works from the arming on, also after the close, and is safe to repeat.
 
         Unpaid orders that contain one of the items are cancelled as a whole, with the cause `product-pulled`. A payment that is already
-        under way may still complete. Paid orders are not changed. Waiting entries keep their rank, and those in a queue are emailed.
+        under way is refunded if it completes. Paid orders are not changed. Waiting entries keep their rank, and those in a queue are emailed.
       x-roles: [merchant, operator]
       x-rights: [publish-sales]
       parameters:

@@ -4,9 +4,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { DropUnits } from '../../purchase/ending/drop-units.js';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
-import { standingOuts } from '../../purchase/order/order-lines.js';
 import { readOrderLines, refundedByItem } from '../../purchase/order/order-lines.store.js';
-import type { OrderRow } from '../../purchase/order/order-row.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import type { ReturnedPart } from '../money-records/note-refunds.js';
 import { isLive, type PaymentStanding } from '../money-records/payment.store.js';
@@ -68,7 +66,9 @@ export class PaymentEffects {
         // An order has at most one live payment. So there can be another only if the paying one had ended.
         const paidByEnded = payments.filter((one) => !isLive(one)).map(({ rid }) => ({ saleId, rid }));
         await this.replaced.replaceLive(tx, paidByEnded);
-        if (payments.some(({ saleWithdrawn }) => saleWithdrawn)) await this.endWithdrawn(tx, saleId, paid);
+        // The withdrawal has not refunded these orders, because they were unpaid.
+        if (payments.some(({ saleWithdrawn }) => saleWithdrawn))
+          await this.purchaseService.ending.beginUnlessCollected(tx, saleId, paid, 'sale-withdrawn');
         return;
       }
       case 'refund':
@@ -103,16 +103,6 @@ export class PaymentEffects {
       default:
         return action satisfies never;
     }
-  }
-
-  /**
-   * The sale was withdrawn before these orders were paid, so the withdrawal did not refund them. A buyer who has just collected
-   * the goods keeps them.
-   */
-  private async endWithdrawn(tx: Transaction, saleId: string, paid: readonly OrderRow[]): Promise<void> {
-    const lines = await readOrderLines(tx, paid);
-    const ending = paid.filter(({ rid }) => standingOuts(lines.get(rid)!.moves).length === 0).map(({ rid }) => rid);
-    await this.purchaseService.ending.begin(tx, saleId, ending, 'sale-withdrawn');
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { EndCause, ItemQuantity, OrderLineView, ReleaseReason } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { unitsOf } from '../order/order-lines.js';
+import { standingOuts, unitsOf } from '../order/order-lines.js';
 import { addMoves, readOrderLines, type OrderLines } from '../order/order-lines.store.js';
 import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
@@ -17,6 +17,7 @@ const reasons = {
   'refunded-by-shop': 'cancelled-by-buyer',
   'refunded-by-partner': 'cancelled-by-buyer',
   'one-per-household': 'cancelled-by-buyer',
+  'product-pulled': 'cancelled-by-buyer',
   'sale-withdrawn': 'sale-withdrawn',
   'not-collected': 'payment-timeout',
   'codes-missing': 'out-of-inventory',
@@ -46,6 +47,19 @@ export class OrderEnding {
   ): Promise<OrderRow[]> {
     const reason = isWithdrawn ? 'sale-withdrawn' : reasons[cause];
     return this.orders.startRefunding(tx, saleId, rids, reason, ['PAID', 'FULFILLED'], cause);
+  }
+
+  /** Ends orders that were paid just after their goods went off sale. A buyer who has already collected the goods keeps them. */
+  async beginUnlessCollected(
+    tx: Transaction,
+    saleId: string,
+    paid: readonly OrderRow[],
+    cause: 'sale-withdrawn' | 'product-pulled',
+  ): Promise<void> {
+    if (paid.length === 0) return;
+    const lines = await readOrderLines(tx, paid);
+    const rids = paid.filter(({ rid }) => standingOuts(lines.get(rid)!.moves).length === 0).map(({ rid }) => rid);
+    await this.begin(tx, saleId, rids, cause);
   }
 
   /**

@@ -10,6 +10,7 @@ import type { OrderState } from '../order/order-transitions.js';
 import { CombinedSync } from '../order/stock-sync.js';
 import { SagaRunner } from '../saga/saga-runner.js';
 import { claimOrderNumbers } from '../shop-order/claim-order-numbers.js';
+import { hasPulledItem } from '../steps/check-inventory.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
 import {
   markIfTooExpensive,
@@ -141,6 +142,9 @@ export class PurchaseService {
     await tracedForOrders(orderIdsOf(purchases), 'pay-order', () =>
       this.runner.happened('payment.captured', locked.work, purchases),
     );
+    // Their payments were under way when the product was pulled.
+    const pulled = ordersOf(purchases).filter((order) => hasPulledItem(locked.work, order));
+    await this.ending.beginUnlessCollected(tx, saleId, pulled, 'product-pulled');
     return ordersOf(purchases);
   }
 

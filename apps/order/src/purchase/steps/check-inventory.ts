@@ -10,6 +10,9 @@ import type { Closing, Purchase, PurchaseWork } from './purchase.js';
 const outOfInventory: Closing = { reason: 'out-of-inventory' };
 export const productPulled = { reason: 'out-of-inventory', cause: 'product-pulled' } as const satisfies Closing;
 
+export const hasPulledItem = ({ stock }: PurchaseWork, { lane, items }: Purchase['order']): boolean =>
+  items.some(({ itemId }) => stock.get(lane, itemId).isPulled);
+
 /**
  * The saga's step `check inventory`. It refuses orders for which the merchant's real stock has too few units, and
  * vouchers that have no code. A running sale has set its units aside, so its stock is only checked if an operator has
@@ -28,7 +31,7 @@ export class CheckInventory {
   /** Returns the purchases of pulled items, and those for which there are too few units or codes. */
   async check(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, Closing>[]> {
     const { pulled = [], onSale = [] } = Object.groupBy(purchases, ({ order }) =>
-      order.items.some(({ itemId }) => work.stock.get(order.lane, itemId).isPulled) ? 'pulled' : 'onSale',
+      hasPulledItem(work, order) ? 'pulled' : 'onSale',
     );
     const unverified = onSale.filter(({ origin }) => origin.kind !== 'remainder');
     const needs = unverified.map(({ order }) => doubtfulUnits(work, order));
