@@ -1,7 +1,8 @@
-import type { SaleView } from '@floodgate/contracts';
+import type { SaleView, Schema } from '@floodgate/contracts';
 import { command, type Command, type Parameter } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
+import { plainText } from '../output/plain-text.js';
 
 const product: Parameter = { name: 'product', about: 'an SKU, or the name of a product for all of its variants' };
 const reason = { flags: '--reason <text>', about: 'the reason, for the audit log', required: true } as const;
@@ -12,13 +13,13 @@ export const pullCommands: readonly Command[] = [
     name: 'sale pull',
     about: 'take a product off sale, as in a recall, and cancel its unpaid orders',
     details: [
-      'Paid orders are not changed. Waiting buyers keep their position. Other sales with the same SKU are not affected.',
+      'Paid orders are not changed. Waiting buyers keep their position. Other sales with the same SKU are listed, but not changed.',
     ],
     operation: 'pullProducts',
     parameters: [saleId, product],
     options: [reason, { flags: '--dry-run', about: 'count the affected orders and entries without pulling' }],
     confirm: ([id, name]) =>
-      `Take ${name} off sale in ${id} and cancel its unpaid orders? Paid orders stay, and waiting buyers keep their position.`,
+      `Take ${name} off sale in ${id} and cancel its unpaid orders? Paid orders stay, and waiting buyers keep their position. Other sales go on selling it (--dry-run lists them).`,
     async run({ gateway, args: [id, name], options }) {
       const path = { id };
       const body = { itemIds: itemIdsOf(await gateway.call('getAdminSale', { path }), name), reason: options.reason };
@@ -29,6 +30,7 @@ export const pullCommands: readonly Command[] = [
         `unpaid orders ${dryRun ? 'to cancel' : 'cancelled'}: ${value.unpaidOrders}`,
         `entries that keep waiting: ${value.waitingEntries}`,
         `units in paid orders, which are not refunded: ${value.soldUnits}`,
+        ...otherSaleLines(value),
       ];
       return { value, lines };
     },
@@ -48,6 +50,14 @@ export const pullCommands: readonly Command[] = [
     },
   }),
 ];
+
+function otherSaleLines({ otherSales }: Schema<'PullImpact'>): string[] {
+  if (!otherSales) return ['could not check whether other sales offer it: try again with --dry-run'];
+  return otherSales.map(
+    ({ id, title, opensAt, isArmed }) =>
+      `still offered in ${id} (${plainText(title)}, opens ${opensAt}): ${isArmed ? 'pull' : 'drop'} it there too`,
+  );
+}
 
 function itemIdsOf({ items }: Pick<SaleView, 'items'>, name: string): string[] {
   const bySku = items.filter(({ skuId }) => skuId === name);

@@ -27,6 +27,7 @@ import { SaleEntity } from './sale.entity.js';
 import { lanesMaxToken } from './sale-lanes.js';
 import { SaleStore } from './sale.store.js';
 import { EarlierProductsController } from './search/earlier-products.controller.js';
+import { OtherSalesController } from './search/other-sales.controller.js';
 import { SaleWords } from './search/sale-words.store.js';
 import { SearchController } from './search/search.controller.js';
 import { StockHoldersStore } from './units/stock-holders.store.js';
@@ -49,6 +50,7 @@ import { SaleUnits } from './units/sale-units.js';
     CopyController,
     DraftController,
     EarlierProductsController,
+    OtherSalesController,
     QueueLookupController,
     ProposalController,
     SaleController,

@@ -95,6 +95,10 @@ export const saleRequests = {
     nowMs,
   }).outcome<View.Schema<'AppliedSales'>>(),
   'get-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.SaleView>(),
+  /** The merchant's other sales that sell, or are scheduled to sell, the SKUs of these items. */
+  'find-other-sales': toPromotion({ saleId, itemIds: listOf(z.string(), 500), nowMs }).outcome<
+    View.Schema<'OtherSale'>[]
+  >(),
   /** Which of these accounts are in the waiting line of the sale. Null if it has none. Only promotion can compute the line's pseudonyms. */
   'find-in-line': toPromotion({ saleId, accountIds: listOf(accountId, 1_000) }).outcome<{
     accountIds: string[] | null;

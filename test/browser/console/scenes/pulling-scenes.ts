@@ -10,13 +10,18 @@ const size = (number: number, value: string) =>
 const items = [size(1, '1 l'), size(2, '2 l'), item(3, { title: 'Toaster', pulled: true })];
 const rows = items.map(({ id, title = '' }) => ({ itemId: id, title }));
 
+const otherSales = [
+  { id: 'noon', title: 'Noon deals', opensAt: inMinutes(20), isArmed: true, itemIds: ['noon-1'] },
+  { id: 'night', title: 'Night deals', opensAt: inMinutes(500), isArmed: false, itemIds: ['night-4'] },
+];
+
 const products: Omit<Scene, 'shows'> = {
   roles: ['merchant'],
   at: '#/sales/autumn/products',
   answers: {
     ...ofSale({ state: 'OPEN', opensAt: inMinutes(-20), items }),
     [`GET ${path}/overview`]: overviewOf('needs-stock', rows),
-    [`POST ${path}/pull`]: { unpaidOrders: 12, soldUnits: 140, waitingEntries: 1_312 },
+    [`POST ${path}/pull`]: { unpaidOrders: 12, soldUnits: 140, waitingEntries: 1_312, otherSales },
   },
 };
 
@@ -27,7 +32,7 @@ const ask = (page: Page): Promise<void> =>
     .click();
 
 export const scenes: Scenes = {
-  confirmation: { ...products, act: ask, shows: 'dialog .consequence:has-text("12"):has-text("140")' },
+  confirmation: { ...products, act: ask, shows: 'dialog:has-text("140") .other-sales a[href$="night/edit"]' },
   'whole-product': {
     ...products,
     act: async (page) => {

@@ -6,6 +6,7 @@ import { Confirm } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { Input } from '../../parts/field.js';
 import { useLoaded } from '../../parts/use-query.js';
+import { Time } from '../../parts/values.js';
 import { usePullTexts } from './pull-texts.js';
 
 interface Props {
@@ -54,6 +55,31 @@ function Impact({ saleId, itemIds }: { saleId: string; itemIds: string[] }): JSX
       <p>{t.unpaid(value.unpaidOrders)}</p>
       {value.waitingEntries > 0 && <p>{t.waiting(value.waitingEntries)}</p>}
       {value.soldUnits > 0 && <p>{t.sold(value.soldUnits)}</p>}
+      <OtherSales sales={value.otherSales} />
+    </>
+  );
+}
+
+/** The links open in new tabs, so that the list stays at hand. */
+function OtherSales({ sales }: { sales: Schemas['OtherSale'][] | undefined }): JSX.Element | null {
+  const t = usePullTexts();
+  if (!sales) return <p>{t.othersUnknown}</p>;
+  if (sales.length === 0) return null;
+  return (
+    <>
+      <p>
+        <strong>{t.others}</strong>
+      </p>
+      <ul class="other-sales">
+        {sales.map(({ id, title, opensAt, isArmed }) => (
+          <li key={id}>
+            <a href={`#/sales/${id}/${isArmed ? 'products' : 'edit'}`} target="_blank">
+              {title}
+            </a>{' '}
+            · <Time iso={opensAt} />
+          </li>
+        ))}
+      </ul>
     </>
   );
 }

@@ -77,6 +77,22 @@ components:
         soldUnits: { type: integer, description: Units in paid orders. Refund those that must not be delivered. }
         waitingEntries:
           { type: integer, description: Queue and raffle entries that wait. A cart counts once for each of the items. }
+        otherSales:
+          type: array
+          maxItems: 100
+          description: |-
+            The merchant's other scheduled or running sales that still offer one of these SKUs, earliest first. The pull does not affect
+            them. Absent if they could not be checked.
+          items: { $ref: '#/components/schemas/OtherSale' }
+    OtherSale:
+      type: object
+      required: [id, title, opensAt, isArmed, itemIds]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        opensAt: { type: string, format: date-time }
+        isArmed: { type: boolean, description: 'If so, pull the items there too. Otherwise drop them from the sale.' }
+        itemIds: { type: array, items: { $ref: 'common.yaml#/components/schemas/Id' } }
     RestoredProducts:
       type: object
       required: [restoredItemIds]

@@ -9,9 +9,10 @@ import {
   type RequestOf,
   type ResponseOf,
 } from '@floodgate/contracts';
-import { Answers, Database, Outbox, type Transaction } from '@floodgate/platform';
+import { Answers, Database, Outbox, RequestClient, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
+import { unlessDown } from '../../common/unless-down.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { noteRemoval, requestEntryReview } from '../../stock/stock-change/removed-units-sql.js';
@@ -48,10 +49,20 @@ export class PullController {
     private readonly orders: OrderStore,
     private readonly purchaseService: PurchaseService,
     private readonly outbox: Outbox,
+    private readonly client: RequestClient,
   ) {}
 
   @Answers('pullProducts')
-  pull({ actor, path, query, body }: RequestOf<'pullProducts'>): Promise<ResponseOf<'pullProducts'>> {
+  async pull(call: RequestOf<'pullProducts'>): Promise<ResponseOf<'pullProducts'>> {
+    const impact = await this.pullHere(call);
+    if (!impact.ok) return impact;
+    // A recall must not depend on the promotion service.
+    const items = { saleId: call.path.id, itemIds: call.body.itemIds, nowMs: Date.now() };
+    const others = await unlessDown(this.client.request('find-other-sales', items, { timeoutMs: 2_000 }));
+    return accept({ ...impact.value, ...(others?.ok && { otherSales: others.value }) });
+  }
+
+  private pullHere({ actor, path, query, body }: RequestOf<'pullProducts'>): Promise<ResponseOf<'pullProducts'>> {
     const request = { ...body, saleId: path.id, actor };
     return this.database.transaction(async (tx) => {
       const found = await this.findSale(tx, request);

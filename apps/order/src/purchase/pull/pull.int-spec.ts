@@ -1,4 +1,5 @@
-import type { Actor } from '@floodgate/contracts';
+import { accept, type Actor } from '@floodgate/contracts';
+import { RequestClient } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { readUnitsLeft } from '../../records/overview/item-units.js';
@@ -9,11 +10,13 @@ import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { QueueFixture } from '../../support/queue-fixture.js';
 import { PullController } from './pull.controller.js';
 
+const otherSales = [{ id: 'noon' }];
 let at: PurchaseFixture;
 let queue: QueueFixture;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
   queue = new QueueFixture(at);
+  Object.assign(at.get(RequestClient), { request: async () => accept(otherSales) });
 });
 afterAll(() => at.drop());
 
@@ -54,7 +57,7 @@ describe('a pulled product', () => {
     const saleId = await at.sale({ items: [{}, {}] });
     const rids = [await order(saleId, 1), await order(saleId, 1, 2), await order(saleId, 2)];
     await at.pay(saleId, rids[0]!);
-    const impact = { unpaidOrders: 1, soldUnits: 1, waitingEntries: 0 };
+    const impact = { unpaidOrders: 1, soldUnits: 1, waitingEntries: 0, otherSales };
     expect(accepted(await pull(saleId, merchant, true))).toEqual(impact);
     expect(await statesOf(...rids)).toEqual(['PAID', 'PENDING', 'PENDING']);
     expect(accepted(await pull(saleId))).toEqual(impact);

@@ -271,3 +271,31 @@ describe('a counted stock', () => {
     expect(await applied(file, options)).toMatchObject([{ outcome: 'over' }, { units: 10 }]);
   });
 });
+
+describe('a pulled product', () => {
+  const pull = (saleId: string | null) =>
+    database.query(`UPDATE sale SET items = jsonb_set(items, '{0,pulled}', 'true') WHERE id = $1`, [saleId]);
+
+  it('stays pulled when its file is applied again, with or without changes', async () => {
+    const [{ saleId }] = (await applied([session(10, [item('mug')])])) as [Schema<'AppliedSale'>];
+    await arm(saleId);
+    await pull(saleId);
+    expect(await applied([session(10, [item('mug')])])).toMatchObject([{ outcome: 'unchanged' }]);
+    expect(await applied([session(10, [item('mug', { title: 'Blue mug' })])])).toMatchObject([{ outcome: 'updated' }]);
+    expect((await stored(saleId)).items).toMatchObject([{ title: 'Blue mug', pulled: true }]);
+  });
+
+  it("is found in the merchant's other sessions that still offer its SKU", async () => {
+    await applied([session(14, [item('mug')])], { actor: await newJob() });
+    const lists = [['mug'], ['cup', 'mug'], ['cup'], ['mug'], ['mug']];
+    const sales = await applied(lists.map((skus, n) => session(4 * n, skus.map((sku) => item(sku)))));
+    const [own, armed, , pulled, scheduled] = sales.map(({ saleId }) => saleId!) as [string, ...string[]];
+    await arm(armed!);
+    await pull(pulled!);
+    const request = { saleId: own, itemIds: [`${own}-1`], nowMs: Date.now() };
+    expect(valueOf(await at.client.request('find-other-sales', request))).toMatchObject([
+      { id: armed, isArmed: true, itemIds: [`${armed}-2`] },
+      { id: scheduled, isArmed: false, itemIds: [`${scheduled}-1`] },
+    ]);
+  });
+});
