@@ -712,7 +712,7 @@ async function checkQueue(dir, ledger, { ranks, exclusions }, report) {
     ...latest.map(({ lastRound, orderId }) => lastRound < rounds.length && orderId === null && 'left the queue'),
     ...rounds.flatMap(({ revoked }) => revoked.map(() => 'revoked')),
     ...[...replay.pending.keys()].map((id) => (orders.has(id) ? 'closed without units' : 'not ordered yet')),
-    ...rounds.map(({ lacking }) => Object.keys(lacking).length > 0 && 'short of inventory'),
+    ...rounds.map(({ lacking }) => Object.keys(lacking).length > 0 && 'units missing or pulled'),
   ];
   return [
     `queue of ${latest.length}: replayed ${counted(grants.length, 'grant')} in ${counted(rounds.length, 'round')}`,
