@@ -64,6 +64,14 @@ describe('the page of a first-come sale', () => {
     expect(await faultsOf(page, name)).toEqual([]);
   });
 
+  it('shows a pulled product as unavailable, and promises no more units', async () => {
+    const made = firstCome(scene({ isEmpty: true }));
+    for (const item of [...made.sale.items, ...made.stock.items]) Object.assign(item, { pulled: true });
+    const page = await open(made);
+    await shows(page, 'Unavailable');
+    expect(await page.locator('.sale').innerText()).not.toMatch(/Not open yet|be back|back on sale/);
+  });
+
   it('promises no unpaid units that can only expire after the close', async () => {
     const page = await open(dueAfterClose(shoes({ isEmpty: true, unpaid: 2 })));
     await shows(page, 'only be back after a cancellation or a restock');

@@ -4,6 +4,7 @@ import { codesOf, collectAgain, hasGoodsToShip, redeem, ship } from './acts/deli
 import { leaveQueue, lookAtEntry } from './acts/entry-acts.js';
 import { returnMoney, takeMoney } from './acts/money-acts.js';
 import { cancelPreOrder, returnAll } from './acts/partner-acts.js';
+import { restoreAll } from './acts/product-acts.js';
 import { takeEntryBack } from './acts/raffle-acts.js';
 import { finishRefusedRefunds } from './acts/refusal-acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale-acts.js';
@@ -39,6 +40,7 @@ type Phase = (scene: Scene, timeline: string[]) => Promise<void>;
 
 /** These finish all open business, sell what is left, and compare the records with the platform. */
 export const closingPhases: readonly Phase[] = [
+  restoreProducts,
   passOnFreeUnits,
   endOpenOrders,
   settleMoney,
@@ -92,6 +94,10 @@ export async function runPhases(
 }
 
 const free = ({ records, features }: World, product: Product) => freeOf(records, product, features.codes === 'spare');
+
+async function restoreProducts(scene: Scene): Promise<void> {
+  for (const session of scene.records.sessions) await restoreAll(scene, session);
+}
 
 /** The units of a refunded order are free only when its money is back. Then they must reach the buyers who wait. */
 async function passOnFreeUnits(scene: Scene): Promise<void> {

@@ -17,6 +17,8 @@ export interface Scene extends World {
   readonly caller: Caller;
 }
 
+export const pulledRule = 'a pulled product gets no new order';
+
 export const asBuyer = (account: string): Actor => ({ account, role: 'buyer' });
 export const newBuyer = ({ name, features }: World): string =>
   `${name}-${randomUUID()}${features.mails ? '@walk.example' : ''}`;
@@ -93,6 +95,9 @@ export async function receiveOrder(
     missing: 0,
   }));
   const session = records.sessions.find((one) => one.id === reported.saleId)!;
+  // Someone who has waited may have won and been served before the pull.
+  const isHarmless = reported.state === 'RELEASED' || (hasWaited && reported.paidAt !== null);
+  demand(isHarmless || !items.some(({ product }: Item) => session.pulled.has(product)), pulledRule, id);
   const offer = click && agreedOffer(scene, { session, items }, click, hasWaited);
   const order: Order = {
     name: `order ${records.orders.length + 1}`,

@@ -29,6 +29,8 @@ export interface Session {
   /** The units of each product that come in a later wave. */
   readonly waveUnits: number;
   readonly changes: OfferChange[];
+  /** The products that are off sale. */
+  readonly pulled: Set<Product>;
   isClosed: boolean;
   isWithdrawn: boolean;
 }

@@ -78,7 +78,11 @@ export const scripts: readonly Script[] = [
     acts: [
       buy('1 lamp'),
       ['a buyer reserves in %', /1 lamp/],
-      ['staff pull a product from %, and restore it', /with 1 unpaid/],
+      ['staff pull a product from %', /with 1 unpaid/],
+      refundAll,
+      ['an operator changes the stock of %', /^1 lamp, done$/],
+      ['a buyer buys in %', /refused with 409/],
+      ['an operator restores the products of %', /^lamp$/],
       buy('1 lamp'),
       ['a product is added to % and another dropped, while a buyer waits for it', /^done$/],
     ],

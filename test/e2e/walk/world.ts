@@ -190,7 +190,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     );
   }
   const ownUnits = new Map(records.products.map((product) => [product, units]));
-  const facts = { ownUnits, changes: [], isClosed: false, isWithdrawn: false };
+  const facts = { ownUnits, changes: [], pulled: new Set<Product>(), isClosed: false, isWithdrawn: false };
   return { name: `session ${records.sessions.length + 1}`, id: sale.id, opensAtMs, itemIds, waveUnits, ...facts };
 }
 

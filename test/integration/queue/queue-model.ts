@@ -60,6 +60,8 @@ export interface Conditions {
   isExcluded: (person: string) => boolean;
   /** An extra never uses up a rank by itself, unless the buyer has asked for nothing else. */
   isExtra: (itemId: string) => boolean;
+  /** Nobody gets the free units of a pulled item. */
+  isPulled: (itemId: string) => boolean;
 }
 
 /**
@@ -80,6 +82,7 @@ export class QueueModel {
     mayBuy: () => true,
     isExcluded: () => false,
     isExtra: () => false,
+    isPulled: () => false,
   };
   private hasOpened = false;
   private readonly schedule: Schedule;
@@ -230,7 +233,7 @@ export class QueueModel {
   }
 
   private availableOf({ items }: QueueRequest): ItemQuantity[] {
-    return items.filter(({ itemId, quantity }) => quantity <= this.freeUnits(itemId));
+    return items.filter(({ itemId, quantity }) => !this.conditions.isPulled(itemId) && quantity <= this.freeUnits(itemId));
   }
 
   private obstacleOf(person: string, request: QueueRequest): Obstacle | null {

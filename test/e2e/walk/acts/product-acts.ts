@@ -1,22 +1,45 @@
 import type { Actor } from '../caller.js';
-import { asBuyer, learnOutcome, newBuyer, reserve, type Scene } from '../purchase.js';
-import type { Product, Session } from '../records.js';
+import { asBuyer, learnOutcome, newBuyer, pulledRule, reserve, type Scene } from '../purchase.js';
+import { isOver, type Product, type Session } from '../records.js';
 import { awaited, demand } from '../waiting.js';
-import { hourMs, timeOf, yuan } from '../world.js';
+import { hourMs, timeOf, yuan, type World } from '../world.js';
 import { act, openSessions, pick } from './act.js';
 
-const pulledRule = 'a pulled product gets no new order';
 const nextSale = { name: "a neighbour's next sale" };
+
+/** The records learn of the end of a pre-order only from its partner. */
+const pullable = (world: World): Session[] =>
+  world.records.preOrders.some(({ isOpen }) => isOpen) ? [] : openSessions(world);
 
 /** Changes of which products are on sale. */
 export const productActs = [
   act({
     does: 'staff pull a product from %, and restore it',
-    weight: 3,
+    weight: 2,
     sends: ['pullProducts', 'createEntryToken', 'createReservation', 'restoreProducts'],
-    // The records learn of the end of a pre-order only from its partner.
-    on: (world) => (world.records.preOrders.some(({ isOpen }) => isOpen) ? [] : openSessions(world)),
-    play: pullAndRestore,
+    on: pullable,
+    async play(scene, session, die) {
+      const words = await pull(scene, session, die);
+      await restoreAll(scene, session);
+      return words;
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'staff pull a product from %',
+    weight: 2,
+    sends: ['pullProducts', 'createEntryToken', 'createReservation'],
+    // The records expect a raffle to serve its entries, and a session to pass on its units, whenever units are free.
+    on: (world) => (world.records.raffle || world.records.sessions.length > 1 ? [] : pullable(world)),
+    play: pull,
+    isAlone: true,
+  }),
+  act({
+    does: 'an operator restores the products of %',
+    weight: 3,
+    sends: ['restoreProducts'],
+    on: ({ records }) => records.sessions.filter(({ pulled }) => pulled.size > 0),
+    play: restoreAll,
     isAlone: true,
   }),
   act({
@@ -36,13 +59,14 @@ export const productActs = [
   }),
 ];
 
-async function pullAndRestore(scene: Scene, session: Session, die: number): Promise<string> {
+async function pull(scene: Scene, session: Session, die: number): Promise<string> {
   const { caller, cast, records } = scene;
   const product = pick(records.products, Math.floor(die / 2));
   const staff = pick([cast.merchant, cast.operator], die);
   const request = { at: [session.id], body: { itemIds: [session.itemIds.get(product)], reason: 'Walk' } };
   product.wasPulled = true;
   await caller.must(staff, 'pullProducts', request);
+  session.pulled.add(product);
   const unpaid = records.orders.filter(
     (order) =>
       order.session === session && order.state === 'unpaid' && order.items.some((item) => item.product === product),
@@ -62,13 +86,25 @@ async function pullAndRestore(scene: Scene, session: Session, die: number): Prom
       JSON.stringify(shown),
     );
   });
-  await caller.must(staff, 'restoreProducts', request);
-  await caller.until(async () => {
-    const { shown, units } = await readItem(scene, session, product);
-    const isOffered = shown.remaining > 0 || units.left === 0 || shown.nextUnitsAt;
-    awaited(!shown.pulled && isOffered, 'a restored product is on sale again', JSON.stringify({ shown, units }));
-  });
   return `${product.name}, with ${unpaid.length} unpaid orders`;
+}
+
+export async function restoreAll(scene: Scene, session: Session): Promise<string> {
+  const { caller, cast } = scene;
+  const products = [...session.pulled];
+  for (const product of products) {
+    const body = { itemIds: [session.itemIds.get(product)], reason: 'Walk' };
+    const before = await readItem(scene, session, product);
+    demand(before.units.held === 0, pulledRule, `${before.units.held} of ${product.name} are held`);
+    await caller.must(cast.operator, 'restoreProducts', { at: [session.id], body });
+    session.pulled.delete(product);
+    await caller.until(async () => {
+      const { shown, units } = await readItem(scene, session, product);
+      const isOffered = shown.remaining > 0 || units.left === 0 || shown.nextUnitsAt || isOver(session);
+      awaited(!shown.pulled && isOffered, 'a restored product is on sale again', JSON.stringify({ shown, units }));
+    });
+  }
+  return products.map(({ name }) => name).join(', ');
 }
 
 async function readItem(

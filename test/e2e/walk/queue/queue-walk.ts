@@ -8,6 +8,7 @@ import { compareExclusions, exclusionActs, exclusionStory } from './exclusion-ac
 import { extraActs } from './extra-acts.js';
 import { announceSale, draw, open } from './queue-sale.js';
 import { featuresOf, type QueueAct, type QueueScene, type QueueStage } from './queue-scene.js';
+import { recallActsOf } from './recall-acts.js';
 import { endSelling } from './remainder-acts.js';
 import { compareReplies } from './replies.js';
 import { compareOverview, compareReason } from './reports.js';
@@ -53,6 +54,7 @@ export class QueueWalk {
       await caller.until(() => compareOverview(scene));
       for (const buyer of records.buyers) await caller.until(() => compareReason(scene, buyer));
       await compareReplies(scene);
+      for (const act of recallActsOf(scene)) await this.play(scene, act);
       await endSelling(scene);
     });
   }

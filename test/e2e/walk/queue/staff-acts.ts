@@ -48,7 +48,7 @@ export async function restockForSkipped(scene: QueueScene): Promise<string | nul
   return lacking ? addUnits(scene, lacking) : null;
 }
 
-async function addUnits(scene: QueueScene, added: Cart[number]): Promise<string | null> {
+export async function addUnits(scene: QueueScene, added: Cart[number]): Promise<string | null> {
   const { records } = scene;
   if (records.phase === 'announced') return null;
   await changeStock(scene, added.itemId, added.quantity);
@@ -121,7 +121,7 @@ async function pay({ caller, records }: QueueScene, { id, person }: Order): Prom
   await caller.until(() => exchange(redirectUrl, capture));
 }
 
-async function pause({ caller, cast, records, saleId }: QueueScene): Promise<string | null> {
+export async function pause({ caller, cast, records, saleId }: QueueScene): Promise<string | null> {
   if (records.phase !== 'open') return null;
   await caller.must(cast.operator, 'pauseSale', { at: [saleId] });
   records.setPhase('paused');
