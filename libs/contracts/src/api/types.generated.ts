@@ -994,7 +994,7 @@ export interface Schemas {
         shopOrderNumber?: string;
         /** @description The fulfilment status of each item, in the same order as `items`. */
         lines?: Schemas["OrderLine"][];
-        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`, `processing-failed`. Expect new values. */
+        /** @description Why the order has ended, or is being refunded. Either the same as `reason` or more specific. For `cancelled-by-buyer`: `cancelled-by-staff`, `buyer-excluded`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout), `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`, `one-per-household`, `refunded-at-provider`, `product-pulled` (if paid), and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`, `product-pulled`. For `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`, `processing-failed`. Expect new values. */
         cause?: string;
         hold?: Schemas["OrderHold"];
         /** @description True if a queue or raffle placed this free order, and none of it has been shipped, collected or redeemed. `cancelOrder` gives it back. */
@@ -2414,6 +2414,20 @@ export interface Schemas {
         soldUnits: number;
         /** @description Queue and raffle entries that wait. A cart counts once for each of the items. */
         waitingEntries: number;
+        /**
+         * @description The merchant's other scheduled or running sales that still offer one of these SKUs, earliest first. The pull does not affect
+         *     them. Absent if they could not be checked.
+         */
+        otherSales?: Schemas["OtherSale"][];
+    };
+    OtherSale: {
+        id: Schemas["Id"];
+        title: string;
+        /** Format: date-time */
+        opensAt: string;
+        /** @description If so, pull the items there too. Otherwise drop them from the sale. */
+        isArmed: boolean;
+        itemIds: Schemas["Id"][];
     };
     RestoredProducts: {
         /** @description Those of the items that were pulled. */
