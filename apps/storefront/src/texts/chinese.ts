@@ -91,7 +91,7 @@ export const chinese: TextTable = {
   pictures: (item) => `${item} 的图片`,
   picture: (number) => `第 ${number} 张图片`,
   enlarge: '查看大图',
-  unavailable: '无此规格',
+  unavailable: '暂不可售',
   /** Names the share to pay, in tenths: 71% off is 2.9折. */
   discount: (percent) => (percent < 100 ? `${(100 - percent) / 10}折` : '免单'),
   pieces: (count) => `${count} 件`,
