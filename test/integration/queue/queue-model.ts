@@ -233,7 +233,9 @@ export class QueueModel {
   }
 
   private availableOf({ items }: QueueRequest): ItemQuantity[] {
-    return items.filter(({ itemId, quantity }) => !this.conditions.isPulled(itemId) && quantity <= this.freeUnits(itemId));
+    return items.filter(
+      ({ itemId, quantity }) => !this.conditions.isPulled(itemId) && quantity <= this.freeUnits(itemId),
+    );
   }
 
   private obstacleOf(person: string, request: QueueRequest): Obstacle | null {

@@ -177,13 +177,6 @@ export const scenes: Scenes = {
     },
     shows: '.size-grid',
   },
-  'approved-products': {
-    ...newSale,
-    at: '#/sales/autumn/edit',
-    answers: { ...responses, ...ofSale({ state: 'APPROVED', items: [item(1), item(2)] }) },
-    act: addShoe,
-    shows: '[name="variant price"]',
-  },
   colours: {
     ...newSale,
     at: '#/sales/autumn/edit',

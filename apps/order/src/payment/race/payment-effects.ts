@@ -4,7 +4,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { DropUnits } from '../../purchase/ending/drop-units.js';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
-import { readOrderLines, refundedByItem } from '../../purchase/order/order-lines.store.js';
+import { refundedByItem } from '../../purchase/order/order-lines.store.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import type { ReturnedPart } from '../money-records/note-refunds.js';
 import { isLive, type PaymentStanding } from '../money-records/payment.store.js';

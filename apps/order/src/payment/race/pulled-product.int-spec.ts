@@ -50,8 +50,8 @@ describe('a payment for a pulled product', () => {
     const reservation = { ...at.reserved(sale).reservation, shopOrderNumber: orderNumber };
     await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [reservation]));
     await pull(sale);
-    const confirmation = callOf({ actor, path: { orderNumber }, body: {} });
-    expect(await at.service.client.request('confirmShopOrder', confirmation)).toMatchObject({
+    const confirmation = { actor, path: { orderNumber }, body: {} };
+    expect(await at.service.client.request('confirmShopOrder', callOf(confirmation))).toMatchObject({
       reason: 'order-not-sold',
     });
     expect(await at.units(sale)).toMatchObject({ sold: 0 });

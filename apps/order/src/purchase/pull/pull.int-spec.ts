@@ -16,7 +16,11 @@ let queue: QueueFixture;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
   queue = new QueueFixture(at);
-  Object.assign(at.get(RequestClient), { request: async () => accept(otherSales) });
+  const client = at.get(RequestClient);
+  const request = client.request.bind(client);
+  Object.assign(client, {
+    request: async (name: never, body: never) => (name === 'find-other-sales' ? accept(otherSales) : request(name, body)),
+  });
 });
 afterAll(() => at.drop());
 

@@ -288,7 +288,14 @@ describe('a pulled product', () => {
   it("is found in the merchant's other sessions that still offer its SKU", async () => {
     await applied([session(14, [item('mug')])], { actor: await newJob() });
     const lists = [['mug'], ['cup', 'mug'], ['cup'], ['mug'], ['mug']];
-    const sales = await applied(lists.map((skus, n) => session(4 * n, skus.map((sku) => item(sku)))));
+    const sales = await applied(
+      lists.map((skus, n) =>
+        session(
+          4 * n,
+          skus.map((sku) => item(sku)),
+        ),
+      ),
+    );
     const [own, armed, , pulled, scheduled] = sales.map(({ saleId }) => saleId!) as [string, ...string[]];
     await arm(armed!);
     await pull(pulled!);
