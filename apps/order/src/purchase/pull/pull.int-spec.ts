@@ -19,7 +19,8 @@ beforeAll(async () => {
   const client = at.get(RequestClient);
   const request = client.request.bind(client);
   Object.assign(client, {
-    request: async (name: never, body: never) => (name === 'find-other-sales' ? accept(otherSales) : request(name, body)),
+    request: async (name: never, body: never) =>
+      name === 'find-other-sales' ? accept(otherSales) : request(name, body),
   });
 });
 afterAll(() => at.drop());

@@ -42,11 +42,13 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
       const prospect = item.nextUnitsAt ? t.moreAt(time(item.nextUnitsAt)) : chanceOf(state, t);
       return [
         positionOf(state, t),
-        sale?.firstCome ? returnOf([item], sale, words) : prospect,
+        !item.pulled && (sale?.firstCome ? returnOf([item], sale, words) : prospect),
         view.phase === 'open' && alternativesTo(item, items, t),
       ];
     }
     case 'sold-out':
+      // No cancellation or restock brings a pulled item back.
+      if (items.length > 0 && items.every(({ pulled }) => pulled)) return [];
       if (sale?.firstCome) return [returnOf(items, sale, words)];
       return [t.join[nextUnitsAt({ items }) ? 'wave' : items.some(returningUnits) ? 'unpaid' : 'restock']];
     case 'lost':
