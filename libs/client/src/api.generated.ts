@@ -3757,7 +3757,7 @@ export interface components {
         OverviewStatus: "upcoming" | "joining" | "drawing" | "draw-late" | "paused" | "stopped" | "stalled" | "other-session" | "serving" | "price-changed" | "no-inventory" | "skipped" | "awaiting-payment" | "next-wave" | "needs-stock" | "selling" | "all-served" | "sold-out" | "waitlist" | "ended" | "cancelled";
         /** @description A cart counts once in the total, and once per item that it asked for. Units include those of direct orders. */
         OverviewFigures: {
-            /** @description Entries that are waiting, have won or are excluded, without buyers who left the queue. In a raffle, every entry on its list. */
+            /** @description Buyers who are waiting, have won or are excluded, without those who left the queue. A winner who rejoins counts once. In a raffle, every entry on its list. */
             entered: number;
             /** @description Entries without an order, including skipped ones. After the end, those that got nothing. */
             waiting: number;

@@ -177,9 +177,11 @@ export class QueueModel {
       .map(([person]) => person);
   }
 
-  /** The entries without an order that ask for the item, including excluded ones. */
-  unservedFor(itemId: string): number {
-    return [...this.entries.values()].filter(({ items }) => items.some((item) => item.itemId === itemId)).length;
+  /** The people whose entry has no order and asks for the item, or for any if none is given. Includes excluded ones. */
+  unservedFor(itemId?: string): string[] {
+    return [...this.entries]
+      .filter(([, { items }]) => itemId === undefined || items.some((item) => item.itemId === itemId))
+      .map(([person]) => person);
   }
 
   /** Why a waiting entry has not won: it is sold out only if better ranks took what it needs. */

@@ -4,6 +4,14 @@ import { asAccount, type QueueScene } from './queue-scene.js';
 
 const winsOf = ({ orders }: QueueRecords): Order[] => orders.filter(({ modelled }) => modelled.entry);
 
+/** How many people have entered for the item, or for any if none is given. */
+function entrantsOf(records: QueueRecords, itemId?: string): number {
+  const winners = winsOf(records)
+    .filter(({ modelled }) => itemId === undefined || modelled.entry!.items.some((item) => item.itemId === itemId))
+    .map(({ modelled }) => modelled.person);
+  return new Set([...records.model.unservedFor(itemId), ...winners]).size;
+}
+
 /** The merchant reads the sale's summary. */
 export async function compareOverview({ caller, cast, records, saleId }: QueueScene): Promise<void> {
   const overview = await caller.read(cast.merchant, 'getSaleOverview', { at: [saleId] });
@@ -20,9 +28,7 @@ export async function compareOverview({ caller, cast, records, saleId }: QueueSc
       title,
       { entered, waiting, awaitingPayment, paid, expired, left },
       {
-        entered:
-          records.model.unservedFor(itemId) +
-          winsOf(records).filter(({ modelled }) => modelled.entry!.items.some(isItem)).length,
+        entered: entrantsOf(records, itemId),
         waiting: length,
         awaitingPayment: units('awaiting-payment'),
         paid: units('purchased'),
@@ -37,8 +43,7 @@ export async function compareOverview({ caller, cast, records, saleId }: QueueSc
     overview.total.waiting,
     records.waiting.filter(({ exclusion }) => !exclusion).length,
   );
-  const entered = records.waiting.length + winsOf(records).length;
-  same('an excluded entry still counts as entered', saleId, overview.total.entered, entered);
+  same('everyone who entered counts once, even if excluded', saleId, overview.total.entered, entrantsOf(records));
 }
 
 /** Support, the merchant and the buyer all ask what became of the buyer's entry. */

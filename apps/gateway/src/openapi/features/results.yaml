@@ -162,7 +162,7 @@ components:
       properties:
         entered:
           type: integer
-          description: Entries that are waiting, have won or are excluded, without buyers who left the queue. In a raffle, every entry on its list.
+          description: Buyers who are waiting, have won or are excluded, without those who left the queue. A winner who rejoins counts once. In a raffle, every entry on its list.
         waiting:
           {
             type: integer,

@@ -1,5 +1,6 @@
 import { texts, type Database } from '@floodgate/platform';
 import { isAtDomainsSql, isExcludedSql, mailDomainSql } from '../../purchase/gate/excluded-sql.js';
+import { entrantKeySql } from '../../queue/state/entry-sql.js';
 import { scanMs } from '../matches-sql.js';
 
 /** Fewer entrants than this could be one family. */
@@ -9,7 +10,8 @@ const accountsMax = 1_000;
 
 /** Winners are included, so the counts say nothing about ranks. Someone who rejoins a queue has several rows. */
 const entrantsSql = `(
-  (SELECT DISTINCT ON (account_id) account_id, mail_domain, network FROM queue_entry WHERE sale_id = $1 ORDER BY account_id, entry_id)
+  (SELECT DISTINCT ON (${entrantKeySql}) account_id, mail_domain, network FROM queue_entry WHERE sale_id = $1
+   ORDER BY ${entrantKeySql}, entry_id)
   UNION ALL SELECT account_id, mail_domain, network FROM raffle_entry
   WHERE sale_id = $1 AND coalesce(out_reason, '') NOT IN ('withdrawn', 'erased')) AS e`;
 

@@ -67,6 +67,9 @@ export const entryColumns = `w.entry_id AS "entryId", w.account_id AS "accountId
   w.essential_item_ids AS "essentialItemIds", w.extra_item_ids AS "extraItemIds", w.skip_reason AS "skipReason",
   floor(extract(epoch FROM w.made_at) * 1000)::bigint AS "madeAtMs"`;
 
+/** The same for all of one person's entries. It is the expression of the index `queue_entry_of_key`. */
+export const entrantKeySql = `coalesce(person, ${letterCaseKeySql('account_id')})`;
+
 /** Whether Postgres refused to give the order `o` its units. The entry then waits again. */
 export const isRefusedSql = `(o.state = 'CLOSED' AND o.version = 1 AND o.reason <> 'cancelled-by-buyer')`;
 
@@ -143,7 +146,7 @@ SELECT wanted.nth, ${entryColumns}, w.rid,
 FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS u (account, key, nth) OFFSET 0) AS wanted,
 LATERAL (
   SELECT * FROM (
-    SELECT * FROM queue_entry WHERE sale_id = wanted.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = wanted.key AND rid IS NULL
+    SELECT * FROM queue_entry WHERE sale_id = wanted.sale_id AND ${entrantKeySql} = wanted.key AND rid IS NULL
     UNION ALL
     SELECT * FROM queue_entry WHERE sale_id = wanted.sale_id AND ${letterCaseKeySql('account_id')} = ${letterCaseKeySql('wanted.account')}
       AND account_id = wanted.account AND rid IS NOT NULL) AS own

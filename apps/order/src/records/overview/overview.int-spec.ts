@@ -238,6 +238,21 @@ describe('while an entry waits for an item that is in stock', () => {
     expect(await overviewOf(saleId)).toMatchObject({ status: 'ended', askedToAccept: 0, total: { waiting: 1 } });
   });
 
+  it('a winner who rejoins has entered once, whether they wait or win again', async () => {
+    const saleId = await saleOf([1, 1]);
+    const counts = (waiting: number) => ({
+      total: { entered: 1, waiting },
+      items: [{ entered: 1, waiting }, { entered: 1 }],
+    });
+    await queues.put(saleId, 'ann');
+    await queues.settle(saleId);
+    await at.close(saleId, await unpaid(saleId));
+    expect(await queues.put(saleId, 'ann', [1, 1])).toBe('ok');
+    expect(await overviewOf(saleId)).toMatchObject(counts(1));
+    await queues.settle(saleId);
+    expect(await overviewOf(saleId)).toMatchObject(counts(0));
+  });
+
   it('an excluded entry has entered, but is not waiting', async () => {
     const saleId = await saleOf([1], { opensAtMs: Date.now() + 3_600_000 });
     for (const accountId of ['ann', 'bot']) await queues.put(saleId, accountId);

@@ -2,6 +2,7 @@ import { isRaffle, unitsAtOpening, type View } from '@floodgate/contracts';
 import { itemNameOf } from '@floodgate/contracts/products';
 import type { Database, Transaction } from '@floodgate/platform';
 import { countWaiting } from '../../queue/demand/read-demand.js';
+import { entrantKeySql } from '../../queue/state/entry-sql.js';
 import type { QueueSale } from '../../queue/state/queue-sales.js';
 import { readItemUnits } from './item-units.js';
 
@@ -11,8 +12,8 @@ type Entries = Pick<Counts, 'entered' | 'waiting'>;
 export type Figures = Pick<View.Schema<'SaleOverview'>, 'total' | 'items'>;
 
 type ItemCount = { itemId: string; count: number };
-/** The entries without an order. The counters of waiting ones leave out those that are excluded. */
-type Unserved = Awaited<ReturnType<typeof countWaiting>> & { excluded?: ItemCount[] };
+/** The counts that depend on entries without an order. The counters of waiting ones leave out those that are excluded. */
+type Unserved = Awaited<ReturnType<typeof countWaiting>> & { excluded?: ItemCount[]; repeated?: ItemCount[] };
 
 const noEntries: Entries = { entered: 0, waiting: 0 };
 const noUnits = { units: 0, awaitingPayment: 0, paid: 0, expired: 0, left: 0, writtenOff: 0, passedOn: 0 };
@@ -70,7 +71,8 @@ async function queueEntries(from: Database | Transaction, saleId: string): Promi
   const counters = [{ itemId: wholeSale, waiting: unserved.waiting }, ...unserved.items];
   const entries = new Map(counters.map(({ itemId, waiting }) => [itemId, { entered: waiting, waiting }]));
   const winners = await from.query<ItemCount>(entriesByItemSql('rid IS NOT NULL'), [saleId]);
-  for (const { itemId, count } of [...winners, ...(unserved.excluded ?? [])]) {
+  const repeats = (unserved.repeated ?? []).map(({ itemId, count }) => ({ itemId, count: -count }));
+  for (const { itemId, count } of [...winners, ...(unserved.excluded ?? []), ...repeats]) {
     const { entered, waiting } = entries.get(itemId) ?? noEntries;
     entries.set(itemId, { entered: entered + count, waiting });
   }
@@ -79,12 +81,26 @@ async function queueEntries(from: Database | Transaction, saleId: string): Promi
 
 async function countUnserved(from: Database | Transaction, saleId: string): Promise<Unserved> {
   const excluded = await from.query<ItemCount>(entriesByItemSql(`rid IS NULL AND skip_reason = 'excluded'`), [saleId]);
-  return { ...(await countWaiting(from, saleId)), excluded };
+  const repeated = await from.query<ItemCount>(repeatedSql, [saleId]);
+  return { ...(await countWaiting(from, saleId)), excluded, repeated };
 }
+
+const askedItemsSql = `LATERAL (SELECT '' UNION ALL SELECT jsonb_array_elements(items) ->> 'itemId') AS asked (item_id)`;
+
+/** The entries beyond each person's first. Only winners can have several, so the rest of the queue isn't read. */
+const repeatedSql = `
+  WITH won AS (SELECT ${entrantKeySql} AS entrant, items FROM queue_entry WHERE sale_id = $1 AND rid IS NOT NULL),
+  of_winners AS (
+    SELECT * FROM won UNION ALL
+    SELECT entrant, items FROM (SELECT DISTINCT entrant FROM won) AS winner,
+      LATERAL (SELECT items FROM queue_entry WHERE sale_id = $1 AND ${entrantKeySql} = entrant AND rid IS NULL OFFSET 0) AS rejoined)
+  SELECT item_id AS "itemId", (count(*) - count(DISTINCT entrant))::int AS count
+  FROM (SELECT * FROM (SELECT *, count(*) OVER (PARTITION BY entrant) AS entries FROM of_winners) AS counted WHERE entries > 1) AS repeats,
+    ${askedItemsSql} GROUP BY 1`;
 
 const entriesByItemSql = (condition: string): string => `SELECT item_id AS "itemId", sum(count)::int AS count
   FROM (SELECT items, count(*) FROM queue_entry WHERE sale_id = $1 AND ${condition} GROUP BY 1) AS carts,
-    LATERAL (SELECT '' UNION ALL SELECT jsonb_array_elements(items) ->> 'itemId') AS asked (item_id) GROUP BY 1`;
+    ${askedItemsSql} GROUP BY 1`;
 
 async function raffleEntries(from: Database | Transaction, saleId: string): Promise<Map<string, Entries>> {
   const ofItem = 'SELECT count(*) FROM raffle_entry WHERE sale_id = i.sale_id AND item_id = i.item_id';
