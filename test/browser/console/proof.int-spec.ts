@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
@@ -48,10 +48,9 @@ it('a proof is one download, which verifies with the command that the page shows
   for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await download.path()))))
     writeFileSync(path.join(folder, name), bytes);
 
-  // npx finds this version of the package here, and never asks the registry.
-  mkdirSync(path.join(home, 'node_modules/.bin'), { recursive: true });
-  symlinkSync(path.join(repositoryRoot(), 'tools/floodgate.mjs'), path.join(home, 'node_modules/.bin/floodgate'));
-  const env = { PATH: process.env['PATH'], HOME: home, npm_config_offline: 'true' };
+  const [verifier = ''] = /\S+\/verify\.mjs/.exec(await page.locator('.sale-proof').innerText()) ?? [];
+  copyFileSync(path.join(repositoryRoot(), verifier), path.join(folder, path.basename(verifier)));
+  const env = { PATH: process.env['PATH'] };
   const [program = '', ...args] = (await page.locator('.sale-proof code').innerText()).split(' ');
   expect(execFileSync(program, args, { cwd: folder, env, encoding: 'utf8' })).toMatch(/^verified$/m);
 });

@@ -41,11 +41,11 @@ export const useRecordsTexts = textsOf({
     proofAbout:
       'All ledger entries, orders and payments, with pseudonymised accounts and a certificate that anyone can verify.',
     download: 'Download proof',
-    howToVerify: 'To verify it, unzip it into a new folder and run this command there:',
+    howToVerify: 'To verify it, unzip it into a new folder, add the verifier, and run this command there:',
     verifierAbout:
-      'You need Node.js 20.19 or later. The command gets the verifier from the floodgate package on npm, so it doesn’t rely on this platform. To read it first, see tools/verify.mjs in that package.',
+      'The verifier is one file, tools/verify.mjs in Floodgate’s source code, and needs Node.js 18 or later. Get it from a source you trust, not from the party you’re auditing.',
     preparing: (lines: number) => `${formatCount(lines)} lines`,
-    tooLarge: 'This export is too large for a browser. Use: npx floodgate sale export',
+    tooLarge: 'This export is too large for a browser. Use: floodgate sale export',
     damaged: (file: string) => `${file} was corrupted during download. Download the proof again.`,
     size: (bytes: number) =>
       bytes < 1e6 ? `${formatCount(Math.ceil(bytes / 1e3))} kB` : `${formatCount(Math.round(bytes / 1e6))} MB`,
@@ -130,11 +130,11 @@ export const useRecordsTexts = textsOf({
     proof: '证明',
     proofAbout: '包含每条记录、订单和付款，以及可供任何人验证的证书。账号以化名代替。',
     download: '下载证明',
-    howToVerify: '如需验证，请将其解压到一个新文件夹，并在该文件夹中运行：',
+    howToVerify: '如需验证，请将其解压到一个新文件夹，放入验证程序，然后在该文件夹中运行：',
     verifierAbout:
-      '需要 Node.js 20.19 或更高版本。该命令从 npm 的 floodgate 包获取验证程序，不依赖本平台。其源码是包内的 tools/verify.mjs。',
+      '验证程序是单个文件，即 Floodgate 源代码中的 tools/verify.mjs，需要 Node.js 18 或更高版本。请从可信的来源获取，不要向被审计方索取。',
     preparing: (lines) => `${formatCount(lines)} 行`,
-    tooLarge: '导出内容对浏览器来说过大。请使用：npx floodgate sale export',
+    tooLarge: '导出内容对浏览器来说过大。请使用：floodgate sale export',
     damaged: (file) => `${file} 在传输中损坏，请重新下载。`,
     size: (bytes) =>
       bytes < 1e6 ? `${formatCount(Math.ceil(bytes / 1e3))} kB` : `${formatCount(Math.round(bytes / 1e6))} MB`,

@@ -44,7 +44,7 @@ export function SaleProof({ id }: { id: string }): JSX.Element {
           ` · ${'lines' in progress ? t.preparing(progress.lines) : `${t.size(progress.bytes)} / ${t.size(progress.total)}`}`}
       </button>
       <p>{t.howToVerify}</p>
-      <code>npx floodgate sale verify .</code>
+      <code>node verify.mjs .</code>
       <p class="about">{t.verifierAbout}</p>
     </section>
   );

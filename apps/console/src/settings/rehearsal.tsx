@@ -22,7 +22,7 @@ export function Rehearsal(): JSX.Element {
     a.opensAt.localeCompare(b.opensAt),
   );
   const sale = chosen || sales[0]?.id;
-  const parts = [`npx floodgate rehearse ${sale}`, `--buyers ${buyers}`, `--seconds ${seconds}`];
+  const parts = [`floodgate rehearse ${sale}`, `--buyers ${buyers}`, `--seconds ${seconds}`];
   const options = sales.map(({ id, title, opensAt }) => [id, `${title} · ${timeText(opensAt, language)}`] as const);
   if (!planned.items || !ready.items)
     return <ErrorMessage error={planned.error ?? ready.error} onRetry={planned.reload} />;
