@@ -12,6 +12,7 @@ import { Api, expectStatus } from '../support/api.js';
 import { floodgate, type CliOptions, type CliRun } from '../support/cli.js';
 import { pictureCases } from '../support/cli-cases/picture-cases.js';
 import { codeFileCases } from '../support/cli-cases/code-file-cases.js';
+import { audienceCases } from '../support/cli-cases/audience-cases.js';
 import { deadLetterCases } from '../support/cli-cases/dead-letter-cases.js';
 import { doctorCases } from '../support/cli-cases/doctor-cases.js';
 import { eventCases } from '../support/cli-cases/event-cases.js';
@@ -76,6 +77,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...unsoldCodeCases(() => api, ended),
   ...saleCases(() => ({ api, fixtures, ended })),
   ...steerCases(() => ({ api, dir, ended })),
+  ...audienceCases(() => ({ api, ended })),
   ...pictureCases(() => ({ api, dir, ended })),
   ...saleQueueCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),

@@ -11,6 +11,7 @@ import { deadLetterCommands } from './dead-letters/dead-letter-commands.js';
 import { doctorCommands } from './doctor/doctor-commands.js';
 import { eventCommands } from './events/event-commands.js';
 import { webhookCommands } from './events/webhook-commands.js';
+import { audienceCommands } from './sale/audience-commands.js';
 import { exclusionCommands } from './exclusions/exclusion-commands.js';
 import { healthCommands } from './health/health-commands.js';
 import { inventoryCommands } from './inventory/inventory-commands.js';
@@ -45,6 +46,7 @@ export const commands: readonly Command[] = [
   ...saleCommands,
   ...steerCommands,
   ...pullCommands,
+  ...audienceCommands,
   ...exclusionCommands,
   ...activityCommands,
   ...pictureCommands,

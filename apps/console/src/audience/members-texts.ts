@@ -24,7 +24,7 @@ export const useMemberTexts = textsOf({
       removeEffect: 'They won’t be able to enter or buy in this sale.',
       canRejoin: 'A valid invitation code would let them back in.',
       keepsOrders:
-        'They keep any entry or order they already have. To skip their entry too, exclude them on the Entrants tab.',
+        'They keep their orders, and an existing entry can still win. To skip it, exclude them on the Entrants tab.',
     },
     accounts: 'Accounts',
     codes: 'Invitation codes',
@@ -87,7 +87,7 @@ export const useMemberTexts = textsOf({
       removeTitle: (account) => `移除 ${account}？`,
       removeEffect: '该账号将无法再参加本活动或下单。',
       canRejoin: '凭有效的邀请码仍可重新加入。',
-      keepsOrders: '已有的报名和订单会保留。如需跳过其报名，请在参与者页面将其排除。',
+      keepsOrders: '已有的订单会保留，已有的报名仍可能买到。如需跳过其报名，请在参与者页面将其排除。',
     },
     accounts: '账号',
     codes: '邀请码',

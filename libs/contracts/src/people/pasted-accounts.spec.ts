@@ -135,3 +135,8 @@ it.each(['bad@@x', 'ann@', 'ann@.example', 'ann@shop..example'])(
     expect(accountsInValue(`exact:${text}`)).toEqual([text]);
   },
 );
+
+it.each(['1001', 'ann', 'cust_8f3-A', 'auth0|5f7c', 'gid://shop/Customer/7', 'ann@tenant', '@ann', 'a..b', 'oX_9-k=='])(
+  'the ordinary ID %s needs no mark',
+  (id) => expect([accountsInValue(id), accountsInLine(id)]).toEqual([[id], [id]]),
+);
