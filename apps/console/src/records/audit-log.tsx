@@ -4,6 +4,7 @@ import type { PageProps } from '../frame/page.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { actionText } from './actions-texts.js';
+import { loggedFieldText } from './logged-fields-texts.js';
 import { useRecordsTexts } from './records-texts.js';
 
 type Values = Record<string, unknown> | null;
@@ -52,7 +53,11 @@ export function AuditLog({ place }: PageProps): JSX.Element {
         },
         {
           title: t.person,
-          show: ({ accountId, keyName }) => <a href={place.link({ accountId })}>{named(accountId, keyName)}</a>,
+          show: ({ accountId, keyName }) => (
+            <a class="logged-user" href={place.link({ accountId })}>
+              {named(accountId, keyName)}
+            </a>
+          ),
         },
         { title: t.at, show: ({ at }) => <Time iso={at} withSeconds /> },
         { title: t.reason, show: ({ reason }) => reason },
@@ -72,6 +77,7 @@ const valuesOf = (state: unknown): Values => (state && typeof state === 'object'
 const changesMax = 4;
 
 function Changes({ before, after }: { before: Values; after: Values }): JSX.Element | null {
+  const language = useLanguage();
   const names = [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])].filter(
     (name) => text(before?.[name]) !== text(after?.[name]),
   );
@@ -80,7 +86,8 @@ function Changes({ before, after }: { before: Values; after: Values }): JSX.Elem
     <ul class="changed-fields quoted">
       {names.slice(0, changesMax).map((name) => (
         <li key={name}>
-          {name}: {before && name in before && `${text(before[name])} → `}
+          <span title={name}>{loggedFieldText(name, language)}</span>:{' '}
+          {before && name in before && `${text(before[name])} → `}
           {text(after?.[name])}
         </li>
       ))}

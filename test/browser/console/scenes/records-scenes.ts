@@ -98,7 +98,7 @@ export const scenes: Scenes = {
         },
       ),
     },
-    shows: '.list:not(:has-text("Autumn2026"), :has-text("move-parcels")) .changed-fields',
+    shows: '.list:not(:has-text("Autumn2026"), :has-text("move-parcels"), :has-text("letters:")) .changed-fields',
   },
   settlement: {
     roles,
