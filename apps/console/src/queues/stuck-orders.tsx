@@ -25,7 +25,14 @@ export function StuckOrders({ place }: { place: AreaPlace }): JSX.Element {
       empty={t.noStuck}
       idOf={({ orderId, paymentId, refundId }) => `${orderId} ${refundId ?? paymentId ?? ''}`}
       columns={[
-        { title: t.order, show: ({ orderId }) => <span title={orderId}>{orderNumber(orderId)}</span> },
+        {
+          title: t.order,
+          show: ({ orderId }) => (
+            <span class="order-no" title={orderId}>
+              {orderNumber(orderId)}
+            </span>
+          ),
+        },
         { title: t.waits, show: ({ kind }) => t.kinds[kind] },
         { title: t.since, show: ({ since }) => <Time iso={since} /> },
         { title: t.attempts, show: ({ attempts }) => attempts, isNumber: true },

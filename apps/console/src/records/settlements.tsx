@@ -58,7 +58,15 @@ export function Settlements({ place }: PageProps): JSX.Element {
             idOf={({ kind, paymentId, orderId }) => `${kind} ${paymentId} ${orderId}`}
             columns={[
               { title: t.kind, show: ({ kind }) => t.kinds[kind] },
-              { title: t.order, show: ({ orderId }) => orderId && <span title={orderId}>{orderNumber(orderId)}</span> },
+              {
+                title: t.order,
+                show: ({ orderId }) =>
+                  orderId && (
+                    <span class="order-no" title={orderId}>
+                      {orderNumber(orderId)}
+                    </span>
+                  ),
+              },
               { title: t.payment, show: ({ paymentId }) => paymentId },
               { title: t.ours, show: ({ here }) => here },
               { title: t.theirs, show: ({ there }) => there },
