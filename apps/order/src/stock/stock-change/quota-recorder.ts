@@ -69,11 +69,13 @@ export class QuotaRecorder {
     changed: readonly StockChangeView[],
     { delta, isWave }: Pick<NewStockChange, 'delta' | 'isWave'>,
   ): Promise<void> {
+    // An ended sale sets no free units aside, so the inventory doesn't change when it gives some up.
+    if (delta < 0 && stockFreed) return;
     const skuIds = changed.map(({ skuId }) => skuId);
     // Throws if this would put more units on sale than there are.
     if (delta > 0 && !isWave) await this.inventory.setAside(tx, merchantId, skuIds);
     else await this.inventory.balance(tx, merchantId, skuIds);
-    if (delta < 0 || !stockFreed) return;
+    if (!stockFreed) return;
     for (const item of changed) await this.inventory.demandFree(tx, merchantId, item.skuId, item.delta);
   }
 }
