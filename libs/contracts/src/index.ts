@@ -110,7 +110,7 @@ export type { CreatedSale, DeclaredSale } from './requests/sale-requests.js';
 export { audienceChunkMax, foundMax, saleActions } from './requests/sale-requests.js';
 export * from './version.js';
 export * from './sales/waves.js';
-export type { AwaitedLeftovers, ChangedItem } from './message-parts/stock-messages.js';
+export { leftoverSourcesMax, type AwaitedLeftovers, type ChangedItem } from './message-parts/stock-messages.js';
 export * from './without-blanks.js';
 export * from './operations/doctor.js';
 export { heartbeatEveryMs, heartbeatOrdersMax } from './requests/deadline-requests.js';

@@ -31,7 +31,7 @@ import { isPublic } from '../sale/sale-updates.js';
 import { sharingStock } from '../sale/units/shared-stock.js';
 import { errorOfSession, readActivity, readSessions, type SessionsInput } from './activity-input.js';
 import { ActivityStore, type Joining } from './activity.store.js';
-import { activityView, noSuchActivity } from './activity-view.js';
+import { noSuchActivity } from './activity-view.js';
 import { readCursor } from './session-page.js';
 import { validateMembers } from './validate-sessions.js';
 
@@ -98,7 +98,7 @@ export class ActivityController {
     // The cursor's own session shows whose activity it is, even if the page is empty.
     const saleIds = before.value ? [before.value[1]] : [];
     const page = await this.activities.page(path.id, nowMs, { limit: query.limit, before: before.value, saleIds });
-    return page.sessions[0] && maySee(page.sessions[0], actor) ? activityView(page, nowMs) : noSuchActivity();
+    return page.sessions[0] && maySee(page.sessions[0], actor) ? this.activities.view(page, nowMs) : noSuchActivity();
   }
 
   private async join(
@@ -130,7 +130,7 @@ export class ActivityController {
     });
     if (!stored.ok) return stored;
     const { page, isNew } = stored.value;
-    const view = activityView(page, nowMs);
+    const view = await this.activities.view(page, nowMs);
     if (!view.ok) return view;
     const found = original ? [...pictureWarnings(original), ...(await this.lostData.notCopied(original))] : [];
     // A repeated request has made copies with other IDs than those that are stored.

@@ -1,4 +1,4 @@
-import { accept, type Activity, type Outcome } from '@floodgate/contracts';
+import { accept, type Activity, type ActivityView, type Outcome } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
@@ -11,8 +11,15 @@ import { SaleStore, type Change } from '../sale/sale.store.js';
 import { movedHandOver } from '../sale/sessions/hand-over.js';
 import { isUnclosed } from '../sale/sessions/session-limits.js';
 import { ActivityEntity } from './activity.entity.js';
-import { noSuchActivity } from './activity-view.js';
-import { readSessionPage, readUnclosed, withSessions, type PageQuery, type SessionPage } from './session-page.js';
+import { activityView, noSuchActivity } from './activity-view.js';
+import {
+  readSessionPage,
+  readUnclosed,
+  withSessions,
+  withSources,
+  type PageQuery,
+  type SessionPage,
+} from './session-page.js';
 
 /** A request that puts sales into an activity. */
 export interface Joining {
@@ -47,6 +54,11 @@ export class ActivityStore {
 
   page(activityId: string, nowMs: number, query?: PageQuery): Promise<SessionPage> {
     return readSessionPage(this.rows, activityId, nowMs, query);
+  }
+
+  /** Reads further past sessions, so call it outside of a transaction. */
+  async view(page: SessionPage, nowMs: number): Promise<Outcome<ActivityView>> {
+    return activityView(await withSources(this.rows, page, nowMs), nowMs);
   }
 
   /** The session that closes last. Undefined if there is no such activity. */

@@ -11,7 +11,6 @@ import { approves } from '../sale/sale-transitions.js';
 import { SelfPublisherStore } from '../sale/self-publisher.store.js';
 import { isUnclosed } from '../sale/sessions/session-limits.js';
 import { ActivityStore } from './activity.store.js';
-import { activityView } from './activity-view.js';
 import { validateSessions } from './validate-sessions.js';
 
 /** Submits, recalls, approves, publishes and rejects all unclosed sessions of an activity together. */
@@ -45,7 +44,7 @@ export class ApprovalController {
     if (!moved.ok) return moved;
     // Starts the job now, because a session that is approved after its opening time should sell as soon as possible.
     if (approves(action)) this.jobs.wake('arm-sales');
-    const view = activityView(moved.value, nowMs);
+    const view = await this.activities.view(moved.value, nowMs);
     if (!view.ok || (action !== 'submit' && action !== 'publish')) return view;
     const found = await Promise.all(
       moved.value.sessions

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { accept, type ActivityView, type Outcome, type RequestOf } from '@floodgate/contracts';
+import { accept, leftoverSourcesMax, type ActivityView, type Outcome, type RequestOf } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { SaleStore } from '../sale/sale.store.js';
@@ -132,6 +132,19 @@ describe('an activity with 1,000 past sessions', () => {
     });
     expect(rows).toHaveLength(5);
     expect(Math.max(...rows)).toBeLessThan(200);
+  });
+
+  it('shows the approver the leftovers of every session whose units can move, and of no older one', async () => {
+    const { id, saleId } = await start();
+    await addPastSessions(database, saleId, leftoverSourcesMax + 20);
+    const unitsOf = ({ sessions }: ActivityView) => sessions.at(-1)!.leftovers?.items.map(({ unitsMax }) => unitsMax);
+    await database.query(
+      `UPDATE sale SET more_terms = more_terms || jsonb_build_object('leftoversFrom', 'past-' || id || '-1') WHERE id = $1`,
+      [saleId],
+    );
+    const expected = saleInput().items.map(({ quota }) => quota! * leftoverSourcesMax);
+    expect(unitsOf(valueOf(await get(id, { limit: 1 })))).toEqual(expected);
+    expect(unitsOf(valueOf(await move(id, 'submit')))).toEqual(expected);
   });
 });
 

@@ -1,6 +1,7 @@
-import { accept, refuseField, type Outcome } from '@floodgate/contracts';
+import { accept, leftoverSourcesMax, refuseField, type Outcome } from '@floodgate/contracts';
+import { In } from 'typeorm';
 import type { Sale } from '../sale/sale.js';
-import { sessionsAround, type SaleRepository } from '../sale/sale-rows.js';
+import { findSales, sessionsAround, type SaleRepository } from '../sale/sale-rows.js';
 import { isUnclosed, sizeMax } from '../sale/sessions/session-limits.js';
 
 /** The part of an activity that one request reads, however many sessions it has had. */
@@ -53,6 +54,29 @@ export async function readUnclosed(
   const { sessions } = await readSessionPage(rows, activityId, nowMs, { saleIds });
   return { sessions, shownIds: sessions.filter((sale) => isUnclosed(sale, nowMs)).map(({ id }) => id) };
 }
+
+/** Adds the older sessions whose leftovers can still reach an unclosed one, so that its approver sees all that it may sell. */
+export async function withSources(rows: SaleRepository, page: SessionPage, nowMs: number): Promise<SessionPage> {
+  const takers = page.sessions.filter((sale) => page.shownIds.includes(sale.id) && isUnclosed(sale, nowMs));
+  const takerIds = new Set(takers.map(({ id }) => id));
+  const nearestIds = takers.flatMap(({ leftoversFrom: id }) => (id && !takerIds.has(id) ? [id] : []));
+  if (nearestIds.length === 0) return page;
+  const found = await rows.query<{ id: string }[]>(sourcesSql, [nearestIds, leftoverSourcesMax]);
+  const readIds = new Set(page.sessions.map(({ id }) => id));
+  const olderIds = found.map(({ id }) => id).filter((id) => !readIds.has(id));
+  if (olderIds.length === 0) return page;
+  return { ...page, sessions: [...page.sessions, ...(await findSales(rows, { where: { id: In(olderIds) } }))] };
+}
+
+/** `armed` counts the armed sessions that are nearer than this one. `OFFSET 0` keeps each step on its index. */
+const sourcesSql = `
+WITH RECURSIVE chain (id, armed) AS (
+  SELECT unnest($1::text[]), 0
+  UNION SELECT source.id, source.armed FROM chain CROSS JOIN LATERAL (
+    SELECT more_terms ->> 'leftoversFrom' AS id, chain.armed + (arm_asks > 0)::int AS armed
+    FROM sale WHERE sale.id = chain.id OFFSET 0) AS source
+    WHERE source.id IS NOT NULL AND source.armed < $2)
+SELECT id FROM chain`;
 
 /** The page after these sessions were added or changed. */
 export function withSessions(page: SessionPage, written: readonly Sale[]): SessionPage {

@@ -27,6 +27,9 @@ export const stockChangedSchema = z.preprocess(
   }),
 );
 
+/** How many armed sessions back a session looks for leftovers, so that the work doesn't grow with the age of a channel. */
+export const leftoverSourcesMax = 100;
+
 /** The items that still expect units from an earlier session, with the time at which those are due. Apply only newer versions. */
 export const awaitedLeftoversSchema = z.object({ version: z.int().min(1), dueAtMs: z.record(idSchema, timeMs) });
 export type AwaitedLeftovers = z.infer<typeof awaitedLeftoversSchema>;

@@ -1,8 +1,5 @@
-import type { AwaitedLeftovers } from '@floodgate/contracts';
-import { numbers, texts, type Transaction } from '@floodgate/platform';
-
-/** How many sessions back a session looks for leftovers, so that the work doesn't grow with the age of a channel. */
-const sourcesMax = 100;
+import { leftoverSourcesMax, type AwaitedLeftovers } from '@floodgate/contracts';
+import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 
 /**
  * An array of the sessions whose unsold units can reach this one: the session that it names, the one that this names, and so on. So
@@ -12,7 +9,7 @@ export const leftoverSourcesSql = (sale: string): string => `ARRAY(
   WITH RECURSIVE source (sale_id, distance) AS (
     SELECT ${sale}.leftovers_from, 1
     UNION ALL SELECT (SELECT leftovers_from FROM sale named WHERE named.sale_id = source.sale_id), distance + 1
-    FROM source WHERE source.sale_id IS NOT NULL AND distance < ${sourcesMax})
+    FROM source WHERE source.sale_id IS NOT NULL AND distance < ${leftoverSourcesMax})
   SELECT sale_id FROM source)`;
 
 /** A sale's `AwaitedLeftovers`. Null if it has never expected any. */
@@ -40,4 +37,19 @@ export async function awaitLeftovers(
     [saleId],
   );
   return sale!.leftovers;
+}
+
+/**
+ * The items of a sale whose leftovers are on their way to Redis: they fell due in the last 30 seconds, or were recorded in the last 5.
+ * Those that are later than that are held up by a waitlist, and aren't worth waiting for.
+ */
+export async function itemsWithArrivingLeftovers(database: Database, saleId: string): Promise<Set<string>> {
+  const rows = await database.query<{ itemId: string }>(
+    `SELECT item_id AS "itemId" FROM sale_item
+     WHERE sale_id = $1 AND extract(epoch FROM now()) * 1000 - leftovers_at_ms BETWEEN 0 AND 30000
+     UNION SELECT item_id FROM stock_change
+     WHERE sale_id = $1 AND other_sale_id IS NOT NULL AND delta > 0 AND asked_at > now() - interval '5 seconds'`,
+    [saleId],
+  );
+  return new Set(rows.map(({ itemId }) => itemId));
 }

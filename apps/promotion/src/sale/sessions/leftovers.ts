@@ -1,4 +1,4 @@
-import { because, fieldError, saleStateAt, type Schema } from '@floodgate/contracts';
+import { because, fieldError, leftoverSourcesMax, saleStateAt, type Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { InputError } from '../draft/sale-input-schema.js';
 import type { Sale, SaleItem } from '../sale.js';
@@ -13,10 +13,10 @@ import { unpublished } from '../sale-rows.js';
 export const takerOf = (sale: Pick<Sale, 'id'>, sessions: readonly Sale[]): Sale | undefined =>
   sessions.find(({ leftoversFrom, state }) => leftoversFrom === sale.id && state !== 'WITHDRAWN');
 
-/** The sessions whose leftovers can reach this one, the nearest first. */
-function sourcesOf(sale: Sale, sessions: readonly Sale[]): Sale[] {
+/** The sessions whose leftovers can reach this one, the nearest first. Only armed ones count toward the limit, as the others may be skipped. */
+function sourcesOf(sale: Sale, sessions: readonly Sale[], armedMax = leftoverSourcesMax): Sale[] {
   const source = sessions.find(({ id, opensAtMs }) => id === sale.leftoversFrom && opensAtMs < sale.opensAtMs);
-  return source ? [source, ...sourcesOf(source, sessions)] : [];
+  return source && armedMax > 0 ? [source, ...sourcesOf(source, sessions, armedMax - Number(source.isCopied))] : [];
 }
 
 /** Lets each session take the leftovers of the one that opens before it. */
