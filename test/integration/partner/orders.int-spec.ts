@@ -112,6 +112,21 @@ describe("a partner's order", () => {
     expect(statesOf(await won.issue())).toEqual(['ISSUED']);
   });
 
+  it('waits for leftovers that are on their way, instead of being refused as sold out', async () => {
+    const { order, sale } = await stage.selling({ quota: 1 });
+    const first = order();
+    await first.preOrder();
+    const expectLeftovers = (agoMs: number) =>
+      stage.sql('UPDATE sale_item SET leftovers_at_ms = $2 WHERE sale_id = $1', sale.saleId, Date.now() - agoMs);
+    await expectLeftovers(60_000);
+    expect(await order().preOrder()).toMatchObject({ state: 'REFUSED', reason: 'SOLD_OUT' });
+    await expectLeftovers(1_000);
+    const waiting = order();
+    expect(await waiting.issueOnce()).toMatchObject({ state: 'ISSUING' });
+    await stage.services.close(sale, ...(await first.rids()));
+    expect(statesOf(await waiting.issue())).toEqual(['ISSUED']);
+  });
+
   it('is sold in the sale that is open', async () => {
     const { order, sale } = await stage.selling();
     await stage.sale({ skuId: sale.skuId, opensAtMs: Date.now() + 400_000 });

@@ -1,8 +1,16 @@
 import { packItems, type Attempt, type AttemptResult, type View } from '@floodgate/contracts';
-import { Batchers, InfrastructureError, RequestClient, RequestError, type LaneKey } from '@floodgate/platform';
+import {
+  Batchers,
+  Database,
+  InfrastructureError,
+  RequestClient,
+  RequestError,
+  type LaneKey,
+} from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessDown } from '../../../common/unless-down.js';
 import { SellingGate } from '../../../purchase/gate/selling-gate.js';
+import { itemsWithArrivingLeftovers } from '../../../stock/sale/leftovers-sql.js';
 import type { VoucherPlace } from './partner-order.js';
 import { SaleAudiences } from './sale-audiences.js';
 
@@ -38,6 +46,7 @@ export class VoucherReserver {
   private readonly lanes = new Batchers((lane: LaneKey, attempts: Attempt[]) => this.send(lane, attempts), together);
 
   constructor(
+    private readonly database: Database,
     private readonly client: RequestClient,
     private readonly gate: SellingGate,
     private readonly audiences: SaleAudiences,
@@ -66,7 +75,13 @@ export class VoucherReserver {
   private async send([saleId, lane]: LaneKey, attempts: Attempt[]): Promise<Reserved[]> {
     try {
       const batch = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts };
-      return (await this.client.request('reserve', batch, { timeoutMs })).results.map(({ word }) => meanings[word]);
+      const { results } = await this.client.request('reserve', batch, { timeoutMs });
+      if (!results.some(({ word }) => word === 'sold-out')) return results.map(({ word }) => meanings[word]);
+      // A refusal is final for the partner, so the order waits for leftovers that are on their way.
+      const arriving = await unlessDown(itemsWithArrivingLeftovers(this.database, saleId));
+      return results.map(({ word, itemId = '' }) =>
+        word === 'sold-out' && (!arriving || arriving.has(itemId)) ? 'unknown' : meanings[word],
+      );
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError) return attempts.map(() => 'unknown');
       throw error;
