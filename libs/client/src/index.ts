@@ -86,6 +86,7 @@ export { isRaffle, nextUnitsAt, returningUnits, type SalePhase, type SaleView } 
 export { nextStockLookMs, type StockPace } from './session/stock-pace.js';
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export {
+  areOnTheirWay,
   countdownMarks,
   currencyDecimals,
   formatCount,

@@ -58,6 +58,9 @@ describe('the page of a first-come sale', () => {
     ['unpaid-zh', () => shoes({ isEmpty: true, unpaid: 2 }), '内未付款的商品将重新开售', looks[2]],
     ['gone', () => shoes({ isEmpty: true }), 'only be back after a cancellation or a restock', english],
     ['wave', () => firstCome(scene({ isEmpty: true, moreIn: 25 })), 'Next release:', english],
+    ['arriving', () => firstCome(scene({ isEmpty: true, moreIn: -1 })), 'More are on their way', english],
+    ['arriving-de', () => firstCome(scene({ isEmpty: true, moreIn: -1 })), 'Nachschub ist unterwegs', german],
+    ['arriving-zh', () => firstCome(scene({ isEmpty: true, moreIn: -1 })), '正在补货，马上开抢', looks[2]],
   ])('says where the buyer stands, without a queue: %s', async (name, made, text, look) => {
     const page = await open(made(), look);
     await shows(page, text);

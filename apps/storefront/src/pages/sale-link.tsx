@@ -15,7 +15,7 @@ interface Props {
 
 /** A sale with its picture, its state and its lowest price. The whole card is a link. */
 export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
-  const { t, time, language } = useWords();
+  const { t, time, more, language } = useWords();
   const phase = phaseOf(sale);
   const { clock } = client;
   const raffle = useRaffleScript(isRaffle(sale));
@@ -26,7 +26,10 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   } = isRaffle(sale)
     ? (raffle?.raffleSummary(sale, phase, clock, language) ?? {})
     : {
-        chip: phase === 'sold-out' && sale.nextUnitsAt ? t.moreAt(time(sale.nextUnitsAt)) : t.phases[phase],
+        chip:
+          phase === 'sold-out' && sale.nextUnitsAt
+            ? more(sale.nextUnitsAt, new Date(clock.now()).toISOString())
+            : t.phases[phase],
         opensAt: t.opensAt,
         left: (phase === 'open' || phase === 'sold-out') && { label: t.endsIn, time: sale.closesAt },
       };

@@ -49,6 +49,7 @@ export const chinese: TextTable = {
   remind: '添加到日历',
   withdrawn: '本场活动已取消。已付款未交付的订单将原路退款；已交付的商品无需退回，不作退款。',
   moreAt: (time) => `${time} 再次开抢`,
+  moreComing: '正在补货',
   firstCome: '先到先得',
   oneHousehold: '每户限购一单',
   oneSession: '每个账号限参与一场',

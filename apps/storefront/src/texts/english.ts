@@ -57,6 +57,7 @@ export const english = {
     "This sale was cancelled. Undelivered orders will be refunded. Delivered items are yours to keep and won't be refunded.",
   /** Instead of "sold out", if the sale releases more units. */
   moreAt: (time: string) => `More at ${time}`,
+  moreComing: 'More on the way',
   firstCome: 'First come, first served',
   /** In an activity with several sessions. */
   oneHousehold: 'One order per household',

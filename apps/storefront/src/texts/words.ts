@@ -1,4 +1,4 @@
-import { formatTime, textTable, type BuyerLanguage } from '@floodgate/client';
+import { areOnTheirWay, formatTime, textTable, type BuyerLanguage } from '@floodgate/client';
 import { LanguageContext } from '@floodgate/pages';
 import { useContext } from 'preact/hooks';
 import { chinese } from './chinese.js';
@@ -11,17 +11,21 @@ export interface Words {
   t: TextTable;
   /** A time as people write it. */
   time: (iso: string) => string;
+  /** When more units come, or that they are on their way. @param asOf the platform's time */
+  more: (nextUnitsAt: string, asOf: string) => string;
   /** `10 minutes`, in words. */
   duration: (seconds: number) => string;
 }
 
 export function useWords(): Words {
   const language = useContext(LanguageContext);
+  const t = pageTexts(language);
   return {
     language,
-    t: pageTexts(language),
+    t,
+    more: (iso, asOf) => (areOnTheirWay(iso, asOf) ? t.moreComing : t.moreAt(formatTime(iso, language))),
     time: (iso) => formatTime(iso, language),
-    duration: (seconds) => durationText(seconds, pageTexts(language)),
+    duration: (seconds) => durationText(seconds, t),
   };
 }
 

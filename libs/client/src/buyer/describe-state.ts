@@ -1,7 +1,7 @@
 import { hasWaitlist, nextUnitsAt, returningUnits } from '../session/sale-view.js';
 import { withBuiltIn } from '../texts/built-in.js';
 import type { BuyerLanguage } from '../texts/buyer-language.js';
-import { formatTime } from '../texts/format.js';
+import { areOnTheirWay, formatTime } from '../texts/format.js';
 import { joined, texts } from '../texts/texts.js';
 import type { Place } from '../queue/place.js';
 import type { BuyerState } from './buyer-state.js';
@@ -38,7 +38,7 @@ function detailOf(state: BuyerState<string>, language: BuyerLanguage): string | 
   if (state.name === 'returned') return returnedText(state.orderNumber, language);
   if (!sale) return null;
   const moreAt = (time: string | null | undefined): string | null =>
-    time ? t.moreAt(formatTime(time, language)) : null;
+    !time ? null : areOnTheirWay(time, sale.asOf) ? t.moreComing : t.moreAt(formatTime(time, language));
   switch (state.name) {
     case 'size-gone':
       return moreAt(state.item.nextUnitsAt);

@@ -49,6 +49,7 @@ export const stateTexts = textTable('buyerState', {
     },
 
     moreAt: (time: string) => `Next release: ${time}. No need to reload.`,
+    moreComing: 'More are on their way. No need to reload.',
     returns: {
       page: 'Unpaid items go back on sale here.',
       line: 'Unpaid items go to the waitlist.',
@@ -97,6 +98,7 @@ export const stateTexts = textTable('buyerState', {
     },
 
     moreAt: (time) => `${time} 再次开抢，届时页面会自动更新，无需刷新。`,
+    moreComing: '正在补货，页面会自动更新，无需刷新。',
     returns: {
       page: '超时未付款的商品将重新开售。',
       line: '超时未付款的商品将按候补顺序分配。',

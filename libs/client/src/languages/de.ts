@@ -2,7 +2,7 @@
  * German, for buyers' pages and mails. Each export translates the table with that section name, and a missing text is English. Pages do not
  * load the sections of mails.
  */
-import { formatCount, formatMoney, formatTime } from '../texts/format.js';
+import { areOnTheirWay, formatCount, formatMoney, formatTime } from '../texts/format.js';
 import { secondsOf, type TranslatedTextTable } from '../texts/text-table.js';
 
 const number = (count: number): string => formatCount(count, 'de');
@@ -21,6 +21,9 @@ const peopleAhead = (count: number): string =>
 const people = counted('Person', 'Personen');
 const available = (count: number): string => `Noch ${number(count)} Stück verfügbar.`;
 const moreAt = (time: string): string => `Vorerst ausverkauft. Nachschub gibt es ab ${time} Uhr.`;
+const coming = 'Nachschub ist unterwegs.';
+const more = (time: string): string =>
+  areOnTheirWay(time) ? coming : `Nachschub gibt es ab ${formatTime(time, 'de')} Uhr.`;
 const reload = 'Diese Seite ist nicht mehr aktuell. Bitte laden Sie sie neu.';
 const repeated = 'Bereits für Sie reserviert. Um mehr zu kaufen, bezahlen Sie zuerst oder ändern Sie die Menge.';
 
@@ -42,8 +45,7 @@ export const client = {
       const left = remaining > 0 && `Nur noch ${number(remaining)} Stück verfügbar.`;
       if (!nextUnitsAt)
         return `${left || 'Ausverkauft.'}${mayReturn ? ' Unbezahlte Artikel können wieder frei werden.' : ''}`;
-      const time = formatTime(nextUnitsAt, 'de');
-      return left ? `${left} Nachschub gibt es ab ${time} Uhr.` : moreAt(time);
+      return `${left || 'Vorerst ausverkauft.'} ${more(nextUnitsAt)}`;
     },
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
@@ -99,6 +101,7 @@ export const client = {
     ended: 'Die Aktion ist beendet.',
   },
   moreAt,
+  moreComing: `Vorerst ausverkauft. ${coming}`,
   gone: 'Ausverkauft.',
   repeated,
   places: {
@@ -109,7 +112,7 @@ export const client = {
     paused: ({ ahead }) => `Die Warteschlange pausiert. ${peopleAhead(ahead)}. Ihr Platz bleibt erhalten.`,
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
-        ? `${moreAt(formatTime(nextUnitsAt, 'de'))} Dann geht es automatisch weiter. ${peopleAhead(ahead)}.`
+        ? `Vorerst ausverkauft. ${more(nextUnitsAt)} Dann geht es automatisch weiter. ${peopleAhead(ahead)}.`
         : unitsUnpaid === 0
           ? `Alles ist vergeben. Sie stehen auf der Warteliste. ${peopleAhead(ahead)}.`
           : `Alles ist vergeben, aber ${notPaid(unitsUnpaid)}. Wird etwas frei, geht es an die Warteliste. ${peopleAhead(ahead)}.`,
@@ -303,6 +306,7 @@ export const buyerState = {
   },
 
   moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
+  moreComing: `${coming} Gleich geht es hier automatisch weiter.`,
   returns: {
     page: 'Unbezahlte Artikel gehen hier wieder in den Verkauf.',
     line: 'Unbezahlte Artikel gehen an die Warteliste.',
@@ -360,6 +364,7 @@ export const storefront = {
   withdrawn:
     'Der Shop hat diese Aktion abgesagt. Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
   moreAt: (time: string) => `Wieder ab ${time} Uhr`,
+  moreComing: 'Nachschub unterwegs',
   firstCome: 'Wer zuerst kommt, kauft zuerst',
   oneHousehold: 'Eine Bestellung pro Haushalt',
   oneSession: 'Ein Termin pro Konto',
@@ -509,6 +514,7 @@ export const outlook = {
     restock: 'Eine Chance gibt es nur bei Storno oder Nachschub.',
   },
   moreAt: (time: string) => `Nachschub gibt es ab ${time} Uhr.`,
+  moreComing: coming,
   otherSizes: (count: number) => `${count} andere ${plural(count, 'Größe ist', 'Größen sind')} verfügbar.`,
   otherOptions: 'Andere Varianten sind verfügbar.',
   join: {

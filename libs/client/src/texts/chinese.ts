@@ -1,7 +1,9 @@
 import type { Silence } from '../http/refusal.js';
-import { formatCount, formatMoney, formatTime } from './format.js';
+import { areOnTheirWay, formatCount, formatMoney, formatTime } from './format.js';
 import { secondsOf, type TextTable } from './text-table.js';
 
+const coming = '正在补货，马上开抢';
+const more = (time: string): string => (areOnTheirWay(time) ? coming : `${formatTime(time, 'zh-CN')} 再次开抢`);
 const peopleAhead = (count: number): string => (count === 0 ? '下一位就是您' : `您前面还有 ${formatCount(count)} 人`);
 const reload = '页面已过期，请刷新后重试。';
 const silences: Record<Silence, string> = {
@@ -26,7 +28,7 @@ export const chinese: TextTable = {
     METHOD_NOT_ALLOWED: reload,
     SOLD_OUT: ({ remaining, mayReturn, nextUnitsAt }) =>
       nextUnitsAt
-        ? `${remaining > 0 ? `目前仅剩 ${remaining} 件` : '本轮已抢完'}，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢。`
+        ? `${remaining > 0 ? `目前仅剩 ${remaining} 件` : '本轮已抢完'}，${more(nextUnitsAt)}。`
         : `${remaining > 0 ? `仅剩 ${remaining} 件。` : '已抢光。'}${mayReturn ? '超时未付款的商品将重新开售。' : ''}`,
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
@@ -71,6 +73,7 @@ export const chinese: TextTable = {
     ended: '活动已结束。',
   },
   moreAt: (time) => `本轮已抢完，${time} 再次开抢。`,
+  moreComing: `本轮已抢完，${coming}。`,
   gone: '已抢光。',
   repeated: '您已抢到该商品。如需加购，请先付款或修改数量。',
   places: {
@@ -80,7 +83,7 @@ export const chinese: TextTable = {
     paused: ({ ahead }) => `排队已暂停。${peopleAhead(ahead)}，您的名次不变。`,
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
-        ? `本轮已抢完，${formatTime(nextUnitsAt, 'zh-CN')} 再次开抢，届时将自动按排队顺序分配。${peopleAhead(ahead)}。`
+        ? `本轮已抢完，${more(nextUnitsAt)}，届时将自动按排队顺序分配。${peopleAhead(ahead)}。`
         : unitsUnpaid === 0
           ? `已抢光，候补中。${peopleAhead(ahead)}。`
           : `已抢光，但还有 ${formatCount(unitsUnpaid)} 件尚未付款。商品重新放出时，将按排队顺序分配。${peopleAhead(ahead)}。`,

@@ -1,10 +1,12 @@
 import type { Silence } from '../http/refusal.js';
-import { formatCount, formatMoney, formatTime } from './format.js';
+import { areOnTheirWay, formatCount, formatMoney, formatTime } from './format.js';
 import { secondsOf, type TextTable } from './text-table.js';
 
 const units = (count: number): string => `${formatCount(count)} ${count === 1 ? 'item' : 'items'}`;
 const peopleAhead = (count: number): string =>
   `${count === 0 ? 'Nobody is' : count === 1 ? '1 person is' : `${formatCount(count)} people are`} ahead of you`;
+const coming = 'More are on their way';
+const more = (time: string): string => (areOnTheirWay(time) ? coming : `More at ${formatTime(time, 'en')}`);
 const seconds = (count: number): string => `${count} ${count === 1 ? 'second' : 'seconds'}`;
 const reload = 'This page is out of date. Reload it and try again.';
 const silences: Record<Silence, string> = {
@@ -29,7 +31,7 @@ export const english: TextTable = {
     METHOD_NOT_ALLOWED: reload,
     SOLD_OUT: ({ remaining, mayReturn, nextUnitsAt }) =>
       nextUnitsAt
-        ? `${remaining > 0 ? `Only ${remaining} left for now.` : 'Sold out for now.'} More at ${formatTime(nextUnitsAt, 'en')}.`
+        ? `${remaining > 0 ? `Only ${remaining} left for now.` : 'Sold out for now.'} ${more(nextUnitsAt)}.`
         : `${remaining > 0 ? `Only ${remaining} left.` : 'Sold out.'}${mayReturn ? ' Unpaid items may become available again.' : ''}`,
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
@@ -76,6 +78,7 @@ export const english: TextTable = {
     ended: 'The sale has ended.',
   },
   moreAt: (time) => `Sold out for now. More at ${time}.`,
+  moreComing: `Sold out for now. ${coming}.`,
   gone: 'Sold out.',
   repeated: 'This is already reserved for you. To buy more, check out first or change the quantity.',
   places: {
@@ -86,7 +89,7 @@ export const english: TextTable = {
     paused: ({ ahead }) => `The queue is paused. ${peopleAhead(ahead)}. You'll keep your place.`,
     'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
       nextUnitsAt
-        ? `Sold out for now. More at ${formatTime(nextUnitsAt, 'en')}, when the queue resumes. ${peopleAhead(ahead)}.`
+        ? `Sold out for now. ${more(nextUnitsAt)}${areOnTheirWay(nextUnitsAt) ? '' : ', when the queue resumes'}. ${peopleAhead(ahead)}.`
         : unitsUnpaid === 0
           ? `Sold out. ${peopleAhead(ahead)} on the waitlist.`
           : `Sold out, but ${units(unitsUnpaid)} ${unitsUnpaid === 1 ? 'is' : 'are'} still unpaid and may go to the waitlist. ${peopleAhead(ahead)}.`,

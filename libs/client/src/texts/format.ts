@@ -84,3 +84,7 @@ export function formatTime(time: string, language: string): string {
     month: 'short',
   });
 }
+
+/** Whether the units that were due at this time are on their way. @param asOf the platform's time, if it is known */
+export const areOnTheirWay = (nextUnitsAt: string, asOf?: string): boolean =>
+  Date.parse(nextUnitsAt) <= (asOf ? Date.parse(asOf) : Date.now());

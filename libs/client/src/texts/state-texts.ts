@@ -8,7 +8,7 @@ import {
 } from '../order/reservation-texts.js';
 import { nextUnitsAt, returningUnits, type SaleView } from '../session/sale-view.js';
 import type { MyReservation, Reservation } from '../types.js';
-import { formatTime } from './format.js';
+import { areOnTheirWay, formatTime } from './format.js';
 import type { BuyerLanguage } from './buyer-language.js';
 import type { TextTable } from './text-table.js';
 import { joined, placeText, refusalText, texts } from './texts.js';
@@ -43,10 +43,10 @@ export function saleTextFrom(t: TitledTexts, view: SaleView, language: BuyerLang
   if (place && phase === 'upcoming')
     return joined(language, texts(language).phases.upcoming, placeText(place, language));
   if (place && (phase !== 'ended' || view.canReserve)) return placeText(place, language);
-  const { phases, moreAt, gone } = texts(language);
+  const { phases, moreAt, moreComing, gone } = texts(language);
   if (phase !== 'sold-out' || !sale) return phases[phase];
   const more = nextUnitsAt(sale);
-  if (more) return moreAt(formatTime(more, language));
+  if (more) return areOnTheirWay(more, sale.asOf) ? moreComing : moreAt(formatTime(more, language));
   return sale.items.some(returningUnits) ? phases[phase] : gone;
 }
 

@@ -10,6 +10,8 @@ export interface TextTable {
   phases: Record<SalePhase, string>;
   /** Instead of the phase `sold-out`, if the sale releases more units. */
   moreAt: (time: string) => string;
+  /** Instead of `moreAt`, once that time has come. */
+  moreComing: string;
   /** Instead of the phase `sold-out`, if no unpaid unit can come back in time. */
   gone: string;
   /** The buyer has pressed again for exactly the items that are reserved already. */

@@ -66,6 +66,9 @@ it('a sold-out item of which the sale releases more says when, in the time zone 
   const soldOut = refusal('SOLD_OUT', { remaining: 0, mayReturn: true, nextUnitsAt: noon.toISOString() });
   expect(refusalText(soldOut, 'en')).toBe('Sold out for now. More at 12:00.');
   expect(refusalText(soldOut, 'zh-CN')).toBe('本轮已抢完，12:00 再次开抢。');
+  jest.setSystemTime(noon);
+  expect(refusalText(soldOut, 'en')).toBe('Sold out for now. More are on their way.');
+  expect(refusalText(soldOut, 'zh-CN')).toBe('本轮已抢完，正在补货，马上开抢。');
 });
 
 it('before the opening, a buyer with a place reads that the sale is not open', () => {

@@ -110,7 +110,7 @@ function BuyNotes(props: Props & { reached: number | null }): JSX.Element {
   const refusal = isPressed && refusalBelow(props);
   return (
     <>
-      {hasOthers && item?.soldOut && item.nextUnitsAt && <p>{t.moreAt(words.time(item.nextUnitsAt))}</p>}
+      {hasOthers && item?.soldOut && item.nextUnitsAt && <p>{words.more(item.nextUnitsAt, sale.asOf)}</p>}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
       {purchase.state.isRetrying && isPressed && <p role="status">{t.retrying}</p>}
       {view.repeated !== null && isPressed && <p role="status">{t.repeated}</p>}

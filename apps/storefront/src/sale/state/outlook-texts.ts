@@ -13,6 +13,7 @@ export const outlookTexts = textTable('outlook', {
       restock: 'Your only chance is a cancellation or a restock.',
     },
     moreAt: (time: string) => `Next release: ${time}.`,
+    moreComing: 'More are on their way. No need to reload.',
     otherSizes: (count: number) => `${count} other ${count === 1 ? 'size is' : 'sizes are'} available.`,
     otherOptions: 'Other options are available.',
     /** For a visitor who finds everything sold out. */
@@ -35,6 +36,7 @@ export const outlookTexts = textTable('outlook', {
     behindAbout: (count) => `候补中，前面约有 ${formatCount(count)} 人。`,
     chances: { some: '如有人未付款，您还有机会。', low: '抢到的机会较小。', restock: '只能等待退单或补货。' },
     moreAt: (time) => `下一轮 ${time} 开抢。`,
+    moreComing: '正在补货，马上开抢，无需刷新。',
     otherSizes: (count) => `另有 ${count} 个尺码有货。`,
     otherOptions: '其他款式仍有货。',
     join: {

@@ -1,4 +1,5 @@
 import {
+  areOnTheirWay,
   describeState,
   describeWait,
   nextUnitsAt,
@@ -28,7 +29,7 @@ export function outlookOf(state: PurchaseState, view: SaleView, words: Words): s
 
 /** Null if the client's details say it all. */
 function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Sentence[] | null {
-  const { language, time } = words;
+  const { language } = words;
   const t = outlookTexts(language);
   const { sale } = state;
   const items = sale?.items ?? [];
@@ -39,7 +40,7 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
       const { item, entry } = state;
       // The client's details name a cart's position for each item.
       if (item.remaining > 0 || (entry && entry.items.length > 1)) return null;
-      const prospect = item.nextUnitsAt ? t.moreAt(time(item.nextUnitsAt)) : chanceOf(state, t);
+      const prospect = item.nextUnitsAt ? nextRelease(item.nextUnitsAt, sale, words) : chanceOf(state, t);
       return [
         positionOf(state, t),
         !item.pulled && (sale?.firstCome ? returnOf([item], sale, words) : prospect),
@@ -61,12 +62,18 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
 }
 
 /** Whether and when these sold-out items may be back in a first-come sale. */
-function returnOf(items: SaleItem[], sale: Sale, { language, time, duration }: Words): string {
+function returnOf(items: SaleItem[], sale: Sale, words: Words): string {
+  const { language, duration } = words;
   const t = outlookTexts(language);
   const moreAt = nextUnitsAt({ items });
-  if (moreAt) return t.moreAt(time(moreAt));
+  if (moreAt) return nextRelease(moreAt, sale, words);
   const mayExpire = sale.payment !== 'at-pickup' && items.some(returningUnits);
   return mayExpire ? t.returns.unpaid(duration(sale.paymentWindowSeconds)) : t.returns.restock;
+}
+
+function nextRelease(dueAt: string, sale: Sale | null, { language, time }: Words): string {
+  const t = outlookTexts(language);
+  return areOnTheirWay(dueAt, sale?.asOf) ? t.moreComing : t.moreAt(time(dueAt));
 }
 
 function positionOf({ entry, place }: PurchaseState, t: Texts): Sentence {

@@ -41,7 +41,7 @@ export function StateBand({ sale, view, state, clock, hasDock }: Props): JSX.Ele
   const more = phase === 'sold-out' && nextUnitsAt(sale);
   // A sentence about the buyer's choice needs the room more than the time until the end.
   const hasEnd = phase === 'open' && !(hasSentence && isChoice);
-  const chip = more ? t.moreAt(time(more)) : t.phases[phase];
+  const chip = more ? words.more(more, sale.asOf) : t.phases[phase];
   const isSoldOut =
     phase === 'sold-out'
       ? !more && (isGone || state.name === 'sold-out' || state.name === 'lost')
