@@ -148,7 +148,9 @@ describe('the page of a first-come sale', () => {
     const gateway = failing(fake(made, shopPage), 'OVERLOADED', (request) => isOverloaded && isTap(request));
     const page = await tabs.open(gateway, '/blank', looks[0]);
     await page.goto(shopUrl);
-    await page.locator('floodgate-sale').evaluate((element, token) => (element.token = () => token), tokenOf('Ann'));
+    await page
+      .locator('floodgate-sale')
+      .evaluate((element, token) => void Object.assign(element, { token: () => token }), tokenOf('Ann'));
     await pick(page, '42');
     await page.locator('.main').click();
     await shows(page, 'Trying again…');
