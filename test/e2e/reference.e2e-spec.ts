@@ -3,7 +3,7 @@ import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
-/** Sends the examples that /docs shows, changing only what `replace` was given. */
+/** Sends the examples that /docs shows, changing only what `replace` was given and the fields in `changes`. */
 class Reader {
   private readonly replacements = new Map<string, string>();
   private readonly api: Api;
@@ -17,21 +17,22 @@ class Reader {
   }
 
   /** The body that the page shows for an operation's request, or for its response with a status. */
-  example(id: string, part: 'request' | number, title?: string): any {
+  example(id: string, part: 'request' | number): any {
     const { requestBody, responses } = this.operation(id);
     const examples = (part === 'request' ? requestBody : responses[part])?.content['application/json'].examples;
-    return examples?.[title ?? Object.keys(examples)[0]!].value;
+    return examples && Object.values<any>(examples)[0].value;
   }
 
   replace(shown: string, own: string): void {
     this.replacements.set(shown, own);
   }
 
-  async paste(id: string, token?: string, title?: string): Promise<any> {
+  async paste(id: string, token?: string, changes?: object): Promise<any> {
     const { method, path, parameters } = this.operation(id);
     const shown = (name: string) => parameters.find((one: any) => one.name === name)?.example;
     const url = path.replaceAll(/\{(\w+)\}/g, (_: string, name: string) => shown(name));
-    const request = JSON.stringify({ url, key: shown('Idempotency-Key'), body: this.example(id, 'request', title) });
+    const example = this.example(id, 'request');
+    const request = JSON.stringify({ url, key: shown('Idempotency-Key'), body: example && { ...example, ...changes } });
     const pasted = JSON.parse(request.replaceAll(/[\w.:-]+/g, (word) => this.replaced(word)));
     const { status, body } = await this.api.call(method, pasted.url, { ...pasted, token });
     if (status >= 300) throw new Error(`${id} returned ${status}: ${JSON.stringify(body)}`);
@@ -82,14 +83,18 @@ describe('promise: pasting the examples at /docs leads to a paid order', () => {
   it.each(Object.keys(waysToOrder))('with the sale "%s"', async (kind) => {
     const api = new Api(platform.run);
     const reader = new Reader(api, expectStatus(200, await api.call('GET', '/docs/openapi.json')).paths);
-    const logIn = async (role: string): Promise<string> =>
-      (await reader.paste('loginDeveloper', undefined, role)).token;
-    const [buyer, merchant, approver] = await Promise.all([logIn('Buyer'), logIn('Merchant'), logIn('Approver')]);
+    const logIn = async (changes?: object): Promise<string> =>
+      (await reader.paste('loginDeveloper', undefined, changes)).token;
+    const [buyer, merchant, approver] = await Promise.all([
+      logIn(),
+      logIn({ accountId: 'northside', roles: ['merchant'] }),
+      logIn({ accountId: 'grace', roles: ['approver'] }),
+    ]);
 
-    const shown = reader.example('createSale', 201, kind);
+    const shown = reader.example('createSale', 201);
     reader.replace(shown.opensAt, new Date().toISOString());
     reader.replace(shown.closesAt, new Date(Date.now() + 3_600_000).toISOString());
-    const sale = await reader.paste('createSale', merchant, kind);
+    const sale = await reader.paste('createSale', merchant, kind === 'First come' ? { firstCome: true } : {});
     expect(sale.firstCome ?? false).toBe(kind === 'First come');
     reader.replace(shown.id, sale.id);
     reader.replace(shown.items[0].id, sale.items[0].id);

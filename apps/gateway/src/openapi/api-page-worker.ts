@@ -16,8 +16,6 @@ await server.register(scalar, {
     generateOperationSlug: ({ operationId }: { operationId?: string }) => operationId ?? '',
     // Clients should be generated from /openapi.json, whose tags are stable.
     documentDownloadType: 'none',
-    // Test requests go to the gateway that serves the page, whatever its address.
-    servers: [{ url: '/' }],
     // Everything below would contact other hosts.
     withDefaultFonts: false,
     telemetry: false,

@@ -172,7 +172,7 @@ describe('the OpenAPI document and the routes', () => {
     const page = await gateway.app.inject('/docs');
     expect(page.headers['content-type']).toContain('text/html');
     const urls = [...page.body.matchAll(/(?:src|href|url|cdn)"?[=:] *"([^"]*)"/g)].map(([, url]) => url);
-    expect(new Set(urls)).toEqual(new Set(['/', '/docs/scalar.js', '/docs/openapi.json']));
+    expect(new Set(urls)).toEqual(new Set(['/docs/scalar.js', '/docs/openapi.json']));
     // By this policy the browser refuses other hosts, whatever the script does.
     const sources = String(page.headers['content-security-policy'])
       .split('; ')

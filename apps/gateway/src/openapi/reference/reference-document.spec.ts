@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { document, operations } from '../openapi-document.js';
 import { compileSchema } from '../request-validator.js';
 import { servedDocument } from '../served-document.js';
+import { core } from './core.js';
 import {
   referenceDocument,
   type Content,
@@ -30,18 +31,28 @@ const bodiesOf = ({ requestBody, responses }: ReferenceOperation): [string, Cont
     resolved<typeof one>(one).content,
   ]),
 ];
+const idsIn = (section: string) => nodes.filter(({ tags }) => tags[0] === section).map((one) => one.operationId);
 
 describe('the reference at /docs', () => {
   it('groups operations by task, and leaves the original unchanged', () => {
     expect(reference.tags.map(({ name }) => name)).toEqual(sections);
-    const idsIn = (section: string) => nodes.filter(({ tags }) => tags[0] === section).map((one) => one.operationId);
-    expect(idsIn('The queue')).toContain('putQueueEntry');
+    expect(idsIn('The queue')).toContain('explainPlace');
     expect(JSON.stringify(served)).toBe(original);
+  });
+
+  it('opens with the core, in the order of use', () => {
+    expect(reference.tags.slice(0, 2).flatMap(({ name }) => idsIn(name))).toEqual([...core.keys()]);
+    const linked = [...reference.info.description.matchAll(/\[`(\w+)`\]/g)].map(([, id]) => id);
+    expect(linked.slice(0, core.size)).toEqual([...core.keys()]);
+  });
+
+  it('shows every operation once', () => {
+    expect(nodes.map(({ operationId }) => operationId).toSorted()).toEqual([...operations.keys()].toSorted());
   });
 
   it('links every call that its opening names', () => {
     const { description } = reference.info;
-    expect(description).toContain('[`putQueueEntry`](#tag/the-queue/putQueueEntry)');
+    expect(description).toContain('[`putQueueEntry`](#tag/core-your-front-end/putQueueEntry)');
     const unlinked = [...description.matchAll(/`(\w+)`(?!\])/g)].map(([, name]) => name!);
     expect(unlinked.filter((name) => operations.has(name))).toEqual([]);
   });
@@ -52,7 +63,25 @@ describe('the reference at /docs', () => {
     expect(referenceDocument(withoutLogin).info.description).not.toContain('## Try the examples');
   });
 
-  it('has examples for every buyer and shop-integration operation', () => {
+  it('has one example of every request body, with its required parameters', () => {
+    const incomplete = nodes
+      .filter(({ requestBody }) => requestBody)
+      .filter(
+        (node) =>
+          Object.keys(Object.values(node.requestBody!.content)[0]!.examples ?? {}).length !== 1 ||
+          parametersOf(node).some(({ required, example }) => required && example === undefined),
+      );
+    expect(incomplete.map(({ operationId }) => operationId)).toEqual([]);
+  });
+
+  it("names no gateway's host, and other hosts only under the reserved domain .example", () => {
+    const hosts = [...JSON.stringify(reference).matchAll(/https?:\/\/([\w.:-]+)/g)].map(([, host]) => host!);
+    expect(hosts).toContain('northside.example');
+    expect(hosts.filter((host) => !host.endsWith('.example'))).toEqual([]);
+    expect(JSON.stringify(reference)).not.toMatch(/\.example\/v1\//);
+  });
+
+  it('has examples of the responses too for the core, for buyers and for shops', () => {
     const forBuyers = new Set(
       nodesOf(JSON.parse(original))
         .filter(({ tags }) => tags.includes('Buyer'))
@@ -61,7 +90,9 @@ describe('the reference at /docs', () => {
     const isForShops = ({ tags, 'x-rights': rights = [] }: ReferenceOperation) =>
       tags.includes('Events, webhooks and keys') ||
       rights.some((right) => !['manage-sales', 'publish-sales', 'read-figures'].includes(right));
-    const covered = nodes.filter((node) => forBuyers.has(node.operationId) || isForShops(node));
+    const covered = nodes.filter(
+      (node) => core.has(node.operationId) || forBuyers.has(node.operationId) || isForShops(node),
+    );
     expect(covered.map(({ operationId }) => operationId)).toEqual(expect.arrayContaining(['getOrder', 'reportMoney']));
 
     const missing = covered.flatMap((node) =>
@@ -90,7 +121,10 @@ describe('the reference at /docs', () => {
     );
     const errors = cases
       .filter(({ value }) => value !== undefined)
-      .flatMap(({ part, schema, value }) => compileSchema(schema)(value).map((error) => ({ part, ...error })));
+      // Some keywords write a normalised value back, so each value needs a parent.
+      .flatMap(({ part, schema, value }) =>
+        compileSchema({ properties: { value: schema } })({ value }).map((error) => ({ part, ...error })),
+      );
     expect(errors).toEqual([]);
   });
 });

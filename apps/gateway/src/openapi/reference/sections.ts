@@ -1,4 +1,6 @@
-/** A pattern for the paths of each section. If several match, the last one has the operation. */
+import { core, coreSections } from './core.js';
+
+/** A pattern for the paths of each section after the core. If several match, the last one has the operation. */
 const pathsBySection: Readonly<Record<string, RegExp>> = {
   'Browsing sales': /^\/v1\/(time|sales|activities|prices)/,
   'The queue': /^\/v1\/sales\/.*\/(queue-entry|audience|challenge|line|explain)$|\/queue-entries$/,
@@ -6,7 +8,6 @@ const pathsBySection: Readonly<Record<string, RegExp>> = {
   Reservations: /^\/v1\/reservations|^\/v1\/sales\/.*\/(entry-token|(unpaid-)?reservations)$/,
   Reminders: /\/reminder/,
   Accounts: /^\/v1\/(login|me(?!\/queue)|dev)/,
-  'Your own order system': /^\/v1\/admin\/shop-orders/,
   Sales: /^\/v1\/admin\/(sales|products|shop(?!-orders)|pictures)/,
   Activities: /^\/v1\/admin\/activities/,
   Raffles: /\/raffle\b/,
@@ -30,13 +31,13 @@ const pathsBySection: Readonly<Record<string, RegExp>> = {
 };
 
 /** The sections of the API reference in order, both at /docs and in docs/reference/api.md. */
-export const sections: readonly string[] = Object.keys(pathsBySection);
+export const sections: readonly string[] = [...coreSections, ...Object.keys(pathsBySection)];
 
 /** @throws Error if no section covers the path */
-export function sectionOf(path: string): string {
-  const title = sections.findLast((one) => pathsBySection[one]!.test(path));
+export function sectionOf({ operationId, path }: { operationId: string; path: string }): string {
+  const title = core.get(operationId) ?? sections.findLast((one) => pathsBySection[one]?.test(path));
   if (title === undefined) throw new Error(`add ${path} to apps/gateway/src/openapi/reference/sections.ts`);
   return title;
 }
 
-export const anchorOf = (title: string): string => title.toLowerCase().replaceAll(',', '').replaceAll(' ', '-');
+export const anchorOf = (title: string): string => title.toLowerCase().replaceAll(/[,:]/g, '').replaceAll(' ', '-');

@@ -72,10 +72,7 @@ export const buyingExamples: Examples = {
     },
   },
   putQueueEntry: { request: { items: onePair, maxTotal: price }, response: waiting },
-  getQueueEntry: [
-    { title: 'Ordered', response: ordered },
-    { title: 'Waiting', response: ranked },
-  ],
+  getQueueEntry: { response: ordered },
   leaveQueue: { response: { result: 'left', reservationId: null } },
   listMyQueueEntries: { response: { items: [ranked] } },
   explainPlace: { response: { line, lastPlaces: [] } },

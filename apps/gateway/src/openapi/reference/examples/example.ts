@@ -2,7 +2,7 @@ import type { OperationName } from '@floodgate/contracts/api';
 
 /** One call of an operation, as /docs shows it. */
 export interface Example {
-  /** Tells several examples of one operation apart. */
+  /** Says what the example is, if that isn't obvious. */
   title?: string;
   /** By the parameter's name in `components`, where the story's `parameterExamples` don't fit. */
   parameters?: Record<string, string | string[]>;
@@ -10,4 +10,4 @@ export interface Example {
   response?: unknown;
 }
 
-export type Examples = Partial<Record<OperationName, Example | Example[]>>;
+export type Examples = Partial<Record<OperationName, Example>>;

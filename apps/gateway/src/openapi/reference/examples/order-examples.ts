@@ -4,7 +4,6 @@ import {
   at,
   onePair,
   order,
-  orderedAt,
   orderId,
   pageOf,
   paidAt,
@@ -21,10 +20,7 @@ const returnUrl = 'https://northside.example/drop';
 const reason = 'They are half a size too small.';
 
 export const orderExamples: Examples = {
-  getOrder: [
-    { title: 'Paid', response: order },
-    { title: 'Awaiting payment', response: { ...order, state: 'ORDERED', payBy, updatedAt: orderedAt } },
-  ],
+  getOrder: { response: order },
   listMyOrders: { response: pageOf(order) },
   getRecipient: { response: recipient },
   setRecipient: { request: address, response: recipient },

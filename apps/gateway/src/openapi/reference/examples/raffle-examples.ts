@@ -52,10 +52,7 @@ export const raffleExamples: Examples = {
     },
   },
   enterRaffle: { request: { itemId, maxTotal: price }, response: entered },
-  getRaffleEntry: [
-    { title: 'Won', response: won },
-    { title: 'Before the draw', response: entered },
-  ],
+  getRaffleEntry: { response: won },
   withdrawRaffleEntry: {},
   listMyRaffleEntries: { response: pageOf(won) },
   getRaffleList: { response: { page: 1, pages: 1, entries: [[pseudonym, itemId]] } },

@@ -1,5 +1,18 @@
 import type { Examples } from './example.js';
-import { at, closesAt, itemId, merchantId, opensAt, pageOf, pair, price, saleId, shop, title } from './story.js';
+import {
+  activityId,
+  at,
+  closesAt,
+  itemId,
+  merchantId,
+  opensAt,
+  pageOf,
+  pair,
+  price,
+  saleId,
+  shop,
+  title,
+} from './story.js';
 
 const terms = {
   title,
@@ -47,7 +60,6 @@ const draft = {
   armError: null,
   rejectionReason: null,
 };
-const { winnersWindowSeconds: _window, ...withoutQueue } = draft;
 const submitted = { ...draft, state: 'SUBMITTED', version: 2, submittedBy: merchantId, updatedAt: at('08:05:00') };
 const approved = { ...submitted, state: 'APPROVED', version: 3, updatedAt: at('08:20:00') };
 const stock = { remaining: 112, unpaid: 138 };
@@ -57,7 +69,7 @@ export const saleExamples: Examples = {
     request: {
       sales: [
         {
-          reference: 'daily-2026-11-27-10',
+          reference: 'daily-2030-11-27-10',
           activity: { reference: 'daily', title: 'Daily deals' },
           terms: { title, opensAt, closesAt, items: sizes },
         },
@@ -67,10 +79,10 @@ export const saleExamples: Examples = {
     response: {
       sales: [
         {
-          reference: 'daily-2026-11-27-10',
+          reference: 'daily-2030-11-27-10',
           outcome: 'created',
           saleId,
-          activityId: 'Dq7nW2xKpL',
+          activityId,
           opensAt,
           itemCount: 2,
           units: 450,
@@ -82,10 +94,7 @@ export const saleExamples: Examples = {
       ],
     },
   },
-  createSale: [
-    { title: 'Queue', request: input, response: draft },
-    { title: 'First come', request: { ...input, firstCome: true }, response: { ...withoutQueue, firstCome: true } },
-  ],
+  createSale: { request: input, response: draft },
   submitSale: { response: { ...submitted, warnings: [] } },
   approveSale: { response: { ...approved, approvedBy: 'grace' } },
 
@@ -121,9 +130,8 @@ export const saleExamples: Examples = {
     },
   },
   getChannel: {
-    parameters: { ActivityId: 'Dk3vQ8mZp1' },
     response: {
-      id: 'Dk3vQ8mZp1',
+      id: activityId,
       title: 'Daily deals',
       linkedSaleId: saleId,
       current: {

@@ -18,6 +18,7 @@ import {
   saleId,
   shopOrderNumber,
   title,
+  voucher,
 } from './story.js';
 
 const orderExport = {
@@ -32,7 +33,7 @@ const orderExport = {
   problem: null,
   createdAt: at('11:15:00'),
   finishedAt: at('11:15:02'),
-  expiresAt: '2026-11-28T11:15:02.000Z',
+  expiresAt: '2030-11-28T11:15:02.000Z',
 };
 const reviewOf = (status: string) => ({
   id: reviewId,
@@ -41,14 +42,7 @@ const reviewOf = (status: string) => ({
   orders: [orderId, '5Fq.Xw7nB4qLc9TzK1mVr5HdYg'].map((id) => ({ id, status })),
 });
 
-// Ada also has a voucher from one of the shop's earlier sales.
-const code = 'CARE-7KQ4-M2XD';
-const voucher = {
-  orderId: '5Fp.Rk2vN8cWq4ZtL7xBm0JsEw',
-  itemId: '5Fp-1',
-  skuId: 'CARE-CLEAN',
-  title: 'Sneaker cleaning',
-};
+const { code, saleId: _sale, ...atCounter } = voucher;
 const atTill = at('15:30:00');
 
 export const shopExamples: Examples = {
@@ -126,10 +120,10 @@ export const shopExamples: Examples = {
     request: { reference: 'till-2-0417' },
     response: { orderId, state: 'FULFILLED', amount: price, handedOverAt: atTill },
   },
-  lookUpCode: { request: { code }, response: { state: 'valid', ...voucher } },
+  lookUpCode: { request: { code }, response: { state: 'valid', ...atCounter } },
   redeemAtTill: {
     request: { codes: [code], reference: 'till-2-0418' },
-    response: { redeemedAt: atTill, codes: [voucher] },
+    response: { redeemedAt: atTill, codes: [atCounter] },
   },
   redeemCodes: {
     parameters: { OrderId: voucher.orderId },

@@ -37,7 +37,7 @@ export const webhookExamples: Examples = {
   saveWebhook: { request: endpoint, response: { ...webhook, after: 0, accepted: 0, lastAcceptedAt: null, secret } },
   removeWebhook: {},
   testWebhook: { response: { accepted: true, status: 200, answer: 'OK' } },
-  changeWebhookSecret: { response: { secret, untilAt: '2026-11-28T12:00:00.000Z' } },
+  changeWebhookSecret: { response: { secret, untilAt: '2030-11-28T12:00:00.000Z' } },
   listWebhookFailures: {
     response: {
       items: [
