@@ -35,7 +35,9 @@ export async function refund(
   if (left.amount === 0 && !ends) order.goesOnWithoutMoney = true;
   order.refundedByStaff += amount.amount;
   if (amount.amount > 0) reached.push(['staff refund', payerOf(order)?.takenBy ?? '']);
-  recordUnits(units, unitsIn(order, writtenOff));
+  const isRestockFinal = what['units'] === 'sell' && amount.amount === 0;
+  recordUnits(units, unitsIn(order, writtenOff), isRestockFinal);
+  if (isRestockFinal && units.size === 0 && order.isFreeWin && order.shopDelivery) order.shopDelivery = 'back';
   if (what['shipping']) {
     demand(!order.isFeeRefunded, 'a shipping fee is refunded once', order.name);
     order.isFeeRefunded = true;
@@ -55,22 +57,26 @@ export async function refund(
  * leaving at the same moment. Vouchers are compared at the end.
  * @param isMissing staff ask to write the units off
  */
-export function unitsRefund(order: Order, isMissing: boolean): (refunded: Units, writtenOff: Units) => void {
+export function unitsRefund(
+  order: Order,
+  isMissing: boolean,
+): (refunded: Units, writtenOff: Units, isRestockFinal?: boolean) => void {
   const hadLeft = haveGoodsLeft(order) || order.isAbandoned;
-  // Only the shop's report of the refund could return these, and the walk's shop doesn't say that they are back.
+  // Only the shop's report of the refund could return these, and the walk's shop doesn't say that they are back. Free goods
+  // have no such report, so staff restock them.
   const withShop = order.items.filter((item) => isWithShop(order, item));
-  return (refunded, writtenOff) => {
+  return (refunded, writtenOff, isRestockFinal = false) => {
     // The order service learns a moment later that a parcel was taken back.
     const mayHaveLeft = hadLeft || order.departures > 0 || order.wasShipped || order.isHandedOver;
     for (const [item, quantity] of refunded) {
-      const freed = withShop.includes(item) ? 0 : quantity - (writtenOff.get(item) ?? 0);
+      const freed = withShop.includes(item) && !isRestockFinal ? 0 : quantity - (writtenOff.get(item) ?? 0);
       const subject = `${item.product.name} of ${order.name}`;
       item.refunded += quantity;
       item.freed += freed;
       if (isMissing) item.writeOffsRequested += quantity;
       // The withdrawal of a sale may have freed the unit before.
       if (isMissing && !order.session.isWithdrawn) demand(freed === 0, 'a missing unit is not sold again', subject);
-      if (isMissing || isVoucher(item)) continue;
+      if (isMissing || isVoucher(item) || (isRestockFinal && withShop.includes(item))) continue;
       demand(!hadLeft || freed === 0, 'a unit that has left is not sold again', subject);
       demand(mayHaveLeft || freed === quantity, writeOffRule, subject);
     }

@@ -153,6 +153,25 @@ describe('an order whose shop takes the payment', () => {
   });
 });
 
+describe('a free order that its shop delivers', () => {
+  it.each([
+    ['sell', 8, 10],
+    ['missing', 7, 7],
+  ] as const)('follows the choice of staff, since the shop has no refund to report: %s', async (units, one, all) => {
+    const [lamp] = (await at.sale()).items;
+    const order = await ordered({ payment: 'shop', items: [{ ...lamp!, itemId: `free-${units}`, price: 0 }] });
+    const request = { actor, rid: order.rid, reason: 'Ordered by mistake' };
+    const items = [{ itemId: order.reservation.items[0]!.itemId, quantity: 1 }];
+    accepted(
+      await at.service.client.request('refund-order', { ...request, key: randomUUID(), items, itemUnits: units }),
+    );
+    expect(await at.units(order)).toMatchObject({ sold: 2, free: one });
+    accepted(await at.service.client.request('refund-order', { ...request, key: randomUUID(), units }));
+    await eventually(async () => expect(await at.units(order)).toMatchObject({ sold: 0, free: all }));
+    expect(await objections(order)).toEqual([]);
+  });
+});
+
 describe("a shop's report of a refund", () => {
   it('books a part once, leaves the order and its units, and tells the buyer', async () => {
     const order = await paid();

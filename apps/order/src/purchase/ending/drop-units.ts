@@ -23,7 +23,7 @@ export interface UnitsRefund extends Pick<NewMove, 'items' | 'causeId'> {
   cause: 'refund' | 'withdrawal';
   /** Staff say that the units do not exist any more. */
   areMissing?: boolean;
-  /** The shop that delivers the order reports that it has the units in stock. */
+  /** The shop that delivers the order has the units in stock. It reports that itself, unless no money goes back. */
   areBackInShop?: boolean;
 }
 

@@ -95,7 +95,10 @@ export class StartRefund {
         ? refundIdOf(await this.refunds.requestPart(tx, payment!.paymentId, { ...part, isLast }, reason))
         : null;
     const areMissing = units === 'missing';
-    const refunded = await this.units.refund(tx, order.rid, { items, cause: 'refund', causeId: refundId, areMissing });
+    // A shop reports only refunds of money, so the choice of staff is final for free goods.
+    const areBackInShop = units === 'sell' && part.amount === 0;
+    const move = { items, cause: 'refund', causeId: refundId } as const;
+    const refunded = await this.units.refund(tx, order.rid, { ...move, areMissing, areBackInShop });
     const fates = items.length > 0 ? refunded : {};
     if (!isLast) {
       const shipping = part.shipping === undefined ? undefined : true;
@@ -141,6 +144,7 @@ export class StartRefund {
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;
     if (units === 'missing') await this.units.dropAll(tx, order.rid);
+    else if (order.amount === 0) await this.units.takeBackFromShop(tx, order.rid);
     await this.end(tx, found);
     const refund = { ...refundView(order, lines, rest, rest), units };
     return { refund, after: { state: 'REFUNDING', units }, refundId: null };
@@ -212,7 +216,7 @@ function sharesOf(basis: RefundBasis, items: readonly ItemQuantity[], withFee: b
 const paymentOf = async (tx: Transaction, order: OrderRow): Promise<PayingPayment | undefined> =>
   (await readPayingPayments(tx, [order])).get(order.rid);
 
-/** For goods that a shop delivers, `sell` leaves the decision to the shop's report of the refund. */
+/** For goods that a shop delivers, `sell` leaves the decision to the shop's report of the refund, unless the goods were free. */
 const restocksNow = (units: UnitsChoice | undefined, moves: readonly Move[]): boolean =>
   units === 'sell' && goodsWithShop(moves).length === 0;
 
