@@ -15,6 +15,7 @@ const size = (value: string) => ({
   options: [{ name: 'Size', value }],
 });
 const limits = { unpaidReservations: 3 };
+const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
 
 let at: PromotionFixture;
 beforeAll(async () => {
@@ -47,7 +48,6 @@ it('an added item gets no default that the patch or the draft has declined', asy
 });
 
 it('an item that is added after the approval gets the same defaults', async () => {
-  const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
   const { id: saleId } = await at.approved({ limits, items: [mug], opensAt: inDays(1), closesAt: inDays(2) });
   const patch = { items: [mug, cup] };
   const response = await at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
@@ -74,6 +74,14 @@ it('the first shipping fee asks for an address, unless the patch says otherwise 
     await patched({ ...draft, payment: 'shop' }, { shipping }),
   ];
   expect(sales.map(({ recipient }) => recipient)).toEqual(['address', 'none', 'none']);
+});
+
+it('the first shipping fee also asks for an address after the approval', async () => {
+  const times = { opensAt: inDays(1), closesAt: inDays(2) };
+  const { id: saleId } = await at.approved({ ...times, items: [mug], shipping: null, recipient: 'none' });
+  const patch = { shipping: { fee: pounds(500) } };
+  const response = await at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  expect(response).toMatchObject({ value: { recipient: 'address', proposal: { changes: expect.any(Array) } } });
 });
 
 it('the first goods of a voucher sale get the default delivery terms', async () => {
