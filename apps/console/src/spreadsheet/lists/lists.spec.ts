@@ -29,6 +29,8 @@ describe('a file of codes', () => {
     ['Codes\nCode;Value\nA1;10', ['A1']],
     ['Code,PIN\nA1,111\nPIN,Code\n222,A2', ['A1 111', 'A2 222']],
     ['Code,Status\nA1,unused\nA2,Redeemed', ['A1']],
+    ['Code,Status\nA1,\nA2,Redeemed\nA3,active', ['A1', 'A3']],
+    ['Code,Active\nA1,x\nA2,', 'asks'],
     ['Code,Redeemed at\nA1,\nA2,2024-03-01', ['A1']],
     ['Gutscheincode;Eingelöst\nA1;nein\nA2;ja', ['A1']],
     ['券码,状态\nA1,未使用\nA2,已核销', ['A1']],

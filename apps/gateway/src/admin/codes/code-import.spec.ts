@@ -137,6 +137,7 @@ describe('an import of codes', () => {
     ['状态', '2', '未使用'],
     ['status', '\uFFFD\uFFFD', 'active'],
     ['is_active', 'nee', 'yes'],
+    ['active', '', 'x'],
   ])('skips a code whose status is unknown: %s with %s, but not %j', async (column, unknown, usable) => {
     expect((await send(`code,${column}\nA-1,${unknown}\nA-2,${usable}`)).json.errors).toMatchObject([
       { line: 2, reason: 'row-status-unknown', params: { column } },
@@ -147,7 +148,8 @@ describe('an import of codes', () => {
   it('keeps a code whose columns only describe the offer', async () => {
     await send('code,max redemptions,valid from,sold by\nA-1,1,2999-01-31,Acme');
     await send('code,valid in,balance,ship to,status changed\nA-2,Germany,50.00,40210,2020-01-31');
-    expect([...pool]).toEqual(['A-1', 'A-2']);
+    await send('code,balance\nA-3,');
+    expect([...pool]).toEqual(['A-1', 'A-2', 'A-3']);
   });
 
   it('asks for the column if several may have the codes', async () => {

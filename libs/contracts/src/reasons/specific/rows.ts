@@ -12,7 +12,7 @@ export const rowReasons = {
   'row-status-unknown': withParams(
     { column: 'Status' },
     ({ column }) =>
-      `was skipped, because its value in the column \`${column}\` is not a known status, and may mean used or voided: to import it anyway, empty that cell or remove the column`,
+      `was skipped, because its value in the column \`${column}\` is not a known status, and may mean used or voided: to import it anyway, correct that cell or remove the column`,
   ),
   'account-invalid': 'is not a valid account id: use 1 to 255 printable ASCII characters',
   'invitation-code-invalid': 'is not a valid presale code: use 8 to 100 printable characters',

@@ -27,6 +27,7 @@ export function isVoided(heading: string, cell: string): boolean {
 
 /** Codes that are used up, or no longer valid. */
 const validity: RowStates = {
+  keepsBlankStatus: true,
   harmless:
     /name|e-?mail|phone|\b(?:id|no|nr|city|country|language|created|issued|erstellt)\b|姓名|昵称|序号|创建|生成/i,
   // These describe the offer, as in `Max redemptions` or `Can be used online`.
@@ -43,6 +44,7 @@ const validity: RowStates = {
 
 /** Accounts that are closed. Spent points or an empty balance don't make a guest less welcome. */
 const membership: RowStates = {
+  keepsBlankStatus: true,
   harmless: validity.harmless,
   kept: validity.kept,
   dropped:
@@ -53,6 +55,7 @@ const membership: RowStates = {
 
 /** Labels that bring no parcel to the buyer. */
 const labels: RowStates = {
+  keepsBlankStatus: true,
   harmless:
     /name|number|nummer|单号|recipient|address|street|city|country|zip|post|phone|mail|weight|length|width|height|cost|price|rate|fee|currency|date|time|service|product|item|quantity|sku|^state$|empfänger|absender|stra(?:ß|ss)e|\b(?:plz|ort|land)\b|gewicht|datum|produkt|收件|寄件|地址|[省市区]|电话|重量|运费|时间|日期|商品/i,
   // Our own order export has these columns. A partly refunded order still ships, and a label doesn't expire.

@@ -10,6 +10,8 @@ export interface RowStates {
   neverFilters?: RegExp;
   /** Whole values, such as `active`. */
   kept: RegExp;
+  /** Whether a row with a blank `Status` counts, because such lists often mark only the exceptions. */
+  keepsBlankStatus?: boolean;
   /** Words in values, such as `draft`. */
   dropped: RegExp;
   /** Headings beside `Status` below which such words probably are states. */
@@ -45,6 +47,7 @@ const legend = /0\s*[=:]\s*no\b|yes\s*\/\s*no\b/i;
 export const endWords = /\b(?:until|ends?|expir\w*|to|bis|ende[t]?)\b|ablauf|截止|结束|到期|有效期|失效/i;
 /** Only below these headings is a number a date. Below `Ship to`, it may be a postal code. */
 const expiryWords = /\b(?:valid (?:to|until)|expir\w*|end date|gültig bis)\b|ablauf|截止|到期|有效期|失效/i;
+const amountWords = /\b(?:balance|remaining)\b|guthaben|restwert|余额/i;
 export const startWords = /\b(?:from|starts?|launch|release|ab|von|beginnt?)\b|开始|生效|发售/i;
 
 export const isFlag = (text: string): boolean => yes.test(text) || no.test(text);
@@ -84,7 +87,9 @@ export function skipRuleOf(words: RowStates, heading: string, isImported: boolea
     if (text.includes('\uFFFD')) return 'row-status-unknown';
     const [key, verdict] = isDate(text) ? evaluateDate(words, head, text) : evaluate(text);
     if (verdict === 'dropped' || (verdict === 'doubtful' && key !== groupKeys.future)) return 'row-marked-unusable';
-    if (verdict !== 'unknown' || key === groupKeys.dated || unset.test(text)) return null;
+    if (verdict !== 'unknown' || key === groupKeys.dated) return null;
+    // Where a tick means "yes", a blank may mean "no".
+    if (unset.test(text)) return isQuestion && !amountWords.test(head) ? 'row-status-unknown' : null;
     // An unfamiliar word may mean "used". A number below `Balance` is an amount.
     return isStatus(head) || (isQuestion && !/\d/.test(text)) ? 'row-status-unknown' : null;
   };
@@ -115,8 +120,9 @@ export function evaluatorOf(words: RowStates, head: string, hasMany: boolean): (
   const keeps = !isNegated && !drops && words.keepsIf?.test(head);
   const isPeriod = endWords.test(head) || startWords.test(head);
   const isExpiry = expiryWords.test(head);
+  const keepsBlank = drops || isPeriod || (words.keepsBlankStatus && isStatus(head));
   const verdictOf = (text: string): Verdict => {
-    if (unset.test(text)) return drops || isPeriod ? 'kept' : 'unknown';
+    if (unset.test(text)) return keepsBlank ? 'kept' : 'unknown';
     if (drops && no.test(text)) return 'kept';
     if (drops && yes.test(text)) return 'dropped';
     if (keeps && isFlag(text)) return yes.test(text) ? 'kept' : 'dropped';
