@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { CallResponse } from '../caller.js';
-import { isStanding } from '../fate.js';
+import { isStanding, isWithShop } from '../fate.js';
 import { describeOrder, learnOutcome, newBuyer, outcomeOf, receiveOrder, type Scene } from '../purchase.js';
 import { addPayment, isOver, priceOf } from '../records.js';
 import type { Offer, Order, Placement, Product, Session } from '../records.js';
@@ -15,6 +15,8 @@ const sellsThroughShop = (world: World): Session[] =>
 const placed = orders(({ placement }) => placement !== undefined);
 /** A free order is sold as soon as it is placed. */
 const priced = (world: World): Order[] => placed(world).filter((order) => priceOf(order) > 0);
+const isFreeWithShop = (order: Order): boolean =>
+  priceOf(order) === 0 && isStanding(order) && order.items.every((item) => isWithShop(order, item));
 
 const releaseRule = 'a released order number is never sold';
 
@@ -62,6 +64,20 @@ export const shopOrderActs = [
     },
     // A refund at the same moment would decide the answer.
     isAloneWith: ({ state }) => state === 'paid',
+  }),
+  act({
+    does: "the shop's server releases the free %",
+    weight: 4,
+    sends: ['releaseShopOrder'],
+    on: (world) => placed(world).filter(isFreeWithShop),
+    async play(scene, order) {
+      const response = await release(scene, order.placement!);
+      demand(response.isAccepted, 'a free order can be released', `${order.name}: ${outcomeOf(response)}`);
+      order.shopDelivery = 'back';
+      order.end = 'sell';
+      return 'its units come back';
+    },
+    isAlone: true,
   }),
   act({
     does: "the shop's server places % again",
