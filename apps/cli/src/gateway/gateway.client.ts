@@ -148,14 +148,13 @@ export class Gateway {
     return (await this.responseTo(target, () => sendFile(target.url, this.headers(), file, this.stop))).value;
   }
 
-  /** Sends a body of a known length, as a browser does, within the usual time-out. */
+  /** Sends a body within the usual time-out. */
   sendBytes<N extends OperationName>(name: N, bytes: Buffer): Promise<OperationResponse<N>>;
   async sendBytes(name: OperationName, bytes: Buffer): Promise<unknown> {
     const target = this.targetOf(name, {});
-    const headers = { ...this.headers(), 'content-length': String(bytes.length) };
-    const file = { type: 'application/octet-stream', stream: Readable.from([bytes]) };
+    const file = { type: 'application/octet-stream', size: bytes.length, stream: Readable.from([bytes]) };
     const signal = AbortSignal.any([AbortSignal.timeout(this.timeoutMs), this.stop]);
-    return (await this.responseTo(target, () => sendFile(target.url, headers, file, signal))).value;
+    return (await this.responseTo(target, () => sendFile(target.url, this.headers(), file, signal))).value;
   }
 
   /** Writes a response of any length into a new file. An incomplete answer leaves no file. */

@@ -11,6 +11,8 @@ export type Progress = (share: number, bytes: number) => void;
 /** A file that is sent to the gateway. The gateway limits the speed, so the progress shows what it has really received. */
 export interface FileBody {
   readonly type: string;
+  /** In bytes. It lets the gateway refuse an oversized file before it stores any of it. */
+  readonly size: number;
   readonly stream: Readable;
 }
 
@@ -27,7 +29,7 @@ export interface UploadResponse {
 export function sendFile(
   url: URL,
   headers: Readonly<Record<string, string>>,
-  { type, stream }: FileBody,
+  { type, size, stream }: FileBody,
   signal: AbortSignal,
 ): Promise<UploadResponse> {
   const { request } = url.protocol === 'https:' ? https : http;
@@ -35,7 +37,7 @@ export function sendFile(
     let hasResponse = false;
     const sending = request(
       url,
-      { method: 'POST', headers: { ...headers, 'content-type': type }, signal },
+      { method: 'POST', headers: { ...headers, 'content-type': type, 'content-length': size }, signal },
       (response) => {
         hasResponse = true;
         const retryAfter = response.headers['retry-after'] ?? null;
@@ -71,7 +73,7 @@ export async function fileBody(
     .on('error', (error) => stream.destroy(error))
     .pipe(stream);
   const type = /\.(?:ndjson|jsonl?)$/i.test(file) ? 'application/x-ndjson' : 'text/csv';
-  return { type: `${type}; charset=${encoding}`, stream };
+  return { type: `${type}; charset=${encoding}`, size, stream };
 }
 
 /** More than the detector reads, so that it doesn't see a character cut in half. */

@@ -17,7 +17,8 @@ export async function uploadPictures(
   for (const file of distinct) readPicture(file);
   const pictures = new Map<string, Schema<'Picture'>>();
   for (const file of distinct) {
-    const body = { type: 'application/octet-stream', stream: Readable.from(readPicture(file)) };
+    const bytes = readPicture(file);
+    const body = { type: 'application/octet-stream', size: bytes.length, stream: Readable.from(bytes) };
     const picture = await gateway.upload('uploadPicture', {}, body).catch((error: unknown) => {
       throw error instanceof Failure ? new Failure(error.ending, `${file}: ${error.message}`, error.problem) : error;
     });

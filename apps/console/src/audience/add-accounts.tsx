@@ -12,7 +12,7 @@ import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js
 import { useMemberTexts } from './members-texts.js';
 import { useAdding } from './use-adding.js';
 
-/** The browser holds the whole list. The API takes files of any length. */
+/** The browser holds the whole list. The API takes much larger files. */
 const rowsMax = 200_000;
 
 export interface AddProps {

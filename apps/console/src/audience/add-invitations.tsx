@@ -14,7 +14,7 @@ import { fileCodes, newCodes, typedCodes, usesMax, type Invitation } from './mem
 import { useMemberTexts } from './members-texts.js';
 import { useAdding } from './use-adding.js';
 
-/** The browser sends a thousand codes with each request. The API takes files of any length. */
+/** The browser sends a thousand codes with each request. The API takes much larger files. */
 const codesMax = 20_000;
 
 interface Props extends AddProps {

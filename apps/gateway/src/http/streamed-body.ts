@@ -10,6 +10,8 @@ export class StreamedBody {
     /** The charset of the `Content-Type`, else `utf-8`. */
     readonly encoding: string,
     readonly stream: Readable,
+    /** The `Content-Length`, or 0 if the request has none. */
+    readonly declaredBytes: number,
   ) {}
 }
 
@@ -19,7 +21,8 @@ export function streamBodies(server: FastifyInstance, types: readonly string[], 
     server.addContentTypeParser(type, (request, payload, done) => {
       const wanted = request.routeOptions.config.route?.operation.bodyTypes.includes(type) ?? false;
       const encoding = encodingIn(request.headers);
-      if (wanted && encoding !== null) done(null, new StreamedBody(type, encoding, payload));
+      const declaredBytes = Number(request.headers['content-length'] ?? 0);
+      if (wanted && encoding !== null) done(null, new StreamedBody(type, encoding, payload, declaredBytes));
       else done(unsupported());
     });
   }

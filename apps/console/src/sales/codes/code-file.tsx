@@ -7,7 +7,7 @@ import { useSalesTexts } from '../sales-texts.js';
 import { ImportResult } from './import-result.js';
 import { useCodeImport, type Voucher } from './use-code-import.js';
 
-/** The browser holds the whole list. The command line sends files of any length. */
+/** The browser holds the whole list. The command line sends much larger files. */
 const rowsMax = 1_000_000;
 
 /** Imports the codes of a voucher from a file. */

@@ -10,7 +10,7 @@ import { AccountList, EntryCodeList, type Added } from './audience-lists.js';
 
 type AudienceCall = Call<'importAudience' | 'addAudienceCodes'>;
 
-/** Adds accounts and entry codes to audiences, from files of any length or from short JSON lists. */
+/** Adds accounts and entry codes to audiences, from large files or from short JSON lists. */
 @Controller()
 export class AudienceAdminController {
   constructor(

@@ -22,7 +22,7 @@ const send = (operation: string, body: string, type = 'text/csv'): Promise<Got> 
   });
 
 describe('a file with an audience', () => {
-  it('may have any length, and the response lists its invalid lines', async () => {
+  it('may be long, and the response lists its invalid lines', async () => {
     const accounts = Array.from({ length: 25_000 }, (_, n) => `kunde-${n}`);
     const got = await send('importAudience', ['Account;Name', 'Käthe;x', ...accounts].join('\r\n'));
     expect(got.json).toEqual({

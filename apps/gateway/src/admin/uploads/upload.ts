@@ -2,6 +2,7 @@ import {
   accept,
   because,
   keyOf,
+  refuse,
   refuseField,
   whyOf,
   type Cause,
@@ -50,6 +51,10 @@ export interface UploadedList<Item> extends ListShape {
   store(chunk: Chunk<Item>): Promise<Stored | Refusal>;
 }
 
+/** Room for a million rows of 1,000 bytes. A gateway runs few uploads at a time, so none may go on without end. */
+export const uploadBytesMax = 1024 ** 3;
+export const uploadTooLarge = refuse('PAYLOAD_TOO_LARGE', because('body-too-large', { maxBytes: uploadBytesMax }));
+
 /** The most errors that a response lists. */
 const errorsMax = 100;
 /** The most characters of an ignored column's name. */
@@ -81,8 +86,11 @@ export class Upload<Item> {
    * sent again.
    */
   async run(stream: AsyncIterable<Buffer>): Promise<Outcome<UploadView>> {
+    let receivedBytes = 0;
     for await (const bytes of stream) {
-      await this.take(bytes, false);
+      receivedBytes += bytes.length;
+      if (receivedBytes > uploadBytesMax) this.failure ??= uploadTooLarge;
+      else await this.take(bytes, false);
       if (this.failure) break;
     }
     if (!this.failure) await this.take(Buffer.alloc(0), true);

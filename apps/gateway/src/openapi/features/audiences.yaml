@@ -21,7 +21,7 @@ paths:
       operationId: importAudience
       summary: Add accounts to a sale's audience
       description: |-
-        Upload a file of any length with an `account` column, in one of the formats of `importCodes`, or send JSON in
+        Upload a file of up to 1 GiB with an `account` column, in one of the formats of `importCodes`, or send JSON in
         batches. It is safe to retry. This creates an audience for a draft, but an approved sale must already have one.
       x-roles: [merchant]
       x-rights: [manage-sales]

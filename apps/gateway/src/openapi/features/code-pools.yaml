@@ -8,7 +8,7 @@ paths:
       operationId: importCodes
       summary: Import voucher codes
       description: |-
-        Accepts a file of any length with a `code` column. Valid lines are stored, and it is safe to upload the same
+        Accepts a file of up to 1 GiB with a `code` column. Valid lines are stored, and it is safe to upload the same
         file again. A code is a duplicate if any item in any sale of the merchant has it; `places` names them. Codes are
         compared in Unicode NFC and without surrounding whitespace, including when they are redeemed or replaced. A PIN
         is encrypted with its code, and staff can redeem the code with or without it.
@@ -53,7 +53,8 @@ paths:
         **Rejected files** are workbooks (`.xlsx`, `.xls`, `.ods`), compressed files, tables without a header, and files
         with a value of the list above the header.
 
-        **Limits**: a row has at most 65,536 characters. A gateway receives 4 files at a time; further uploads get
+        **Limits**: a file has at most 1 GiB, and a row 65,536 characters. A larger file gets `PAYLOAD_TOO_LARGE`: at
+        once if the request has a `Content-Length`, and otherwise at the limit, with the earlier rows stored. A gateway receives 4 files at a time; further uploads get
         `OVERLOADED`. An upload has no overall time limit, but returns 408 after 90 seconds without any bytes. So does a
         request that contains a sale.
       x-roles: [merchant]
@@ -65,7 +66,7 @@ paths:
         - { $ref: '#/components/parameters/PinColumn' }
       requestBody:
         required: true
-        description: A file of any length with the column `code`, or with one object per line.
+        description: A file of up to 1 GiB with the column `code`, or with one object per line.
         x-open: true
         content:
           text/csv: { schema: { type: string, x-open: true } }
