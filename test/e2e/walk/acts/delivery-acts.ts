@@ -37,6 +37,18 @@ export const deliveryActs = [
     play: (scene, order, die) => ship(scene, order, pick(['shipped', 'delivered'] as const, die)),
   }),
   act({
+    does: 'the merchant ships %, from which the buyer has withdrawn',
+    weight: 3,
+    sends: ['moveParcels'],
+    on: orders((order) => order.items.some((item) => toShip(order, item) > 0 && withdrawnOf(order, item) > 0)),
+    async play(scene, order) {
+      const { result, message } = await moveParcel(scene, order, 'shipped', false);
+      demand(result === 'refused', 'withdrawn goods are held back', `${order.name}: ${result}`);
+      return message;
+    },
+    isAlone: true,
+  }),
+  act({
     does: 'the merchant takes the parcel of % back from the ramp',
     weight: 3,
     sends: ['moveParcels'],
