@@ -47,7 +47,8 @@ export class VoucherShop {
     });
     for (const [at, { quota }] of stock.entries()) {
       const lines = Array.from({ length: quota }, (_, nth) => `V-${id}-${at}-${nth}`);
-      const file = { type: 'text/csv', stream: Readable.from(['code', ...lines].join('\n')) };
+      const csv = Buffer.from(['code', ...lines].join('\n'));
+      const file = { type: 'text/csv', size: csv.length, stream: Readable.from(csv) };
       await merchant.upload('importCodes', { path: { id, itemId: items[at]!.id } }, file);
     }
     await merchant.call('submitSale', { path: { id } });
