@@ -1,7 +1,8 @@
 import type { Result } from '@floodgate/client';
 import type { QueryOf } from '@floodgate/contracts/api';
 import { call } from '../frame/api.js';
-import type { Filters, Order } from './order.js';
+import type { Filters } from './filter-query.js';
+import type { Order } from './order.js';
 
 /** The most orders that one action of the page works on. Larger ones belong into a file. */
 export const collectedMax = 10_000;

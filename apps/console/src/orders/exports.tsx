@@ -11,7 +11,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { useExportTexts } from './export-texts.js';
-import { filtersIn } from './order.js';
+import { filtersIn } from './filter-query.js';
 import { useFilterText } from './filter-bar.js';
 
 type Export = Schemas['OrderExport'];

@@ -7,7 +7,7 @@ import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { isoOf, localTime } from '../parts/local-time.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { filterNames, filtersIn, type Filters } from './order.js';
+import { filterNames, filtersIn, type Filters } from './filter-query.js';
 import { useHoldTexts } from './hold-texts.js';
 import { useOrdersTexts } from './orders-texts.js';
 import { useRefundTexts } from './refunds-texts.js';

@@ -1,6 +1,4 @@
 import { currencyDecimals, type Schemas } from '@floodgate/client';
-import type { QueryOf } from '@floodgate/contracts/api';
-import { queryIn, type AreaPlace } from '../frame/place.js';
 
 export type Order = Schemas['OrderDocument'];
 export type Parcel = NonNullable<Order['parcels']>[number];
@@ -102,24 +100,6 @@ export function minorUnits(text: string, currency: string): number | null {
   if (whole === undefined || part.length > decimals) return null;
   return Number(whole + part.padEnd(decimals, '0'));
 }
-
-/** The filters of the API, by the names that the address has. */
-export const filterNames = [
-  'search',
-  'saleId',
-  'state',
-  'delivery',
-  'itemId',
-  'recipient',
-  'buyerWithdrawal',
-  'refund',
-  'hold',
-  'paidFrom',
-  'paidUntil',
-] as const;
-export type Filters = Pick<QueryOf<'listSoldOrders'>, (typeof filterNames)[number]>;
-
-export const filtersIn = (query: AreaPlace['query']): Filters => queryIn<Filters>(query, filterNames);
 
 /** Whether the server refuses to ship or hand over the order. */
 export const mustStay = (order: Order): boolean => Boolean(order.hold) || openWithdrawals(order).length > 0;
