@@ -28,6 +28,7 @@ import { lanesMaxToken } from './sale-lanes.js';
 import { SaleStore } from './sale.store.js';
 import { EarlierProductsController } from './search/earlier-products.controller.js';
 import { OtherSalesController } from './search/other-sales.controller.js';
+import { OtherSalesStore } from './search/other-sales.store.js';
 import { SaleWords } from './search/sale-words.store.js';
 import { SearchController } from './search/search.controller.js';
 import { StockHoldersStore } from './units/stock-holders.store.js';
@@ -65,6 +66,7 @@ import { SaleUnits } from './units/sale-units.js';
     AudienceMembers,
     DraftCodes,
     LostData,
+    OtherSalesStore,
     PreflightFacts,
     PublishingChecks,
     RemainingStock,
