@@ -7,4 +7,7 @@ export class ActivityEntity {
   @Column('boolean') oneSessionPerBuyer: boolean;
   @Column('text', { nullable: true, unique: true }) requestKey: string | null;
   @Column('text', { nullable: true }) requestBody: string | null;
+  /** With `reference`, the name under which a merchant's job applies this activity. */
+  @Column('text', { nullable: true }) merchantId: string | null;
+  @Column('text', { nullable: true }) reference: string | null;
 }
