@@ -89,6 +89,6 @@ describe('a sale that does not load', () => {
     ],
   ])('because %s is asked for again, with longer pauses', async (_, response) => {
     const { text, more } = await pageWith(response);
-    expect([text, more > 40, more < 170]).toEqual([expect.stringContaining('No connection'), true, true]);
+    expect([text, more > 40, more < 170]).toEqual([expect.stringContaining("couldn't reach the shop"), true, true]);
   });
 });
