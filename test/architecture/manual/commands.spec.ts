@@ -5,7 +5,7 @@ import { files } from '../source.js';
 import { codeLines, pages } from './markdown.js';
 
 const program = makeProgram({ out: () => undefined, err: () => undefined });
-const scripts = Object.keys((JSON.parse(files('package.json')[0]!.text) as { scripts: object }).scripts);
+const scripts = scriptsOf('package.json');
 /** `floodgate` passes these commands on to the tools of the repository. */
 const platformCommands = ['start', 'up', 'down'];
 
@@ -15,7 +15,9 @@ const npmCall = /\bnpm (?:run +([a-z][\w:-]*)|(start|test)\b)([^|&;#)]*)/g;
 const cliCall = new RegExp(String.raw`${start}(?:node \S*)?floodgate(?:\.mjs)? +([^|&;#)]*)`, 'g');
 
 it('commands in pages exist, with their flags', () => {
-  expect(pages.flatMap(({ path, text }) => wrongCommands(text).map((error) => `${path}: ${error}`))).toEqual([]);
+  expect(
+    pages.flatMap(({ path, text }) => wrongCommands(text, ownScripts(path)).map((error) => `${path}: ${error}`)),
+  ).toEqual([]);
 });
 
 describe('the help of the commands of this repository', () => {
@@ -42,11 +44,23 @@ describe('the help of the commands of this repository', () => {
   );
 });
 
-function wrongCommands(text: string): string[] {
+function scriptsOf(manifest: string): string[] {
+  return files(manifest).flatMap(({ text }) => Object.keys((JSON.parse(text) as { scripts?: object }).scripts ?? {}));
+}
+
+/** The scripts that only the example beside this page has. */
+function ownScripts(page: string): string[] {
+  const folder = /^examples\/[^/]+/.exec(page)?.[0];
+  return folder ? scriptsOf(`${folder}/package.json`).filter((name) => !scripts.includes(name)) : [];
+}
+
+function wrongCommands(text: string, own: readonly string[]): string[] {
   return codeLines(text)
     .map((line) => line.replaceAll(/(?<!\$\()(?:"(?!\$\()[^"]*"|'[^']*')/g, 'TEXT').replaceAll('\\|', ' '))
     .flatMap((line) => [
-      ...[...line.matchAll(npmCall)].flatMap((call) => wrongScript((call[1] ?? call[2])!, call[3]!)),
+      ...[...line.matchAll(npmCall)]
+        .filter((call) => !own.includes(call[1]!))
+        .flatMap((call) => wrongScript((call[1] ?? call[2])!, call[3]!)),
       ...[...line.matchAll(cliCall)].flatMap((call) => wrongCliCall(call[1]!)),
     ]);
 }
