@@ -33,6 +33,8 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
   const t = outlookTexts(language);
   const { sale } = state;
   const items = sale?.items ?? [];
+  // No cancellation or restock brings a pulled item back.
+  const allPulled = items.length > 0 && items.every(({ pulled }) => pulled);
   switch (state.name) {
     case 'will-reserve':
       return awaitsResult(view) ? [t.deciding, state.place?.odds === 'unlikely' && t.chances.low] : null;
@@ -48,12 +50,11 @@ function sentencesOf(state: PurchaseState, view: SaleView, words: Words): Senten
       ];
     }
     case 'sold-out':
-      // No cancellation or restock brings a pulled item back.
-      if (items.length > 0 && items.every(({ pulled }) => pulled)) return [];
+      if (allPulled) return [];
       if (sale?.firstCome) return [returnOf(items, sale, words)];
       return [t.join[nextUnitsAt({ items }) ? 'wave' : items.some(returningUnits) ? 'unpaid' : 'restock']];
     case 'lost':
-      return [sale?.firstCome ? t.returns.restock : t.join.restock];
+      return [!allPulled && (sale?.firstCome ? t.returns.restock : t.join.restock)];
     case 'ended':
       return [view.entry?.state === 'ENDED' && t.missed];
     default:
