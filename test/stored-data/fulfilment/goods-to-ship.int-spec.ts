@@ -163,6 +163,17 @@ it('the order service takes back a parcel that was announced before a crash', as
   await eventually(async () => expect((await documentOf(rid)).lines).toMatchObject([{ owed: 3 }]), patienceMs);
 });
 
+it('one run clears the doubts about more orders than fit in a request', async () => {
+  const { saleId } = await saleOf();
+  const rids = Array.from({ length: 850 }, (_, index) => `${saleId}.${String(index).padStart(22, '0')}`);
+  const doubts = fulfilment.get(ShipmentDoubts);
+  await doubts.add(database, rids, 0);
+  // The first call may only join a run that began before the doubts.
+  await fulfilment.runJob('shipment-doubts');
+  await fulfilment.runJob('shipment-doubts');
+  expect(await database.query('SELECT FROM shipment_doubt WHERE starts_with(rid, $1)', [saleId])).toEqual([]);
+});
+
 it('an order without an address is named or held back, and its buyer can give the address once', async () => {
   const sale = await saleOf();
   const rid = await bought(sale);

@@ -85,8 +85,12 @@ export class ShipmentDoubts {
   }
 
   @Job({ name: 'shipment-doubts', everyMs: 2_000, watches: ['shipment_doubt'] })
-  async clear(): Promise<void> {
-    await this.database.transaction(async (tx) => {
+  async clear(stopping: AbortSignal): Promise<void> {
+    for (let cleared = ordersMax; cleared === ordersMax && !stopping.aborted;) cleared = await this.clearSome();
+  }
+
+  private clearSome(): Promise<number> {
+    return this.database.transaction(async (tx) => {
       // An order that is missing from the list has no row to lock, and no request can move its parcels.
       const due = await tx.query<{ rid: string }>(
         `SELECT d.rid FROM shipment_doubt d LEFT JOIN LATERAL (
@@ -94,7 +98,7 @@ export class ShipmentDoubts {
          WHERE d.check_at <= clock_timestamp() AND (o.rid IS NOT NULL OR NOT EXISTS (SELECT FROM sold_order WHERE rid = d.rid))
          LIMIT ${ordersMax}`,
       );
-      if (due.length === 0) return;
+      if (due.length === 0) return 0;
       // A later statement sees the parcels of a request that has committed just before the lock.
       const rows = await tx.query<{ rid: string; isShipped: boolean }>(
         `SELECT d.rid, EXISTS (SELECT FROM parcel p WHERE p.rid = d.rid AND p.parcel->>'state' <> 'packed') AS "isShipped"
@@ -109,6 +113,7 @@ export class ShipmentDoubts {
         tx,
         rows.map(({ rid }) => rid),
       );
+      return rows.length;
     });
   }
 }
