@@ -6,12 +6,10 @@ import { WaitlistMailer } from './waitlist-mailer.js';
 import { RaffleMailer } from '../raffle/raffle-mailer.js';
 import { ReminderMailer } from '../remind/reminder-mailer.js';
 import { ReminderQueue } from '../remind/reminder-queue.js';
+import { mailsPerPlan } from '../remind/schedule.js';
 import { MessageMailer } from '../notify-buyer/message-mailer.js';
 import type { MailQueue } from '../delivery/mail-queue.js';
 import { MailDispatcher } from '../delivery/mail-dispatcher.js';
-
-/** After this many mails of a list the job plans again, so that a long list does not hold up a more urgent one. */
-const mailsPerPlan = 500;
 
 /** Sends the mails that go to many buyers, the most urgent list first. */
 @Injectable()

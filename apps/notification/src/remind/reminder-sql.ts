@@ -3,7 +3,7 @@ import { modeSql, reminderLeavesByMs } from '@floodgate/contracts';
 import { addressSql } from '../channels/contact-sql.js';
 import { claimSetSql, noProblemSql } from '../delivery/mail-rows.js';
 import type { ReminderChannel } from './reminder.store.js';
-import { leadMaxMs } from './schedule.js';
+import { leadMaxMs, leadMs, mailsPerPlan } from './schedule.js';
 
 const after = (ms: number): string => `statement_timestamp() + interval '${ms} milliseconds'`;
 const msOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000)::bigint`;
@@ -42,12 +42,18 @@ const needsCorrection = (channel: ReminderChannel): string =>
     )
     .join(' OR ');
 
-/** What each sale owes in a channel, as a `ReminderList`. */
+const waitingSql = (channel: ReminderChannel): string =>
+  `FROM reminder r WHERE r.sale_id = s.sale_id AND ${isWaiting(channel)}`;
+
+/** What each sale owes in a channel, as a `ReminderList`. Only emails leave early, so only they need a list's whole length. */
 export const listsSql = (channel: ReminderChannel): string => `
 SELECT s.sale_id AS "saleId", ${msOf('s.opens_at - statement_timestamp()')} AS "opensInMs",
   (${needsCorrection(channel)}) IS TRUE AS "needsCorrection",
-  CASE WHEN ${isInTime} AND s.opens_at < ${after(leadMaxMs)}
-    THEN (SELECT count(*)::int FROM reminder r WHERE r.sale_id = s.sale_id AND ${isWaiting(channel)}) ELSE 0 END AS waiting
+  CASE WHEN (${isInTime}) IS NOT TRUE THEN 0
+    WHEN s.opens_at <= ${after(leadMs)}
+      THEN (SELECT count(*)::int FROM (SELECT ${waitingSql(channel)} ORDER BY r.claimed_until LIMIT ${mailsPerPlan}) AS due)
+    ${channel === 'email' ? `WHEN s.opens_at < ${after(leadMaxMs)} THEN (SELECT count(*)::int ${waitingSql(channel)})` : ''}
+    ELSE 0 END AS waiting
 FROM digest_sale s WHERE ${isCurrent}`;
 
 /** The sale is read in subqueries, so that Postgres reads the index in its order and stops at the limit, `$2`. */

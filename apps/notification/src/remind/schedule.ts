@@ -2,6 +2,8 @@
 export const leadMs = 15 * 60_000;
 /** No reminder leaves earlier, however long the list is. */
 export const leadMaxMs = 24 * 3_600_000;
+/** After this many emails of a list the next ones are planned, so that a long list does not hold up a more urgent one. */
+export const mailsPerPlan = 500;
 /** If the opening is further away than this, a correction does not replace the reminder. */
 const remindsAgainMs = 3 * 3_600_000;
 
@@ -10,6 +12,7 @@ export interface ReminderList {
   saleId: string;
   /** Negative after the opening. */
   opensInMs: number;
+  /** Once all of them are due, only `mailsPerPlan` are counted. */
   waiting: number;
   /** Whether a buyer's last mail is no longer true. */
   needsCorrection: boolean;

@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { MessageBody, StoredSaleState } from '@floodgate/contracts';
 import { Database, Jobs, Outbox } from '@floodgate/platform';
-import { callOf, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { noteSaleMerchants } from '../sale/sale-merchants.js';
 import { SaleStore } from '../sale/sale.store.js';
+import { listsSql } from './reminder-sql.js';
+import { mailsPerPlan } from './schedule.js';
 import { ShopRemindersJob } from './shop-reminders.job.js';
 
 let service: RunningService;
@@ -88,3 +90,25 @@ describe('on a platform without email', () => {
     expect([accountIds.length, new Set(accountIds).size]).toEqual([2_500, 2_500]);
   });
 });
+
+it.each([
+  ['shop', 60, 0],
+  ['shop', 10, mailsPerPlan],
+  ['email', 10, mailsPerPlan],
+] as const)(
+  'planning for the channel %s, %i minutes ahead, reads %i rows of a long list',
+  async (channel, minutes, rows) => {
+    const database = service.get(Database);
+    const saleId = `Planned${channel}${minutes}`;
+    await schedule(saleId, minutes);
+    await database.query('TRUNCATE reminder');
+    await database.query(
+      `INSERT INTO reminder (sale_id, account_id, token, channel) SELECT $1, n, n, $2 FROM generate_series(1, 20000) AS n`,
+      [saleId, channel],
+    );
+    await database.query('ANALYZE reminder');
+    const read = await rowsRead(database, () => database.query(listsSql(channel)));
+    // Each counts twice, as an index entry and as a row.
+    expect(read.get('reminder')).toBe(2 * rows);
+  },
+);

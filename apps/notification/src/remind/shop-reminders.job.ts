@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { kindOf } from './reminder-mail.js';
 import type { ClaimedReminder } from './reminder-queue.js';
 import { claimCorrectionSqls, claimRemindersSql, listsSql, markNotifiedSql } from './reminder-sql.js';
-import { leadMs, stateAfter, type ReminderList } from './schedule.js';
+import { stateAfter, type ReminderList } from './schedule.js';
 
 /** The most accounts in one message. */
 const batchSize = 1_000;
@@ -23,8 +23,8 @@ export class ShopRemindersJob {
       text: listsSql('shop'),
       values: [],
     });
-    for (const { saleId, opensInMs, waiting, needsCorrection } of lists) {
-      if (waiting > 0 && opensInMs <= leadMs) await this.passOn(saleId, claimRemindersSql('shop'), stopping);
+    for (const { saleId, waiting, needsCorrection } of lists) {
+      if (waiting > 0) await this.passOn(saleId, claimRemindersSql('shop'), stopping);
       if (needsCorrection) for (const sql of claimCorrectionSqls('shop')) await this.passOn(saleId, sql, stopping);
     }
   }
