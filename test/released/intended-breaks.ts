@@ -122,6 +122,7 @@ export const intendedBreaks: readonly IntendedBreak[] = [
     http: [/\/feed .*reminders/],
   },
   { gain: 'Reading a reminder says how it would reach the buyer, which takes a sale that still exists.' },
+  { gain: 'A webhook that stays fast gets more than five events at once, so a backlog reaches it in seconds.' },
   { gain: 'The chart replaces the Kustomize overlays, so Kubernetes needs one image and its values are validated.' },
   { gain: "The upgrade takes a short stop, so 2.0's safe defaults apply at once and no 1.4 service can bypass them." },
 ];

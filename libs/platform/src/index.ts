@@ -66,6 +66,7 @@ export {
   OutboundFailedError,
   OutboundRefusedError,
   type OutboundResponse,
+  type OutboundSession,
 } from './outbound/outbound.client.js';
 export { listedHostProblem } from './outbound/listed-host.js';
 export { outboundConfig } from './outbound/outbound.config.js';

@@ -11,6 +11,22 @@ export const deliveryMutants: readonly Mutant[] = [
     test: { path: 'libs/platform/src/postgres/database.int-spec.ts', name: 'has dropped a key' },
   },
   {
+    name: 'unsent-events-skipped',
+    guard: "events that a webhook's round had no time for are sent in the next",
+    file: 'apps/fulfilment/src/webhooks/webhook-queue.ts',
+    find: 'position: unsent.number - 1',
+    replace: 'position: round.position',
+    test: { path: 'apps/fulfilment/src/webhooks/webhook-backlog.int-spec.ts', name: 'runs out of time' },
+  },
+  {
+    name: 'webhooks-take-unequal-shares',
+    guard: "one shop's backlog of events can't take the other shops' share of requests",
+    file: 'apps/fulfilment/src/webhooks/webhook-pace.ts',
+    find: 'Math.min(wanted, free, share)',
+    replace: 'Math.min(wanted, free)',
+    test: { path: 'apps/fulfilment/src/webhooks/webhook-pace.spec.ts', name: 'equal shares' },
+  },
+  {
     name: 'withdrawn-order-shipped',
     guard: "an order whose buyer has withdrawn isn't cleared for shipping",
     file: 'apps/fulfilment/src/parcel/move-orders.ts',

@@ -10,12 +10,13 @@ import {
   type OrderDocumentView,
   type SaleView,
 } from '@floodgate/contracts';
-import { isoTime, RequestClient } from '@floodgate/platform';
+import { isoTime, mapAtOnce, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
 import { EventStore, type MerchantKey, type StoredEvent } from './event.store.js';
 
 const reader = serviceActor('fulfilment');
+const salesAtOnce = 20;
 
 /** Adds to each event the present document of its order, sale, item, entry or reminder. */
 @Injectable()
@@ -65,8 +66,8 @@ export class EventDocuments {
   }
 
   private async sales(saleIds: readonly string[]): Promise<SaleView[]> {
-    const responses = await Promise.all(
-      saleIds.map((saleId) => this.client.request('get-sale', { actor: reader, saleId, nowMs: Date.now() })),
+    const responses = await mapAtOnce(saleIds, salesAtOnce, (saleId) =>
+      this.client.request('get-sale', { actor: reader, saleId, nowMs: Date.now() }),
     );
     return responses.flatMap((response) => (response.ok ? [response.value] : []));
   }

@@ -4,6 +4,7 @@ import { Injectable } from '@nestjs/common';
 import type { StoredEvent } from '../events/event.store.js';
 import { allFailuresSql, feedTables } from '../events/feed-tables.js';
 import { merchantSql } from './webhook.entity.js';
+import { atOnceMax, eventsMin } from './webhook-pace.js';
 import type { Sealed } from './webhook-secrets.js';
 import type { Sent } from './webhook-sender.js';
 
@@ -30,15 +31,17 @@ export interface Round {
   isMore: boolean;
 }
 
-/** Longer than a round can take: 20 events, 5 at once, each for at most 10 s. */
+/** Longer than a round can take: its first 20 events, 5 at once, each for at most 10 s. */
 const leaseSeconds = 60;
-const eventsMax = 20;
 /** A server that accepts nothing is tried with this many events. */
 const eventsWhileFailing = 3;
-/** With more refused events than this, a webhook gets no newer ones until one is accepted or skipped. */
-const refusedMax = 100;
-/** The most events that one round passes by because the webhook does not want their types. */
-const readMax = 500;
+/**
+ * With this many refused events, a webhook gets no newer ones until one is accepted or skipped. It is more than a server refuses when it
+ * dies in the middle of a round, so the next round still finds out that it accepts nothing.
+ */
+const refusedMax = 3 * atOnceMax;
+/** How many more events a round reads if the webhook doesn't want all types. */
+const passedMax = 500;
 const backOff = [5, 600] as const;
 
 /** Which events are due for which webhook. One instance at a time sends a feed to a webhook. */
@@ -74,8 +77,8 @@ export class WebhookQueue {
     });
   }
 
-  /** Events that were refused and are due again, then newer ones. */
-  async next({ feed, feedNo, name, position, types, failures }: DueWebhook): Promise<Round> {
+  /** Events that were refused and are due again, then newer ones. The former are among those that a round always sends. */
+  async next({ feed, feedNo, name, position, types, failures }: DueWebhook, eventsMax: number): Promise<Round> {
     const tables = feedTables[feed];
     const isFailing = failures > 0;
     const most = isFailing ? eventsWhileFailing : eventsMax;
@@ -86,14 +89,15 @@ export class WebhookQueue {
           AND f.state = 'WAITING' ORDER BY f.number`,
       values: [feedNo, name, isFailing],
     });
-    const events: DueEvent[] = refused.filter(({ isDue }) => isDue).slice(0, most);
-    const room = Math.min(most - events.length, refusedMax - refused.length);
+    const events: DueEvent[] = refused.filter(({ isDue }) => isDue).slice(0, Math.min(most, eventsMin));
+    const room = refused.length < refusedMax ? most - events.length : 0;
     if (room <= 0) return { events, position, isMore: events.length > 0 };
+    const readMax = room + (types === null && feed === 'main' ? 1 : passedMax);
     const seen = await this.database.query<StoredEvent>({
       name: `${tables.cursor}-events`,
       text: `SELECT ${tables.eventColumns} FROM ${tables.event} e
-        WHERE ${tables.key} = $1 AND number > $2 ORDER BY number LIMIT ${readMax}`,
-      values: [feedNo, position],
+        WHERE ${tables.key} = $1 AND number > $2 ORDER BY number LIMIT $3`,
+      values: [feedNo, position, readMax],
     });
     const wanted = seen.filter(({ type }) => (types === null ? feed === 'main' : types.includes(type)));
     events.push(...wanted.slice(0, room).map((event) => ({ ...event, attempts: 0 })));
@@ -102,15 +106,16 @@ export class WebhookQueue {
     return { events, position: reached, isMore: wanted.length > room || seen.length === readMax };
   }
 
-  /** Ends a round. An event is tried for three days, counted from its time or from the request to resend it. */
-  async finish(
-    { feed, ...webhook }: DueWebhook,
-    { events, position, isMore }: Round,
-    sent: readonly Sent[],
-  ): Promise<void> {
+  /**
+   * Ends a round. An event is tried for three days, counted from its time or from the request to resend it.
+   * @param sent the responses to the round's first events. The next round starts with the others.
+   */
+  async finish({ feed, ...webhook }: DueWebhook, round: Round, sent: readonly Sent[]): Promise<void> {
     const tables = feedTables[feed];
     const key = [webhook.feedNo, webhook.name];
-    const results = events.map((event, index) => ({ ...event, ...sent[index]! }));
+    const unsent = round.events[sent.length];
+    const { position, isMore } = unsent ? { position: unsent.number - 1, isMore: true } : round;
+    const results = sent.map((response, index) => ({ ...round.events[index]!, ...response }));
     const accepted = results.filter(({ isAccepted }) => isAccepted);
     const refused = results.filter(({ isAccepted }) => !isAccepted);
     // A server that refuses only events that it has refused before may accept others.

@@ -1,4 +1,4 @@
-import { errorText, OutboundFailedError, OutboundRefusedError } from '@floodgate/platform';
+import { errorText, OutboundFailedError, OutboundRefusedError, type OutboundSession } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { WebhookClients } from './webhook-clients.js';
 import { WebhookSecrets, type Sealed } from './webhook-secrets.js';
@@ -13,9 +13,14 @@ export interface Sent {
   waitSeconds: number;
 }
 
+type Target = Sealed & { merchantId: string; url: string };
+
+/** @param id the same for each attempt, so that the server can recognize a repetition */
+export type Send = (id: string, message: object) => Promise<Sent>;
+
 const responseMax = 200;
 
-/** Sends one signed message to a merchant's server. Any status from 200 to 299 accepts it, whatever body follows. */
+/** Sends signed messages to a merchant's server. Any status from 200 to 299 accepts one, whatever body follows. */
 @Injectable()
 export class WebhookSender {
   constructor(
@@ -23,12 +28,21 @@ export class WebhookSender {
     private readonly secrets: WebhookSecrets,
   ) {}
 
-  /** @param id the same for each attempt, so that the server can recognize a repetition */
-  async send(webhook: Sealed & { merchantId: string; url: string }, id: string, message: object): Promise<Sent> {
+  /** The messages that `work` sends share their connections, which spares both sides a TLS handshake per message. */
+  async connect<T>(webhook: Target, work: (send: Send) => Promise<T>): Promise<T> {
+    const session = this.clients.of(webhook.merchantId).open(webhook.url);
+    try {
+      return await work((id, message) => this.send(session, webhook, id, message));
+    } finally {
+      session.close();
+    }
+  }
+
+  private async send(session: OutboundSession, webhook: Sealed, id: string, message: object): Promise<Sent> {
     const body = JSON.stringify(message);
     const headers = { 'content-type': 'application/json', 'user-agent': 'Floodgate' };
     try {
-      const { status, ...response } = await this.clients.of(webhook.merchantId).request(webhook.url, {
+      const { status, ...response } = await session.request({
         method: 'POST',
         headers: { ...headers, ...this.secrets.headers(webhook, id, body, Date.now()) },
         body,

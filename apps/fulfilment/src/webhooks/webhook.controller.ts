@@ -96,7 +96,11 @@ export class WebhookController {
     const webhook = await this.webhooks.find(owner, name);
     if (!webhook) return refuse('NOT_FOUND', 'webhook-not-found');
     const message = { type: 'test', timestamp: isoTime(Date.now()), data: { webhook: name } };
-    const { isAccepted: accepted, status, answer } = await this.sender.send(webhook, `test_${randomUUID()}`, message);
+    const {
+      isAccepted: accepted,
+      status,
+      answer,
+    } = await this.sender.connect(webhook, (send) => send(`test_${randomUUID()}`, message));
     await this.database.transaction((tx) =>
       this.note(tx, { actor, path: { name } }, 'test-webhook', { after: { accepted } }),
     );

@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { createServer, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { eventually } from '../support/eventually.js';
 import { OutboundClient, OutboundFailedError, OutboundRefusedError, type OutboundOptions } from './outbound.client.js';
 
@@ -34,6 +34,27 @@ describe('a call', () => {
   }
   const to = (options: Partial<OutboundOptions> = {}) =>
     new OutboundClient({ reach: 'any', resolve: async () => ['127.0.0.1'], ...options });
+
+  it('in a session shares one lookup and reuses connections, until the session is closed', async () => {
+    const sockets = new Set<Socket>();
+    const { port, calls } = await serve((response) => {
+      sockets.add(response.socket!);
+      response.end('ok');
+    });
+    const resolve = jest.fn(async () => ['127.0.0.1']);
+    const session = to({ resolve }).open(`http://shop.example:${port}/`);
+    for (let wave = 0; wave < 4; wave++) await Promise.all([1, 2, 3].map(() => session.request({ method: 'POST' })));
+    expect([calls.length, sockets.size, resolve.mock.calls.length]).toEqual([12, 3, 1]);
+    session.close();
+    await eventually(() => expect([...sockets].filter(({ destroyed }) => !destroyed)).toHaveLength(0));
+  });
+
+  it('in a session is refused each time if the address is not allowed', async () => {
+    const { port, calls } = await serve((response) => response.end());
+    const session = to({ isAllowed: () => false }).open(`http://shop.example:${port}/`);
+    for (let nth = 0; nth < 2; nth++) await expect(session.request({})).rejects.toThrow(OutboundRefusedError);
+    expect(calls).toEqual([]);
+  });
 
   it('goes to the address that was checked, even if the name changes its address', async () => {
     const good = await serve((response) => response.end('good'));

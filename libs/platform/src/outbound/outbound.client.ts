@@ -44,6 +44,14 @@ export interface OutboundResponse {
   body: Buffer;
 }
 
+/** Requests to one URL that share one check of its addresses, and reuse their connections. */
+export interface OutboundSession {
+  /** @throws OutboundRefusedError, OutboundFailedError */
+  request(request: OutboundRequest): Promise<OutboundResponse>;
+  /** Ends all connections, also those of unanswered requests. */
+  close(): void;
+}
+
 const defaultPorts: Partial<Record<string, number>> = { 'https:': 443, 'http:': 80 };
 
 /** The beginning of a body is enough for 200 characters. It usually comes with the status, so a short wait is enough too. */
@@ -119,17 +127,53 @@ export class OutboundClient {
 
   /** @throws OutboundRefusedError, OutboundFailedError */
   async request(url: string, request: OutboundRequest = {}): Promise<OutboundResponse> {
-    const { method = 'GET', headers = {}, body, isStatusEnough = false } = request;
-    const target = this.read(url);
-    const signal = AbortSignal.timeout(this.options.timeoutMs);
-    const addresses = await before(signal, this.addressesOf(target));
+    const session = this.open(url);
+    try {
+      return await session.request(request);
+    } finally {
+      session.close();
+    }
+  }
+
+  /** For a burst of requests. Close the session after it, so that the next one checks the URL again. */
+  open(url: string): OutboundSession {
     const { timeoutMs } = this.options;
-    const client = new Client(target.origin, {
-      connect: { lookup: pinnedTo(addresses), timeout: timeoutMs },
-      headersTimeout: timeoutMs,
-      bodyTimeout: timeoutMs,
-      maxHeaderSize: 16_384,
-    });
+    const clients: Client[] = [];
+    const idle: Client[] = [];
+    let checked: Promise<readonly string[]> | undefined;
+    const connect = (target: URL, addresses: readonly string[]): Client => {
+      const client = new Client(target.origin, {
+        connect: { lookup: pinnedTo(addresses), timeout: timeoutMs },
+        headersTimeout: timeoutMs,
+        bodyTimeout: timeoutMs,
+        maxHeaderSize: 16_384,
+      });
+      clients.push(client);
+      return client;
+    };
+    return {
+      request: async (request) => {
+        const target = this.read(url);
+        const signal = AbortSignal.timeout(timeoutMs);
+        const addresses = await before(signal, (checked ??= this.addressesOf(target)));
+        const client = idle.pop() ?? connect(target, addresses);
+        const response = await this.exchange(client, target, request, signal);
+        idle.push(client);
+        return response;
+      },
+      close: () => {
+        // Not awaited: the rest of a response is not needed.
+        for (const client of clients) void client.destroy();
+      },
+    };
+  }
+
+  private async exchange(
+    client: Client,
+    target: URL,
+    { method = 'GET', headers = {}, body, isStatusEnough = false }: OutboundRequest,
+    signal: AbortSignal,
+  ): Promise<OutboundResponse> {
     try {
       const response = await client.request({
         method,
@@ -146,9 +190,6 @@ export class OutboundClient {
         : new OutboundFailedError(`${target.host}: ${error instanceof Error ? error.message : String(error)}`, {
             cause: error,
           });
-    } finally {
-      // Not awaited: the rest of the response is not needed.
-      void client.destroy();
     }
   }
 
