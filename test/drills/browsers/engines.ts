@@ -2,8 +2,8 @@ import { globSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@jest/globals';
 import { freePort } from '@floodgate/platform/testing';
+import { provideFromDebian } from '../../../tools/local-platform/src/infra/apt.js';
 import { provideProgram } from '../../../tools/local-platform/src/infra/conda-programs.js';
-import { provideFromDebian } from '../../support/browser/browser.js';
 import { eventually } from '../../support/eventually.js';
 
 interface Launch {

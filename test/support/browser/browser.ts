@@ -1,30 +1,14 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import path from 'node:path';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
 
-import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
-import { canInstall, install } from '../../../tools/local-platform/src/infra/apt.js';
-import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
-import { floodgateDir } from '../../../tools/local-platform/src/supervisor/clone-platform.js';
+import { chromiumOptions } from '../../../tools/local-platform/src/infra/chromium.js';
 
 const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/**
- * Starts Chromium without a window. It reaches only this machine.
- * @param hosts addresses by the host that a page names, such as `{ 'localhost:5173': '127.0.0.1:40123' }`
- */
+/** Starts Chromium. See {@link chromiumOptions}. */
 export async function startBrowser(hosts: Readonly<Record<string, string>> = {}): Promise<Browser> {
-  const rules = Object.entries(hosts).map(([host, address]) => `MAP ${host} ${address}`);
-  return chromium.launch({
-    executablePath: await provideChromium(),
-    args: [
-      `--host-resolver-rules=${[...rules, 'MAP * ~NOTFOUND', 'EXCLUDE 127.0.0.1'].join(', ')}`,
-      '--disable-background-networking',
-      '--disable-component-update',
-      '--disable-sync',
-    ],
-  });
+  return chromium.launch(await chromiumOptions(hosts));
 }
 
 /**
@@ -65,31 +49,6 @@ async function findViolations(): Promise<string[]> {
   return violations.flatMap(({ id, nodes }: any) =>
     nodes.map(({ target, failureSummary }: any) => `${id} ${target.join(' ')} ${failureSummary}`),
   );
-}
-
-/** The headless shell is Chromium without windows: it needs a quarter of the CPU time to open a page. */
-const provideChromium = (): Promise<string> =>
-  provideFromDebian(
-    'chromium-headless-shell',
-    'chromium-headless-shell',
-    'chromium',
-    'chromium-browser',
-    'google-chrome',
-  );
-
-/** Finds the first of these programs, or else installs the package. Throws an error that says what is missing if it can't. */
-export async function provideFromDebian(packageName: string, ...programs: string[]): Promise<string> {
-  const find = (): string | undefined => findBinary(loadToolsConfig().PATH, ...programs);
-  const found = find();
-  if (found) return found;
-  if (!canInstall())
-    throw new Error(`missing on this machine: ${packageName}; install it, or run as root on Debian or Ubuntu`);
-  const folder = path.join(floodgateDir(), 'logs');
-  mkdirSync(folder, { recursive: true });
-  await install([packageName], path.join(folder, 'apt.log'));
-  const installed = find();
-  if (!installed) throw new Error(`${packageName} is still missing, though apt-get installed it`);
-  return installed;
 }
 
 /** Whether all of an element is inside the screen, and nothing lies over its middle, top or bottom. */

@@ -3,6 +3,9 @@ import { accessSync, closeSync, constants, mkdirSync, openSync, readFileSync } f
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 
+import { floodgateDir, loadToolsConfig } from '../config.js';
+import { findBinary } from '../process/find-binary.js';
+
 /**
  * The whole installation is one shell script with a trap, in its own session. So killing this process half-way does not
  * break dpkg's database, or leave the temporary policy-rc.d behind. A second installation waits for the first one.
@@ -88,4 +91,19 @@ async function epmdDaemons(): Promise<Set<number>> {
     if (path.basename(program) === 'epmd' && args.includes('-daemon')) found.add(Number(entry));
   }
   return found;
+}
+
+/** Finds the first of these programs, or else installs the package. Throws an error that says what is missing if it can't. */
+export async function provideFromDebian(packageName: string, ...programs: string[]): Promise<string> {
+  const find = (): string | undefined => findBinary(loadToolsConfig().PATH, ...programs);
+  const found = find();
+  if (found) return found;
+  if (!canInstall())
+    throw new Error(`missing on this machine: ${packageName}; install it, or run as root on Debian or Ubuntu`);
+  const folder = path.join(floodgateDir(), 'logs');
+  mkdirSync(folder, { recursive: true });
+  await install([packageName], path.join(folder, 'apt.log'));
+  const installed = find();
+  if (!installed) throw new Error(`${packageName} is still missing, though apt-get installed it`);
+  return installed;
 }
