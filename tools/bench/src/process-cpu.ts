@@ -1,8 +1,18 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
+import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+
 /** Process ids by their name in the report. Child processes are included. */
 export type Roots = Readonly<Record<string, number>>;
+
+/** The services and servers of a platform. */
+export const rootsOf = ({ services, redis, rabbitmq, postgres }: RunFile): Roots => ({
+  ...Object.fromEntries(services.map(({ name, pid }) => [name, pid])),
+  redis: redis.pid!,
+  rabbitmq: rabbitmq.pid!,
+  postgres: postgres.pid!,
+});
 
 interface ProcessRow {
   readonly pid: number;
@@ -54,6 +64,10 @@ export function readExactCpu(roots: Roots): Record<string, number> {
     }),
   );
 }
+
+/** The CPU time of all programs that this process has started, and that have ended. */
+export const endedChildrenUs = (): number =>
+  (parseStat(readFileSync('/proc/self/stat', 'latin1')).endedTicks / ticksPerSecond) * 1e6;
 
 const hasEnded = (name: string, pid: number): Error =>
   new Error(`${name} (pid ${pid}) has ended, so its CPU time cannot be read`);

@@ -230,11 +230,13 @@ const testing = {
         'Writes a CPU profile of the service, and prints its costliest functions. Profiling costs CPU time, so do not use the figures of this run.',
       '--report FILE':
         'The report as JSON, with a Markdown and an HTML page beside it. Default: `.floodgate/bench.json`. It is written after each round, so Ctrl-C keeps the complete rounds.',
+      '--features':
+        'Instead of the comparisons, times each feature through the API, the CLI, the console and the storefront, at a usual size and at ten times that. Its CPU time may grow 12 times for a job, and twice for one order, entry or page. Here, `--only` takes parts of feature names, such as `orders/,cli/`. It also takes `--rounds`, `--against` and `--report`, whose default is `.floodgate/features.json`.',
       '--evidence':
         'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about 15 minutes, and no other option.',
     },
     exitCodes:
-      '1 if the audit of a sale is not clean, or a saturated load generator or machine made a run invalid. Otherwise 0.',
+      '1 if the audit of a sale is not clean, or a saturated load generator or machine made a run invalid. With `--features`, 1 if a feature fails or breaks its bound. Otherwise 0.',
   },
 } as const satisfies Record<string, CommandHelp>;
 

@@ -7,7 +7,7 @@ import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
 import { codeOf, type HttpResult } from '@floodgate/scenario/buyers/http-client.js';
 import { signedIn } from '@floodgate/scenario/caller.js';
 import { mapAtOnce } from '@floodgate/platform/load';
-import type { Roots } from '../process-cpu.js';
+import { rootsOf, type Roots } from '../process-cpu.js';
 import { makeBenchSale, type BenchSale, type BenchTerms } from './bench-sale.js';
 import { floodgateShop, rowsOfSale } from './floodgate-shop.js';
 import { buyAndPay, grab, paidWithinMs, pollMs } from './one-purchase.js';
@@ -66,13 +66,7 @@ export class FloodgateSubject implements Subject {
   }
 
   get roots(): Roots {
-    const { services, redis, rabbitmq, postgres } = this.run;
-    return {
-      ...Object.fromEntries(services.map(({ name, pid }) => [name, pid])),
-      redis: redis.pid!,
-      rabbitmq: rabbitmq.pid!,
-      postgres: postgres.pid!,
-    };
+    return rootsOf(this.run);
   }
 
   get servers(): Servers {

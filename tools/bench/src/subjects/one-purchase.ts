@@ -11,7 +11,7 @@ export const pollMs = 200;
 /** Reserves one unit of the first item. @returns the reservation's id */
 export async function grab(
   stage: Stage,
-  sale: StagedSale,
+  sale: Pick<StagedSale, 'id' | 'items'>,
   buyer: string,
   entry = new Admission(stage, sale, 'none'),
 ): Promise<string> {
@@ -25,7 +25,12 @@ export async function grab(
 
 /** Buys a unit and pays it at the sandbox provider. */
 export async function buyAndPay(stage: Stage, sale: StagedSale, entry: Admission, buyer: string): Promise<void> {
-  const input = { path: { id: await grab(stage, sale, buyer, entry) }, body: { provider: 'sandbox' } };
+  await pay(stage, buyer, await grab(stage, sale, buyer, entry));
+}
+
+/** Pays an order at the sandbox provider. */
+export async function pay(stage: Stage, buyer: string, id: string): Promise<void> {
+  const input = { path: { id }, body: { provider: 'sandbox' } };
   const start = () => new Caller(stage, stage.as(buyer)).request('startPayment', input, 'pay');
   // Until the order service has processed the reservation, there is no order to pay.
   const payment = await stage.pauses.poll(start, ({ body }) => body['state'] !== 'QUEUED', { everyMs: pollMs });

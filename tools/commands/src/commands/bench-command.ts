@@ -8,6 +8,10 @@ import { withSubjects, type Comparison } from '@floodgate/bench/comparisons/comp
 import { comparisons } from '@floodgate/bench/comparisons/comparisons.js';
 import { storeEvidence } from '@floodgate/bench/evidence/evidence-pages.js';
 import { evidenceArguments, evidenceOf } from '@floodgate/bench/evidence/evidence.js';
+import { featureReport, featuresInTrouble, featureTable } from '@floodgate/bench/features/feature-report.js';
+import type { Suite } from '@floodgate/bench/features/feature.js';
+import { runFeatures } from '@floodgate/bench/features/run-features.js';
+import { selectFeatures, suites } from '@floodgate/bench/features/suites/suites.js';
 import { profileTable, type CpuProfile } from '@floodgate/bench/profile-table.js';
 import { betweenVersions } from '@floodgate/bench/comparisons/between-versions.js';
 import { requireCheckout } from '@floodgate/bench/other-checkout.js';
@@ -20,7 +24,7 @@ import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
-  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--rate N] [--proxy-memory FACTOR] [--panels] [--share FRACTION] [--order-instances N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--instead FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
+  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--rate N] [--proxy-memory FACTOR] [--panels] [--share FRACTION] [--order-instances N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--instead FOLDER] [--report FILE] [--profile SERVICE] | --features [--only PART,PART] [--rounds N] [--against FOLDER] [--report FILE] | --evidence';
 const defaults = {
   rounds: 5,
   seconds: 5,
@@ -57,7 +61,9 @@ export interface BenchArguments extends BenchSettings {
 /**
  * Measures the platform and other designs in one run. Exit code 0: every audit is clean and every round valid, 1: not.
  */
-export async function benchCommand({ args, note, stop, hurry }: CommandContext): Promise<number> {
+export async function benchCommand(context: CommandContext): Promise<number> {
+  const { args, note, stop, hurry } = context;
+  if (args.includes('--features')) return benchFeatures(context);
   const options = readArguments(args);
   const evidenceCommit = args.includes('--evidence') ? currentCommit(repositoryRoot()) : null;
   const against = options.against === null ? null : callersPath(options.against);
@@ -96,6 +102,44 @@ export async function benchCommand({ args, note, stop, hurry }: CommandContext):
     note(`written: ${storeEvidence(repositoryRoot(), evidenceOf(report, evidenceCommit)).join(', ')}`);
   const isValid = report.comparisons.every(({ subjects }) => invalidRounds(subjects).length === 0);
   return isClean(report) && isValid ? 0 : 1;
+}
+
+/** Times every feature at two sizes. Exit code 0: each keeps its bound, 1: not. */
+async function benchFeatures({ args, note, stop, hurry }: CommandContext): Promise<number> {
+  const { reportFile, ...chosen } = readFeatureArguments(args);
+  const options = { ...chosen, against: chosen.against === null ? null : callersPath(chosen.against) };
+  if (options.against !== null) requireCheckout(options.against);
+  mkdirSync(floodgateDir(), { recursive: true, mode: 0o700 });
+  const file = reportFile === null ? path.join(floodgateDir(), 'features.json') : callersPath(reportFile);
+  mkdirSync(path.dirname(file), { recursive: true });
+  const outcomes = await runFeatures({
+    ...options,
+    stateDir: path.join(floodgateDir(), `test-${process.pid}-bench`),
+    signal: stop,
+    hurry,
+    note,
+    eachSuite(found) {
+      const report = featureReport(found, options);
+      writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
+      writeFileSync(withExtension(file, '.md'), featureTable(report));
+    },
+  });
+  const report = featureReport(outcomes, options);
+  note(featureTable(report));
+  note(`report: ${file}, and as tables: ${withExtension(file, '.md')}`);
+  return featuresInTrouble(report).length === 0 ? 0 : 1;
+}
+
+/** @throws a one-sentence error with the usage, or with the names of the features */
+export function readFeatureArguments(
+  args: readonly string[],
+): Pick<BenchArguments, 'rounds' | 'against' | 'reportFile'> & { suites: readonly Suite[] } {
+  const options = { features: { type: 'boolean' }, only: text, rounds: text, against: text, report: text } as const;
+  const { features: _features, only, ...shared } = readOptions(args, usage, options);
+  const { rounds, against, reportFile } = readArguments(
+    Object.entries(shared).map(([name, value]) => `--${name}=${value}`),
+  );
+  return { suites: only === undefined ? suites : selectFeatures(only.split(',')), rounds, against, reportFile };
 }
 
 /** Node chooses the file name, so take the newest. */

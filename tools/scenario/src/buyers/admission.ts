@@ -24,7 +24,7 @@ export class Admission {
   /** @param challenge whether a puzzle has to be solved for each token */
   constructor(
     private readonly stage: Stage,
-    private readonly sale: StagedSale,
+    private readonly sale: Pick<StagedSale, 'id'>,
     private readonly challenge: 'none' | 'proof-of-work',
   ) {}
 
