@@ -220,12 +220,10 @@ CREATE TABLE sale_recipient (
   sale_id text COLLATE "C" NOT NULL,
   version integer NOT NULL,
   asked text NOT NULL,
-  opens_at timestamptz,
   checked_paid_at timestamptz NOT NULL DEFAULT '-infinity'::timestamp with time zone,
   checked_rid text COLLATE "C" NOT NULL DEFAULT '',
   PRIMARY KEY (sale_id)
 );
-CREATE INDEX sale_recipient_opening ON sale_recipient (opens_at);
 
 -- Orders whose shipping state a job has to reconcile with the order service.
 CREATE TABLE shipment_doubt (

@@ -107,7 +107,15 @@ export { runService } from './shutdown/run-service.js';
 export { ServiceModule } from './shutdown/service.module.js';
 export { Shutdown } from './shutdown/shutdown.js';
 export { createLogger, hashForLog, setLogLevel } from './telemetry/logger.js';
-export { counter, gauge, gaugeFrom, histogram, metrics, type GaugeSource } from './telemetry/metrics.js';
+export {
+  counter,
+  gauge,
+  gaugeFrom,
+  histogram,
+  metrics,
+  requestsHandled,
+  type GaugeSource,
+} from './telemetry/metrics.js';
 export { currentSpan, orderAttributes, served, traced, tracedForOrders } from './telemetry/trace.js';
 export { aside, currentWork, partOf, requestIdPattern, workFor } from './telemetry/work.js';
 export { withTimeLimit } from './time-limit.js';

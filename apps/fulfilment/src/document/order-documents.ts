@@ -16,27 +16,31 @@ export class OrderDocuments {
     private readonly parcels: ParcelStore,
   ) {}
 
-  /**
-   * In the sequence of `rids`. Orders whose records were deleted meanwhile are left out.
-   * @param purpose for an export, the order service may read from its standby
-   */
-  async of(rids: readonly string[], purpose: { isExport?: true } = {}): Promise<OrderDocumentView[]> {
+  /** In the sequence of `rids`. Orders whose records were deleted meanwhile are left out. */
+  async of(rids: readonly string[]): Promise<OrderDocumentView[]> {
     const documents: OrderDocumentView[] = [];
     for (let at = 0; at < rids.length; at += ordersMax) {
-      const { orders } = await this.client.request('describe-orders', {
-        rids: rids.slice(at, at + ordersMax),
-        actor: null,
-        ...purpose,
-      });
-      const ids = orders.map(({ id }) => id);
-      const [recipients, parcels] = await Promise.all([this.recipients.withHolds(ids), this.parcels.parcelsOf(ids)]);
-      for (const order of orders)
-        documents.push({
-          ...withHouseholdHold(order, recipients.get(order.id)?.isHeld),
-          ...parcelsOfOrder(parcels.get(order.id)),
-          recipient: recipients.get(order.id)?.recipient ?? null,
-        });
+      const request = { rids: rids.slice(at, at + ordersMax), actor: null };
+      documents.push(...(await this.complete((await this.client.request('describe-orders', request)).orders)));
     }
     return documents;
+  }
+
+  /** The same for at most {@link ordersMax} orders of an export. The order service may read from its standby, and reports its load. */
+  async forExport(rids: string[]): Promise<{ documents: OrderDocumentView[]; loadPerSecond: number }> {
+    if (rids.length === 0) return { documents: [], loadPerSecond: 0 };
+    const request = { rids, actor: null, isExport: true };
+    const { orders, loadPerSecond = 0 } = await this.client.request('describe-orders', request);
+    return { documents: await this.complete(orders), loadPerSecond };
+  }
+
+  private async complete(orders: readonly OrderDocumentView[]): Promise<OrderDocumentView[]> {
+    const ids = orders.map(({ id }) => id);
+    const [recipients, parcels] = await Promise.all([this.recipients.withHolds(ids), this.parcels.parcelsOf(ids)]);
+    return orders.map((order) => ({
+      ...withHouseholdHold(order, recipients.get(order.id)?.isHeld),
+      ...parcelsOfOrder(parcels.get(order.id)),
+      recipient: recipients.get(order.id)?.recipient ?? null,
+    }));
   }
 }

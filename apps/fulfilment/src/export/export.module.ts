@@ -2,7 +2,6 @@ import { configToken, TextCipher } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import type { Config } from '../config.js';
 import { DocumentModule } from '../document/document.module.js';
-import { RecipientModule } from '../recipient/recipient.module.js';
 import { SoldOrdersModule } from '../sold-orders/sold-orders.module.js';
 import { MakeExportsJob } from './make-exports.job.js';
 import { OrderExportController } from './order-export.controller.js';
@@ -10,7 +9,7 @@ import { exportCipher, OrderExportStore } from './order-export.store.js';
 
 /** Files with the orders that a filter finds. */
 @Module({
-  imports: [DocumentModule, RecipientModule, SoldOrdersModule],
+  imports: [DocumentModule, SoldOrdersModule],
   controllers: [OrderExportController],
   providers: [
     MakeExportsJob,

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { constants, crc32, deflateRaw } from 'node:zlib';
 import { Job } from '@floodgate/platform';
@@ -8,8 +9,8 @@ import type { Position } from '../sold-orders/sold-order.store.js';
 import type { Cell, FileFormat } from './format/file-format.js';
 import { formats } from './format/formats.js';
 import { columnNames, rowsOf } from './order-rows.js';
-import { Openings } from '../recipient/openings.js';
 import { OrderExportStore, type Progress, type WaitingExport } from './order-export.store.js';
+import { restMs } from './rest.js';
 
 /** The orders of one piece. Their documents, rows and bytes are all that an export keeps in memory. */
 const ordersMax = 200;
@@ -34,7 +35,6 @@ export class MakeExportsJob {
     private readonly exports: OrderExportStore,
     private readonly orders: OrderList,
     private readonly documents: OrderDocuments,
-    private readonly openings: Openings,
   ) {}
 
   @Job({ name: 'make-exports', everyMs: 1_000, watches: ['order_export'] })
@@ -52,13 +52,11 @@ export class MakeExportsJob {
     const endMs = performance.now() + turnMs;
     const format = formats[one.format];
     let progress: Progress = one;
-    const read = (after: Position | null): Promise<Page> =>
-      this.openings.workGently(() => this.read(one.query, after), stopping);
-    let next = read(progress.position);
+    let next = this.read(one.query, progress.position, stopping);
     while (!stopping.aborted && performance.now() < endMs) {
       const page = await next;
       // The order service describes the next orders while these are written.
-      if (page.position) next = read(page.position);
+      if (page.position) next = this.read(one.query, page.position, stopping);
       next.catch(() => undefined); // It is awaited in the next round, if there is one.
       const after = await this.write(one.id, format, progress, page);
       if (!after) return;
@@ -68,12 +66,13 @@ export class MakeExportsJob {
     await this.exports.waiting.putOff(one, 0, null);
   }
 
-  private async read(query: WaitingExport['query'], after: Position | null): Promise<Page> {
+  /** Rests afterwards if the order service is busy. */
+  private async read(query: WaitingExport['query'], after: Position | null, stopping: AbortSignal): Promise<Page> {
+    const startedMs = performance.now();
     const found = await this.orders.page({ ...query, after, limit: ordersMax });
-    const documents = await this.documents.of(
-      found.map(({ rid }) => rid),
-      { isExport: true },
-    );
+    const { documents, loadPerSecond } = await this.documents.forExport(found.map(({ rid }) => rid));
+    const rest = restMs(performance.now() - startedMs, loadPerSecond);
+    if (rest > 0) await pause(rest, undefined, { signal: stopping }).catch(() => undefined);
     return { rows: documents.flatMap(rowsOf), orders: documents.length, position: found.at(-1) ?? null };
   }
 

@@ -23,6 +23,7 @@ import { editedOnHold } from './1799060009100-edited-on-hold.migration.js';
 import { settledAtShipment } from './1799159936270-settled-at-shipment.migration.js';
 import { dropParcelByNumber } from './1799163068942-drop-parcel-by-number.migration.js';
 import { reminderEvents } from './1799183946227-reminder-events.migration.js';
+import { dropOpening } from './1799216444620-drop-opening.migration.js';
 
 /**
  * In the order in which they run. Each part has its own numbers: `sold-orders` 17700000461xx, `recipient` 462xx, `parcel` 463xx,
@@ -53,4 +54,5 @@ export const migrations: readonly Migration[] = [
   settledAtShipment,
   dropParcelByNumber,
   reminderEvents,
+  dropOpening,
 ];

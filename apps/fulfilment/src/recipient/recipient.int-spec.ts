@@ -1,9 +1,7 @@
-import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { MessageName, Recipient } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
-import { Openings } from './openings.js';
 import { startFulfilment } from '../support/start-fulfilment.js';
 import { awaitsRecipientSql, RecipientStore } from './recipient.store.js';
 
@@ -178,30 +176,6 @@ it('is missing in paid orders of sales that ask for it, until the buyer gives it
   await set('E.1');
   const waiting = `SELECT rid FROM sold_order o WHERE ${awaitsRecipientSql} AND rid > 'E'`;
   await eventually(async () => expect(await database.query(waiting)).toEqual([{ rid: 'E.2' }]));
-});
-
-it('is noted together with the opening of the sale, during which exports rest', async () => {
-  const openings = at.get(Openings);
-  const opens = (version: number, inMs: number, state: 'ARMED' | 'WITHDRAWN' = 'ARMED') =>
-    publish('sale.changed', { saleId: 'O', version, state, opensAtMs: Date.now() + inMs });
-  const isNear = (expected: boolean) => eventually(async () => expect(await openings.isNear()).toBe(expected));
-  /** Postgres answers beforehand, so that only a rest can outlast the turn of the event loop in which the work ends. */
-  const rests = async (): Promise<boolean> => {
-    const answer = await openings.isNear();
-    jest.spyOn(openings, 'isNear').mockResolvedValueOnce(answer);
-    const work = pause(20);
-    const gently = openings.workGently(() => work, new AbortController().signal);
-    return Promise.race([gently.then(() => false), work.then(() => nextTurn(true))]);
-  };
-  await opens(1, 3_600_000);
-  await isNear(false);
-  expect(await rests()).toBe(false);
-  await opens(2, 30_000);
-  await isNear(true);
-  expect(await rests()).toBe(true);
-  await opens(3, -60_000);
-  await opens(4, 0, 'WITHDRAWN');
-  await isNear(false);
 });
 
 it('is not stored if its country decides the tax, and the order service does not get it', async () => {

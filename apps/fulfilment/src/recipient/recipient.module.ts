@@ -3,7 +3,6 @@ import { Module } from '@nestjs/common';
 import type { Config } from '../config.js';
 import { Households } from './household/households.js';
 import { ReviewStore } from './household/review.store.js';
-import { Openings } from './openings.js';
 import { RecipientCipher } from './recipient-cipher.js';
 import { RecipientController } from './recipient.controller.js';
 import { RecipientFinder } from './recipient-finder.js';
@@ -16,7 +15,6 @@ import { RecipientStore } from './recipient.store.js';
   controllers: [RecipientController],
   providers: [
     Households,
-    Openings,
     RecipientFinder,
     RecipientRetentionJob,
     RecipientService,
@@ -28,6 +26,6 @@ import { RecipientStore } from './recipient.store.js';
       inject: [configToken],
     },
   ],
-  exports: [Households, Openings, RecipientCipher, RecipientFinder, RecipientService, RecipientStore, ReviewStore],
+  exports: [Households, RecipientCipher, RecipientFinder, RecipientService, RecipientStore, ReviewStore],
 })
 export class RecipientModule {}

@@ -26,11 +26,11 @@ export class RecipientService {
   }
 
   private async noteSale(sale: MessageBody<'sale.approved' | 'sale.changed'>): Promise<void> {
-    const { saleId, version, state, recipient, opensAtMs } = sale;
+    const { saleId, version, recipient } = sale;
     await this.database.query(
-      `INSERT INTO sale_recipient AS s (sale_id, version, asked, opens_at) VALUES ($1, $2, $3, to_timestamp($4::float8 / 1000))
-       ON CONFLICT (sale_id) DO UPDATE SET version = $2, asked = $3, opens_at = excluded.opens_at WHERE s.version < $2`,
-      [saleId, version, recipient ?? 'none', state === 'WITHDRAWN' ? null : (opensAtMs ?? null)],
+      `INSERT INTO sale_recipient AS s (sale_id, version, asked) VALUES ($1, $2, $3)
+       ON CONFLICT (sale_id) DO UPDATE SET version = $2, asked = $3 WHERE s.version < $2`,
+      [saleId, version, recipient ?? 'none'],
     );
   }
 

@@ -1,7 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { createLogger, Database, errorText, Job, texts, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { Openings } from '../recipient/openings.js';
 import { hashForm, RecipientCipher } from '../recipient/recipient-cipher.js';
 
 type Row = SealedText & { rid: string };
@@ -22,15 +21,13 @@ export class RehashRecipientsJob {
   constructor(
     private readonly database: Database,
     private readonly cipher: RecipientCipher,
-    private readonly openings: Openings,
   ) {}
 
   @Job({ name: 'rehash-recipients', everyMs, atStart: true })
   async run(stopping: AbortSignal): Promise<void> {
     for (let after = ''; !stopping.aborted;) {
       const startedMs = performance.now();
-      const rehash = (): Promise<Row[]> => this.database.transaction((tx) => this.rehash(tx, after));
-      const rows = await this.openings.workGently(rehash, stopping);
+      const rows = await this.database.transaction((tx) => this.rehash(tx, after));
       if (rows.length < rowsMax) return;
       after = rows.at(-1)!.rid;
       // Leaves half of the time to buyers and staff.

@@ -4,6 +4,7 @@ import type { Config } from '../config.js';
 import { archiveAfterMsToken, ArchiveJob } from './archive/archive.job.js';
 import { CodeSearch } from './documents/code-search.js';
 import { DescribeOrdersController } from './documents/describe-orders.controller.js';
+import { OrderLoad } from './documents/order-load.js';
 import { OrderDocumentStore } from './documents/order-document.store.js';
 import { SoldOrdersController } from './documents/sold-orders.controller.js';
 import { SoldOrdersStore } from './documents/sold-orders.store.js';
@@ -77,6 +78,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     ArchiveJob,
     CodeSearch,
     OrderDocumentStore,
+    OrderLoad,
     SoldOrdersStore,
     UnpaidOrdersStore,
     EntryOutcomes,

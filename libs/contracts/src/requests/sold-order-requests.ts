@@ -51,6 +51,8 @@ export const soldOrderRequests = {
   }).response<{
     orders: View.OrderDocumentView[];
     purged: string[];
+    /** Only for an export: the new orders and other requests per second that the instance has handled since an export last asked. */
+    loadPerSecond?: number;
   }>(),
   /** The offers of these orders, for mails. Orders that do not exist are left out. Two statements answer it, so it fits into a rush. */
   'describe-offers': toOrder({ rids: listOf(rid, 200) }).response<{

@@ -74,8 +74,8 @@ paths:
         its file is complete. Returns 409 `INVALID_TRANSITION` if the earlier export in `since` is not complete.
 
         The export in `since` can be up to 180 days old. Use the same filters for both. Orders that changed while it was
-        written, or in the second before, can be in both files. From a minute before a sale opens to five minutes after,
-        exports work much more slowly, to spare the order service.
+        written, or in the second before, can be in both files. While many buyers are joining, ordering or paying,
+        exports slow down to spare the order service.
 
         The file has a row for each item of an order, with its recipient and parcel. Only the first row of an order has
         its totals and refunds, so the columns add up correctly.

@@ -15,6 +15,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { Standby } from '../standby/standby.js';
 import { OrderDocumentStore, type SaleOfOrder } from './order-document.store.js';
+import { OrderLoad } from './order-load.js';
 import { inPaidCurrency } from './paid-currency.js';
 import { receiptOf } from './receipt.js';
 
@@ -34,19 +35,21 @@ export class DescribeOrdersController {
     private readonly documents: OrderDocumentStore,
     private readonly announcer: OrderAnnouncer,
     private readonly standby: Standby,
+    private readonly load: OrderLoad,
   ) {}
 
   @Answers('describe-orders')
-  describe(request: RequestOf<'describe-orders'>): Promise<ResponseOf<'describe-orders'>> {
+  async describe(request: RequestOf<'describe-orders'>): Promise<ResponseOf<'describe-orders'>> {
     if (!request.isExport)
       return describe(request, { orders: this.orders, lists: this.lists, documents: this.documents });
-    return this.standby.read((from) =>
+    const described = await this.standby.read((from) =>
       describe(request, {
         orders: new OrderStore(from, this.announcer),
         lists: new OrderListStore(from),
         documents: new OrderDocumentStore(from),
       }),
     );
+    return { ...described, loadPerSecond: await this.load.perSecond() };
   }
 
   @Answers('find-held-orders')
