@@ -30,8 +30,8 @@ export class OutageStore {
       name: 'outages',
       text: `SELECT now, cause, began_at AS "beganAt", coalesce(ended_at, now) AS until, ended_at IS NOT NULL AS "isOver"
         FROM date_trunc('milliseconds', statement_timestamp()) AS now
-        LEFT JOIN (SELECT cause, began_at, ended_at FROM outage UNION ALL SELECT cause, beat_at, NULL FROM heartbeat) AS known
-          ON ${anyUnpaidSql}
+        LEFT JOIN (SELECT cause, began_at, ended_at FROM outage WHERE ${allSql}
+          UNION ALL SELECT cause, beat_at, NULL FROM heartbeat WHERE ${allSql}) AS known ON ${anyUnpaidSql}
         ORDER BY began_at`,
     });
     return { now: rows[0]!.now, outages: rows.filter((row) => row.cause !== null) };
@@ -74,6 +74,9 @@ export class OutageStore {
     await this.database.query('DELETE FROM outage WHERE cause = $1 AND began_at = $2', [cause, beganAt]);
   }
 }
+
+/** Lets Postgres use a table's key. Sequential scans look so expensive to it that it would start parallel workers for these few rows. */
+const allSql = `cause > ''`;
 
 /** `min` makes Postgres use the index of unpaid orders. */
 const anyUnpaidSql = `(SELECT min(pay_by) FROM orders WHERE state = 'PENDING') IS NOT NULL`;
