@@ -44,17 +44,24 @@ export class Sweeper {
 
   @Job({ name: 'sweeper', everyMs: 500, watches: ['orders', 'outage'] })
   async sweep(stopping: AbortSignal): Promise<boolean> {
-    await this.startClosingDue();
-    // Go on while there is more and the provider answers. Otherwise wait for the next run.
+    for (let more = true; more && !stopping.aborted;) {
+      more = await this.startClosingDue();
+      await this.closeAll(stopping);
+      await this.backlog.measure();
+    }
+    return this.deadlines.isClockStopped;
+  }
+
+  /** Goes on while there is more and the provider answers. */
+  private async closeAll(stopping: AbortSignal): Promise<void> {
     for (let more = true; more && !stopping.aborted;) {
       const taken = await this.closing.take(takeMax, leaseSeconds);
       more = (await this.finish(taken)) && taken.length === takeMax;
     }
-    await this.backlog.measure();
-    return this.deadlines.isClockStopped;
   }
 
-  private async startClosingDue(): Promise<void> {
+  /** True: more orders may be due. */
+  private async startClosingDue(): Promise<boolean> {
     const by = await this.deadlines.creditAll();
     const due = await this.closing.due(by, dueMax);
     for (const [saleId, group] of Map.groupBy(due, (order) => order.saleId)) {
@@ -74,6 +81,7 @@ export class Sweeper {
       });
       crashPoint('sweep.after-commit');
     }
+    return due.length === dueMax;
   }
 
   /** Returns false if none of the orders could be closed. */
