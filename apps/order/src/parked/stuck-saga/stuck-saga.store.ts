@@ -19,28 +19,26 @@ interface Row extends Omit<View.StuckSagaView, 'orderId' | 'refundId' | 'nextAtt
 }
 
 /**
- * Every order that waits between two steps of its saga. One row per payment to refund or to reacquire units for,
- * otherwise one per order.
+ * Every order that waits between two steps of its saga. One row per payment to refund or to reacquire units for, otherwise one per order.
+ * Postgres can only hash or merge a full join, so it never compares each order with each refund, however few of them it expects.
  */
 const stuckSql = `
-  SELECT 'closing' AS kind, o.rid, o.sale_id, NULL AS payment_id, NULL AS refund_id, o.state, o.reason,
-    o.close_attempts AS attempts, o.next_attempt_at,
+  SELECT 'closing' AS kind, o.rid, o.sale_id, NULL AS payment_id, NULL AS refund_id, o.close_attempts AS attempts, o.next_attempt_at,
       o.close_error AS last_error, coalesce(o.closing_since, o.updated_at) AS since
     FROM orders o WHERE o.state = 'CLOSING'
-  UNION ALL SELECT 'parked', o.rid, o.sale_id, NULL, NULL, o.state, NULL, coalesce(d.attempts, 0), d.close_at, d.last_error, o.updated_at
+  UNION ALL SELECT 'parked', o.rid, o.sale_id, NULL, NULL, coalesce(d.attempts, 0), d.close_at, d.last_error, o.updated_at
     FROM orders o LEFT JOIN LATERAL (
       SELECT attempts, close_at, last_error FROM dead_letter WHERE state = 'waiting' AND o.rid = ANY(reservation_ids)
       ORDER BY seq DESC LIMIT 1
     ) AS d ON true WHERE o.state = 'STUCK'
-  UNION ALL SELECT 'refunding', o.rid, o.sale_id, NULL, NULL, o.state, o.reason, 0, NULL, NULL, coalesce(o.closing_since, o.updated_at)
-    FROM orders o WHERE o.state = 'REFUNDING'
-      AND NOT EXISTS (SELECT FROM refund r WHERE r.sale_id = o.sale_id AND r.rid = o.rid AND r.state = 'WAITING')
-  UNION ALL SELECT 'refunding', o.rid, o.sale_id, r.payment_id, ${refundIdSql}, o.state, o.reason, r.attempts,
-    nullif(r.next_attempt_at, ${neverSql}), r.last_error, coalesce(r.failed_at, r.created_at)
-    FROM refund r JOIN orders o USING (sale_id, rid) WHERE r.state = 'WAITING'
-  UNION ALL SELECT 'reacquiring', o.rid, o.sale_id, r.payment_id, NULL, o.state, o.reason, r.attempts,
-    r.next_attempt_at, r.last_error, r.created_at
-    FROM reacquisition r JOIN orders o USING (sale_id, rid) WHERE r.state = 'WAITING'`;
+  UNION ALL SELECT 'refunding', rid, sale_id, r.payment_id, ${refundIdSql}, coalesce(r.attempts, 0),
+      nullif(r.next_attempt_at, ${neverSql}), r.last_error, coalesce(r.failed_at, r.created_at, o.closing_since, o.updated_at)
+    FROM (SELECT * FROM orders WHERE state = 'REFUNDING') AS o
+    FULL JOIN (SELECT * FROM refund WHERE state = 'WAITING') AS r USING (sale_id, rid)
+  UNION ALL SELECT 'reacquiring', r.rid, r.sale_id, r.payment_id, NULL, r.attempts, r.next_attempt_at, r.last_error, r.created_at
+    FROM reacquisition r WHERE r.state = 'WAITING'`;
+
+const positionSql = `date_trunc('milliseconds', since), rid, coalesce(refund_id, payment_id, '')`;
 
 /** Sagas that are being compensated but not finished yet. */
 @Injectable()
@@ -52,12 +50,12 @@ export class StuckSagaStore {
     const after = cursor === null ? [0, '', ''] : unpackCursor(cursor, 3);
     if (!after || typeof after[0] !== 'number') return null;
     const rows = await this.database.query<Row>(
-      `SELECT kind, rid, sale_id AS "saleId", payment_id AS "paymentId", refund_id AS "refundId", state AS "orderState",
-         reason, attempts, next_attempt_at AS "nextAttemptAt",
-         last_error AS "lastError", date_trunc('milliseconds', since) AS since
-       FROM (${stuckSql}) AS stuck
-       WHERE (date_trunc('milliseconds', since), rid, coalesce(refund_id, payment_id, '')) > (to_timestamp($1::float8 / 1000), $2, $3)
-       ORDER BY date_trunc('milliseconds', since), rid, coalesce(refund_id, payment_id, '') LIMIT $4`,
+      `SELECT kind, rid, sale_id AS "saleId", payment_id AS "paymentId", refund_id AS "refundId", o.state AS "orderState",
+         o.reason, attempts, next_attempt_at AS "nextAttemptAt", last_error AS "lastError", date_trunc('milliseconds', since) AS since
+       FROM (SELECT * FROM (${stuckSql}) AS stuck WHERE (${positionSql}) > (to_timestamp($1::float8 / 1000), $2, $3)
+         ORDER BY ${positionSql} LIMIT $4) AS page,
+         LATERAL (SELECT state, reason FROM orders WHERE sale_id = page.sale_id AND rid = page.rid OFFSET 0) AS o
+       ORDER BY ${positionSql}`,
       [after[0], String(after[1]), String(after[2]), limit + 1],
     );
     const last = rows.length > limit ? rows[limit - 1] : undefined;
