@@ -636,7 +636,8 @@ CREATE INDEX orders_lapsed ON orders (sale_id, created_at) WHERE state = 'CLOSED
 CREATE INDEX orders_lapsed_by_number ON orders (lower("right"(rid, 6) COLLATE "C")) WHERE state = 'CLOSED' AND paid_at IS NULL;
 CREATE INDEX orders_lapsed_by_reference ON orders (reference) WHERE state = 'CLOSED' AND paid_at IS NULL AND reference IS NOT NULL;
 CREATE INDEX orders_of_account ON orders (account_id, created_at);
-CREATE INDEX orders_unfinished ON orders (updated_at) WHERE state = ANY (ARRAY['CLOSING', 'REFUNDING', 'STUCK']);
+CREATE INDEX orders_refunding ON orders (next_attempt_at) WHERE state = 'REFUNDING';
+CREATE INDEX orders_unfinished ON orders (updated_at) WHERE state = ANY (ARRAY['CLOSING', 'STUCK']);
 CREATE TRIGGER orders_erasure BEFORE UPDATE ON orders FOR EACH ROW WHEN (new.account_id <> old.account_id AND new.account_id ~~ 'person-%') EXECUTE FUNCTION check_order_erasure();
 CREATE TRIGGER orders_keep_shipping BEFORE UPDATE OF shipping ON orders FOR EACH ROW EXECUTE FUNCTION keep_order_shipping();
 CREATE TRIGGER orders_keep_units AFTER UPDATE OF state ON orders FOR EACH ROW WHEN (old.state = 'REFUNDING' AND (new.missing IS NOT NULL OR new.reason <> 'out-of-inventory')) EXECUTE FUNCTION check_units_kept();
@@ -1252,14 +1253,18 @@ CREATE TABLE refund (
   reinstated bigint NOT NULL DEFAULT 0,
   -- What the shop paid back, if that was in another currency.
   paid jsonb,
+  -- The provider of the payment. A trigger sets it when the refund begins to wait.
+  provider text,
   PRIMARY KEY (payment_id, number),
   FOREIGN KEY (payment_id) REFERENCES payment(payment_id),
   CHECK (amount >= 0),
   CHECK (state = ANY (ARRAY['WAITING', 'DONE']))
 );
+CREATE INDEX refund_failed ON refund (next_attempt_at) WHERE state = 'WAITING' AND failed_at IS NOT NULL;
 CREATE INDEX refund_settled ON refund (payment_id) WHERE settled_by IS NOT NULL;
-CREATE INDEX refund_waiting ON refund (next_attempt_at) WHERE state = 'WAITING';
+CREATE INDEX refund_waiting ON refund (provider, sale_id, next_attempt_at) WHERE state = 'WAITING';
 CREATE CONSTRAINT TRIGGER refund_drops_units AFTER INSERT ON refund DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.is_part AND new.items IS NOT NULL) EXECUTE FUNCTION check_units_dropped();
+CREATE TRIGGER refund_has_provider BEFORE INSERT OR UPDATE OF state ON refund FOR EACH ROW WHEN (new.state = 'WAITING' AND new.provider IS NULL) EXECUTE FUNCTION copy_refund_provider();
 CREATE TRIGGER withhold_text BEFORE INSERT ON refund FOR EACH ROW WHEN (new.reason <> 'sale-withdrawn') EXECUTE FUNCTION withhold_text('rid');
 
 -- Payments that a newer attempt has replaced, until the provider has closed them.

@@ -272,6 +272,11 @@ export abstract class PaymentProvider {
     return new Map();
   }
 
+  /** How many calls of one kind this instance may make per second. It decides how many refunds are under way at once. */
+  get callsPerSecond(): number {
+    return Infinity;
+  }
+
   /** Sets how many instances of this service call the provider. Together they must stay within its limits. */
   divide(_instances: number): void {}
 

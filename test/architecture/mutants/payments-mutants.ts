@@ -247,8 +247,8 @@ export const paymentsMutants: readonly Mutant[] = [
     name: 'leased-row-taken-twice',
     guard: 'two instances do not work on the same refund, replaced payment or late payment',
     file: 'libs/platform/src/jobs/leased-rows.ts',
-    find: 'values: [batchMax, leaseSeconds]',
-    replace: 'values: [batchMax, 0]',
+    find: ': [limit, leaseSeconds],',
+    replace: ': [limit, 0],',
     test: { path: 'libs/platform/src/jobs/leased-rows.int-spec.ts', name: 'two instances never work on the same row' },
   },
   {

@@ -384,4 +384,20 @@ export const refundsMutants: readonly Mutant[] = [
       name: 'is not made again, also when Stripe has forgotten its key',
     },
   },
+  {
+    name: 'refunds-in-order-of-age',
+    guard: "a refund doesn't wait behind those of a cancelled sale",
+    file: 'apps/order/src/payment/money-records/refund.store.ts',
+    find: 'row_number() OVER (ORDER BY next_attempt_at) AS turn',
+    replace: 'next_attempt_at AS turn',
+    test: { path: 'apps/order/src/payment/refund/refund-worker.int-spec.ts', name: 'a refund of another sale' },
+  },
+  {
+    name: 'review-misses-a-change',
+    guard: 'a change of money during the review of a refunding order leads to another review',
+    file: 'apps/order/src/payment/refund/refunding-order.store.ts',
+    find: ' AND next_attempt_at = w.due_at',
+    replace: '',
+    test: { path: 'apps/order/src/payment/refund/refund-worker.int-spec.ts', name: 'changes during its review' },
+  },
 ];

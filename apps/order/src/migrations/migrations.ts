@@ -100,6 +100,7 @@ import { correctOutsideRefunds } from './correct-outside-refunds.migration.js';
 import { indexLateOrders } from './index-late-orders.migration.js';
 import { addReportedRefunds } from './add-reported-refunds.migration.js';
 import { addReturnedSurplus } from './add-returned-surplus.migration.js';
+import { groupWaitingRefunds, indexRefundingOrders } from './index-refund-work.migration.js';
 import { indexRefundMoves } from './index-refund-moves.migration.js';
 import { dateGrants } from './date-grants.migration.js';
 import { describeQueueColumns } from './describe-queue-columns.migration.js';
@@ -266,4 +267,6 @@ export const migrations: readonly Migration[] = [
   addTotalledCounters,
   indexExcludedEntries,
   addAwaitedLeftovers,
+  indexRefundingOrders,
+  groupWaitingRefunds,
 ];

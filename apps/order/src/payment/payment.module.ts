@@ -75,7 +75,8 @@ import { PaymentEventStore } from './race/payment-event.store.js';
 import { PaymentEffects } from './race/payment-effects.js';
 import { PurgedPayments } from './race/purged-payments.js';
 import { RefundWorker } from './refund/refund-worker.js';
-import { RefundedOrdersCloser } from './refund/refunded-orders-closer.js';
+import { RefundingOrderStore } from './refund/refunding-order.store.js';
+import { RefundingOrders } from './refund/refunding-orders.js';
 import { SettleRefundController } from './refund/settle-refund.controller.js';
 import { OpenDifferences } from './settlement/open-differences.js';
 import { OpenDifferencesStore } from './settlement/open-differences.store.js';
@@ -178,7 +179,8 @@ const exported = [
     OrderlessPayments,
     PurgedPayments,
     RefundWorker,
-    RefundedOrdersCloser,
+    RefundingOrders,
+    RefundingOrderStore,
     DisputeStore,
     DisputeTracker,
     OpenDifferences,

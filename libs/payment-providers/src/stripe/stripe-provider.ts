@@ -88,6 +88,10 @@ export class StripeProvider extends PaymentProvider {
     return stripeAmounts(currency);
   }
 
+  override get callsPerSecond(): number {
+    return this.budget.opensPerSecond;
+  }
+
   override divide(instances: number): void {
     this.budget.divide(instances);
   }

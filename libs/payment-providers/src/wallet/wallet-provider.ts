@@ -102,6 +102,10 @@ export abstract class WalletProvider extends PaymentProvider {
     return currency === 'CNY' ? { min: 1, max: this.amountMax, step: 1 } : null;
   }
 
+  override get callsPerSecond(): number {
+    return this.http.budget.opensPerSecond;
+  }
+
   override divide(instances: number): void {
     this.http.budget.divide(instances);
   }

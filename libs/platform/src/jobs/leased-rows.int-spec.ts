@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import { Database } from '../postgres/database.js';
 import { createDatabase } from '../support/test-database.js';
@@ -106,4 +107,12 @@ it('the gauges count what waits for the job, but not what waits for staff', asyn
   await lettersOf(database).run(async () => undefined);
   expect(await metrics.getSingleMetricAsString('letters_waiting')).toMatch(/^letters_waiting 2$/m);
   expect(await metrics.getSingleMetricAsString('letter_oldest_seconds')).toMatch(/^letter_oldest_seconds 36\d\d/m);
+});
+
+it.each([
+  ['works until no row is due', (): void => undefined, 3],
+  ['stops after one batch while the work fails', (): void => assert.fail('the road is closed'), 2],
+])('draining %s', async (_, work, attempts) => {
+  await lettersOf(database).drain(async () => work(), new AbortController().signal);
+  expect(await database.query('SELECT sum(attempts)::int AS attempts FROM letter')).toEqual([{ attempts }]);
 });

@@ -18,8 +18,8 @@ export class ReplacedPaymentCloser {
   ) {}
 
   @Job({ name: closeReplacedJob, everyMs: 1_000, watches: ['replaced_payment'] })
-  async run(): Promise<void> {
-    await this.replaced.waiting.run((payment) => this.close(payment));
+  async run(stopping: AbortSignal): Promise<void> {
+    await this.replaced.waiting.drain((payment) => this.close(payment), stopping);
   }
 
   private async close(payment: PaymentRow): Promise<void> {

@@ -262,7 +262,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
         `UPDATE reacquisition SET next_attempt_at = clock_timestamp() WHERE payment_id = $1 AND state = 'WAITING'`,
         [all.paymentId],
       );
-      await Promise.all(jobs.map((job) => job.run()));
+      await Promise.all(jobs.map((job) => job.run(new AbortController().signal)));
       await harness.expectReacquired(all);
     });
     expect(await at.units(all.sale)).toEqual({ held: 0, sold: 1, free: 1 });

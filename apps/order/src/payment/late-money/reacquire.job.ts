@@ -40,8 +40,8 @@ export class ReacquireJob {
   ) {}
 
   @Job({ name: 'reacquire', everyMs: 500, watches: ['reacquisition'] })
-  async run(): Promise<void> {
-    await this.rows.waiting.run((late) => this.settle(late));
+  async run(stopping: AbortSignal): Promise<void> {
+    await this.rows.waiting.drain((late) => this.settle(late), stopping);
   }
 
   private async settle(late: Reacquisition): Promise<void> {

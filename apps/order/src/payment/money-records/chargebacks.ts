@@ -4,6 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { readPaymentMoney } from '../../purchase/money/paying-payment.js';
 import { moneySql } from '../../purchase/money/payment-money.js';
 import { RefundStore, spread } from './refund.store.js';
+import { reviewAgain } from './review-again.js';
 
 /** A provider's totals for one payment, in minor units. `chargedBack` is part of `returned`. */
 export interface ReturnedTotals {
@@ -99,6 +100,7 @@ export class Chargebacks {
       [paymentId],
     );
     await this.refundAgain(tx, paymentId, owed);
+    await reviewAgain(tx, paymentId);
     return true;
   }
 

@@ -10,6 +10,7 @@ import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { Chargebacks, type ReturnedTotals } from './chargebacks.js';
 import { refundRestSql } from './refund.store.js';
+import { reviewAgain } from './review-again.js';
 
 /** What a provider reports of a refund. `occurredAt` by the provider's clock, `amount` in minor units. */
 export interface RefundUpdate {
@@ -46,11 +47,12 @@ export interface KnownRefund {
 /** `isAfterEnd`: it returns money from a reversed chargeback, and the order had already ended. */
 type MadeRefund = ReturnedPart & { saleId: string; isPart: boolean; isAfterEnd: boolean };
 
+/** OFFSET 0 keeps Postgres from hashing a whole table, instead of looking up one key. */
 const madeColumns = (r: string): string =>
   `${r}.payment_id AS "paymentId", ${r}.number, ${r}.sale_id AS "saleId", ${r}.rid, ${r}.amount::float8 AS amount, ${r}.items,
    ${r}.shipping::float8 AS shipping, ${r}.is_part AS "isPart",
-   EXISTS (SELECT FROM refund c WHERE c.payment_id = ${r}.payment_id AND c.reinstated > 0)
-     AND EXISTS (SELECT FROM orders o WHERE o.sale_id = ${r}.sale_id AND o.rid = ${r}.rid AND o.state = 'CLOSED') AS "isAfterEnd"`;
+   EXISTS (SELECT FROM refund c WHERE c.payment_id = ${r}.payment_id AND c.reinstated > 0 OFFSET 0)
+     AND EXISTS (SELECT FROM orders o WHERE o.sale_id = ${r}.sale_id AND o.rid = ${r}.rid AND o.state = 'CLOSED' OFFSET 0) AS "isAfterEnd"`;
 
 const partColumns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
 
@@ -105,7 +107,8 @@ export class NoteRefunds {
       name: 'refund-made',
       text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp()
         FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
-        WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)
+        WHERE r.payment_id = ANY ($1::text[]) AND r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')}
+          AND (r.failed_at IS NULL OR r.failed_at < n.at)
         RETURNING ${madeColumns('r')}`,
       values,
     });
@@ -133,6 +136,7 @@ export class NoteRefunds {
     const chargeback = await this.chargebacks.book(tx, paymentId, totalsOf(update));
     const { requested, unrequested } = await this.partMade(tx, update);
     await this.notify(tx, saleId, paymentId, [...requested, ...unrequested]);
+    await reviewAgain(tx, paymentId);
     return chargeback ? [{ ...chargeback, paymentId, items: null, shipping: null }, ...unrequested] : unrequested;
   }
 

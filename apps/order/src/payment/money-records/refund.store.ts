@@ -1,9 +1,10 @@
-import type { ItemQuantity, Money, ReleaseReason } from '@floodgate/contracts';
+import type { ItemQuantity, Money } from '@floodgate/contracts';
 import type { RefundKey } from '@floodgate/payment-providers';
 import { Database, LeasedRows, neverSql, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { moneySql, payingPaymentSql } from '../../purchase/money/payment-money.js';
+import { moneySql } from '../../purchase/money/payment-money.js';
 import type { OrderRef } from './payment.store.js';
+import { reviewAgain } from './review-again.js';
 
 export interface WaitingRefund extends RefundKey {
   rid: string;
@@ -47,12 +48,24 @@ export const refundRestSql = (reason: string, state: 'WAITING' | 'DONE', payment
       AND (m.returned + m.waiting < m.taken OR m.next = 0)`;
 
 /** All money of the payment is back, although the provider will never say so, because staff have returned some of it. */
-const isSettledSql = 'm."byStaff" > 0 AND m.returned >= m.taken';
+export const isSettledSql = 'm."byStaff" > 0 AND m.returned >= m.taken';
+
+/** The values of a column among the waiting refunds, as `found (value)`. It reads one entry of `refund_waiting` for each. */
+const distinctSql = (column: string, condition: string): string => `WITH RECURSIVE found (value) AS (
+  (SELECT ${column} FROM refund WHERE state = 'WAITING' AND ${condition} ORDER BY ${column} LIMIT 1)
+  UNION ALL SELECT next.${column} FROM found, LATERAL (SELECT ${column} FROM refund
+    WHERE state = 'WAITING' AND ${condition} AND ${column} > found.value ORDER BY ${column} LIMIT 1) AS next)`;
+
+/** A provider's due refunds. Its sales take turns, so that nobody's refund waits for all those of a cancelled sale. */
+const nextOfProviderSql = `${distinctSql('sale_id', 'provider = $3')}
+  SELECT r.ctid FROM found, LATERAL (SELECT ctid, row_number() OVER (ORDER BY next_attempt_at) AS turn FROM refund
+    WHERE state = 'WAITING' AND provider = $3 AND sale_id = found.value AND next_attempt_at <= statement_timestamp()
+    ORDER BY next_attempt_at LIMIT $1) AS r ORDER BY r.turn, random() LIMIT $1`;
 
 /** Refunds: at most one returns the rest of a payment, whatever the number of reasons and notices. */
 @Injectable()
 export class RefundStore {
-  /** The refunds that the provider has not confirmed. */
+  /** The refunds that the provider has not confirmed, grouped by provider. */
   readonly waiting = new LeasedRows<WaitingRefund>(this.database, {
     name: 'refund',
     table: 'refund',
@@ -61,7 +74,8 @@ export class RefundStore {
     columns: `t.payment_id AS "paymentId", t.number, t.rid, p.provider, CASE WHEN t.amount < p.amount THEN t.amount::float8 END AS amount, t.currency, t.failures,
       EXISTS (SELECT FROM dispute d WHERE d.payment_id = t.payment_id AND d.state = 'open') AS "isDisputed"`,
     joins: 'JOIN payment p USING (payment_id)',
-    batchMax: 32,
+    nextOfGroup: nextOfProviderSql,
+    batchMax: 64,
     backOff: { firstSeconds: 1, maxSeconds: 60 },
     failure: 'a refund failed',
     gauges: {
@@ -128,7 +142,7 @@ export class RefundStore {
   /** The buyer has got this much of the waiting refunds in another way. The refund numbered `first` shrinks first, then the newest. */
   async shrinkWaiting(tx: Transaction, paymentId: string, by: number, first?: number): Promise<void> {
     const rows = await tx.query<{ number: number; amount: number }>(
-      `SELECT number, amount::float8 AS amount FROM refund WHERE payment_id = $1 AND state = 'WAITING'
+      `SELECT number, amount::float8 AS amount FROM refund WHERE payment_id = $1 AND ${stateIs('state', 'WAITING')}
        ORDER BY number = $2 DESC, number DESC`,
       [paymentId, first ?? null],
     );
@@ -140,36 +154,13 @@ export class RefundStore {
       );
   }
 
-  /**
-   * Requests refunds for the payments of all orders in REFUNDING. So code that moves an order to REFUNDING need not
-   * handle refunds.
-   */
-  async requestForRefundingOrders(): Promise<void> {
-    const payments = `orders o JOIN ${payingPaymentSql} JOIN ${moneySql} WHERE o.state = 'REFUNDING' AND p.state = 'CAPTURED'`;
-    await this.database.query({
-      name: 'refund-insert-refunding',
-      text: `${refundRestSql('o.reason', 'WAITING', payments)} LIMIT 500 ON CONFLICT DO NOTHING`,
+  /** The providers that have waiting refunds, including any that are no longer configured. */
+  async providers(): Promise<string[]> {
+    const rows = await this.database.query<{ value: string }>({
+      name: 'refund-providers',
+      text: `${distinctSql('provider', 'true')} SELECT value FROM found`,
     });
-  }
-
-  /**
-   * Orders in REFUNDING whose payment was refunded already, or that cost nothing. Also those whose buyers got a part of
-   * the money in another way, because the provider then never reports that it has returned everything.
-   */
-  async ordersPaidBack(limit: number): Promise<{ saleId: string; rid: string; reason: ReleaseReason }[]> {
-    await this.database.query({
-      name: 'refund-note-paid-back',
-      text: `UPDATE payment p SET state = 'REFUNDED', updated_at = clock_timestamp()
-        WHERE ${stateIs('p.state', 'CAPTURED')} AND p.payment_id = ANY (ARRAY(
-          SELECT p.payment_id FROM orders o JOIN ${payingPaymentSql} JOIN ${moneySql}
-          WHERE o.state = 'REFUNDING' AND ${isSettledSql}))`,
-    });
-    return this.database.query<{ saleId: string; rid: string; reason: ReleaseReason }>({
-      name: 'refund-orders-paid-back',
-      text: `SELECT o.sale_id AS "saleId", o.rid, o.reason FROM orders o LEFT JOIN ${payingPaymentSql}
-        WHERE o.state = 'REFUNDING' AND (p.state = 'REFUNDED' OR o.amount = 0) ORDER BY o.updated_at LIMIT $1`,
-      values: [limit],
-    });
+    return rows.map(({ value }) => value);
   }
 
   /** Gives a refund that waits for staff or for a shop back to the refund worker. Null: it does not wait for them. */
@@ -197,6 +188,7 @@ export class RefundStore {
            AND NOT p.pays AND ${isSettledSql})`,
       [paymentId],
     );
+    await reviewAgain(tx, paymentId);
   }
 
   /** Records that the refund of all but the parts of a payment is made, and returns it. It is created if it was not requested yet. */
@@ -261,11 +253,6 @@ export class RefundStore {
       values: [paymentId, number, why],
     });
     return row ?? null;
-  }
-
-  async isAnyOrderRefunding(): Promise<boolean> {
-    const text = `SELECT FROM orders WHERE state = 'REFUNDING' LIMIT 1`;
-    return (await this.database.query({ name: 'refund-any-order', text })).length > 0;
   }
 
   /** Number of refunds that the provider has refused for good, or that the buyer's bank has sent back. */

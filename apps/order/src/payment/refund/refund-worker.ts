@@ -7,14 +7,14 @@ import {
   StripeRefusal,
   WalletRefusal,
 } from '@floodgate/payment-providers';
-import { crashPoint, errorText, Job, metrics, tracedForOrders } from '@floodgate/platform';
+import { crashPoint, errorText, inTurn, Job, Jobs, metrics, tracedForOrders, type ForEach } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Gauge } from '@prometheus-io/client';
 import { RefundStore, type WaitingRefund } from '../money-records/refund.store.js';
 import { RequestRefund } from '../money-records/request-refund.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
-import { RefundedOrdersCloser } from './refunded-orders-closer.js';
+import { RefundingOrders } from './refunding-orders.js';
 
 const failedGauge = new Gauge({
   name: 'floodgate_refunds_failed',
@@ -24,6 +24,8 @@ const failedGauge = new Gauge({
 
 /** The retries of a refund reach this number after about an hour. A merchant has that long to add money to an empty account. */
 export const refusalsMax = 60;
+/** The refunds under way use this many seconds of a provider's calls. That keeps it busy, and a call waits two seconds at most for its turn. */
+const underWaySeconds = 1.5;
 
 /** Tries each refund until the provider confirms it. Then the order is closed. A refund that the provider keeps refusing goes to staff. */
 @Injectable()
@@ -32,24 +34,29 @@ export class RefundWorker {
     private readonly refunds: RefundStore,
     private readonly providers: PaymentProviders,
     private readonly webhooks: PaymentWebhookHandler,
-    private readonly refundedOrders: RefundedOrdersCloser,
+    private readonly orders: RefundingOrders,
     private readonly requests: RequestRefund,
+    private readonly jobs: Jobs,
   ) {}
 
+  /** Each provider has a task of its own, so that one that is slow or down does not delay the others. */
   @Job({ name: 'refund', everyMs: 500, watches: ['refund', 'orders'] })
-  async run(): Promise<void> {
-    if (await this.refunds.isAnyOrderRefunding()) {
-      await this.refundedOrders.close();
-      await this.refunds.requestForRefundingOrders();
-    }
-    await this.refunds.waiting.run((refund) =>
+  async run(stopping: AbortSignal = new AbortController().signal, forEach: ForEach = inTurn): Promise<void> {
+    if (await this.orders.review()) this.jobs.wake('refund');
+    await forEach(await this.refunds.providers(), String, (provider) => this.drain(provider, stopping));
+    await this.refunds.waiting.backlog.measure();
+    failedGauge.set(await this.refunds.failed());
+  }
+
+  private drain(name: string, stopping: AbortSignal): Promise<void> {
+    const atOnceMax = Math.ceil(underWaySeconds * (this.providers.find(name)?.callsPerSecond ?? Infinity));
+    const work = (refund: WaitingRefund): Promise<void> =>
       tracedForOrders(
         () => [refund.rid],
         'refund-payment',
         () => this.giveBack(refund),
-      ),
-    );
-    failedGauge.set(await this.refunds.failed());
+      );
+    return this.refunds.waiting.drain(work, stopping, { name, atOnceMax });
   }
 
   private async giveBack(refund: WaitingRefund): Promise<void> {

@@ -1,3 +1,4 @@
+import { stateIs } from '@floodgate/platform';
 import { moneySql } from '../money/payment-money.js';
 
 /* SQL for statements that filter or sum many orders. Each fragment needs the table `orders` with the alias o. */
@@ -48,7 +49,7 @@ export const isRefundedByItemSql = `(EXISTS (SELECT FROM refund r WHERE r.paymen
 
 /** Whether a payment, a refund or a late payment of the order is under way. */
 export const moneyWaitsSql = `(o.state = 'REFUNDING' OR EXISTS (SELECT FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid
-  AND (p.state IN ('STARTING', 'OPEN') OR EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
+  AND (p.state IN ('STARTING', 'OPEN') OR EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND ${stateIs('r.state', 'WAITING')} OFFSET 0)
     OR EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = p.payment_id AND q.state = 'WAITING'))))`;
 
 /** The withdrawals that the buyer of the order has declared. */

@@ -221,7 +221,7 @@ const money: Declaration = {
     ],
   },
   refund: {
-    plain: 'payment_id sale_id rid currency state last_error items paid',
+    plain: 'payment_id sale_id rid provider currency state last_error items paid',
     staff: 'settled_by',
     rules: [
       // A withdrawal finds its refunds by their reason.

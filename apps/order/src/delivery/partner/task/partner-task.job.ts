@@ -23,8 +23,8 @@ export class PartnerTaskJob {
   ) {}
 
   @Job({ name: 'partner-task', everyMs: 500, watches: ['partner_task'] })
-  async run(): Promise<void> {
-    await this.tasks.waiting.run((task) => this.work(task));
+  async run(stopping: AbortSignal): Promise<void> {
+    await this.tasks.waiting.drain((task) => this.work(task), stopping);
   }
 
   private async work(task: PartnerTask): Promise<void> {
