@@ -112,6 +112,26 @@ describe('the drift job', () => {
     expect(await drift(job)).toMatchObject({ 'not-in-redis': 0, floodgate_drift_sales_unread: 1 });
   });
 
+  it('compares a sale without differences again once its ledger has changed, or after ten minutes', async () => {
+    const { sale } = await scene();
+    const audit = at.service.get(AuditSale);
+    const inspect = jest.spyOn(audit, 'inspect');
+    const job = new DriftJob(audit, at.service.get(DriftJob)['sales']);
+    let nowMs = performance.now();
+    const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    const comparisonsAfter = async (ms: number): Promise<number> => {
+      nowMs += ms;
+      inspect.mockClear();
+      await job.run(neverStopping);
+      return inspect.mock.calls.filter(([saleId]) => saleId === sale.saleId).length;
+    };
+    const found = [await comparisonsAfter(0), await comparisonsAfter(30_000), await comparisonsAfter(600_000)];
+    await at.database.query('UPDATE lane_item SET entries = entries + 2 WHERE sale_id = $1', [sale.saleId]);
+    found.push(await comparisonsAfter(30_000));
+    for (const spy of [inspect, clock]) spy.mockRestore();
+    expect(found).toEqual([1, 0, 1, 1]);
+  });
+
   it('is joined by the difference of all free units, measured at one moment', async () => {
     const made = await scene();
     const difference = async () => {

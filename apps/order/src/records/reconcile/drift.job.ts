@@ -7,6 +7,8 @@ import { driftKinds, type Drift } from './compare.js';
 const everyMs = 30_000;
 /** Reading every order of a sale also loads Redis and Postgres, so the job rests thirty times as long as it worked. */
 const restShare = 30;
+/** A sale without differences is compared only this often while its ledger stays the same. */
+const quietEveryMs = 600_000;
 
 const driftCount = gaugeFrom(
   'floodgate_drift',
@@ -31,6 +33,8 @@ export class DriftJob {
   private readonly log = createLogger('drift');
   /** Each present difference, with the time at which it was first seen (`performance.now()`). */
   private seen = new Map<string, Drift & { sinceMs: number }>();
+  /** The sales without differences, with the size of their ledger and the time when they were compared. */
+  private sound = new Map<string, { entries: number; atMs: number }>();
   private unread = 0;
   private restUntilMs = 0;
 
@@ -46,16 +50,22 @@ export class DriftJob {
 
   @Job({ name: 'drift', everyMs })
   async run(stopping: AbortSignal): Promise<void> {
-    if (performance.now() >= this.restUntilMs) await this.compare(stopping);
+    if (performance.now() >= this.restUntilMs) await this.compare(stopping, quietEveryMs);
   }
 
-  /** Compares all live sales once. */
-  async compare(stopping: AbortSignal): Promise<void> {
+  /** Compares all live sales once. @param keptMs for how long a good result holds for a sale whose ledger has not changed */
+  async compare(stopping: AbortSignal, keptMs = 0): Promise<void> {
     const startedMs = performance.now();
     const seen: typeof this.seen = new Map();
+    const sound: typeof this.sound = new Map();
     let unread = 0;
-    for (const { saleId } of await this.sales.liveSales()) {
+    for (const { saleId, entries } of await this.sales.liveSales()) {
       if (stopping.aborted) return; // between two sales, because a whole round may take long
+      const last = this.sound.get(saleId);
+      if (last?.entries === entries && startedMs - last.atMs < keptMs) {
+        sound.set(saleId, last);
+        continue;
+      }
       // Data in transit explains any difference, so reading all orders would be useless. In a rush that took a quarter
       // of all processor time.
       if (!this.hasSeen(saleId) && (await this.audit.isSettling(saleId))) {
@@ -68,6 +78,7 @@ export class DriftJob {
       const known =
         stable && result.settling === 0 && records.redis !== 'unreachable' && records.messages !== 'unreachable';
       if (!known) unread++;
+      else if (result.differences.length === 0) sound.set(saleId, { entries, atMs: startedMs });
       // While data is in transit, new differences may come from it. Differences seen before are kept.
       for (const drift of result.differences) {
         const before = this.seen.get(`${saleId} ${drift.text}`);
@@ -76,6 +87,7 @@ export class DriftJob {
       }
     }
     this.seen = seen;
+    this.sound = sound;
     this.unread = unread;
     this.restUntilMs = performance.now() + restShare * (performance.now() - startedMs);
   }

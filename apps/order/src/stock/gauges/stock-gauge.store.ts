@@ -9,6 +9,8 @@ export interface SaleUnits {
   held: number;
   sold: number;
   burned: number;
+  /** The number of ledger entries, which rises with every change. */
+  entries: number;
   /** Free units that Redis does not offer yet, because waitlist entries get them first. */
   forWaitlist: number;
   /**
@@ -48,12 +50,12 @@ export class StockGaugeStore {
           ORDER BY closes_at_ms, sale_id LIMIT $2),
         per_item AS (
           SELECT l.sale_id, l.item_id, sum(l.allotment) AS allotment, sum(l.held) AS held, sum(l.sold) AS sold,
-            sum(l.burned) AS burned, sum(l.kept_for_waitlist) AS kept_for_waitlist,
+            sum(l.burned) AS burned, sum(l.entries) AS entries, sum(l.kept_for_waitlist) AS kept_for_waitlist,
             sum(greatest(0, l.held + l.sold + l.burned - l.allotment)) AS over_lane
           FROM live JOIN lane_item l USING (sale_id) GROUP BY l.sale_id, l.item_id)
         SELECT sale_id AS "saleId", sum(i.quota)::float8 AS quota, sum(p.allotment)::float8 AS allotment, sum(p.held)::float8 AS held,
           sum(p.sold)::float8 AS sold, sum(p.burned)::float8 AS burned, sum(p.kept_for_waitlist)::float8 AS "forWaitlist",
-          sum(greatest(p.over_lane, p.held + p.sold + p.burned - i.quota, 0))::float8 AS oversold
+          sum(greatest(p.over_lane, p.held + p.sold + p.burned - i.quota, 0))::float8 AS oversold, sum(p.entries)::float8 AS entries
         FROM per_item p JOIN sale_item i USING (sale_id, item_id) GROUP BY sale_id`,
       values: [shownAfterCloseMs, salesMax],
     });
