@@ -56,10 +56,12 @@ export class DigestStore {
 /** Released units are in Redis within this time. */
 const arrivesWithinMs = 10_000;
 const ms = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`;
+const hasChannelSql = `EXISTS (SELECT FROM channel WHERE 'digests' = ANY (hears))`;
+/** Without a channel, a sale only has to be dropped at its end. */
 const dueSql = `
 SELECT sale_id AS "saleId", title, state, ${ms('opens_at')} AS "opensAtMs", ${ms('closes_at')} AS "closesAtMs", units,
   items, ${ms('clock_timestamp()')} AS "nowMs",
-  EXISTS (SELECT FROM channel WHERE 'digests' = ANY (hears)) AS "hasChannel",
+  ${hasChannelSql} AS "hasChannel",
   (entries_close_at > clock_timestamp()) IS TRUE AS "takesEntries",
   ARRAY(SELECT occasion FROM digest WHERE digest.sale_id = digest_sale.sale_id) AS sent,
   (SELECT coalesce(sum((item->>'stockVersion')::int), 0)::int FROM jsonb_array_elements(goods) AS item) AS "stockChanges",
@@ -67,4 +69,5 @@ SELECT sale_id AS "saleId", title, state, ${ms('opens_at')} AS "opensAtMs", ${ms
     WHERE (item->>'laterWaves')::int > jsonb_array_length(coalesce(item->'wavesAddedAtMs', '[]'))
     OR (item->'wavesAddedAtMs'->>-1)::float8 > extract(epoch FROM clock_timestamp()) * 1000 - ${arrivesWithinMs}) AS "releasesMore"
 FROM digest_sale WHERE NOT done AND title IS NOT NULL
-  AND (opens_at <= clock_timestamp() OR state IN ('ENDED', 'WITHDRAWN', 'REJECTED')) ORDER BY opens_at`;
+  AND (opens_at <= clock_timestamp() AND (closes_at <= clock_timestamp() OR ${hasChannelSql})
+    OR state IN ('ENDED', 'WITHDRAWN', 'REJECTED')) ORDER BY opens_at`;
