@@ -240,4 +240,20 @@ export const queueMutants: readonly Mutant[] = [
     replace: 'true || fail',
     test: { path: 'test/deploy/restore-switch.int-spec.ts', name: 'turns selling off before any service starts' },
   },
+  {
+    name: 'returned-unit-waits-for-the-sweep',
+    guard: 'a returned unit wakes its resting queue at once',
+    file: 'apps/order/src/stock/ledger/ledger.store.ts',
+    find: 'this.revisions.note(tx, stock.saleId);',
+    replace: '',
+    test: { path: `${queue}/quiet-queues.int-spec.ts`, name: 'in the very next run' },
+  },
+  {
+    name: 'returned-unit-dies-with-its-instance',
+    guard: 'a resting queue gets the units that a crashed instance has returned',
+    file: `${queue}/queue.job.ts`,
+    find: "if (last && last.wantedStock !== wantedStock) last.revision = '';",
+    replace: '',
+    test: { path: `${queue}/quiet-queues.int-spec.ts`, name: 'an instance which then died' },
+  },
 ];

@@ -30,7 +30,8 @@ export class SaleQueuesController {
       const document = this.sales.catalogue.get(snapshot.saleId);
       if (!document) return [];
       const lanes = this.sales.saleCache.lanesOf(snapshot.saleId);
-      return [queueStatus({ document, snapshot, lanes, isStopped: !calling, nowMs })];
+      const current = { ...snapshot, atMs: this.snapshots.asOfMs(snapshot) };
+      return [queueStatus({ document, snapshot: current, lanes, isStopped: !calling, nowMs })];
     });
     return accept({ reservationsPerSecond: pace, calling, items });
   }

@@ -1,3 +1,4 @@
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { drawSeed, seedHash, type QueueSnapshot, type SaleDocument } from '@floodgate/contracts';
 import { QueueSnapshots } from '../sale-cache/queue-snapshots.js';
@@ -204,6 +205,21 @@ describe('the broadcast of a queue', () => {
     const { json } = await callOperation(started.app, 'getSaleStock', { path: { saleId: sale.saleId } });
     await started.close();
     expect(json.queue).toMatchObject({ waiting: 3 });
+  });
+
+  it('is requested if the gateway has missed it, although the queue has been quiet since', async () => {
+    const { app } = fixture.gateway;
+    const snapshots = app.get(QueueSnapshots);
+    const atMs = Date.now();
+    const message = { source: 'quiet', atMs, lanes: [], lines: [] };
+    expect([0, 1].map((seq) => snapshots.follow({ ...message, seq }))).toEqual([true, true]);
+    fixture.client.on('list-sale-queues', () => ({ lines: [aQueueSnapshot(sale, { atMs: atMs + 1, last: 77 })] }));
+    app.get(SaleCacheConsumer).onStockUpdate({ ...message, source: 'unknown', seq: 5 });
+    await eventually(() => expect(snapshots.of(sale.saleId)).toMatchObject({ last: 77 }));
+
+    fixture.client.on('list-sale-queues', () => ({ lines: [aQueueSnapshot(sale, { atMs: atMs + 2, last: 78 })] }));
+    app.get(SaleCacheConsumer).onStockUpdate({ ...message, seq: 3 });
+    await eventually(() => expect(snapshots.of(sale.saleId)).toMatchObject({ last: 78 }));
   });
 
   it('is ignored if a later one has arrived first', () => {

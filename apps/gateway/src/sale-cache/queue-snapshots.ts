@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
+import QuickLRU from 'quick-lru';
 import {
   drawKey,
   drawSeed,
@@ -9,6 +10,7 @@ import {
   type QueueSnapshot,
   type Draw,
   type SaleDocument,
+  type StockUpdate,
 } from '@floodgate/contracts';
 
 /** A queue that has not been broadcast for this long is over. */
@@ -22,11 +24,28 @@ export interface DrawView extends Draw {
   seed: string;
 }
 
-/** The state of each sale's queue, from the order service's broadcasts. */
+/** The state of each sale's queue, from the order service's broadcasts. A quiet queue is rarely broadcast. */
 @Injectable()
 export class QueueSnapshots {
   private readonly known = new Map<string, QueueSnapshot>();
   private readonly draws = new WeakMap<NonNullable<QueueSnapshot['draw']>, DrawView>();
+  private readonly lastSeq = new QuickLRU<string, number>({ maxSize: 64 });
+  /** Postgres's time of the latest broadcast that followed its predecessor. */
+  private confirmedAtMs = 0;
+
+  /** Returns false if a broadcast was missed, so that all snapshots must be requested. */
+  follow({ source, seq, atMs, lines = [] }: StockUpdate): boolean {
+    const isComplete = seq === (this.lastSeq.get(source) ?? -1) + 1;
+    this.lastSeq.set(source, seq);
+    if (isComplete) this.confirmedAtMs = Math.max(this.confirmedAtMs, atMs);
+    this.apply(lines);
+    return isComplete;
+  }
+
+  /** When the snapshot was last known to be current. */
+  asOfMs({ atMs }: QueueSnapshot): number {
+    return Math.max(atMs, this.confirmedAtMs);
+  }
 
   apply(snapshots: readonly QueueSnapshot[]): void {
     for (const snapshot of snapshots) {
@@ -41,8 +60,11 @@ export class QueueSnapshots {
   /** An estimate of the open pages of all buyers who have joined a queue. */
   get openPages(): number {
     let pages = 0;
-    for (const { joined, last, atMs, opensAtMs, closesAtMs } of this.known.values())
+    for (const snapshot of this.known.values()) {
+      const { joined, last, opensAtMs, closesAtMs } = snapshot;
+      const atMs = this.asOfMs(snapshot);
       if (atMs < closesAtMs) pages += Math.max(joined, last) / 2 ** (Math.abs(atMs - opensAtMs) / halfLeaveMs);
+    }
     return pages;
   }
 

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import type { StockUpdate } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { QueueSnapshots } from './queue-snapshots.js';
 import { repeat } from '../repeat.js';
@@ -30,7 +31,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     private readonly saleCache: SaleCache,
     private readonly catalogue: SaleCatalogue,
     private readonly shutdown: Shutdown,
-    readonly snapshots: QueueSnapshots,
+    private readonly snapshots: QueueSnapshots,
   ) {}
 
   onApplicationBootstrap(): void {
@@ -41,6 +42,11 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     repeat(this.shutdown, 'listing', () => this.list());
     repeat(this.shutdown, 'silent board', () => this.refreshIfSilent());
     repeat(this.shutdown, 'queues', () => this.listQueues());
+  }
+
+  /** Applies a broadcast of queues, and requests all of them if it has missed one. */
+  followQueues(message: StockUpdate): void {
+    if (!this.snapshots.follow(message)) this.hasListedQueues = false;
   }
 
   /** Requests the whole stock update, one request at a time, until no broadcast is missing. */
@@ -96,9 +102,11 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
   /** The gateway sells without waiting for this: Redis enforces a queue, whether or not the gateway knows of it. */
   private async listQueues(): Promise<{ pauseMs: number }> {
     if (this.mustPoll || !this.hasListedQueues) {
+      // Set first, so that a gap during the request leads to another one.
+      this.hasListedQueues = true;
       const response = await this.services.request('list-sale-queues', {});
-      this.hasListedQueues = !isRefusal(response);
-      if (!isRefusal(response)) this.snapshots.apply(response.lines);
+      if (isRefusal(response)) this.hasListedQueues = false;
+      else this.snapshots.apply(response.lines);
     }
     return { pauseMs: pollMs };
   }

@@ -23,7 +23,7 @@ export class SaleCacheConsumer {
   onStockUpdate(message: StockUpdate): void {
     if (message.lines) {
       // These messages carry Postgres's time, so they must not set the platform's clock.
-      this.refresher.snapshots.apply(message.lines);
+      this.refresher.followQueues(message);
       return;
     }
     if (!this.sales.saleCache.apply(message)) void this.refresher.closeGap();

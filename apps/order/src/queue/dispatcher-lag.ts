@@ -1,5 +1,8 @@
 import type { QueueSnapshot } from '@floodgate/contracts';
-import type { Queue } from './state/queue-row.js';
+import type { ListedQueue } from './state/running-queues.store.js';
+
+/** An idle job checks its queues every five seconds, so a queue without work only counts as unattended after this time. */
+const restMs = 6_000;
 
 /** Times on this process's monotonic clock. */
 interface Progress {
@@ -30,22 +33,26 @@ export class DispatcherLag {
   }
 
   /** Forgets all other queues. Until a queue has been broadcast, its opening is estimated from its draw. */
-  track(running: readonly Queue[], snapshots: readonly QueueSnapshot[]): void {
+  track(running: readonly ListedQueue[], due: ReadonlySet<string>, snapshots: readonly QueueSnapshot[]): void {
     const openings = new Map(snapshots.map(({ saleId, opensAtMs }) => [saleId, opensAtMs]));
     const nowMs = performance.now();
     this.sales = new Map(
       running.map((queue) => {
-        const known = this.sales.get(queue.saleId) ?? { visitedAtMs: nowMs, caughtUpAtMs: nowMs };
-        const opensInMs = (openings.get(queue.saleId) ?? queue.drawAtMs + queue.drawLeadMs) - queue.nowMs;
-        return [queue.saleId, { ...known, opensAtMs: nowMs + opensInMs }];
+        const known = this.sales.get(queue.saleId);
+        const renewed = (atMs = nowMs): number => (due.has(queue.saleId) ? Math.min(atMs, nowMs) : nowMs + restMs);
+        const opensAtMs = nowMs + (openings.get(queue.saleId) ?? queue.opensAtMs) - queue.nowMs;
+        return [
+          queue.saleId,
+          { opensAtMs, visitedAtMs: renewed(known?.visitedAtMs), caughtUpAtMs: renewed(known?.caughtUpAtMs) },
+        ];
       }),
     );
   }
 
-  noteVisit(saleId: string, { isBehind }: { isBehind: boolean }): void {
+  noteVisit(saleId: string, outcome: 'behind' | 'caught-up' | 'resting'): void {
     const progress = this.sales.get(saleId);
     if (!progress) return;
-    progress.visitedAtMs = performance.now();
-    if (!isBehind) progress.caughtUpAtMs = progress.visitedAtMs;
+    progress.visitedAtMs = performance.now() + (outcome === 'resting' ? restMs : 0);
+    if (outcome !== 'behind') progress.caughtUpAtMs = progress.visitedAtMs;
   }
 }

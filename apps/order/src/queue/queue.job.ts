@@ -2,53 +2,56 @@ import { randomUUID } from 'node:crypto';
 import { hasLastingWaitlist, type QueueSnapshot } from '@floodgate/contracts';
 import { Database, inTurn, Job, Jobs, Publisher, type ForEach } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { LedgerStore } from '../stock/ledger/ledger.store.js';
 import { Dispatcher } from './dispatch/dispatcher.js';
 import { GrantSender } from './dispatch/grant-sender.js';
 import type { RoundResult } from './dispatch/queue-round.js';
-import { DispatcherLag } from './dispatcher-lag.js';
+import { DispatcherLag, type SaleLag } from './dispatcher-lag.js';
 import { EditReview } from './edits/edit-review.js';
 import { ExclusionMarks } from './edits/exclusion-marks.js';
 import { QueueEmails } from './outcome/queue-emails.js';
 import { showQueues } from './queue-metrics.js';
 import { readSnapshot } from './queue-snapshot.js';
 import { Obstacles } from './obstacles.js';
-import { queueColumns, type Queue } from './state/queue-row.js';
 import { QueueSales, servedUntilMs, type QueueSale } from './state/queue-sales.js';
 import { QueueSettings } from './state/queue-settings.js';
 import { QueueStore } from './state/queue.store.js';
-import { hasUnannouncedSql, WaitlistAnnouncer } from './waitlist/waitlist-announcer.js';
+import { RunningQueuesStore, type ListedQueue, type RunningQueue } from './state/running-queues.store.js';
+import { WaitlistAnnouncer } from './waitlist/waitlist-announcer.js';
 import { QueueDraw } from './draw/queue-draw.js';
 
-const broadcastEveryMs = 2_000;
-/** The wait until the next round if queue, sale and stock are unchanged. Idle queues still poll, because the real inventory can change. */
+/** A queue is read once more this long after a change, when the cached copy of an unarmed sale has expired. It also paces retries. */
+const lookAgainMs = 2_000;
+/** The wait until the next round if queue, sale and stock are unchanged. For an idle queue, it is only a safety net. */
 const pauseMs: Record<RoundResult['state'], number> = {
   more: 0,
   waiting: 0,
   stalled: 0,
   skipping: Infinity,
-  idle: 10_000,
+  idle: 600_000,
 };
+/** An idle queue polls while free units don't reach its entries, because the real inventory can change. */
+const pollEveryMs = 10_000;
 /** A round reads every skipped entry, so a queue that has some watches their obstacles instead. */
 const watchEveryMs = 1_000;
+/** The instance that frees a unit also allocates it. In case it dies first, all instances check the stock of resting queues. */
+const sweepEveryMs = 4_000;
+/** The job is not idle from this time before a deadline. */
+const soonMs = 10_000;
 /** A queue ends this long after its deadline, because the message that extends the sale may be late. */
 const overAfterMs = 10_000;
 
-interface RunningQueue extends Queue {
-  /** Changes with the queue, its sale and its stock. */
-  fingerprint: string;
-  /** The same for the stock alone. */
-  stock: string;
-  hasGrants: boolean;
-  hasEntries: boolean;
-  hasUnannounced: boolean;
+interface DueQueue extends RunningQueue {
+  /** Changes with the queue, its sale, and the stock changes of this process. */
+  revision: string;
 }
 
 /** What this process saw when it last attended to a queue. */
-interface Visit {
-  fingerprint: string;
-  stock: string;
+interface Visit extends Pick<DueQueue, 'revision' | 'stock' | 'wantedStock'> {
   state: RoundResult['state'];
   nextRoundAtMs: number;
+  /** The next visit, even if no round is due. Unlike a poll, it has to be on time. */
+  nextLookAtMs: number;
   /** The fingerprint of the obstacles before the last round, if they were being watched. */
   obstacles: string | null;
   /** Since when the queue has had work without the stock changing. */
@@ -59,6 +62,7 @@ interface Visit {
 /**
  * Drives every running queue: it schedules the draw, starts the dispatcher's rounds, sends overdue grants again, and broadcasts a
  * snapshot to the gateways. It works from what Postgres has stored, so any instance picks up where a crashed one left off.
+ * A queue without work rests until it changes, its sale or stock changes, or its next deadline comes.
  */
 @Injectable()
 export class QueueJob {
@@ -66,10 +70,13 @@ export class QueueJob {
   private readonly lag = new DispatcherLag();
   private readonly source = randomUUID();
   private seq = 0;
+  private sweptAtMs = -Infinity;
 
   constructor(
     private readonly database: Database,
     private readonly queues: QueueStore,
+    private readonly running: RunningQueuesStore,
+    private readonly ledger: LedgerStore,
     private readonly sales: QueueSales,
     private readonly settings: QueueSettings,
     private readonly obstacles: Obstacles,
@@ -93,69 +100,116 @@ export class QueueJob {
 
   /** For how long a queue has had work without progress, or has not been attended to. */
   stalledMs(saleId: string): number {
-    const snapshot = this.visits.get(saleId)?.snapshot;
-    const unattendedMs = this.lag.read().find((lag) => lag.saleId === saleId)?.unattendedMs ?? 0;
-    return Math.max(unattendedMs, snapshot?.stillSinceMs ? snapshot.atMs - snapshot.stillSinceMs : 0);
+    const lag = this.lag.read().find((one) => one.saleId === saleId);
+    return lag ? this.stalledMsOf(lag) : 0;
   }
 
   /** The running queues that have made no progress for over a second. */
   get stalled(): { saleId: string; ms: number }[] {
     return this.lag
       .read()
-      .map(({ saleId }) => ({ saleId, ms: this.stalledMs(saleId) }))
+      .map((lag) => ({ saleId: lag.saleId, ms: this.stalledMsOf(lag) }))
       .filter(({ ms }) => ms > 1_000);
   }
 
   /** Each queue is visited in a task of its own, so a slow or failing one delays no other. */
-  @Job({ name: 'queues', everyMs: 250, watches: ['queue'] })
+  @Job({ name: 'queues', everyMs: 250, watches: ['queue', 'queue_entry', 'queue_grant', 'sale', 'lane_item'] })
   async run(_stopping: AbortSignal, forEach: ForEach = inTurn): Promise<boolean> {
-    const running = await this.database.query<RunningQueue>({ name: 'running-queues', text: runningSql });
-    const saleIds = new Set(running.map(({ saleId }) => saleId));
+    const listed = await this.list();
+    const due = new Map(listed.filter((queue) => this.isDue(queue)).map((queue) => [queue.saleId, queue]));
+    const saleIds = new Set(listed.map(({ saleId }) => saleId));
     for (const saleId of this.visits.keys()) if (!saleIds.has(saleId)) this.visits.delete(saleId);
-    this.lag.track(running, this.snapshots);
+    this.lag.track(listed, new Set(due.keys()), this.snapshots);
     this.dispatcher.busyQueues = [...this.visits.values()].filter(({ state }) => pauseMs[state] === 0).length;
+    const expectsWork = listed.some((queue) => this.isDue(queue, { withinMs: soonMs, ignoresPolls: true }));
+    const queues = await this.running.read([...due.keys()]);
     await forEach(
-      running,
+      queues.map((queue) => ({ ...queue, revision: due.get(queue.saleId)!.revision })),
       ({ saleId }) => saleId,
-      (queue) => this.visitAndMeasure(queue),
+      (queue) => this.visitAndMeasure(queue, expectsWork),
     );
-    return running.length > 0;
+    return expectsWork;
   }
 
-  private async visitAndMeasure(queue: RunningQueue): Promise<void> {
+  private stalledMsOf({ saleId, unattendedMs }: SaleLag): number {
+    const snapshot = this.visits.get(saleId)?.snapshot;
+    return Math.max(unattendedMs, snapshot?.stillSinceMs ? snapshot.atMs - snapshot.stillSinceMs : 0);
+  }
+
+  private async list(): Promise<ListedQueue[]> {
+    const isSweep = performance.now() - this.sweptAtMs >= sweepEveryMs;
+    const listed = await this.running.list({ withStock: isSweep });
+    if (isSweep) {
+      this.sweptAtMs = performance.now();
+      for (const { saleId, wantedStock } of listed) {
+        const last = this.visits.get(saleId);
+        if (last && last.wantedStock !== wantedStock) last.revision = '';
+      }
+      // This empty message lets gateways notice that they have missed a snapshot.
+      if (listed[0]) this.publish(listed[0].nowMs, []);
+    }
+    return listed.map((queue) => ({
+      ...queue,
+      revision: `${queue.revision}/${this.ledger.revisions.of(queue.saleId)}`,
+    }));
+  }
+
+  private isDue(
+    { saleId, revision, hasGrants, nowMs }: ListedQueue,
+    { withinMs = 0, ignoresPolls = false } = {},
+  ): boolean {
+    const last = this.visits.get(saleId);
+    if (last?.revision !== revision || last.state !== 'idle' || hasGrants) return true;
+    return nowMs + withinMs >= Math.min(last.nextLookAtMs, ignoresPolls ? Infinity : last.nextRoundAtMs);
+  }
+
+  /** @param isAwake whether the next run follows within the job's usual interval */
+  private async visitAndMeasure(queue: DueQueue, isAwake: boolean): Promise<void> {
     await this.visit(queue);
     const { state, stuckSinceMs = null } = this.visits.get(queue.saleId) ?? {};
-    this.lag.noteVisit(queue.saleId, { isBehind: state === 'more' || state === 'stalled' || stuckSinceMs !== null });
+    const isBehind = state === 'more' || state === 'stalled' || stuckSinceMs !== null;
+    this.lag.noteVisit(queue.saleId, isBehind ? 'behind' : isAwake ? 'caught-up' : 'resting');
   }
 
-  private async visit(queue: RunningQueue): Promise<void> {
-    const { saleId, nowMs, fingerprint, stock, hasGrants } = queue;
+  private async visit(queue: DueQueue): Promise<void> {
+    const { saleId, nowMs, revision, stock, wantedStock, hasGrants } = queue;
     const last = this.visits.get(saleId);
-    const hasWork = last?.fingerprint !== fingerprint || nowMs >= last.nextRoundAtMs || hasGrants;
-    const isWatching = last?.state === 'skipping';
-    if (!hasWork && nowMs < (last.snapshot?.atMs ?? 0) + (isWatching ? watchEveryMs : broadcastEveryMs)) return;
+    const hasChanged = last?.revision !== revision || last.stock !== stock;
+    const hasWork = hasChanged || nowMs >= last.nextRoundAtMs || hasGrants;
+    if (!hasWork && nowMs < last.nextLookAtMs) return;
+    const seen = { revision, stock, wantedStock };
     const sale = await this.sales.find(saleId);
-    if (!sale) return;
+    if (!sale) {
+      const times = { nextRoundAtMs: nowMs + pollEveryMs, nextLookAtMs: Infinity, stuckSinceMs: null };
+      this.visits.set(saleId, { ...seen, ...times, state: 'idle', obstacles: null, snapshot: last?.snapshot ?? null });
+      return;
+    }
     await this.settings.refreshSwitches();
     await this.prepare(queue, sale);
 
     let { state = 'idle', nextRoundAtMs = 0 } = last ?? {};
+    const isWatching = last?.state === 'skipping';
+    const deadlineMs = nextDeadlineMs(queue, sale);
     const obstacles = isWatching && sale.copy ? await this.obstacles.fingerprint(sale) : null;
     if (hasWork || (isWatching && obstacles !== last.obstacles)) {
       if (hasGrants) await this.sender.resend(sale);
       if (sale.copy && (queue.phase !== 'joining' || hasGrants)) state = await this.dispatch(sale);
       if (state === 'more') this.jobs.wake('queues');
-      const moments = [queue.drawAtMs, sale.opensAtMs, sale.closesAtMs].filter((atMs) => atMs > nowMs);
-      nextRoundAtMs = Math.min(nowMs + pauseMs[state], ...moments);
+      const hasUnannounced = queue.hasEntries && queue.hasUnannounced;
+      const mustPoll = state === 'idle' && nowMs >= sale.opensAtMs && (wantedStock !== null || hasUnannounced);
+      nextRoundAtMs = Math.min(nowMs + (mustPoll ? pollEveryMs : pauseMs[state]), deadlineMs);
       // Winners come first. One page per visit leaves the queue's lock free most of the time.
-      const hasPositions = queue.hasEntries && queue.exclusionsMarkedTo === null;
-      const mayAnnounce = hasPositions && queue.hasUnannounced && !hasGrants && state !== 'more' && state !== 'stalled';
+      const isServed = !hasGrants && state !== 'more' && state !== 'stalled';
+      const mayAnnounce = hasUnannounced && queue.exclusionsMarkedTo === null && isServed;
       if (mayAnnounce && (await this.waitlist.announceNextPage(sale)) === 'more') nextRoundAtMs = nowMs;
     }
     const isStuck = (state === 'stalled' || hasGrants) && last?.stock === stock;
     const stuckSinceMs = isStuck ? (last.stuckSinceMs ?? nowMs) : null;
     const snapshot = await this.broadcast(sale, stuckSinceMs);
-    this.visits.set(saleId, { fingerprint, stock, state, nextRoundAtMs, obstacles, stuckSinceMs, snapshot });
+    const isSettled = !hasChanged && !hasGrants && nextRoundAtMs > nowMs && isPrepared(queue, sale);
+    const lookInMs = state === 'skipping' ? watchEveryMs : isSettled ? Infinity : lookAgainMs;
+    const nextLookAtMs = Math.min((snapshot?.atMs ?? nowMs) + lookInMs, deadlineMs);
+    this.visits.set(saleId, { ...seen, state, nextRoundAtMs, nextLookAtMs, obstacles, stuckSinceMs, snapshot });
   }
 
   /** Selling can be suspended for hours, so the job polls the cause instead of running rounds. */
@@ -167,9 +221,7 @@ export class QueueJob {
 
   /** Does whatever must precede a round, or ends the queue once its time is up. */
   private async prepare(queue: RunningQueue, sale: QueueSale): Promise<void> {
-    // Nobody can join after the close, so an empty waitlist stays empty.
-    const isDeserted = hasLastingWaitlist(sale) && !queue.hasEntries && !queue.isReadmitting;
-    if (queue.nowMs >= Math.min(servedUntilMs(sale), isDeserted ? sale.closesAtMs : Infinity) + overAfterMs) {
+    if (queue.nowMs >= endsAtMs(queue, sale)) {
       if (!queue.hasGrants) await this.end(sale);
       return;
     }
@@ -193,25 +245,30 @@ export class QueueJob {
   private async broadcast(sale: QueueSale, stuckSinceMs: number | null): Promise<QueueSnapshot | null> {
     const snapshot = await readSnapshot(this.database, sale);
     if (!snapshot) return null;
-    snapshot.stillSinceMs =
-      stuckSinceMs !== null && snapshot.atMs - stuckSinceMs > broadcastEveryMs ? stuckSinceMs : null;
-    this.publisher.publishStockUpdate({
-      source: this.source,
-      seq: this.seq++,
-      atMs: snapshot.atMs,
-      lanes: [],
-      lines: [snapshot],
-    });
+    snapshot.stillSinceMs = stuckSinceMs !== null && snapshot.atMs - stuckSinceMs > lookAgainMs ? stuckSinceMs : null;
+    this.publish(snapshot.atMs, [snapshot]);
     return snapshot;
+  }
+
+  private publish(atMs: number, lines: QueueSnapshot[]): void {
+    this.publisher.publishStockUpdate({ source: this.source, seq: this.seq++, atMs, lanes: [], lines });
   }
 }
 
-/** A late payment can get a grant even after the queue is over. */
-const runningSql = `
-SELECT ${queueColumns}, stock, concat_ws(' ', version, (SELECT version FROM sale WHERE sale_id = q.sale_id), stock) AS fingerprint,
-  EXISTS (SELECT FROM queue_grant WHERE sale_id = q.sale_id OFFSET 0) AS "hasGrants",
-  ${hasUnannouncedSql} AS "hasUnannounced",
-  EXISTS (SELECT FROM queue_demand WHERE sale_id = q.sale_id AND item_id = '' AND block = -1 AND entries > 0 OFFSET 0) AS "hasEntries"
-FROM queue q, LATERAL (
-  SELECT sum((allotment - held - sold - burned)::bigint * hashtext(item_id))::text AS stock FROM lane_item WHERE sale_id = q.sale_id) AS units
-WHERE sale_id = ANY (ARRAY(SELECT sale_id FROM queue WHERE phase <> 'over' UNION SELECT sale_id FROM queue_grant))`;
+function endsAtMs({ hasEntries, isReadmitting }: RunningQueue, sale: QueueSale): number {
+  // Nobody can join after the close, so an empty waitlist stays empty.
+  const isDeserted = hasLastingWaitlist(sale) && !hasEntries && !isReadmitting;
+  return Math.min(servedUntilMs(sale), isDeserted ? sale.closesAtMs : Infinity) + overAfterMs;
+}
+
+/** When time alone will next change the queue. The waitlist of a sale that was never armed lapses at the close. */
+function nextDeadlineMs(queue: RunningQueue, sale: QueueSale): number {
+  const { opensAtMs, closesAtMs } = sale;
+  const ends = [closesAtMs, closesAtMs + overAfterMs, servedUntilMs(sale), endsAtMs(queue, sale)];
+  return Math.min(...[queue.drawAtMs, opensAtMs, ...ends].filter((atMs) => atMs > queue.nowMs));
+}
+
+/** False while the queue waits for its draw, or for a response from seckill. */
+function isPrepared({ phase, beaconRound, isEnforced }: RunningQueue, { copy }: QueueSale): boolean {
+  return phase !== 'drawing' && (phase !== 'joining' || beaconRound !== 'unknown') && (isEnforced || !copy);
+}

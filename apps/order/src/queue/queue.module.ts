@@ -21,6 +21,7 @@ import { QueueSales } from './state/queue-sales.js';
 import { QueueSettings } from './state/queue-settings.js';
 import { QueueStore } from './state/queue.store.js';
 import { ProspectsController } from './waitlist/prospects.controller.js';
+import { RunningQueuesStore } from './state/running-queues.store.js';
 import { WaitlistAnnouncer } from './waitlist/waitlist-announcer.js';
 
 const exported = [DrawRecordStore, ExclusionMarks, QueueJob, QueueSales, QueueSettings, QueueStore];
@@ -34,6 +35,7 @@ const exported = [DrawRecordStore, ExclusionMarks, QueueJob, QueueSales, QueueSe
     Dispatcher,
     GrantSender,
     QueueRound,
+    RunningQueuesStore,
     QueueDraw,
     EditReview,
     LeaveQueue,

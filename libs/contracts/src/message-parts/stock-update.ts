@@ -70,7 +70,7 @@ export const stockUpdateSchema = z.object({
   seq: z.int().min(0),
   atMs: timeMs,
   lanes: z.array(laneUpdateSchema),
-  /** Waiting lines, in messages of their own. */
+  /** Queues that have changed, in messages of their own. An empty list only serves to reveal a gap in `seq`. */
   lines: z.array(queueSnapshotSchema).optional(),
 });
 export type StockUpdate = z.infer<typeof stockUpdateSchema>;

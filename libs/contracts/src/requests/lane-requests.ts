@@ -16,6 +16,8 @@ export interface FoundReservation {
   sure: boolean;
 }
 
+const listedLane = laneLoadSchema.extend({ loadedEpoch: z.int().min(0) });
+
 /** Requests about lanes: what seckill loads into Redis, and what Redis then contains. */
 export const laneRequests = {
   /** How Redis is configured, and its clock. Refused while Redis is away. */
@@ -30,7 +32,23 @@ export const laneRequests = {
     skuIds: z.array(skuSchema).max(5_000),
     currency: z.string().optional(),
   }).response<StockCheck>(),
-  'list-lanes': toOrder({}).checkedResponse({ lanes: z.array(laneLoadSchema.extend({ loadedEpoch: z.int().min(0) })) }),
+  /** Every lane that should be in Redis. Seckill asks every few seconds, so it leaves out limits and items. */
+  'list-lane-states': toOrder({}).checkedResponse({
+    lanes: z.array(
+      listedLane.pick({
+        saleId: true,
+        lane: true,
+        epoch: true,
+        loadedEpoch: true,
+        version: true,
+        state: true,
+        opensAtMs: true,
+        closesAtMs: true,
+      }),
+    ),
+  }),
+  /** All that it takes to load the lanes of these sales, or of all sales. */
+  'list-lanes': toOrder({ saleIds: z.array(saleId).optional() }).checkedResponse({ lanes: z.array(listedLane) }),
   'read-rows': toOrder({
     saleId,
     lane: z.int(),

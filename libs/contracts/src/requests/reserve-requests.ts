@@ -117,6 +117,8 @@ export const reserveRequests = {
     known: z
       .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
+    /** Leaves out the sales whose stock has not changed since this time, by Redis's clock. */
+    changedSinceMs: nowMs.optional(),
   }).checkedResponse({ atMs: nowMs, lanes: z.array(laneUpdateSchema) }),
   /**
    * The hot path: a batch of attempts of one lane, with the results in the same order. Not executed after

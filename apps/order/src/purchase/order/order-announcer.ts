@@ -23,7 +23,7 @@ import { unpaidFields, type CountedOrder } from './abandoned.js';
 import { orderLinesOf } from './order-lines.js';
 import { readOrderLines } from './order-lines.store.js';
 import { countOrders } from './order-metrics.js';
-import { OrderRevisions } from './order-revisions.js';
+import { SaleRevisions } from '../../common/sale-revisions.js';
 import type { OrderRow } from './order-row.js';
 import {
   causeOf,
@@ -55,7 +55,7 @@ const events = {
 @Injectable()
 export class OrderAnnouncer {
   /** Follows the syncs, because Redis is sent every change that matters to a purchase limit. */
-  readonly revisions = new OrderRevisions();
+  readonly revisions = new SaleRevisions();
 
   constructor(
     private readonly outbox: Outbox,

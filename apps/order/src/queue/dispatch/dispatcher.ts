@@ -4,6 +4,7 @@ import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import { SaleTurns } from '../../purchase/gate/sale-turns.js';
 import { hasSameItems } from '../state/entry-sql.js';
 import { QueueSettings } from '../state/queue-settings.js';
+import { RunningQueuesStore } from '../state/running-queues.store.js';
 import { waits, type DirectAttempt, type DirectResult } from './direct-attempts.js';
 import { GrantSender } from './grant-sender.js';
 import { QueueRound, type RoundResult } from './queue-round.js';
@@ -32,6 +33,7 @@ export class Dispatcher {
   constructor(
     private readonly turns: SaleTurns,
     private readonly settings: QueueSettings,
+    private readonly running: RunningQueuesStore,
     private readonly round: QueueRound,
     private readonly sender: GrantSender,
   ) {}
@@ -57,6 +59,9 @@ export class Dispatcher {
   }
 
   private async runRound(saleId: string, callers: readonly (DirectAttempt | null)[]): Promise<Answer[]> {
+    // A round locks the queue and all lanes. Whoever frees a unit or adds an entry after this check is followed by another one.
+    if (callers.every((attempt) => attempt === null) && !(await this.running.needsRound(saleId)))
+      return callers.map(() => ({ state: 'idle', result: waits, send: () => Promise.resolve() }));
     await this.settings.refresh();
     const attempts = new Map(callers.flatMap((attempt) => (attempt ? [[attempt.rid, attempt] as const] : [])));
     const outcome = await unlessLocked(

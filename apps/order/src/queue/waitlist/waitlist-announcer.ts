@@ -2,6 +2,7 @@ import { isRehearsal, type ItemSupply } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
+import { isWaveDue } from '../../stock/stock-change/add-waves.job.js';
 import { SaleTurns } from '../../purchase/gate/sale-turns.js';
 import { entryColumns, type Entry } from '../state/entry-sql.js';
 import { lockQueue } from '../state/queue-row.js';
@@ -35,7 +36,10 @@ export class WaitlistAnnouncer {
       return 'done';
     // These reads need no lock. Entries are committed in the order of their IDs, and reading the supply first means that
     // an entry which takes the last unit in between is seen to have won.
-    const supply = await this.database.transaction((tx) => readSupply(tx, copy, this.inventory));
+    const supply = await this.database.transaction(async (tx) =>
+      (await isWaveDue(tx, saleId)) ? null : readSupply(tx, copy, this.inventory),
+    );
+    if (!supply) return 'done';
     const page = await readPage(this.database, saleId);
     // Leftovers that are due arrive in a moment, and may fill any entry.
     const isArriving = ({ leftoversAtMs = Infinity }: ItemSupply): boolean => leftoversAtMs <= copy.readAtMs;

@@ -36,7 +36,7 @@ export class CopySaleConsumer {
     const { saleId, beforeArming } = message!.body;
     // The document of the sale follows with its approval and contains the state of that time, so there is no copy to
     // change yet.
-    if (beforeArming) return;
+    if (beforeArming) return this.sales.noteChangeBeforeArming(saleId);
     const change = await this.database.transaction((tx) => this.sales.change(tx, message!.body));
     if (change === 'missing') throw new SaleMissingError(saleId); // the change arrived before the document
   }

@@ -1,4 +1,4 @@
-import type { ResponseOf } from '@floodgate/contracts';
+import type { RequestOf, ResponseOf } from '@floodgate/contracts';
 import { Answers, Consume, crashPoint, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
@@ -35,8 +35,14 @@ export class LanesConsumer {
     crashPoint('rebuild.after-commit');
   }
 
+  @Answers('list-lane-states')
+  async listStates(): Promise<ResponseOf<'list-lane-states'>> {
+    return { lanes: await this.sales.laneStates() };
+  }
+
   @Answers('list-lanes')
-  async list(): Promise<ResponseOf<'list-lanes'>> {
-    return { lanes: await this.sales.laneLoads(this.database) };
+  async list({ saleIds }: RequestOf<'list-lanes'>): Promise<ResponseOf<'list-lanes'>> {
+    const wanted = saleIds && (await this.sales.laneStates()).filter(({ saleId }) => saleIds.includes(saleId));
+    return { lanes: await this.sales.laneLoads(this.database, wanted) };
   }
 }

@@ -1,5 +1,6 @@
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { SaleRevisions } from '../../common/sale-revisions.js';
 import type { LedgerEntry } from './ledger-entries.js';
 import type { LaneStock } from './lane-stock.js';
 import { packLedgerEntries, togetherMax, type WrittenLedgerEntry } from './packed-ledger-entries.js';
@@ -7,6 +8,8 @@ import { packLedgerEntries, togetherMax, type WrittenLedgerEntry } from './packe
 /** Writes the append-only ledger of all units, and the counters that follow from it. */
 @Injectable()
 export class LedgerStore {
+  readonly revisions = new SaleRevisions();
+
   /**
    * Writes the entries and changes the counters by them; the transaction has locked the stock. Throws if an entry
    * exists already (the operation is repeated) or if a counter would exceed the allotment; then nothing is written.
@@ -14,6 +17,7 @@ export class LedgerStore {
    */
   async record(tx: Transaction, stock: LaneStock, entries: readonly LedgerEntry[], at: number): Promise<void> {
     if (entries.length === 0) return;
+    this.revisions.note(tx, stock.saleId);
     const withFree = entries.map((entry) => ({ ...entry, freeAfter: stock.apply(entry) }));
     const ofStock = withFree.filter(isOfStock);
     const ofOrders = withFree.filter((entry) => !isOfStock(entry));

@@ -12,6 +12,7 @@ import {
   type ChargeTerms,
   type AwaitedLeftovers,
   type LaneLoad,
+  type ResponseOf,
   type MessageBody,
   type PersonRule,
   type ProductLimit,
@@ -275,9 +276,7 @@ export class SaleStore {
     const rows = await from.query<LaneLoadRow>(
       {
         name: lanes ? 'lane-loads' : 'all-lane-loads',
-        text: `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
-         CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
-         s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
+        text: `SELECT ${laneStateColumns}, s.lanes, s.per_ip AS "perIp",
          CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
          s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
          ${awaitedLeftoversSql('s')} AS leftovers,
@@ -297,6 +296,16 @@ export class SaleStore {
       ...(hasQueue && { hasQueue }),
       ...(leftovers && { leftovers }),
     }));
+  }
+
+  laneStates(): Promise<ResponseOf<'list-lane-states'>['lanes']> {
+    const text = `SELECT ${laneStateColumns} FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL`;
+    return this.database.query({ name: 'lane-states', text });
+  }
+
+  /** Buyers can join a queue long before its sale is copied. This makes every instance read that sale from promotion again. */
+  async noteChangeBeforeArming(saleId: string): Promise<void> {
+    await this.database.query('UPDATE queue SET version = version + 1 WHERE sale_id = $1', [saleId]);
   }
 
   /**
@@ -351,3 +360,7 @@ export class SaleStore {
     return raised.length > 0;
   }
 }
+
+const laneStateColumns = `l.sale_id AS "saleId", l.lane, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
+  CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
+  s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs"`;

@@ -1,8 +1,8 @@
 import type { Transaction } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 
-/** Tells whether this process has changed a sale's orders, which Postgres could only tell by reading all of them. */
-export class OrderRevisions {
+/** Tells whether this process has changed some rows of a sale, which Postgres could only tell by reading all of them. */
+export class SaleRevisions {
   private readonly bySale = new QuickLRU<string, number>({ maxSize: 10_000 });
   private latest = 0;
 
