@@ -473,4 +473,12 @@ export const stockMutants: readonly Mutant[] = [
     replace: "SET state = 'FREE'",
     test: { path: 'test/released/restored-backups.int-spec.ts', name: 'never sells a code that was unsold' },
   },
+  {
+    name: 'quiet-lane-is-never-read',
+    guard: 'a lane is read again after any write to Redis',
+    file: 'apps/seckill/src/fence/redis-link.ts',
+    find: " ${values.join(' ')}",
+    replace: '',
+    test: { path: 'apps/seckill/src/fence/quiet-lanes.int-spec.ts', name: 'closes a quiet lane that Redis has lost' },
+  },
 ];

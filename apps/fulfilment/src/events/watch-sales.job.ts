@@ -17,6 +17,10 @@ const everyMs = 500;
 const soonMs = 10_000;
 const stockTimeoutMs = 1_000;
 const salesPerRequestMax = 100;
+/** Requests for changed stock overlap by this time, because seckill reads a lane a little before it responds. */
+const overlapMs = 5_000;
+/** All stock is compared this often, in case another instance has stored an outdated result. */
+const wholeEveryMs = 60_000;
 
 /** The event for a sale that has reached this state. Other states are `sale.changed`. */
 const types: Partial<Record<SaleState, EventType>> = {
@@ -29,6 +33,9 @@ const types: Partial<Record<SaleState, EventType>> = {
 @Injectable()
 export class WatchSalesJob {
   private isFilled = false;
+  /** When the stock of each sale was last compared, by Redis's clock. */
+  private readonly comparedAtMs = new Map<string, number>();
+  private wholeAtMs = performance.now();
 
   constructor(
     private readonly client: RequestClient,
@@ -51,6 +58,10 @@ export class WatchSalesJob {
     const open = live.filter((sale) => saleStateAt(sale, nowMs) === 'OPEN');
     // The units of a raffle pass from one number to the next, and nobody can buy them in between.
     const races = open.filter((sale) => !isRaffle(sale));
+    if (performance.now() - this.wholeAtMs >= wholeEveryMs) {
+      this.wholeAtMs = performance.now();
+      this.comparedAtMs.clear();
+    }
     for (let at = 0; at < races.length; at += salesPerRequestMax)
       await this.watchStock(races.slice(at, at + salesPerRequestMax));
     return open.length > 0 || live.some(({ opensAtMs }) => opensAtMs > nowMs && opensAtMs < nowMs + soonMs);
@@ -68,17 +79,22 @@ export class WatchSalesJob {
   }
 
   private async watchStock(open: readonly LiveSale[]): Promise<void> {
-    const request = { saleIds: open.map(({ saleId }) => saleId), known: 'all' } as const;
+    const saleIds = open.map(({ saleId }) => saleId);
+    const changedSinceMs = Math.max(0, Math.min(...saleIds.map((id) => this.comparedAtMs.get(id) ?? 0)) - overlapMs);
+    const request = { saleIds, known: 'all', changedSinceMs } as const;
     const stockUpdate = await this.client.request('get-board', request, { timeoutMs: stockTimeoutMs });
     const lanesOf = Map.groupBy(stockUpdate.lanes, ({ saleId }) => saleId);
     for (const sale of open) {
       const lanes = lanesOf.get(sale.saleId) ?? [];
+      // Without lanes, the sale has not changed, or is not in Redis yet.
+      if (lanes.length === 0) this.comparedAtMs.set(sale.saleId, stockUpdate.atMs);
       // While a lane is loaded, nothing is known of its units.
       if (lanes.length < sale.lanes || lanes.some(({ selling }) => !selling)) continue;
       const soldOut = soldOutIn(lanes);
       const published = new Set(sale.soldOut);
       if (soldOut.length !== published.size || soldOut.some((itemId) => !published.has(itemId)))
         await this.sales.publishStock(sale.saleId, soldOut, Math.min(...lanes.map(({ atMs }) => atMs)));
+      this.comparedAtMs.set(sale.saleId, stockUpdate.atMs);
     }
   }
 }

@@ -1,10 +1,10 @@
 import { createLogger, errorText, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { StockUpdateStore } from '../stock/stock-update.store.js';
+import { StockUpdateStore, type LaneView } from '../stock/stock-update.store.js';
 import { LoadStore } from '../stock/load.store.js';
 import { RedisClock } from './redis-clock.js';
 import { LaneRegistry, type Lane } from './lane-registry.js';
-import { RedisLink } from './redis-link.js';
+import { RedisLink, type WriteMark } from './redis-link.js';
 import { suspicions } from '../metrics.js';
 
 // The most admitted accounts to read in one step, about 100 kB. A lane with more accounts is read in several steps.
@@ -14,6 +14,18 @@ const admittedPage = 5_000;
  * stock without reporting that.
  */
 const stockKeptMs = 10_000;
+/** From this many lanes on, it pays to ask Redis first whether anything at all has been written. */
+const manyLanes = 8;
+
+interface CheckFacts {
+  whole: boolean;
+  generation: number;
+  suspicions: number;
+  runId: string;
+  knowsScript: boolean;
+  /** From before the lane is read. */
+  mark: WriteMark | null;
+}
 
 /**
  * Stops this process from selling while Redis may have lost data. A lane is open only if the last check over the current connection found
@@ -76,11 +88,13 @@ export class Fence {
    */
   async check(lanes: readonly Lane[], { whole = false } = {}): Promise<void> {
     const asOf = { whole, generation: this.link.generation, suspicions: this.suspicionCount };
+    const usesMark = !whole && lanes.length >= manyLanes;
     const found = await Promise.allSettled(
       this.link.servers.all().map(async (server) => ({
         server,
         runId: await this.link.runId(server),
         knowsScript: await this.loads.knowsSellingScript(server),
+        mark: usesMark ? await this.link.writeMark(server) : null,
       })),
     );
     const states = new Map(found.flatMap((one) => (one.status === 'fulfilled' ? [[one.value.server, one.value]] : [])));
@@ -129,22 +143,20 @@ export class Fence {
     return this.lanes.ofSale(saleId);
   }
 
-  private async checkLane(
-    lane: Lane,
-    now: { whole: boolean; generation: number; suspicions: number; runId: string; knowsScript: boolean },
-  ): Promise<void> {
+  private async checkLane(lane: Lane, now: CheckFacts): Promise<void> {
     for (;;) {
-      const stock = now.whole || performance.now() - lane.stockReadAtMs > stockKeptMs ? null : lane.view;
+      const isStockOld = performance.now() - lane.stockReadAtMs > stockKeptMs && lane.stockMark !== now.mark?.text;
+      const stock = now.whole || isStockOld ? null : lane.view;
       if (!stock) lane.stockReadAtMs = performance.now();
-      const { nowMs, view } = await this.stockUpdates.read(
-        lane.keys,
-        { load: lane.admittedLoad, count: lane.admittedHashes.length, stock },
-        admittedPage,
-      );
+      const known = { load: lane.admittedLoad, count: lane.admittedHashes.length, stock };
+      const { nowMs, view } =
+        (stock && unchanged(lane, now.mark)) ?? (await this.stockUpdates.read(lane.keys, known, admittedPage));
       // After a reconnect the server may have restarted, so this result is not used.
       if (now.generation !== this.link.generation) return;
       this.clock.set(nowMs);
       lane.checked = true;
+      lane.mark = now.mark?.text ?? null;
+      if (!stock) lane.stockMark = now.mark?.text ?? null;
       if (!view) {
         lane.applyMissing();
         this.setOpen(lane, false);
@@ -170,4 +182,13 @@ export class Fence {
     if (open) this.lastReason = '';
     this.logger.info({ lane: lane.name, epoch: lane.epoch }, open ? 'open' : 'closed');
   }
+}
+
+/** What Redis would answer, if nothing has been written to it since the lane was read. An undecided reservation ages without a write. */
+function unchanged(lane: Lane, mark: WriteMark | null): { nowMs: number; view: LaneView } | null {
+  const { view, open, admittedHashes } = lane;
+  if (!open || !view || lane.mark !== mark?.text || view.undecided > 0 || admittedHashes.length < view.admittedTotal)
+    return null;
+  const nowMs = Math.max(mark.nowMs, view.nowMs);
+  return { nowMs, view: { ...view, nowMs, admittedFrom: view.admittedTotal, accounts: [] } };
 }

@@ -1,10 +1,10 @@
-import type { ResponseOf } from '@floodgate/contracts';
+import type { LaneLoad, ResponseOf } from '@floodgate/contracts';
 import { createLogger, errorText, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockStore } from '../stock/stock.store.js';
 import { LaneRegistry } from './lane-registry.js';
 
-export type OrderedLane = ResponseOf<'list-lanes'>['lanes'][number];
+export type OrderedLane = ResponseOf<'list-lane-states'>['lanes'][number];
 
 const listTimeoutMs = 2_000;
 
@@ -39,8 +39,14 @@ export class LaneList {
     this.request().then(onListed, (error: unknown) => this.logger.debug(errorText(error)));
   }
 
+  /** As {@link request}, but returns the current limits and items of these sales' lanes. @throws RequestError */
+  async requestLoads(saleIds: string[]): Promise<LaneLoad[]> {
+    await this.request();
+    return (await this.client.request('list-lanes', { saleIds }, { timeoutMs: listTimeoutMs })).lanes;
+  }
+
   private async fetchNow(): Promise<OrderedLane[]> {
-    const { lanes } = await this.client.request('list-lanes', {}, { timeoutMs: listTimeoutMs });
+    const { lanes } = await this.client.request('list-lane-states', {}, { timeoutMs: listTimeoutMs });
     const listed = new Set<string>();
     for (const ordered of lanes) {
       const lane = this.lanes.obtain(ordered.saleId, ordered.lane);

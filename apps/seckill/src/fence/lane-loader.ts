@@ -15,7 +15,6 @@ import { lanesLoaded } from '../metrics.js';
 import { LoadStore } from '../stock/load.store.js';
 import { RedisServers } from '../stock/redis-servers.js';
 import { StockStore } from '../stock/stock.store.js';
-import type { OrderedLane } from './lane-list.js';
 import type { Lane } from './lane-registry.js';
 import { StallTimeout } from './stall-timeout.js';
 
@@ -76,7 +75,7 @@ export class LaneLoader {
   async load(
     reason: MessageBody<'load-lanes'>['reason'],
     lanes: readonly LaneToLoad[],
-    newest: () => Promise<OrderedLane[]>,
+    newest: () => Promise<LaneLoad[]>,
   ): Promise<LoadResult> {
     const result: LoadResult = { selling: [], restarted: [] };
     const loading: BegunLoad[] = [];
@@ -100,7 +99,7 @@ export class LaneLoader {
   private async carryOut(
     reason: MessageBody<'load-lanes'>['reason'],
     loading: readonly BegunLoad[],
-    newest: () => Promise<OrderedLane[]>,
+    newest: () => Promise<LaneLoad[]>,
   ): Promise<LaneToLoad[]> {
     const undecided = reason === 'rebuild' ? await this.drain() : 0;
     await mapAtOnce(loading, filledAtOnce, (each) => this.fill(each, each.token));

@@ -38,6 +38,11 @@ export class Lane {
   view: LaneView | null = null;
   /** When the stock was last read completely, in monotonic milliseconds. */
   stockReadAtMs = Number.NEGATIVE_INFINITY;
+  /** The server's `WriteMark` before a read of the lane, and before a complete read of its stock. */
+  mark: string | null = null;
+  stockMark: string | null = null;
+  /** The stock has not changed, nor the lane opened, since this time, by Redis's clock. */
+  changedAtMs = 0;
   /** Whether this process has looked for the lane in Redis yet. */
   checked = false;
   /** Whether Redis had the lane at the last check. */
@@ -72,6 +77,7 @@ export class Lane {
   applyView(view: LaneView): void {
     // A changed `load` or `beats` means that the load makes progress, so the wait begins again.
     if (view.load !== this.view?.load || view.beats !== this.view.beats) this.waitingSinceMs = null;
+    if (!this.open || view.items !== this.view?.items) this.changedAtMs = view.nowMs;
     this.view = view;
     this.present = true;
     this.epoch = view.epoch;
@@ -128,33 +134,37 @@ export class Lane {
 /** All lanes that this process knows. */
 @Injectable()
 export class LaneRegistry {
-  private readonly lanes = new Map<string, Lane>();
+  private readonly sales = new Map<string, Map<number, Lane>>();
 
   constructor() {
     lanesClosed.read = () => [[{}, this.all().filter((lane) => !lane.open).length]];
   }
 
   get(saleId: string, lane: number): Lane | undefined {
-    return this.lanes.get(`${saleId}:${lane}`);
+    return this.sales.get(saleId)?.get(lane);
   }
 
   obtain(saleId: string, lane: number): Lane {
-    const name = `${saleId}:${lane}`;
-    let found = this.lanes.get(name);
-    if (!found) this.lanes.set(name, (found = new Lane(saleId, lane)));
+    let lanes = this.sales.get(saleId);
+    if (!lanes) this.sales.set(saleId, (lanes = new Map()));
+    let found = lanes.get(lane);
+    if (!found) lanes.set(lane, (found = new Lane(saleId, lane)));
     return found;
   }
 
-  remove(lane: Lane): void {
-    this.lanes.delete(lane.name);
+  remove({ saleId, lane }: Lane): void {
+    const lanes = this.sales.get(saleId);
+    if (lanes?.delete(lane) && lanes.size === 0) this.sales.delete(saleId);
   }
 
   all(): Lane[] {
-    return [...this.lanes.values()];
+    const all: Lane[] = [];
+    for (const lanes of this.sales.values()) all.push(...lanes.values());
+    return all;
   }
 
   ofSale(saleId: string): Lane[] {
-    return this.all().filter((lane) => lane.saleId === saleId);
+    return [...(this.sales.get(saleId)?.values() ?? [])];
   }
 
   /** The longest `behindMs` of the lanes that Redis has. */

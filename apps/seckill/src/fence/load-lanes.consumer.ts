@@ -61,7 +61,8 @@ export class LoadLanesConsumer {
       if (lane.orderedEpoch === load.epoch) wanted.push({ lane, load });
     }
     if (reason === 'arm' && (await this.mustRebuildInstead(wanted, ordered))) return;
-    const { selling, restarted } = await this.loader.load(reason, wanted, () => this.list.request());
+    const saleIds = [...new Set(wanted.map(({ lane }) => lane.saleId))];
+    const { selling, restarted } = await this.loader.load(reason, wanted, () => this.list.requestLoads(saleIds));
     await this.loader.announce(selling);
     for (const { lane, load } of restarted) lane.distrustedEpoch = Math.max(lane.distrustedEpoch, load.epoch);
     this.logger.info(

@@ -3,6 +3,24 @@ import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import { RedisServers } from '../stock/redis-servers.js';
 
+/** A server's clock, and a text that changes with every write to it. */
+export interface WriteMark {
+  text: string;
+  nowMs: number;
+}
+
+/** The count of writes starts again with each snapshot, so the mark also includes the snapshots. */
+const markFields = [
+  'run_id',
+  'rdb_changes_since_last_save',
+  'rdb_saves',
+  'rdb_last_save_time',
+  'rdb_bgsave_in_progress',
+];
+
+/** The mark also changes this often, because Redis doesn't count an evicted key as a write. */
+const markKeptMs = 60_000;
+
 /** Watches the connections to Redis, and reads the run ids of the servers. Data that was read before a reconnect may be outdated. */
 @Injectable()
 export class RedisLink {
@@ -57,5 +75,16 @@ export class RedisLink {
     if (!run || generation !== this.generation) throw new InfrastructureError('redis did not say which run it is');
     this.runs.set(server, run);
     return run;
+  }
+
+  /** Null if the server doesn't respond, or hides its count of writes. */
+  async writeMark(server: Redis): Promise<WriteMark | null> {
+    const info = await server.info('server', 'persistence').catch(() => '');
+    const [micros, ...values] = ['server_time_usec', ...markFields].map(
+      (name) => new RegExp(`^${name}:(\\w+)`, 'm').exec(info)?.[1],
+    );
+    if (!micros || values.includes(undefined)) return null;
+    const nowMs = Math.floor(Number(micros) / 1_000);
+    return { text: `${Math.floor(nowMs / markKeptMs)} ${this.generation} ${values.join(' ')}`, nowMs };
   }
 }

@@ -19,6 +19,8 @@ const entriesMax = 32;
 export class ReservationRelay {
   private readonly logger = createLogger('relay');
   private readonly rounds = new LaneRounds();
+  /** Each lane's write mark from before its relay was last found empty. */
+  private readonly emptyAt = new WeakMap<Lane, string>();
 
   constructor(
     private readonly relay: RelayStore,
@@ -32,7 +34,11 @@ export class ReservationRelay {
     for (const lane of this.rounds.next(this.lanes.all())) {
       if (stopping.aborted || !lane.open || !this.publisher.hasTransport('place-order')) continue;
       try {
-        await this.relayLane(lane, stopping);
+        const { mark } = lane;
+        if (this.emptyAt.get(lane) !== mark) {
+          await this.relayLane(lane, stopping);
+          if (mark && lane.relay.length === 0) this.emptyAt.set(lane, mark);
+        }
         await this.reaper.sweep(lane);
       } catch (error) {
         // Entries stay until they are confirmed, so the next round publishes them.

@@ -22,14 +22,24 @@ export class StockUpdateController {
    * estimated time of Redis's clock.
    */
   @Answers('get-board')
-  async getStockUpdate({ saleIds, known }: RequestOf<'get-board'>): Promise<ResponseOf<'get-board'>> {
+  async getStockUpdate({
+    saleIds,
+    known,
+    changedSinceMs = 0,
+  }: RequestOf<'get-board'>): Promise<ResponseOf<'get-board'>> {
     const lanes = saleIds === null ? this.lanes.all() : await this.lanesOf(saleIds);
     await this.fence.check(lanes).catch((error: unknown) => this.logger.debug(errorText(error)));
     const atMs = this.clock.now();
     const has = admissionsIn(known);
+    const changed = new Set(
+      lanes.filter(({ changedAtMs }) => changedAtMs >= changedSinceMs).map(({ saleId }) => saleId),
+    );
     return {
       atMs,
-      lanes: lanes.map((lane) => wholeLane(lane, atMs, has(lane))).filter((lane): lane is LaneUpdate => lane !== null),
+      lanes: lanes
+        .filter(({ saleId }) => changed.has(saleId))
+        .map((lane) => wholeLane(lane, atMs, has(lane)))
+        .filter((lane): lane is LaneUpdate => lane !== null),
     };
   }
 

@@ -48,9 +48,14 @@ export function orderFake(
   class OrderFake {
     constructor(@Inject(Publisher) private readonly publisher: Publisher) {}
 
-    @Answers('list-lanes')
-    listLanes(): ResponseOf<'list-lanes'> {
+    @Answers('list-lane-states')
+    listLaneStates(): ResponseOf<'list-lane-states'> {
       return { lanes: records.lanes };
+    }
+
+    @Answers('list-lanes')
+    listLanes({ saleIds }: RequestOf<'list-lanes'>): ResponseOf<'list-lanes'> {
+      return { lanes: records.lanes.filter(({ saleId }) => saleIds?.includes(saleId) ?? true) };
     }
 
     @Answers('read-rows')
