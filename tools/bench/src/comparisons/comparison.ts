@@ -106,6 +106,12 @@ export function extraOf(subject: string, name: string): Figure {
   return Object.assign(read, { subjects: [subject] });
 }
 
+/** One of the `extra` figures of any measurement, for {@link times}. */
+export const extraFigure =
+  (name: string) =>
+  ({ extra }: Measurement): number =>
+    extra?.[name] ?? NaN;
+
 /** Divides a figure of one subject by that of another, within a round. */
 export function times(figure: (measurement: Measurement) => number, dividend: string, divisor: string): Figure {
   const divide: Figure = (round) => figure(of(round, dividend)) / figure(of(round, divisor));

@@ -2,7 +2,7 @@ import { playCrowdedSale, type CrowdedSaleResult } from '../crowd/crowded-sale.j
 import { perSecond, type Measurement } from '../measurement.js';
 import { pinned } from '../pinned.js';
 import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
-import { keyFigure, extraOf, type Comparison, type RoundOptions } from './comparison.js';
+import { keyFigure, extraFigure, extraOf, times, type Comparison, type RoundOptions } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 const entriesPerUnit: Readonly<Record<string, number>> = { '3 times': 3, '5 times': 5, '10 times': 10 };
@@ -25,13 +25,16 @@ export const crowd: Comparison = {
   subjects: sizes,
   figures: 'long and short queue',
   once: true,
-  ownVersion: true,
   keyFigures: sizes.flatMap((size) => [
     keyFigure(`${size}: orders per second, % of the best`, extraOf(size, '% of the best rate')),
     ...flatCosts.map((cost) =>
       keyFigure(`${size}: ${cost}, % of the short queue`, extraOf(size, `${cost}, % of the short queue`)),
     ),
   ]),
+  versionKeyFigures: (ours, others) =>
+    ['entry, CPU-µs', ...flatCosts].map((name) =>
+      keyFigure(`${ours}: ${name} ÷ the other version`, times(extraFigure(name), ours, others)),
+    ),
   measure: ({ floodgate }, size, options) =>
     pinned(floodgate.roots, () => measureCrowd(floodgate, entriesPerUnit[size]!, options)),
 };

@@ -1,5 +1,6 @@
 import { mapAtOnce, VirtualBuyer, type BuyerRequest } from '@floodgate/platform/load';
 
+import { readLockedUs, underLock } from '../crowd/queue-lock.js';
 import { cpuPerOperation, perSecond, startMeter, type Measurement } from '../measurement.js';
 import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
 import { Browsers } from '../subjects/shop.js';
@@ -26,7 +27,6 @@ const ways: Readonly<Record<string, Way>> = {
 const buyersPerSecond = 1_500;
 /** The other services handle orders in batches, and their CPU time counts too. */
 const followedWithinMs = 1_500;
-const underLock = "µs under the queue's lock per entry";
 const ceiling = 'ceiling of one queue, orders per second';
 const warm = new Set<string>();
 
@@ -79,11 +79,4 @@ async function measureOrders(
     await browsers.close();
     await stage.close();
   }
-}
-
-/** 0 until a queue was locked for the first time. */
-async function readLockedUs({ run }: FloodgateSubject): Promise<number> {
-  const { internalUrl } = run.services.find(({ name }) => name === 'order')!;
-  const metrics = await (await fetch(new URL('/metrics', internalUrl))).text();
-  return 1e6 * Number(/^floodgate_waiting_line_locked_seconds_total\S* (\S+)/m.exec(metrics)?.[1] ?? 0);
 }

@@ -9,6 +9,7 @@ import { startMeter, totalUs } from '../measurement.js';
 import { spreadOf } from '../statistics.js';
 import type { BenchSale } from '../subjects/bench-sale.js';
 import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
+import { entryTableOf } from './stored-entries.js';
 
 /** Medians. Timers make up much of the elapsed time, so the CPU time of the order service and Postgres shows growth better. */
 export type QueueCosts = Record<`${'returned unit' | 'position'}, ${'µs' | 'CPU-µs'}`, number>;
@@ -23,9 +24,7 @@ const allocatedWithinMs = 30_000;
 /** A random pause up to this long keeps the returns from falling into step with the dispatcher's rounds. */
 const jitterMs = 250;
 
-const waitingEntries = 'orders.queue_entry WHERE sale_id = $1 AND rid IS NULL AND rank IS NOT NULL';
-const orderOfEntry = `SELECT FROM orders.orders
-  WHERE sale_id = $1 AND rid = (SELECT rid FROM orders.queue_entry WHERE sale_id = $1 AND entry_id = $2)`;
+const orderOfAccount = 'SELECT FROM orders.orders WHERE sale_id = $1 AND account_id = $2';
 
 /** Measures the operations of a sold-out queue whose cost must not depend on its length. */
 export function measureQueueCosts(
@@ -63,11 +62,8 @@ export function measureQueueCosts(
 
 /** In each sample, a group of buyers at the very back of the queue read their entries. */
 async function positionReads(database: Client, { stage, sale }: BenchSale): Promise<Sample[]> {
-  const { rows } = await database.query<{ account: string }>(
-    `SELECT account_id AS account FROM ${waitingEntries} ORDER BY rank DESC LIMIT $2`,
-    [sale.id, readsMax],
-  );
-  const buyers = rows.map(({ account }) => new Caller(stage, stage.as(account)));
+  const accounts = await waitingAccounts(database, sale.id, 'DESC', readsMax);
+  const buyers = accounts.map((account) => new Caller(stage, stage.as(account)));
   return Array.from({ length: Math.floor(buyers.length / readsAtOnce) }, (_, nth) => {
     const group = buyers.slice(nth * readsAtOnce, (nth + 1) * readsAtOnce);
     return () => Promise.all(group.map((buyer) => buyer.call('getQueueEntry', { path: { saleId: sale.id } })));
@@ -80,15 +76,26 @@ async function returns(database: Client, { stage, sale }: BenchSale): Promise<Sa
     'SELECT account_id AS account, rid FROM orders.orders WHERE sale_id = $1 LIMIT $2',
     [sale.id, returnsMax],
   );
-  const next = await database.query<{ entry_id: string }>(
-    `SELECT entry_id FROM ${waitingEntries} ORDER BY rank LIMIT $2`,
-    [sale.id, returnsMax],
-  );
+  const next = await waitingAccounts(database, sale.id, 'ASC', returnsMax);
   return winners.rows.map(({ account, rid }, nth) => async () => {
     await new Caller(stage, stage.as(account)).call('cancelOrder', { path: { id: rid } }, 'cancel');
     const hasOrder = async (): Promise<boolean> =>
-      (await database.query(orderOfEntry, [sale.id, next.rows[nth]!.entry_id])).rowCount === 1;
+      (await database.query(orderOfAccount, [sale.id, next[nth]])).rowCount === 1;
     if (!(await stage.pauses.poll(hasOrder, Boolean, { everyMs: pollMs, withinMs: allocatedWithinMs })))
       throw new Error('a returned unit did not go to the best waiting entry');
   });
+}
+
+async function waitingAccounts(
+  database: Client,
+  saleId: string,
+  byRank: 'ASC' | 'DESC',
+  count: number,
+): Promise<string[]> {
+  const { rows } = await database.query<{ account: string }>(
+    `SELECT account_id AS account FROM ${await entryTableOf(database)}
+     WHERE sale_id = $1 AND rid IS NULL AND rank IS NOT NULL ORDER BY rank ${byRank} LIMIT $2`,
+    [saleId, count],
+  );
+  return rows.map(({ account }) => account);
 }

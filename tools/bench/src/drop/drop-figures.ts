@@ -1,4 +1,5 @@
 import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
+import { entryTableOf } from '../crowd/stored-entries.js';
 import { quantile } from './verdict.js';
 import type { VisitorOutcome } from './visitor-group.js';
 
@@ -13,7 +14,7 @@ export function readRecords(databaseUrl: string, saleId: string): Promise<Record
     const select = async (text: string): Promise<[string, number][]> =>
       (await database.query<[string, number]>({ text, values: [saleId], rowMode: 'array' })).rows;
     const orders = await select('SELECT account_id FROM orders.orders WHERE sale_id = $1');
-    const ranks = await select('SELECT account_id, rank::int FROM orders.queue_entry WHERE sale_id = $1');
+    const ranks = await select(`SELECT account_id, rank::int FROM ${await entryTableOf(database)} WHERE sale_id = $1`);
     return { winners: new Set(orders.map(([account]) => account)), ranks: new Map(ranks) };
   });
 }

@@ -4,9 +4,9 @@ import path from 'node:path';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { edgeHost, InstalledEdge, memoryLimits } from '@floodgate/local-platform/edge/installed-edge.js';
-import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 import { watchPanels } from '@floodgate/local-platform/observe/panel-check.js';
 import type { RoundOptions } from '../comparisons/comparison.js';
+import { deleteEntries } from '../crowd/stored-entries.js';
 import { makeOpeningSale } from '../opening/opening-sale.js';
 import { filesOf, loadStorefront } from '../opening/storefront.js';
 import { pinned } from '../pinned.js';
@@ -133,10 +133,7 @@ function termsOf({ kind, visitors, perSecond }: CrowdShape): { units: number; op
     : { units, opensInMs: distantOpeningMs, drawSeconds: usualDrawSeconds };
 }
 
-/** Otherwise the draw, or the emails to the losers, would fall into a later measurement. */
 async function discard({ stage, sale, staff }: BenchSale): Promise<void> {
-  await inPostgres(stage.run.postgres.url, (database) =>
-    database.query('DELETE FROM orders.queue_entry WHERE sale_id = $1', [sale.id]),
-  );
+  await deleteEntries(stage.run.postgres.url, sale.id, 'queue');
   await staff.operator.move('withdrawSale', sale.id, 'WITHDRAWN');
 }
