@@ -20,10 +20,15 @@ export class SaleTurns {
 
   /** Like `Database.transaction`. @throws BusyError if its turn doesn't come in time */
   transaction<T>(saleId: string, work: (tx: Transaction) => Promise<T>, options?: { attemptsMax: number }): Promise<T> {
+    return this.run(saleId, () => this.database.transaction(work, options));
+  }
+
+  /** For work that needs one connection, such as a single statement. @throws BusyError if its turn doesn't come in time */
+  run<T>(saleId: string, work: () => Promise<T>): Promise<T> {
     return holding(this.turns, saleId, async () => {
       const connections = this.connections[this.blocked.delete(saleId) ? 'blocked' : 'moving'];
       try {
-        return await holding(connections, '', () => this.database.transaction(work, options));
+        return await holding(connections, '', work);
       } catch (error) {
         if (isLockError(error)) this.blocked.set(saleId, true);
         throw error;

@@ -11,6 +11,8 @@ import {
 } from '@floodgate/contracts';
 import { Batchers, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { SaleTurns } from '../../purchase/gate/sale-turns.js';
+import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import {
   essentialsOf,
   findEntries,
@@ -21,6 +23,7 @@ import {
 } from '../state/entry-sql.js';
 import { extrasOf } from '../state/extras.js';
 import { pseudonymsWithGrant } from '../state/grant-sql.js';
+import { addNewcomers } from '../state/newcomer-sql.js';
 import { Places, type Person, type Place } from '../state/places.js';
 import { followOpening, rankedUpTo, readQueue, type Queue } from '../state/queue-row.js';
 import type { Offer, QueueSale } from '../state/queue-sales.js';
@@ -28,15 +31,28 @@ import { QueueStore } from '../state/queue.store.js';
 import { isAllocated } from './entry-views.js';
 import { RequestChecks, saleEnded, unverified, type EntryRequest } from './request-checks.js';
 
+type PersonRequest = EntryRequest & { person: Person };
+
 interface Batch {
   sale: QueueSale;
-  requests: readonly EntryRequest[];
-  /** The person behind each request. */
-  people: readonly Person[];
+  requests: readonly PersonRequest[];
   checks: RequestChecks;
 }
 
-/** Adds and changes entries. Concurrent requests share one transaction, so the queue's lock is taken once per batch, not per buyer. */
+/** What is stored about the people of a batch. */
+interface Known {
+  queue: Queue;
+  /** By request. */
+  stored: readonly (FoundEntry | null)[];
+  places: Places;
+  /** The pseudonyms that have a grant without an order. */
+  winners: ReadonlySet<string>;
+}
+
+/**
+ * Adds and changes entries, in batches so that the queue's lock isn't taken once per buyer. A batch's newcomers are stored by one
+ * statement, and everyone else by one transaction. `decide` has the rules for both.
+ */
 @Injectable()
 export class PutEntries {
   private readonly batchers = new Batchers<[saleId: string], [QueueSale, EntryRequest], Outcome<FoundEntry>>(
@@ -51,6 +67,7 @@ export class PutEntries {
   constructor(
     private readonly database: Database,
     private readonly queues: QueueStore,
+    private readonly turns: SaleTurns,
   ) {}
 
   /** Resolves once the entry is committed. */
@@ -65,26 +82,64 @@ export class PutEntries {
     if (areAllRefused && !(await readQueue(this.database, sale.saleId)))
       return requests.map((request) => checks.refusalOfNewcomer(request)!);
     if (!(await this.queues.open(sale))) return requests.map(refuseWithoutQueue);
-    const people = requests.map(({ accountId }) => placePseudonymsOf(sale, accountId));
-    return this.queues.change(sale.saleId, (tx, queue) => write(tx, queue, { sale, requests, people, checks }));
+    const all = requests.map((request) => ({ ...request, person: placePseudonymsOf(sale, request.accountId) }));
+    const joined = await this.joinNewcomers({ sale, requests: all, checks });
+    // If this part fails, the newcomers stay stored, and their repeated requests count as retries.
+    const others = { sale, requests: all.filter((request) => !joined.has(request)), checks };
+    const results =
+      others.requests.length > 0 ? await this.queues.change(sale.saleId, (tx, queue) => write(tx, queue, others)) : [];
+    return all.map((request) => joined.get(request) ?? results.shift()!);
+  }
+
+  /** Decides without the lock for those who have neither an entry nor a place. Answers nobody if that is outdated when they are stored. */
+  private async joinNewcomers({ sale, requests, checks }: Batch): Promise<Map<PersonRequest, Outcome<FoundEntry>>> {
+    const { database } = this;
+    const stored = await findEntries(database, sale, accountsOf(requests));
+    const withoutEntry = requests.filter((_, index) => !stored[index]);
+    const queue = withoutEntry.length > 0 && (await readQueue(database, sale.saleId));
+    if (!queue) return new Map();
+    const places = await Places.load(database, queue, peopleOf(withoutEntry));
+    const newcomers = withoutEntry.filter(({ person }) => !places.find(person));
+    followSale(queue, sale);
+    const known = { queue, stored: [], places, winners: new Set<string>() };
+    const { results, entries } = decide({ sale, requests: newcomers, checks }, known);
+
+    const validUntilMs = Math.min(sale.closesAtMs, queue.phase === 'joining' ? queue.drawAtMs : Infinity);
+    const add = (): Promise<number | null> =>
+      addNewcomers(database, sale, { queue, places: places.unsaved, entries, validUntilMs });
+    // A single statement isn't retried after a lock time-out, so that case also falls back to the transaction.
+    const shift = entries.length > 0 ? await unlessLocked(this.turns.run(sale.saleId, add)) : 0;
+    if (shift === null) return new Map();
+    return new Map(results.map((result, index) => [newcomers[index]!, movedBack(result, shift)]));
   }
 }
 
-/** Decides the requests in order of arrival, and stores the accepted ones. Runs under the queue's lock. */
-async function write(
-  tx: Transaction,
-  queue: Queue,
-  { sale, requests, people, checks }: Batch,
-): Promise<Outcome<FoundEntry>[]> {
-  followOpening(queue, sale.opensAtMs);
-  // The prices may have changed since they were read. If so, the next round compares them with the entries again.
-  queue.pricedVersion = Math.min(queue.pricedVersion, sale.version);
-  const accountIds = requests.map(({ accountId }) => accountId);
-  const stored = await findEntries(tx, sale, accountIds);
-  const involved = [...people, ...stored.flatMap((entry) => (entry ? [[entry.pseudonym]] : []))];
+/** Decides and stores any requests. Runs under the queue's lock. */
+async function write(tx: Transaction, queue: Queue, batch: Batch): Promise<Outcome<FoundEntry>[]> {
+  const { sale, requests } = batch;
+  followSale(queue, sale);
+  const stored = await findEntries(tx, sale, accountsOf(requests));
+  const involved = [...peopleOf(requests), ...stored.flatMap((entry) => (entry ? [[entry.pseudonym]] : []))];
   const places = await Places.load(tx, queue, involved);
   const mayHaveWon = rankedUpTo(queue) > 0 ? involved.filter((person) => places.find(person)) : [];
   const winners = await pseudonymsWithGrant(tx, sale.saleId, mayHaveWon.flat());
+  const { results, entries } = decide(batch, { queue, stored, places, winners });
+  await places.save(tx);
+  await writeEntries(tx, sale, entries);
+  return results;
+}
+
+function followSale(queue: Queue, sale: QueueSale): void {
+  followOpening(queue, sale.opensAtMs);
+  // The prices may have changed since they were read. If so, the next round compares them with the entries again.
+  queue.pricedVersion = Math.min(queue.pricedVersion, sale.version);
+}
+
+/** Decides the requests in order of arrival, and takes their places. Also returns the entries to store. */
+function decide(
+  { sale, requests, checks }: Batch,
+  { queue, stored, places, winners }: Known,
+): { results: Outcome<FoundEntry>[]; entries: FoundEntry[] } {
   const written = new Map<string, FoundEntry>();
 
   const results = requests.map((request, index): Outcome<FoundEntry> => {
@@ -104,7 +159,7 @@ async function write(
     if (refusal) return refusal;
     // The upgrade has yet to give this entry a place.
     if (waiting && !waiting.pseudonym) return refuse('UNAVAILABLE', 'waiting-line-unavailable');
-    const person = waiting ? [waiting.pseudonym] : people[index]!;
+    const person = waiting ? [waiting.pseudonym] : request.person;
     if (person.some((pseudonym) => winners.has(pseudonym))) return refuse('UNAVAILABLE', 'order-queued');
     if (!request.isVerified && !places.findActive(person)) return unverified();
 
@@ -114,10 +169,14 @@ async function write(
     written.set(key, entry);
     return accept(entry);
   });
-  await places.save(tx);
-  await writeEntries(tx, sale, [...written.values()]);
-  return results;
+  return { results, entries: [...written.values()] };
 }
+
+const accountsOf = (requests: readonly PersonRequest[]): string[] => requests.map(({ accountId }) => accountId);
+const peopleOf = (requests: readonly PersonRequest[]): Person[] => requests.map(({ person }) => person);
+
+const movedBack = (result: Outcome<FoundEntry>, shift: number): Outcome<FoundEntry> =>
+  result.ok && result.value.rank !== null ? accept({ ...result.value, rank: result.value.rank + shift }) : result;
 
 /** Whether the buyer's last entry has won and still counts. The request is then a retry or a late change, not a second purchase. */
 function hasActiveWin(entry: FoundEntry, { after }: EntryRequest): boolean {

@@ -92,24 +92,33 @@ export async function findEntries(
   return found;
 }
 
+export const entriesJson = (sale: QueueSale, entries: readonly Entry[]): string =>
+  JSON.stringify(entries.map((entry) => ({ ...entry, person: personKeyInSale(sale, entry.accountId) })));
+
+/** The rows of `entriesJson` in the parameter `$2`. */
+export const entryRowsSql = `json_to_recordset($2) AS n ("accountId" text, person text, pseudonym text, "ipHash" text, items jsonb,
+  "allowPartial" boolean, "essentialItemIds" text[], "maxTotal" bigint, rank int, "madeAtMs" bigint, "extraItemIds" text[],
+  "mailDomain" text, network text)`;
+
+/** Inserts such rows into the sale `$1`. A FROM clause has to follow. */
+export const insertEntriesSql = (rank: string): string => `
+  INSERT INTO queue_entry (sale_id, account_id, person, pseudonym, ip_hash, items, allow_partial, max_total, rank,
+    essential_item_ids, extra_item_ids, made_at, since, mail_domain, network)
+  SELECT $1, "accountId", person, pseudonym, "ipHash", items, "allowPartial", "maxTotal", ${rank},
+    "essentialItemIds", "extraItemIds", to_timestamp("madeAtMs" / 1000.0), nextval('queue_clock'), "mailDomain", network`;
+
 /** Adds entries, or replaces the requests of those that are waiting. A replaced entry keeps its rank. */
 export async function writeEntries(tx: Transaction, sale: QueueSale, entries: readonly Entry[]): Promise<void> {
   if (entries.length === 0) return;
-  const rows = entries.map((entry) => ({ ...entry, person: personKeyInSale(sale, entry.accountId) }));
   await tx.query({
     name: 'entries-write',
-    text: `INSERT INTO queue_entry (sale_id, account_id, person, pseudonym, ip_hash, items, allow_partial, max_total, rank,
-        essential_item_ids, extra_item_ids, made_at, since, mail_domain, network)
-      SELECT $1, "accountId", person, pseudonym, "ipHash", items, "allowPartial", "maxTotal", rank,
-        "essentialItemIds", "extraItemIds", to_timestamp("madeAtMs" / 1000.0), nextval('queue_clock'), "mailDomain", network
-      FROM json_to_recordset($2) AS n ("accountId" text, person text, pseudonym text, "ipHash" text, items jsonb, "allowPartial" boolean,
-        "essentialItemIds" text[], "maxTotal" bigint, rank int, "madeAtMs" bigint, "extraItemIds" text[], "mailDomain" text, network text)
+    text: `${insertEntriesSql('rank')} FROM ${entryRowsSql}
       ON CONFLICT (pseudonym, sale_id) WHERE rid IS NULL AND pseudonym IS NOT NULL DO UPDATE
       SET account_id = excluded.account_id, ip_hash = excluded.ip_hash, items = excluded.items, allow_partial = excluded.allow_partial,
         max_total = excluded.max_total, essential_item_ids = excluded.essential_item_ids, extra_item_ids = excluded.extra_item_ids,
         made_at = excluded.made_at, since = excluded.since, skip_reason = NULL,
         mail_domain = coalesce(queue_entry.mail_domain, excluded.mail_domain)`,
-    values: [sale.saleId, JSON.stringify(rows)],
+    values: [sale.saleId, entriesJson(sale, entries)],
   });
 }
 

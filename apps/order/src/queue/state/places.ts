@@ -19,7 +19,10 @@ export interface Place {
 /** The pseudonyms under which a person may have a place, from `placePseudonymsOf`. A new place gets the last one. */
 export type Person = readonly string[];
 
-/** The places of some people, loaded and changed under the queue's lock. Apart from the draw, only this class assigns ranks. */
+/**
+ * The places of some people. Apart from the draw, only this class assigns ranks. Load and save them under the queue's lock, unless they
+ * are all new: `addNewcomers` stores those.
+ */
 export class Places {
   private readonly changed = new Set<Place>();
 
@@ -28,11 +31,11 @@ export class Places {
     private readonly known: Map<string, Place>,
   ) {}
 
-  static async load(tx: Transaction, queue: Queue, people: readonly Person[]): Promise<Places> {
+  static async load(from: Database | Transaction, queue: Queue, people: readonly Person[]): Promise<Places> {
     if (people.length === 0) return new Places(queue, new Map());
     // `OFFSET 0` and `sale_id || ''` make Postgres look each person up by pseudonym, instead of reading the whole sale. See
     // "Planner hints" in docs/understand/data-model.md.
-    const places = await tx.query<Place>({
+    const places = await from.query<Place>({
       name: 'places-read',
       text: `SELECT p.pseudonym, p.in_draw AS "inDraw", p.rank, p.number AS "arrivalNumber", p.awaits_entry AS "awaitsEntry",
           EXISTS (SELECT FROM queue_entry WHERE pseudonym = p.pseudonym AND sale_id || '' = p.sale_id AND rid IS NULL OFFSET 0) AS "hasEntry"
@@ -41,6 +44,10 @@ export class Places {
       values: [queue.saleId, texts(people.flat())],
     });
     return new Places(queue, new Map(places.map((place) => [place.pseudonym, place])));
+  }
+
+  get unsaved(): Place[] {
+    return [...this.changed];
   }
 
   find(person: Person): Place | undefined {
@@ -74,7 +81,7 @@ export class Places {
         SELECT $1, * FROM json_to_recordset($2) AS n (pseudonym text, "inDraw" boolean, rank int, "arrivalNumber" int)
         ON CONFLICT (sale_id, pseudonym) DO UPDATE
         SET rank = coalesce(excluded.rank, p.rank), number = excluded.number, awaits_entry = false`,
-      values: [this.queue.saleId, JSON.stringify([...this.changed])],
+      values: [this.queue.saleId, JSON.stringify(this.unsaved)],
     });
     this.changed.clear();
   }

@@ -24,7 +24,7 @@ export interface Queue {
   readonly nowMs: number;
 }
 
-const lockedSeconds = counter(
+export const lockedSeconds = counter(
   'floodgate_waiting_line_locked_seconds_total',
   "Time for which committed transactions have held the lock of a sale's queue. One queue can use at most one second per second.",
 );
@@ -42,10 +42,15 @@ export async function readQueue(from: Database | Transaction, saleId: string): P
   return (await from.query<Queue>({ name: 'queue-read', text, values: [saleId] }))[0] ?? null;
 }
 
-/** Serialises all changes to a sale's queue. Take this lock before those of the lanes. */
+/** The subquery makes `nowMs` the time after any wait for the lock. */
+export const lockQueueSql = `SELECT ${queueColumns} FROM (SELECT * FROM queue WHERE sale_id = $1 FOR UPDATE) AS locked`;
+
+/**
+ * Serialises all changes to a sale's queue. Take this lock before those of the lanes, and before changing any entry, whose trigger
+ * locks rows of `queue_demand`.
+ */
 export async function lockQueue(tx: Transaction, saleId: string): Promise<Queue | null> {
-  const text = `SELECT ${queueColumns} FROM (SELECT * FROM queue WHERE sale_id = $1 FOR UPDATE) AS locked`;
-  const [queue] = await tx.query<Queue>({ name: 'queue-lock', text, values: [saleId] });
+  const [queue] = await tx.query<Queue>({ name: 'queue-lock', text: lockQueueSql, values: [saleId] });
   if (!queue) return null;
   const lockedAtMs = performance.now();
   tx.afterCommit(() => lockedSeconds.inc((performance.now() - lockedAtMs) / 1_000));
