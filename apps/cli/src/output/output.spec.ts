@@ -44,6 +44,20 @@ describe('a table', () => {
     ).toEqual(['NAME  COUNT', '限时      1', 'abcd      2']);
   });
 
+  it.each([
+    ['Chinese punctuation', '（新）、。', 10],
+    ['an emoji', '鞋👟', 4],
+    ['a combining accent', 'cafe\u0301s', 5],
+  ])('stays aligned with %s', (_, name, width) => {
+    const [head, row] = table(columns, [{ name, count: 1 }]);
+    expect([head, row]).toEqual([`${'NAME'.padEnd(width)}  COUNT`, `${name}      1`]);
+  });
+
+  it('can have more rows than a function takes arguments', () => {
+    const rows = Array.from({ length: 200_000 }, (_, count) => ({ name: 'a', count }));
+    expect(table(columns, rows).at(-1)).toBe('a     199999');
+  });
+
   it('without rows has only its head', () => {
     expect(table(columns, [])).toEqual(['NAME  COUNT']);
   });

@@ -1,4 +1,4 @@
-import Table from 'cli-table3';
+import widthOf from 'fast-string-width';
 import { plainText } from './plain-text.js';
 
 export type Cell = string | number | boolean | null | undefined;
@@ -10,27 +10,29 @@ export interface Column<Row> {
   readonly widthMax?: number;
 }
 
-const borders = ['top', 'bottom', 'left', 'right', 'mid'].flatMap((side) => [side, `${side}-mid`]);
-const corners = ['top-left', 'top-right', 'bottom-left', 'bottom-right'];
-const noLines = { ...Object.fromEntries([...borders, ...corners].map((part) => [part, ''])), middle: '  ' };
-
 /** A table without lines, so that grep and awk can read it. Numbers are right-aligned; null is `-`. */
 export function table<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {
-  const cells = rows.map((row) => columns.map(({ cell, widthMax = 60 }) => shown(cell(row), widthMax)));
-  const isNumber = columns.map(
-    ({ cell }) => rows.length > 0 && rows.every((row) => ['number', 'object', 'undefined'].includes(typeof cell(row))),
-  );
-  const drawn = new Table({
-    head: columns.map(({ head }) => head.toUpperCase()),
-    chars: noLines,
-    colAligns: isNumber.map((is) => (is ? 'right' : 'left')),
-    style: { head: [], border: [], compact: true, 'padding-left': 0, 'padding-right': 0 },
+  const padded = columns.map(({ head, cell, widthMax = 60 }) => {
+    const values = rows.map((row) => cell(row));
+    const isNumber = rows.length > 0 && values.every((value) => typeof (value ?? 0) === 'number');
+    return aligned([head.toUpperCase(), ...values.map((value) => shown(value, widthMax))], isNumber);
   });
-  drawn.push(...cells);
-  return drawn
-    .toString()
-    .split('\n')
-    .map((line) => line.trimEnd());
+  return Array.from({ length: rows.length + 1 }, (_, line) =>
+    padded
+      .map((texts) => texts[line])
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+/** Pads the texts to the same width in a terminal, where a Chinese character takes two columns. */
+function aligned(texts: readonly string[], isRight: boolean): string[] {
+  const widths = texts.map((text) => widthOf(text));
+  const widest = widths.reduce((a, b) => Math.max(a, b));
+  return texts.map((text, at) => {
+    const padding = ' '.repeat(widest - widths[at]!);
+    return isRight ? padding + text : text + padding;
+  });
 }
 
 /** Names and values, one pair per line. */
