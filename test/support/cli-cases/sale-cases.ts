@@ -32,7 +32,9 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const listed = (await ended(0, 'sale list --json --limit 1000')).json();
     expect(listed).toMatchObject({
       more: false,
-      items: expect.arrayContaining(ids.map((id) => expect.objectContaining({ id, state: 'SUBMITTED' }))),
+      items: expect.arrayContaining(
+        ids.map((id) => expect.objectContaining({ id, state: 'SUBMITTED', items: expect.any(Array) })),
+      ),
     });
     const { out } = await ended(0, 'sale list');
     expect(out).toMatch(/^ID +STATE +TITLE .*CLOSES/);

@@ -22,7 +22,8 @@ export const saleCommands: readonly Command[] = [
     operation: 'listAdminSales',
     options: [limitOption],
     run: (call) =>
-      pagedTable(call, 'listAdminSales', {}, [
+      // Only the JSON shows the items, of which each sale can have thousands.
+      pagedTable(call, 'listAdminSales', { query: { brief: !call.json } }, [
         { head: 'id', cell: (sale) => sale.id },
         { head: 'state', cell: (sale) => sale.state },
         { head: 'title', cell: (sale) => sale.title, widthMax: 40 },
