@@ -1,15 +1,20 @@
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { SealedCode } from '../pool/code-cipher.js';
-import { CodePoolStore } from '../pool/code-pool.store.js';
 import { MissingCodesStore } from '../pool/missing-codes.store.js';
+
+/**
+ * An item's free codes, newest first. Only the pool's index has this order, because `= ANY` keeps the pool in the sort key. By `code_id`
+ * alone, Postgres may walk the primary key, past all the codes that have been moved already.
+ */
+const freeSql = `SELECT code_id FROM code WHERE state = 'FREE'
+  AND pool_id = ANY (ARRAY(SELECT pool_id FROM code_pool WHERE sale_id = $1 AND item_id = $2)) ORDER BY pool_id DESC, code_id DESC`;
 
 /** Codes that no buyer has. */
 @Injectable()
 export class UnsoldCodeStore {
   constructor(
     private readonly database: Database,
-    private readonly pools: CodePoolStore,
     private readonly missing: MissingCodesStore,
   ) {}
 
@@ -42,16 +47,15 @@ export class UnsoldCodeStore {
     { saleId, itemId, limit }: { saleId: string; itemId: string; limit: number },
   ): Promise<(SealedCode & { poolId: number })[]> {
     const needed = await this.missing.needed(tx, saleId, itemId);
-    const free = await this.pools.countFree(tx, saleId, itemId, needed + limit);
-    if (free <= needed) return [];
-    return tx.query(
-      `WITH free AS (SELECT c.code_id FROM code c JOIN code_pool p USING (pool_id)
-         WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'
-         ORDER BY c.code_id DESC LIMIT $3 FOR UPDATE OF c SKIP LOCKED)
-       DELETE FROM code c USING free WHERE c.code_id = free.code_id
-       RETURNING c.pool_id AS "poolId", encode(c.fingerprint, 'hex') AS fingerprint, c.key_id AS "keyId",
-         encode(c.sealed, 'hex') AS sealed`,
-      [saleId, itemId, free - needed],
+    // Postgres underestimates a pool that was just imported, and would sort all of it for each part.
+    await tx.query('SET LOCAL enable_sort = off');
+    const codes = await tx.query<SealedCode & { poolId: number }>(
+      `DELETE FROM code WHERE code_id = ANY (ARRAY(${freeSql}
+         LIMIT (SELECT greatest(0, count(*) - $3::int) FROM (${freeSql} LIMIT $3::int + $4::bigint) AS free) FOR UPDATE SKIP LOCKED))
+       RETURNING pool_id AS "poolId", encode(fingerprint, 'hex') AS fingerprint, key_id AS "keyId", encode(sealed, 'hex') AS sealed`,
+      [saleId, itemId, needed, limit],
     );
+    await tx.query('SET LOCAL enable_sort = DEFAULT');
+    return codes;
   }
 }

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { pools } from '../../../support/fake-pools.js';
 import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher-harness.js';
 import { PassOnUnitsJob } from '../../leftovers/pass-on-units.job.js';
+import { UnsoldCodeStore } from './unsold-code.store.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {
@@ -64,6 +65,26 @@ describe('codes that no buyer has', () => {
         }),
       ),
     );
+  });
+
+  it('are taken without reading the rest of the pool or newer codes, with and without statistics', async () => {
+    const { database, service } = vouchers.at;
+    const from = vouchers.draft();
+    for (const draft of [from, vouchers.draft()])
+      for (const chunk of ['a', 'b', 'c']) await vouchers.import(draft, named(chunk, 1_000));
+    const entriesRead = () =>
+      database.transaction(async (tx) => {
+        const sql = `SELECT sum(pg_stat_get_xact_tuples_returned(indexrelid))::int AS entries FROM pg_index
+          WHERE indrelid = 'merchant_code'::regclass`;
+        const readSoFar = async () => (await tx.query<{ entries: number }>(sql))[0]!.entries;
+        const before = await readSoFar();
+        expect(await service.get(UnsoldCodeStore).take(tx, { ...place(from), limit: 100 })).toHaveLength(100);
+        return (await readSoFar()) - before;
+      });
+    // Each code is counted, locked and deleted, and the next part passes its entry once more.
+    expect(await entriesRead()).toBeLessThan(600);
+    await database.query('ANALYZE code, merchant_code, code_pool');
+    expect(await entriesRead()).toBeLessThan(600);
   });
 
   it('stay with the free units while anyone is on the waitlist', async () => {
