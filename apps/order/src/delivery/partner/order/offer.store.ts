@@ -30,6 +30,22 @@ export interface Placed {
 }
 
 const nowMs = 'extract(epoch FROM clock_timestamp()) * 1000';
+/** How far sale `s` is from being open. */
+const distanceMsSql = `greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms))`;
+/** No other offer ranks before these, and an index finds them without reading the SKU's past sales. */
+const isOpenSql = `NOT i.is_totalled AND s.state <> 'WITHDRAWN' AND i.passed_on = 0 AND ${distanceMsSql} = 0`;
+
+const bestOfferSql = (condition: string): string => `
+  SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.lanes, s.rid_secret AS "ridSecret", s.has_audience AS "hasAudience",
+    (SELECT json_agg(json_build_object('saleId', e.sale_id, 'ridSecret', e.rid_secret) ORDER BY e.sale_id) FROM sale e
+      WHERE e.activity_id = s.activity_id AND s.one_session_per_buyer) AS sessions
+  FROM sale_item i JOIN sale s USING (sale_id)
+  WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0
+    AND NOT ${isRaffleSql('s.entries_close_at_ms')} AND s.armed AND s.archived_at IS NULL
+    AND NOT ${isRehearsalSql('s.sale_id')} AND s.has_audience IS NOT TRUE AND ${condition}
+  ORDER BY s.state = 'WITHDRAWN', i.passed_on > 0,
+    ${distanceMsSql}, s.state = 'PAUSED',
+    i.price, i.item_id LIMIT 1`;
 
 /** Finds the sale in which a partner's order is sold. */
 @Injectable()
@@ -91,16 +107,7 @@ export class OfferStore {
     const rows = await this.database.query<Offer>({
       name: 'partner-offers',
       text: `SELECT w.*, o.* FROM json_to_recordset($1) AS w ("merchantId" text, "skuId" text), LATERAL (
-          SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.lanes, s.rid_secret AS "ridSecret", s.has_audience AS "hasAudience",
-            (SELECT json_agg(json_build_object('saleId', e.sale_id, 'ridSecret', e.rid_secret) ORDER BY e.sale_id) FROM sale e
-              WHERE e.activity_id = s.activity_id AND s.one_session_per_buyer) AS sessions
-          FROM sale_item i JOIN sale s USING (sale_id)
-          WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0
-            AND NOT ${isRaffleSql('s.entries_close_at_ms')} AND s.armed AND s.archived_at IS NULL
-            AND NOT ${isRehearsalSql('s.sale_id')} AND s.has_audience IS NOT TRUE
-          ORDER BY s.state = 'WITHDRAWN', i.passed_on > 0,
-            greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms)), s.state = 'PAUSED',
-            i.price, i.item_id LIMIT 1) AS o`,
+          (${bestOfferSql(isOpenSql)}) UNION ALL (${bestOfferSql('true')}) LIMIT 1) AS o`,
       values: [JSON.stringify([...new Map(wanted.map((one) => [textOf(one), one])).values()])],
     });
     const found = new Map(rows.map((row) => [textOf(row), row]));
