@@ -182,7 +182,7 @@ describe('the dispatcher allocates', () => {
     );
     const { ridSecret } = await queue.sale(sale);
     for (const itemId of [`${sale}-1`, `${sale}-2`]) {
-      await at.get(AddWavesJob).add({ saleId: sale, itemId, ridSecret, lanes: 1, ...wave });
+      await at.get(AddWavesJob).add([{ saleId: sale, itemId, ridSecret, lanes: 1, ...wave }]);
       await queue.settle(sale);
     }
     expect(await queue.winners(sale)).toEqual(['ann']);

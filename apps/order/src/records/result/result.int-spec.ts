@@ -245,7 +245,9 @@ describe('the units of a result', () => {
     await orderOf(sale, 6);
     await record(saleId, { attempts: 9, refused: { SOLD_OUT: 8 } });
     expect(await resultOf(sale)).toMatchObject({ items: [{ soldOutAfterMs: null, missed: 8 }], advice: [] });
-    await at.service.get(AddWavesJob).add({ saleId, itemId: items[0]!.itemId, ridSecret, lanes, number: 2, units: 4 });
+    await at.service
+      .get(AddWavesJob)
+      .add([{ saleId, itemId: items[0]!.itemId, ridSecret, lanes, number: 2, units: 4 }]);
     expect(await soldOutAfterMs()).toBeNull();
     const beforeMs = Date.now();
     await orderOf(sale, 4);

@@ -79,8 +79,29 @@ describe('a wave', () => {
     const waves = await sale({ lanes: 2 });
     const { saleId, ridSecret, lanes, items } = waves;
     const wave = { saleId, itemId: items[0]!.itemId, ridSecret, lanes, number: 3, units: 25 };
-    await Promise.all([job.add(wave), job.add(wave)]);
+    await Promise.all([job.add([wave]), job.add([wave])]);
     expect(await entries(waves)).toEqual(['STOCK_IN 20', 'STOCK_IN 20', 'STOCK_IN 13', 'STOCK_IN 12']);
+  });
+
+  it('of many items is one change, without the items that have got it already', async () => {
+    const saleId = randomBytes(5).toString('hex');
+    const items = Array.from({ length: 20 }, (_, nth) =>
+      itemOf(saleId, 100, { itemId: `${saleId}-${nth + 1}`, skuId: `${saleId}-${nth}`, waves: three }),
+    );
+    const waves = await at.sale({ saleId, closesAtMs: Date.now() + 9 * hour, items });
+    const { ridSecret, lanes } = waves;
+    const third = items.map(({ itemId }) => ({ saleId, itemId, ridSecret, lanes, number: 3, units: 25 }));
+    await arm(waves);
+    await pass(waves, hour);
+    await run();
+    await job.add(third.slice(0, 5));
+    await job.add(third);
+    const sizes = () =>
+      at.service.heard.flatMap(({ name, body }) =>
+        name === 'stock.changed' && body.saleId === saleId ? [body.items.length] : [],
+      );
+    await eventually(() => expect(sizes().sort((a, b) => a - b)).toEqual([5, 15, 20]));
+    expect(await entries(waves)).toHaveLength(3 * items.length);
   });
 
   it('comes later if the platform was down at its time, and none is left out', async () => {

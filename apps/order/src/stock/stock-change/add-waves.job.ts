@@ -27,23 +27,29 @@ export class AddWavesJob {
   @Job({ name: 'add-waves', everyMs: 1_000, watches: ['sale', 'sale_item'] })
   async run(stopping: AbortSignal): Promise<boolean> {
     const waves = await this.database.query<DueWave & { isDue: boolean }>(nextSql);
-    for (const wave of waves) if (wave.isDue && !stopping.aborted) await unlessLocked(this.add(wave));
+    const due = waves.filter(({ isDue }) => isDue);
+    for (const together of Map.groupBy(due, ({ saleId, number }) => `${saleId}/${number}`).values())
+      if (!stopping.aborted) await unlessLocked(this.add(together));
     return waves.length > 0;
   }
 
-  /** The id follows from sale, item and number, so it does not matter if another instance adds the same wave. */
-  async add({ saleId, itemId, ridSecret, lanes, number, units }: DueWave): Promise<void> {
-    const change = {
+  /**
+   * Adds the same wave of several items of one sale as one change, so that other services rewrite the sale's items once. Each id follows
+   * from sale, item and number, so it does not matter if another instance adds some of the same waves.
+   */
+  async add(waves: readonly DueWave[]): Promise<void> {
+    const total = waves.reduce((sum, { units }) => sum + units, 0);
+    const changes = waves.map(({ saleId, itemId, ridSecret, number, units }) => ({
       saleId,
       rid: changeId(saleId, itemId, ridSecret, planner, `wave ${number}`),
       lane: 0,
       itemId,
       delta: units,
       accountId: 'platform',
-      reason: `wave ${number}: ${units} units`,
+      reason: `wave ${number}: ${total} units${waves.length > 1 ? ` of ${waves.length} items` : ''}`,
       isWave: true,
-    };
-    await this.database.transaction((tx) => this.recorder.add(tx, change, lanes));
+    }));
+    await this.database.transaction((tx) => this.recorder.addNew(tx, waves[0]!, changes));
   }
 }
 

@@ -83,6 +83,16 @@ export class StockChangeStore {
     return row ?? null;
   }
 
+  /** The changes that are not stored yet. The caller has locked the sale's lanes. */
+  async unknown(tx: Transaction, saleId: string, changes: readonly NewStockChange[]): Promise<NewStockChange[]> {
+    const rows = await tx.query<{ rid: string }>(
+      'SELECT rid FROM stock_change WHERE sale_id = $1 AND rid = ANY ($2::text[])',
+      [saleId, texts(changes.map(({ rid }) => rid))],
+    );
+    const stored = new Set(rows.map(({ rid }) => rid));
+    return changes.filter(({ rid }) => !stored.has(rid));
+  }
+
   /** Locks the row. Call it after locking lanes, stock rows and inventory rows. */
   async lock(tx: Transaction, saleId: string, rid: string): Promise<StockChange | null> {
     const [row] = await tx.query<StockChange>(`${changeSql} FOR UPDATE`, [saleId, rid]);

@@ -61,17 +61,22 @@ export class StockRecorder {
     return { ...row, state: 'BOOKED', answer: answer! };
   }
 
+  /** Like {@link addAll}, but skips the changes that are stored already, and tells Redis. */
+  async addNew(tx: Transaction, sale: Lanes, changes: readonly NewStockChange[]): Promise<void> {
+    await lockAllLanes(tx, sale, itemIdsOf(changes));
+    const unknown = await this.changes.unknown(tx, sale.saleId, changes);
+    if (unknown.length === 0) return;
+    await this.addAll(tx, sale, unknown);
+    await this.sync(tx, sale, itemIdsOf(unknown));
+  }
+
   /**
    * Adds units of different items to all lanes in equal shares. The caller knows that the ids are new, and then calls {@link sync}.
    * Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside already. Throws
    * CodesShortError if a voucher would have fewer codes than units.
    */
   async addAll(tx: Transaction, sale: Lanes, changes: readonly NewStockChange[]): Promise<StockChangeView[]> {
-    const stock = await lockAllLanes(
-      tx,
-      sale,
-      changes.map(({ itemId }) => itemId),
-    );
+    const stock = await lockAllLanes(tx, sale, itemIdsOf(changes));
     const entries = changes.flatMap(({ rid, itemId, delta }) =>
       Array.from({ length: Math.min(delta, sale.lanes) }, (_, lane): LedgerEntry => ({
         lane,
@@ -102,7 +107,7 @@ export class StockRecorder {
     passed: readonly PassedUnits[],
   ): Promise<void> {
     const { saleId, lanes } = ended;
-    const itemIds = passed.map(({ itemId }) => itemId);
+    const itemIds = itemIdsOf(passed);
     const stock = await lockAllLanes(tx, ended, itemIds);
     const reason = `unsold units went to session ${otherSaleId}`;
     const entries: LedgerEntry[] = [];
@@ -212,6 +217,8 @@ export class StockRecorder {
     ]);
   }
 }
+
+const itemIdsOf = (changes: readonly { itemId: string }[]): string[] => changes.map(({ itemId }) => itemId);
 
 /** The ledger takes each operation once for an item, so each lane needs an id of its own. */
 const operationIdOf = (rid: string, lane: number): string => (lane === 0 ? rid : `${rid}#${lane}`);
