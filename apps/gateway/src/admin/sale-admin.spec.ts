@@ -1,3 +1,4 @@
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from '@jest/globals';
 import type { ActivityView } from '@floodgate/contracts';
 import { document } from '../openapi/openapi-document.js';
@@ -344,4 +345,22 @@ describe('a staff operation on sales', () => {
       requestId: got.headers['x-request-id'],
     });
   });
+
+  it.each([
+    [1_000, 'gzip, br', 'gzip'],
+    [1_000, 'gzip;q=0', undefined],
+    [10, 'gzip, br', undefined],
+  ])(
+    "staff's view of %d items, with Accept-Encoding %s, is private and has the coding %s",
+    async (length, accepted, coding) => {
+      const large = { ...sale, items: Array.from({ length }, () => sale.items[0]!) };
+      client.on('get-sale', () => ({ ok: true, value: large }));
+      const { headers, rawPayload } = await gateway().app.inject({
+        url: `/v1/admin/sales/${sale.id}`,
+        headers: { ...bearer('operator', 'operator'), 'accept-encoding': accepted },
+      });
+      expect([headers['content-encoding'], headers['cache-control']]).toEqual([coding, 'private, no-store']);
+      expect(JSON.parse(String(coding ? gunzipSync(rawPayload) : rawPayload)).items).toHaveLength(length);
+    },
+  );
 });

@@ -5,6 +5,7 @@ import type { BodyOf, OperationName, PathOf, ValidatedQueryOf } from '@floodgate
 import { currentSpan, served } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Incoming } from '../http/incoming.js';
+import { sendJson } from '../http/json-response.js';
 import { sendProblem } from '../http/problem.js';
 import { isAboutStaff, visibleBody, visibleRefusal } from './hide-personal-data.js';
 import { operationOf, type Operation as OperationNode } from './openapi-document.js';
@@ -93,7 +94,7 @@ export const Operation = <N extends OperationName>(id: N, options: OperationOpti
     ): Promise<void> {
       await served(request.id, name, start, async () => {
         const response = await handle.call(this, request.call);
-        if (response !== writtenByHandler) sendResponse(reply, operation, response, request.call.actor);
+        if (response !== writtenByHandler) await sendResponse(reply, operation, response, request.call.actor);
         currentSpan()?.set({ 'http.response.status_code': reply.statusCode, 'floodgate.request_id': request.id });
       });
     };
@@ -104,7 +105,12 @@ export const Operation = <N extends OperationName>(id: N, options: OperationOpti
   };
 };
 
-function sendResponse(reply: FastifyReply, operation: OperationNode, response: OperationResult, actor: Actor): void {
+async function sendResponse(
+  reply: FastifyReply,
+  operation: OperationNode,
+  response: OperationResult,
+  actor: Actor,
+): Promise<void> {
   if (!response.ok) {
     sendProblem(reply, visibleRefusal(actor, response));
     return;
@@ -114,5 +120,5 @@ function sendResponse(reply: FastifyReply, operation: OperationNode, response: O
   reply.code(status);
   if (response.headers) reply.headers(response.headers);
   if (status === 204 || response.value === undefined) reply.send();
-  else reply.header('content-type', 'application/json; charset=utf-8').send(JSON.stringify(body));
+  else await sendJson(reply, body);
 }
