@@ -69,7 +69,7 @@ describe.each(caches)('promise: the shop is safe behind $name', ({ create }) => 
     const parts = ['description', 'stock', 'line', 'payment-providers', 'reminder-offer'].map(
       (part) => `/v1/sales/${saleId}/${part}`,
     );
-    for (const path of ['/floodgate-sale.js', '/v1/login', '/v1/sales', ...parts])
+    for (const path of ['/floodgate-sale.js', '/v1/login', '/v1/sales', `/v1/sales/${saleId}`, ...parts])
       // A copy may expire between the two requests.
       await eventually(async () => {
         const { headers } = await cache.get(path, {});

@@ -70,6 +70,7 @@ afterAll(() => void gateway.close());
 describe("the proxy's cache", () => {
   it.each<[string, (nth: number) => string]>([
     ['a poll', () => stock],
+    ['a whole sale', () => '/v1/sales/S1'],
     ['a page, with the query of an advertisement', (nth) => `/sale/S1?click=${nth}`],
   ])('asks the gateway at most once a second for %s', async (_what, pathOf) => {
     const client = await start({ changes: { 'proxy_cache_lock_timeout 1s': 'proxy_cache_lock_timeout 1h' } });

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { SaleDocument, Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
+import { tagged, type Tagged } from '../openapi/tagged-response.js';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { QueueSnapshots, seedHashOf } from '../sale-cache/queue-snapshots.js';
 import { RecentLanes } from '../sale-cache/recent-lanes.js';
@@ -18,20 +19,20 @@ export class DrawRecords {
     private readonly snapshots: QueueSnapshots,
     private readonly switches: Switches,
   ) {
-    this.responses = new RecentResponses(lanes, (document) => this.contentOf(document));
+    this.responses = new RecentResponses(lanes, (document) => this.jsonOf(document));
   }
 
   of(document: SaleDocument): Recent | Promise<Recent> {
     return this.responses.of(document);
   }
 
-  private contentOf(document: SaleDocument): Schema<'SaleLine'> | null {
+  private jsonOf(document: SaleDocument): Tagged | null {
     const nowMs = this.clock.nowMs();
     if (nowMs === null) return null;
     const snapshot = this.snapshots.of(document.saleId);
     const draw = snapshot ? this.snapshots.drawOf(document, snapshot) : null;
     const beacon = snapshot?.beacon;
-    return {
+    return tagged({
       saleId: document.saleId,
       at: isoTime(nowMs),
       drawAt: isoTime(this.snapshots.drawAtMs(document, this.switches.values['line.draw-seconds'])),
@@ -41,6 +42,6 @@ export class DrawRecords {
       beacon: beacon ? { chain: beacon.chain, round: beacon.round, at: isoTime(beacon.atMs) } : null,
       digest: draw?.digest ?? snapshot?.digest ?? null,
       draw,
-    };
+    } satisfies Schema<'SaleLine'>);
   }
 }

@@ -29,6 +29,12 @@ export class RecentLanes {
     if (!document.archived && !this.known(document, ageMs)) void this.refresher.refreshSale(document.saleId);
   }
 
+  /** The age of the oldest reading. */
+  ageMsOf(lanes: readonly LaneSnapshot[]): number {
+    const nowMs = this.sales.clock.nowOrLocalMs();
+    return Math.max(0, ...lanes.map(({ atMs }) => nowMs - atMs));
+  }
+
   /** Like {@link of}, but without a request. */
   known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {
     const nowMs = this.sales.clock.nowMs();

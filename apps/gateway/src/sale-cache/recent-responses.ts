@@ -3,7 +3,7 @@ import { cachedFor } from '../http/caching.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import type { RecentLanes } from './recent-lanes.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
-import { preparedJson, tagged } from '../openapi/tagged-response.js';
+import { preparedJson, type Tagged } from '../openapi/tagged-response.js';
 
 /**
  * A response is reused for this long, because thousands of pages request it at the same moment, and writing it takes
@@ -16,11 +16,11 @@ export const cachedForASecond = cachedFor(1);
 
 export type Recent = Outcome<PreparedResponse>;
 /** @returns null if the platform's time is not known yet */
-type ContentOf = (document: SaleDocument, lanes: readonly LaneSnapshot[]) => object | null;
+type JsonOf = (document: SaleDocument, lanes: readonly LaneSnapshot[]) => Tagged | null;
 
 interface Kept {
   readonly response: Recent;
-  readonly etag: string;
+  readonly text: string;
   readonly untilMs: number;
   isReused: boolean;
 }
@@ -30,9 +30,11 @@ export class RecentResponses {
   private readonly kept = new WeakMap<SaleDocument, Kept>();
   private readonly making = new WeakMap<SaleDocument, Promise<Recent>>();
 
+  /** @param longerMsOf for how long a large response should be reused, if its stock stays recent enough */
   constructor(
     private readonly lanes: RecentLanes,
-    private readonly contentOf: ContentOf,
+    private readonly jsonOf: JsonOf,
+    private readonly longerMsOf: (document: SaleDocument) => number = () => 0,
   ) {}
 
   /** Returns a promise only if the response must be made again. All who come meanwhile share it. */
@@ -54,11 +56,11 @@ export class RecentResponses {
     // A crowd polls. New lanes are requested early, so that it never has to wait for them.
     if (earlier?.isReused) this.lanes.refreshIfOlder(document, stockAgeMaxMs / 2);
     const lanes = await this.lanes.of(document, stockAgeMaxMs);
-    const content = lanes && this.contentOf(document, lanes);
-    if (!content) return refuse('UNAVAILABLE', 'stock-unknown');
-    const json = tagged(content);
-    const response = earlier?.etag === json.etag ? earlier.response : accept(preparedJson(json, cachedForASecond));
-    this.kept.set(document, { response, etag: json.etag, untilMs: performance.now() + reusedMs, isReused: false });
+    const json = lanes && this.jsonOf(document, lanes);
+    if (!json) return refuse('UNAVAILABLE', 'stock-unknown');
+    const response = earlier?.text === json.text ? earlier.response : accept(preparedJson(json, cachedForASecond));
+    const keptMs = Math.max(reusedMs, Math.min(this.longerMsOf(document), 1_000 - this.lanes.ageMsOf(lanes)));
+    this.kept.set(document, { response, text: json.text, untilMs: performance.now() + keptMs, isReused: false });
     return response;
   }
 }

@@ -99,8 +99,11 @@ export class SaleListController {
     const known = this.responses.get(key);
     if (known && performance.now() < known.untilMs && this.sales.clock.nowMs()! < known.changesAtMs) return known;
     const response = build();
-    if (!isRefusal(response)) this.responses.set(key, { ...response, untilMs: performance.now() + reusedMs });
-    return response;
+    if (isRefusal(response)) return response;
+    // The compressed body belongs to this object, so the first caller must get it too.
+    const kept = { ...response, untilMs: performance.now() + reusedMs };
+    this.responses.set(key, kept);
+    return kept;
   }
 
   private responseTo(request: PageRequest): Response | Refusal {

@@ -43,7 +43,10 @@ export class SaleParts {
     private readonly pace: PollPace,
     private readonly switches: Switches,
   ) {
-    this.stocks = new RecentResponses(lanes, (document, known) => this.stockContent(document, known, null));
+    this.stocks = new RecentResponses(lanes, (document, known) => {
+      const content = this.stockContent(document, known, null);
+      return content && tagged(content);
+    });
   }
 
   /** @param wanted a revision. This gateway may not know it yet, and then no cache may keep the response under its name */

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { gunzipSync } from 'node:zlib';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation, type Given } from '../testing/contract.js';
@@ -12,7 +13,10 @@ beforeEach(async () => {
   client = new FakeClient().on('get-sale', () => ({ ok: false, code: 'NOT_FOUND', detail: '' }));
   gateway = await startBuyersGateway(client);
 });
-afterEach(() => gateway.close());
+afterEach(() => {
+  jest.restoreAllMocks();
+  return gateway.close();
+});
 
 function publish(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}): void {
   gateway.catalogue.approved(sale);
@@ -108,6 +112,84 @@ describe('one sale', () => {
 
   it('that is not published is not found', async () => {
     expect((await get('Unknown')).json.code).toBe('SALE_NOT_FOUND');
+  });
+});
+
+describe('a large sale', () => {
+  const [first] = aSale().items;
+  const items = Array.from({ length: 5_000 }, (_, nth) => ({ ...first!, itemId: `Sale000001-${nth}` }));
+  const sale = aSale({ items });
+  const get = (headers: Record<string, string> = {}, query = '') =>
+    gateway.app.inject({ url: `/v1/sales/${sale.saleId}${query}`, headers });
+  let passedMs: number;
+
+  /** Seckill reports that each item has this many units. */
+  const count = (units: number): void =>
+    gateway.saleCache.applyWhole(
+      {
+        atMs: gateway.clock.nowOrLocalMs(),
+        lanes: [
+          aLane(sale, { atMs: gateway.clock.nowOrLocalMs(), items: items.map(({ itemId }) => [itemId, units, 0]) }),
+        ],
+      },
+      gateway.saleCache.gapCount,
+    );
+  const remaining = async (): Promise<number> => (await get()).json().items[0].remaining;
+
+  beforeEach(() => {
+    const startMs = performance.now();
+    passedMs = 0;
+    jest.spyOn(performance, 'now').mockImplementation(() => startMs + passedMs);
+    gateway.catalogue.approved(sale);
+    const startedAtMs = Date.now();
+    gateway.clock.nowMs = () => startedAtMs + passedMs;
+    count(7);
+  });
+
+  it('is compressed, and the same for everybody', async () => {
+    const plain = await get();
+    const packed = await get({ 'accept-encoding': 'gzip', ...bearer('merchant', 'merchant') });
+    expect(packed.headers).toMatchObject({ 'content-encoding': 'gzip', 'cache-control': 'public, max-age=1' });
+    expect(packed.rawPayload.length).toBeLessThan(plain.rawPayload.length / 20);
+    expect(gunzipSync(packed.rawPayload).toString()).toBe(plain.body);
+    expect((await get({}, '?itemIds=Sale000001-3')).json().items).toHaveLength(1);
+    expect((await get()).body).toBe(plain.body);
+  });
+
+  it('is written at most twice a second, but again before its stock is a second old', async () => {
+    await get();
+    passedMs += 400;
+    count(6);
+    expect(await remaining()).toBe(7);
+    passedMs += 800;
+    expect(await remaining()).toBe(6);
+    count(5);
+    passedMs += 210;
+    expect(await remaining()).toBe(5);
+  });
+
+  it("shows the merchant's changes at once", async () => {
+    await get();
+    gateway.catalogue.approved({ ...sale, version: sale.version + 1, title: 'Another title' });
+    expect((await get()).json().title).toBe('Another title');
+  });
+
+  it('keeps its ETag until more than the time of the count changes', async () => {
+    const before = await get();
+    const known = { 'if-none-match': String(before.headers.etag) };
+    passedMs += 2_000;
+    count(7);
+    expect((await get(known)).statusCode).toBe(304);
+    expect(Date.parse((await get()).json().asOf) - Date.parse(before.json().asOf)).toBeGreaterThan(1_900);
+    passedMs += 2_000;
+    count(6);
+    expect((await get(known)).statusCode).toBe(200);
+  });
+
+  it('is neither shown nor cached while it is a draft, not even for its merchant', async () => {
+    client.on('get-sale', () => ({ ok: true, value: { id: 'Draft', state: 'DRAFT' } }) as never);
+    const draft = await call('getSale', { path: { saleId: 'Draft' }, headers: bearer('merchant', 'merchant') });
+    expect([draft.status, draft.headers['cache-control']]).toEqual([404, 'private, no-store']);
   });
 });
 

@@ -1,23 +1,34 @@
 import { Controller } from '@nestjs/common';
-import { refuse } from '@floodgate/contracts';
+import { refuse, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
+import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
 import { RecentLanes } from '../sale-cache/recent-lanes.js';
+import { cachedForASecond, RecentResponses, stockAgeMaxMs } from '../sale-cache/recent-responses.js';
 import { Sales } from '../sale-cache/sales.js';
-import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
+import { sendPrepared, sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
 import { isRefusal } from '../services.js';
 import { viewOf } from './public-sale.js';
 import { starting } from './sale-list.controller.js';
 
-/** The greatest age of the remaining units in a response. */
-const remainingAgeMaxMs = 1_000;
+/** About ten times as long as writing and compressing an item takes, so that a large sale's readers leave time for other requests. */
+const reusedMsPerItem = 0.1;
 
 /** Public data: the clock, the sales and their remaining units. */
 @Controller()
 export class SaleController {
+  private readonly responses: RecentResponses;
+
   constructor(
     private readonly sales: Sales,
     private readonly lanes: RecentLanes,
-  ) {}
+  ) {
+    this.responses = new RecentResponses(
+      lanes,
+      (document, known) => this.jsonOf(document, known, null),
+      ({ items }) => items.length * reusedMsPerItem,
+    );
+  }
 
   @Operation('getTime')
   getTime(): OperationResult {
@@ -25,14 +36,31 @@ export class SaleController {
     return nowMs === null ? starting() : { ok: true, value: { now: isoTime(nowMs) } };
   }
 
+  /** The catalogue has only published sales, and the response never depends on the caller, so everybody shares it. */
   @Operation('getSale')
-  async getSale({ path, query }: Call<'getSale'>): Promise<OperationResult> {
-    const document = await this.sales.catalogue.find(path.saleId);
+  async getSale(call: Call<'getSale'>): Promise<OperationResult | typeof writtenByHandler> {
+    const document = await this.sales.catalogue.find(call.path.saleId);
     if (isRefusal(document)) return document;
-    const lanes = await this.lanes.of(document, remainingAgeMaxMs);
+    const { itemIds } = call.query;
+    if (!itemIds) {
+      const whole = await this.responses.of(document);
+      return whole.ok ? sendPrepared(call, whole.value) : whole;
+    }
+    const lanes = await this.lanes.of(document, stockAgeMaxMs);
+    const json = lanes && this.jsonOf(document, lanes, new Set(itemIds));
+    return json ? sendTagged(call, json, cachedForASecond) : refuse('UNAVAILABLE', 'stock-unknown');
+  }
+
+  /** The ETag leaves out `asOf`, which changes every second even if nothing else does. */
+  private jsonOf(
+    document: SaleDocument,
+    lanes: readonly LaneSnapshot[],
+    itemIds: ReadonlySet<string> | null,
+  ): Tagged | null {
     const nowMs = this.sales.clock.nowMs();
-    if (!lanes || nowMs === null) return refuse('UNAVAILABLE', 'stock-unknown');
-    const itemIds = query.itemIds === undefined ? null : new Set(query.itemIds);
-    return { ok: true, value: viewOf(document, lanes, nowMs, itemIds) };
+    if (nowMs === null) return null;
+    const { asOf, ...view } = viewOf(document, lanes, nowMs, itemIds);
+    const { text, etag } = tagged(view);
+    return { text: `${text.slice(0, -1)},"asOf":"${asOf}"}`, etag };
   }
 }

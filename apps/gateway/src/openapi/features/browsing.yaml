@@ -68,17 +68,29 @@ paths:
     get:
       operationId: getSale
       summary: Get a sale with its remaining stock
-      description: If you expect a crowd, use `getSaleDescription` and `getSaleStock` instead, which a CDN can cache.
+      description: |-
+        The remaining units are up to a second old, and cacheable for another second. To keep a page up to date, use
+        `getSaleDescription` and poll `getSaleStock` instead, which is much smaller.
       security: []
       x-roles: []
-      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }, { $ref: '#/components/parameters/ItemIds' }]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/SaleId' }
+        - { $ref: '#/components/parameters/ItemIds' }
+        - { $ref: 'common.yaml#/components/parameters/IfNoneMatch' }
       responses:
         '200':
           description: The sale.
+          headers:
+            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
+            Cache-Control: { $ref: 'common.yaml#/components/headers/CacheControl' }
           content:
             application/json:
               schema: { $ref: '#/components/schemas/PublicSale' }
               examples: { open: { $ref: '#/components/examples/PublicSale' } }
+        '304':
+          description: Nothing but `asOf` has changed since the given ETag.
+          headers:
+            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
         '404': { $ref: 'problems.yaml#/components/responses/SaleNotFound' }
 
   /v1/sales/{saleId}/description:
@@ -351,7 +363,7 @@ components:
         items: { type: array, items: { $ref: '#/components/schemas/PublicSaleItem' } }
         asOf:
           $ref: 'common.yaml#/components/schemas/Timestamp'
-          description: When `remaining` was counted, at most a second ago.
+          description: When `remaining` was counted, at most a second before the gateway sent it. A cached copy keeps its time for as long as nothing else changes.
     SaleDescription:
       type: object
       required: [id, title, merchantId, mode, opensAt, closesAt, paymentWindowSeconds, limits, challenge, items]
