@@ -250,7 +250,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'collected-goods-refunded-by-withdrawal',
     guard: 'a withdrawal does not refund goods that were collected and paid just before it',
-    file: 'apps/order/src/payment/race/payment-effects.ts',
+    file: 'apps/order/src/purchase/ending/order-ending.ts',
     find: '.moves).length === 0',
     replace: '.moves).length >= 0',
     test: {

@@ -60,8 +60,8 @@ export const untrustedInputMutants: readonly Mutant[] = [
     name: 'code-with-unknown-status-is-imported',
     guard: 'an upload skips codes whose status may be an unfamiliar word for "used"',
     file: 'libs/contracts/src/tables/lists/row-states.ts',
-    find: "? 'row-status-unknown' : null",
-    replace: '? null : null',
+    find: ".test(text)) ? 'row-status-unknown' : null",
+    replace: '.test(text)) ? null : null',
     test: { path: 'apps/gateway/src/admin/codes/code-import.spec.ts', name: 'whose status is unknown' },
   },
   {
