@@ -110,7 +110,9 @@ export class DouyinStage {
   }
 
   runJob(instance: 0 | 1): Promise<void> {
-    return [this.stage.services.order, this.second][instance]!.service.get(PartnerTaskJob).run();
+    return [this.stage.services.order, this.second]
+      [instance]!.service.get(PartnerTaskJob)
+      .run(new AbortController().signal);
   }
 
   /** Lets time pass until no task is left. */
