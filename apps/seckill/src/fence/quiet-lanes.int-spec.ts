@@ -82,3 +82,22 @@ it('closes a quiet lane that Redis has lost', async () => {
   await harness.get(Fence).check(lanes);
   expect(lanes.filter(({ open }) => !open)).toEqual([lanes[3]]);
 });
+
+it('notices at once that Redis has evicted a quiet lane', async () => {
+  const lane = lanes[4]!;
+  await redis.config('SET', 'maxmemory-policy', 'volatile-random');
+  await redis.expire(lane.keys.sale, 3_600);
+  await round();
+  expect(lane.open).toBe(true);
+  await redis.pipeline().config('SET', 'maxmemory', '1').ping().config('SET', 'maxmemory', '0').exec();
+  await harness.get(Fence).check(lanes);
+  expect(lane.open).toBe(false);
+});
+
+it('reads the lanes again after a failover that has left the connection open', async () => {
+  await round();
+  await redis.pipeline().replicaof('127.0.0.1', server.port).replicaof('NO', 'ONE').exec();
+  const read = jest.spyOn(harness.get(StockUpdateStore), 'read');
+  await harness.get(Fence).check(lanes);
+  expect(read.mock.calls.map(([keys]) => keys)).toContain(lanes[5]!.keys);
+});

@@ -9,16 +9,19 @@ export interface WriteMark {
   nowMs: number;
 }
 
-/** The count of writes starts again with each snapshot, so the mark also includes the snapshots. */
+/** The count of writes starts again with each snapshot. It also misses evictions, and the data that a failover replaces. */
 const markFields = [
   'run_id',
   'rdb_changes_since_last_save',
   'rdb_saves',
   'rdb_last_save_time',
   'rdb_bgsave_in_progress',
+  'evicted_keys',
+  'role',
+  'master_replid',
 ];
 
-/** The mark also changes this often, because Redis doesn't count an evicted key as a write. */
+/** The mark also changes this often, in case a server changes data without reporting it. */
 const markKeptMs = 60_000;
 
 /** Watches the connections to Redis, and reads the run ids of the servers. Data that was read before a reconnect may be outdated. */
@@ -77,9 +80,9 @@ export class RedisLink {
     return run;
   }
 
-  /** Null if the server doesn't respond, or hides its count of writes. */
+  /** Null if the server doesn't respond, or hides any part of the mark. Every lane is then read. */
   async writeMark(server: Redis): Promise<WriteMark | null> {
-    const info = await server.info('server', 'persistence').catch(() => '');
+    const info = await server.info('server', 'persistence', 'stats', 'replication').catch(() => '');
     const [micros, ...values] = ['server_time_usec', ...markFields].map(
       (name) => new RegExp(`^${name}:(\\w+)`, 'm').exec(info)?.[1],
     );
