@@ -196,7 +196,7 @@ export const messages = {
   'sale.approved': saleDocumentSchema,
   /**
    * promotion: a later state of an approved sale; apply only newer versions. Every message has the newest times and
-   * prices, because an older one is ignored. `beforeArming`: only gateways need it, as `sale.approved` follows.
+   * prices, because an older one is ignored. `beforeArming`: only gateways and queues need it, as `sale.approved` follows.
    * `reworded`: they read the whole document again.
    */
   'sale.changed': z.object({
