@@ -474,6 +474,14 @@ export const stockMutants: readonly Mutant[] = [
     test: { path: 'test/released/restored-backups.int-spec.ts', name: 'never sells a code that was unsold' },
   },
   {
+    name: 'quiet-sale-hides-lost-units',
+    guard: 'a quiet sale is compared at once if Redis has lost free units',
+    file: 'apps/order/src/records/reconcile/drift.job.ts',
+    find: ' && this.gauges.agreesWithRedis(saleId)',
+    replace: '',
+    test: { path: 'apps/order/src/records/reconcile/drift.int-spec.ts', name: 'its units in Redis change' },
+  },
+  {
     name: 'quiet-lane-is-never-read',
     guard: 'a lane is read again after any write to Redis',
     file: 'apps/seckill/src/fence/redis-link.ts',

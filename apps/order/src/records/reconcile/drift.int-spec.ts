@@ -50,7 +50,11 @@ async function scene(): Promise<Scene> {
   return { sale, open, closed };
 }
 
-/** Runs the job once and reads its metrics. Each test has its own job, so that no difference is remembered from another test. */
+/** Each test has its own job, so that no difference is remembered from another test. */
+const newJob = (): DriftJob =>
+  new DriftJob(at.service.get(AuditSale), at.service.get(DriftJob)['sales'], at.service.get(StockGauges));
+
+/** Runs the job once and reads its metrics. */
 const drift = async (job: DriftJob): Promise<Record<string, number>> => {
   await job.compare(neverStopping);
   const text = await metrics.metrics();
@@ -82,7 +86,7 @@ const planted: Record<Exclude<(typeof driftKinds)[number], 'in-two-lanes'>, (mad
 describe('the drift job', () => {
   it.each(Object.entries(planted))('reports %s with its age until it is gone', async (kind, plant) => {
     const made = await scene();
-    const job = new DriftJob(at.service.get(AuditSale), at.service.get(DriftJob)['sales']);
+    const job = newJob();
     expect(await drift(job)).toMatchObject({
       [kind]: 0,
       floodgate_drift_oldest_seconds: 0,
@@ -101,7 +105,7 @@ describe('the drift job', () => {
 
   it('reports no differences while data is in transit or cannot be read', async () => {
     const made = await scene();
-    const job = new DriftJob(at.service.get(AuditSale), at.service.get(DriftJob)['sales']);
+    const job = newJob();
     planted['not-in-redis'](made);
     await at.database.query(
       `UPDATE orders SET state = 'CLOSING', reason = 'payment-timeout', version = version + 1 WHERE rid = $1`,
@@ -112,24 +116,28 @@ describe('the drift job', () => {
     expect(await drift(job)).toMatchObject({ 'not-in-redis': 0, floodgate_drift_sales_unread: 1 });
   });
 
-  it('compares a sale without differences again once its ledger has changed, or after ten minutes', async () => {
-    const { sale } = await scene();
+  it('compares a sale without differences again once its ledger or its units in Redis change, or after ten minutes', async () => {
+    const made = await scene();
+    const { sale } = made;
     const audit = at.service.get(AuditSale);
     const inspect = jest.spyOn(audit, 'inspect');
-    const job = new DriftJob(audit, at.service.get(DriftJob)['sales']);
+    const job = newJob();
     let nowMs = performance.now();
     const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
     const comparisonsAfter = async (ms: number): Promise<number> => {
       nowMs += ms;
       inspect.mockClear();
+      await at.service.get(StockGauges).measure();
       await job.run(neverStopping);
       return inspect.mock.calls.filter(([saleId]) => saleId === sale.saleId).length;
     };
     const found = [await comparisonsAfter(0), await comparisonsAfter(30_000), await comparisonsAfter(600_000)];
     await at.database.query('UPDATE lane_item SET entries = entries + 2 WHERE sale_id = $1', [sale.saleId]);
+    found.push(await comparisonsAfter(30_000), await comparisonsAfter(30_000));
+    planted.available(made);
     found.push(await comparisonsAfter(30_000));
     for (const spy of [inspect, clock]) spy.mockRestore();
-    expect(found).toEqual([1, 0, 1, 1]);
+    expect(found).toEqual([1, 0, 1, 1, 0, 1]);
   });
 
   it('is joined by the difference of all free units, measured at one moment', async () => {
@@ -152,7 +160,7 @@ describe('the drift job', () => {
     const made = await scene();
     const audit = at.service.get(AuditSale);
     const reads = jest.spyOn(audit, 'once');
-    const job = new DriftJob(audit, at.service.get(DriftJob)['sales']);
+    const job = newJob();
     lane(made).relayLength = 1;
     expect(await drift(job)).toMatchObject({ floodgate_drift_sales_unread: 1 });
     expect(reads).not.toHaveBeenCalled();

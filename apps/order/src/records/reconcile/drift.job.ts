@@ -1,13 +1,14 @@
 import { createLogger, gaugeFrom, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockGaugeStore } from '../../stock/gauges/stock-gauge.store.js';
+import { StockGauges } from '../../stock/gauges/stock-gauges.js';
 import { AuditSale } from './audit-sale.js';
 import { driftKinds, type Drift } from './compare.js';
 
 const everyMs = 30_000;
 /** Reading every order of a sale also loads Redis and Postgres, so the job rests thirty times as long as it worked. */
 const restShare = 30;
-/** A sale without differences is compared only this often while its ledger stays the same. */
+/** A sale without differences is compared only this often while its ledger stays the same, and Redis has as many free units. */
 const quietEveryMs = 600_000;
 
 const driftCount = gaugeFrom(
@@ -41,6 +42,7 @@ export class DriftJob {
   constructor(
     private readonly audit: AuditSale,
     private readonly sales: StockGaugeStore,
+    private readonly gauges: StockGauges,
   ) {
     driftCount.read = () =>
       driftKinds.map((kind) => [{ kind }, [...this.seen.values()].filter((one) => one.kind === kind).length]);
@@ -62,7 +64,8 @@ export class DriftJob {
     for (const { saleId, entries } of await this.sales.liveSales()) {
       if (stopping.aborted) return; // between two sales, because a whole round may take long
       const last = this.sound.get(saleId);
-      if (last?.entries === entries && startedMs - last.atMs < keptMs) {
+      // If Redis has lost a sale's free units, nobody can buy, so its ledger stays the same.
+      if (last?.entries === entries && startedMs - last.atMs < keptMs && this.gauges.agreesWithRedis(saleId)) {
         sound.set(saleId, last);
         continue;
       }

@@ -60,6 +60,11 @@ export class StockGauges {
     this.show();
   }
 
+  /** Whether the latest measurement found as many free units in Redis as in Postgres. */
+  agreesWithRedis(saleId: string): boolean {
+    return this.fresh && this.differences.some(([{ sale }, units]) => sale === saleId && units === 0);
+  }
+
   private get fresh(): boolean {
     return performance.now() - this.respondedAtMs < staleMs;
   }
