@@ -96,11 +96,16 @@ export class CodePoolStore {
 
   /** Ids of free codes after `after`, in ascending order. */
   async freePage(saleId: string, itemId: string, after: number, limit: number): Promise<number[]> {
-    const rows = await this.database.query<{ codeId: number }>({
-      name: 'code-free-page',
-      text: `SELECT c.code_id::float8 AS "codeId" FROM code c JOIN code_pool p USING (pool_id)
-        WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE' AND c.code_id > $3 ORDER BY c.code_id LIMIT $4`,
-      values: [saleId, itemId, after, limit],
+    const rows = await this.database.transaction(async (tx) => {
+      // Postgres underestimates a pool that was just imported, and would sort all of it for each page.
+      await tx.query('SET LOCAL enable_sort = off');
+      // `= ANY` keeps the pool in the sort key, so only the pool's index has this order.
+      return tx.query<{ codeId: number }>(
+        `SELECT code_id::float8 AS "codeId" FROM code WHERE state = 'FREE' AND code_id > $3
+           AND pool_id = ANY (ARRAY(SELECT pool_id FROM code_pool WHERE sale_id = $1 AND item_id = $2))
+         ORDER BY pool_id, code_id LIMIT $4`,
+        [saleId, itemId, after, limit],
+      );
     });
     return rows.map((row) => row.codeId);
   }

@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { eventually } from '@floodgate/platform/testing';
+import { eventually, rowsRead } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { pools } from '../../../support/fake-pools.js';
 import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher-harness.js';
 import { PassOnUnitsJob } from '../../leftovers/pass-on-units.job.js';
+import { CodePoolStore } from '../pool/code-pool.store.js';
 import { UnsoldCodeStore } from './unsold-code.store.js';
 
 let vouchers: VoucherHarness;
@@ -65,6 +66,28 @@ describe('codes that no buyer has', () => {
         }),
       ),
     );
+  });
+
+  it('are listed in pages without reading the rest of the pool or older codes, with and without statistics', async () => {
+    const { database } = vouchers.at;
+    const sale = vouchers.draft();
+    for (const draft of [vouchers.draft(), sale])
+      for (const chunk of ['a', 'b', 'c']) await vouchers.import(draft, named(chunk, 1_000));
+    const page = (after: number, limit: number) =>
+      new CodePoolStore(database).freePage(sale.saleId, itemOf(sale), after, limit);
+    const all = await page(0, 5_000);
+    expect([all.length, all]).toEqual([3_000, all.toSorted((a, b) => a - b)]);
+    const readForTwoPages = async () => {
+      const read = await rowsRead(database, async () => {
+        expect(await page(0, 100)).toEqual(all.slice(0, 100));
+        expect(await page(all[999]!, 100)).toEqual(all.slice(1_000, 1_100));
+      });
+      return read.get('merchant_code');
+    };
+    // Each code counts twice, as an index entry and as a row.
+    expect(await readForTwoPages()).toBeLessThan(600);
+    await database.query('ANALYZE code, merchant_code, code_pool');
+    expect(await readForTwoPages()).toBeLessThan(600);
   });
 
   it('are taken without reading the rest of the pool or newer codes, with and without statistics', async () => {
