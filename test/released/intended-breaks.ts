@@ -125,10 +125,6 @@ export const intendedBreaks: readonly IntendedBreak[] = [
   { gain: 'A webhook that stays fast gets more than five events at once, so a backlog reaches it in seconds.' },
   { gain: 'The chart replaces the Kustomize overlays, so Kubernetes needs one image and its values are validated.' },
   { gain: "The upgrade takes a short stop, so 2.0's safe defaults apply at once and no 1.4 service can bypass them." },
-  {
-    gain: 'Browsers and CDNs can cache `getSale`, so an unchanged sale is not downloaded again.',
-    http: ['GET /v1/sales/{saleId}: may answer 304 now'],
-  },
 ];
 
 /**

@@ -96,7 +96,7 @@ export interface components {
             /** @description The pickup deadline. Only with `at-pickup`. */
             collectBy?: components["schemas"]["Timestamp"];
             items: components["schemas"]["PublicSaleItem"][];
-            /** @description When `remaining` was counted, at most a second before the gateway sent it. A cached copy keeps its time for as long as nothing else changes. */
+            /** @description When `remaining` was counted, at most a second before the gateway sent it. */
             asOf: components["schemas"]["Timestamp"];
         };
         SaleDescription: {

@@ -3,9 +3,13 @@ import { gzipSync } from 'node:zlib';
 import { PreparedResponse, type Body } from '../http/prepared-response.js';
 import { writtenByHandler, type AnyCall } from './operation.decorator.js';
 
-/** JSON with its ETag, made once for many requests. */
-export interface Tagged {
+/** JSON that is made once for many requests. */
+export interface JsonText {
   readonly text: string;
+  readonly etag?: string;
+}
+
+export interface Tagged extends JsonText {
   readonly etag: string;
 }
 
@@ -17,19 +21,19 @@ export function tagged(value: unknown): Tagged {
 
 /** Shorter texts fit into one packet. */
 const compressedMin = 1_400;
-const knownBodies = new WeakMap<Tagged, readonly Body[]>();
+const knownBodies = new WeakMap<JsonText, readonly Body[]>();
 
 /** @param cached `cachedFor(…)` or `neverCached` */
-export function preparedJson(json: Tagged, cached: Readonly<Record<string, string>>): PreparedResponse {
+export function preparedJson(json: JsonText, cached: Readonly<Record<string, string>>): PreparedResponse {
   // Responses to one buyer are not compressed, because that would take time for each.
   const isCompressed = json.text.length >= compressedMin && (cached['cache-control'] ?? '').startsWith('public');
   const headers = { ...cached, 'content-type': 'application/json; charset=utf-8' };
   return new PreparedResponse(headers, isCompressed ? compressedBodies(json) : [plainBody(json)]);
 }
 
-const plainBody = ({ text, etag }: Tagged): Body => ({ coding: 'identity', bytes: Buffer.from(text), etag });
+const plainBody = ({ text, etag }: JsonText): Body => ({ coding: 'identity', bytes: Buffer.from(text), etag });
 
-function compressedBodies(json: Tagged): readonly Body[] {
+function compressedBodies(json: JsonText): readonly Body[] {
   let bodies = knownBodies.get(json);
   if (!bodies) {
     const plain = plainBody(json);

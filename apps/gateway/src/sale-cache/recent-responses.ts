@@ -3,7 +3,7 @@ import { cachedFor } from '../http/caching.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import type { RecentLanes } from './recent-lanes.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
-import { preparedJson, type Tagged } from '../openapi/tagged-response.js';
+import { preparedJson, type JsonText } from '../openapi/tagged-response.js';
 
 /**
  * A response is reused for this long, because thousands of pages request it at the same moment, and writing it takes
@@ -16,7 +16,7 @@ export const cachedForASecond = cachedFor(1);
 
 export type Recent = Outcome<PreparedResponse>;
 /** @returns null if the platform's time is not known yet */
-type JsonOf = (document: SaleDocument, lanes: readonly LaneSnapshot[]) => Tagged | null;
+type JsonOf = (document: SaleDocument, lanes: readonly LaneSnapshot[]) => JsonText | null;
 
 interface Kept {
   readonly response: Recent;

@@ -174,16 +174,13 @@ describe('a large sale', () => {
     expect((await get()).json().title).toBe('Another title');
   });
 
-  it('keeps its ETag until more than the time of the count changes', async () => {
+  it('is never revalidated, so no cache keeps an old time of the count', async () => {
     const before = await get();
-    const known = { 'if-none-match': String(before.headers.etag) };
+    expect(before.headers.etag).toBeUndefined();
     passedMs += 2_000;
     count(7);
-    expect((await get(known)).statusCode).toBe(304);
-    expect(Date.parse((await get()).json().asOf) - Date.parse(before.json().asOf)).toBeGreaterThan(1_900);
-    passedMs += 2_000;
-    count(6);
-    expect((await get(known)).statusCode).toBe(200);
+    const after = await get({ 'if-none-match': '*' });
+    expect(Date.parse(after.json().asOf) - Date.parse(before.json().asOf)).toBeGreaterThan(1_900);
   });
 
   it('is neither shown nor cached while it is a draft, not even for its merchant', async () => {

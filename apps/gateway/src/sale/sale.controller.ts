@@ -6,7 +6,7 @@ import { RecentLanes } from '../sale-cache/recent-lanes.js';
 import { cachedForASecond, RecentResponses, stockAgeMaxMs } from '../sale-cache/recent-responses.js';
 import { Sales } from '../sale-cache/sales.js';
 import { Operation, type OperationResult, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
-import { sendPrepared, sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
+import { preparedJson, sendPrepared, type JsonText } from '../openapi/tagged-response.js';
 import { isRefusal } from '../services.js';
 import { viewOf } from './public-sale.js';
 import { starting } from './sale-list.controller.js';
@@ -48,19 +48,16 @@ export class SaleController {
     }
     const lanes = await this.lanes.of(document, stockAgeMaxMs);
     const json = lanes && this.jsonOf(document, lanes, new Set(itemIds));
-    return json ? sendTagged(call, json, cachedForASecond) : refuse('UNAVAILABLE', 'stock-unknown');
+    return json ? sendPrepared(call, preparedJson(json, cachedForASecond)) : refuse('UNAVAILABLE', 'stock-unknown');
   }
 
-  /** The ETag leaves out `asOf`, which changes every second even if nothing else does. */
+  /** There is no ETag, because `asOf` changes every second, and a revalidated copy would keep its old one. */
   private jsonOf(
     document: SaleDocument,
     lanes: readonly LaneSnapshot[],
     itemIds: ReadonlySet<string> | null,
-  ): Tagged | null {
+  ): JsonText | null {
     const nowMs = this.sales.clock.nowMs();
-    if (nowMs === null) return null;
-    const { asOf, ...view } = viewOf(document, lanes, nowMs, itemIds);
-    const { text, etag } = tagged(view);
-    return { text: `${text.slice(0, -1)},"asOf":"${asOf}"}`, etag };
+    return nowMs === null ? null : { text: JSON.stringify(viewOf(document, lanes, nowMs, itemIds)) };
   }
 }

@@ -93,7 +93,7 @@ export interface Schemas {
         /** @description The pickup deadline. Only with `at-pickup`. */
         collectBy?: Schemas["Timestamp"];
         items: Schemas["PublicSaleItem"][];
-        /** @description When `remaining` was counted, at most a second before the gateway sent it. A cached copy keeps its time for as long as nothing else changes. */
+        /** @description When `remaining` was counted, at most a second before the gateway sent it. */
         asOf: Schemas["Timestamp"];
     };
     SaleDescription: {

@@ -73,24 +73,16 @@ paths:
         `getSaleDescription` and poll `getSaleStock` instead, which is much smaller.
       security: []
       x-roles: []
-      parameters:
-        - { $ref: 'common.yaml#/components/parameters/SaleId' }
-        - { $ref: '#/components/parameters/ItemIds' }
-        - { $ref: 'common.yaml#/components/parameters/IfNoneMatch' }
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }, { $ref: '#/components/parameters/ItemIds' }]
       responses:
         '200':
           description: The sale.
           headers:
-            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
             Cache-Control: { $ref: 'common.yaml#/components/headers/CacheControl' }
           content:
             application/json:
               schema: { $ref: '#/components/schemas/PublicSale' }
               examples: { open: { $ref: '#/components/examples/PublicSale' } }
-        '304':
-          description: Nothing but `asOf` has changed since the given ETag.
-          headers:
-            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
         '404': { $ref: 'problems.yaml#/components/responses/SaleNotFound' }
 
   /v1/sales/{saleId}/description:
@@ -363,7 +355,7 @@ components:
         items: { type: array, items: { $ref: '#/components/schemas/PublicSaleItem' } }
         asOf:
           $ref: 'common.yaml#/components/schemas/Timestamp'
-          description: When `remaining` was counted, at most a second before the gateway sent it. A cached copy keeps its time for as long as nothing else changes.
+          description: When `remaining` was counted, at most a second before the gateway sent it.
     SaleDescription:
       type: object
       required: [id, title, merchantId, mode, opensAt, closesAt, paymentWindowSeconds, limits, challenge, items]
