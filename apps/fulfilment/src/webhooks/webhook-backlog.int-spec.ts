@@ -5,7 +5,7 @@ import { CallbackReceiver, callOf, eventually, gate, type RunningService } from 
 import { EventDocuments } from '../events/event-documents.js';
 import { OptInFeedStore } from '../events/opt-in/opt-in-feed.store.js';
 import { startBesideOthers } from '../support/fake-others.js';
-import { atOnceMax, atOnceMin, WebhookPace, PacedRound } from './webhook-pace.js';
+import { atOnceMax, atOnceMin, eventsMin, WebhookPace, PacedRound } from './webhook-pace.js';
 import { WebhookQueue } from './webhook-queue.js';
 
 jest.setTimeout(60_000);
@@ -71,6 +71,18 @@ it('a round that runs out of time leaves its other events to the next', async ()
   const finish = jest.spyOn(at.get(WebhookQueue), 'finish');
   await (await shopWith('late', 70, async () => 200)).expectEachOnce();
   await eventually(() => expect(finish.mock.calls.map(([, , sent]) => sent.length)).toEqual([20, 20, 20, 10]));
+});
+
+it('newer events do not wait for the next retry after a round in which all retries were refused', async () => {
+  const queue = at.get(WebhookQueue);
+  const next = queue.next.bind(queue);
+  // These events have been refused so often that their next retry is minutes away.
+  jest.spyOn(queue, 'next').mockImplementation(async (...args) => {
+    const round = await next(...args);
+    return { ...round, events: round.events.map((event) => ({ ...event, attempts: 20 })) };
+  });
+  const { server } = await shopWith('picky', eventsMin + 1, async (nth) => (nth > eventsMin ? 200 : 422));
+  await eventually(() => expect(server.received).toHaveLength(eventsMin + 1));
 });
 
 it('a server that fails at full pace is left alone, and gets everything when it is back', async () => {

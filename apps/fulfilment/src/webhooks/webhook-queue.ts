@@ -123,7 +123,7 @@ export class WebhookQueue {
     const isBack = webhook.failures > 0 && !isFailing;
     const failures = isFailing ? webhook.failures + 1 : 0;
     const waitSeconds = isFailing ? backOffDelay(failures, ...backOff) : 0;
-    const continues = isFailing || isBack || (isMore && (accepted.length > 0 || results.length === 0));
+    const continues = isFailing || isBack || isMore;
     await this.database.transaction(async (tx) => {
       const [known] = await tx.query(
         `SELECT FROM ${tables.cursor} WHERE ${tables.key} = $1 AND name = $2 FOR UPDATE`,
