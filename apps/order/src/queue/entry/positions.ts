@@ -31,12 +31,18 @@ async function countAhead(
   if (wanted.length === 0) return () => 0;
   const rows = await database.query<{ key: string; ahead: number }>({
     name: 'entries-ahead',
-    text: `SELECT n.item_id || '/' || n.rank AS key,
-        (SELECT coalesce(sum(CASE WHEN block < n.rank / 2048 THEN entries ELSE bit_count(substring(ranks FOR n.rank % 2048))::int END), 0)
-         FROM queue_demand WHERE sale_id = n.sale_id AND item_id = n.item_id AND block BETWEEN 0 AND n.rank / 2048) AS ahead
-      FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, rank) OFFSET 0) AS n`,
+    text: aheadSql,
     values: [saleId, texts(wanted.map(({ itemId }) => itemId)), numbers(wanted.map(({ rank }) => rank))],
   });
   const counts = new Map(rows.map(({ key, ahead }) => [key, ahead]));
   return (itemId, rank) => counts.get(`${itemId}/${rank}`)!;
 }
+
+/** A batch's ranks are mostly in the same block, so the counters are read once per item and block. */
+const aheadSql = `
+SELECT item_id || '/' || rank AS key, earlier + coalesce(bit_count(substring(own FOR rank % 2048)), 0) AS ahead FROM (
+  SELECT n.item_id, d.earlier, d.own, unnest(n.wanted) AS rank
+  FROM (SELECT $1::text AS sale_id, item_id, rank / 2048 AS block, array_agg(rank) AS wanted
+      FROM unnest($2::text[], $3::int[]) AS m (item_id, rank) GROUP BY item_id, block OFFSET 0) AS n,
+    LATERAL (SELECT coalesce(sum(entries) FILTER (WHERE block < n.block), 0) AS earlier, bit_or(ranks) FILTER (WHERE block = n.block) AS own
+      FROM queue_demand WHERE sale_id = n.sale_id AND item_id = n.item_id AND block BETWEEN 0 AND n.block) AS d) AS w`;
