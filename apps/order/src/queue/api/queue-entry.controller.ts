@@ -48,7 +48,9 @@ export class QueueEntryController {
     if (!isOpen || !results.some(({ ok }) => ok)) return this.respond(sale, results);
 
     // The entries are stored. If this round fails, the queue's job repeats it and logs the cause.
-    await Promise.race([this.dispatcher.dispatch(saleId).catch(() => null), wait(firstRoundMs)]);
+    const round = this.dispatcher.serveNewEntries(saleId).catch(() => true);
+    const mayHaveChanged = await Promise.race([round, wait(firstRoundMs, true)]);
+    if (!mayHaveChanged) return this.respond(sale, results);
     const stored = results.flatMap((result, index) =>
       result.ok ? { accountId: entries[index]!.accountId, entry: result.value } : [],
     );

@@ -11,6 +11,7 @@ import { QueueRound, type RoundResult } from './queue-round.js';
 import type { Pace } from './round-budget.js';
 
 interface Answer {
+  hasRun: boolean;
   state: RoundResult['state'];
   result: DirectResult;
   /** Sends the round's grants, once. */
@@ -45,6 +46,13 @@ export class Dispatcher {
     return answer.state;
   }
 
+  /** Like {@link dispatch}, for entries that were just stored. Returns false if no round was needed. */
+  async serveNewEntries(saleId: string): Promise<boolean> {
+    const answer = await this.rounds.request([saleId], null);
+    await answer.send();
+    return answer.hasRun;
+  }
+
   /** Decides a direct reservation, after all better ranks. The caller reserves the units of a granted one. */
   async decide(saleId: string, attempt: DirectAttempt): Promise<DirectResult> {
     const answer = await this.rounds.request([saleId], attempt);
@@ -61,7 +69,7 @@ export class Dispatcher {
   private async runRound(saleId: string, callers: readonly (DirectAttempt | null)[]): Promise<Answer[]> {
     // A round locks the queue and all lanes. Whoever frees a unit or adds an entry after this check is followed by another one.
     if (callers.every((attempt) => attempt === null) && !(await this.running.needsRound(saleId)))
-      return callers.map(() => ({ state: 'idle', result: waits, send: () => Promise.resolve() }));
+      return callers.map(() => ({ hasRun: false, state: 'idle', result: waits, send: () => Promise.resolve() }));
     await this.settings.refresh();
     const attempts = new Map(callers.flatMap((attempt) => (attempt ? [[attempt.rid, attempt] as const] : [])));
     const outcome = await unlessLocked(
@@ -84,6 +92,7 @@ export class Dispatcher {
       // Of two requests with one idempotency key but different items, only one was decided.
       const isDecided = attempt !== null && hasSameItems(attempt, attempts.get(attempt.rid)!);
       return {
+        hasRun: true,
         state: outcome?.state ?? 'stalled',
         result: (isDecided && outcome?.results.get(attempt.rid)) || waits,
         send,

@@ -5,9 +5,11 @@ import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals'
 import { SaleTurns } from '../../purchase/gate/sale-turns.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { itemsOf, QueueFixture } from '../../support/queue-fixture.js';
+import { QueueEntryController } from '../api/queue-entry.controller.js';
 import { lockQueue, readQueue } from '../state/queue-row.js';
 import type { QueueSale } from '../state/queue-sales.js';
 import { QueueStore } from '../state/queue.store.js';
+import { RunningQueuesStore } from '../state/running-queues.store.js';
 import { PutEntries } from './put-entries.js';
 
 let at: PurchaseFixture;
@@ -88,6 +90,23 @@ it.each([
   expect(await join(sale, ['ann@shop.example', 'bob', 'Ann+1@shop.example'])).toEqual(ranks);
   expect(transaction).not.toHaveBeenCalled();
   expect(await readQueue(at.database, sale.saleId)).toMatchObject({ ...counts, lastRank: 3, version: version + 1 });
+});
+
+it.each([
+  ['reads no new entry again if no round was needed', false, 1],
+  ['reads a new entry again after a round', true, 2],
+])('%s', async (_, needsRound, reads) => {
+  const { saleId, version } = await startedSale();
+  jest.spyOn(at.get(RunningQueuesStore), 'needsRound').mockResolvedValue(needsRound);
+  const query = jest.spyOn(at.database, 'query');
+  const request = { ipHash: '', items: itemsOf(saleId, [1]), allowPartial: false, isVerified: true };
+  const entries = ['ann', 'bob'].map((accountId) => ({ ...request, accountId }));
+  const { all } = await at.get(QueueEntryController).put({ saleId, saleVersion: version, entries });
+  const names = query.mock.calls.map(([statement]) => typeof statement !== 'string' && statement.name);
+  expect(names.filter((name) => name === 'entries-find')).toHaveLength(reads);
+  const views = all.map((result) => result.ok && result.value.entry);
+  expect(views).toMatchObject([2, 3].map((rank) => ({ state: 'WAITING', rank, items: [{ ahead: rank - 1 }] })));
+  expect(views).toEqual([await queue.entry(saleId, 'ann'), await queue.entry(saleId, 'bob')]);
 });
 
 it('answers a batch of newcomers and earlier entrants in its order', async () => {
