@@ -132,8 +132,8 @@ export const queueMutants: readonly Mutant[] = [
     name: 'newcomers-share-ranks',
     guard: 'concurrent batches get consecutive ranks',
     file: `${queue}/state/newcomer-sql.ts`,
-    find: 'q.last_rank - $4 AS shift',
-    replace: '0 * $4 AS shift',
+    find: 'q.last_rank - $3 AS shift',
+    replace: '0 * $3 AS shift',
     test: { path: `${queue}/entry/newcomers.int-spec.ts`, name: 'numbers concurrent batches without gaps' },
   },
   {
@@ -142,7 +142,7 @@ export const queueMutants: readonly Mutant[] = [
     file: `${queue}/state/newcomer-sql.ts`,
     find: 'const sentAtMs =',
     replace:
-      "await database.query('UPDATE queue SET last_rank = last_rank + $2 WHERE sale_id = $1', [sale.saleId, places.length]); const sentAtMs =",
+      "await database.query('UPDATE queue SET last_rank = last_rank + $2 WHERE sale_id = $1', [sale.saleId, entries.length]); const sentAtMs =",
     test: { path: `${queue}/entry/newcomers.int-spec.ts`, name: 'shows no rank while a better one' },
   },
   {
@@ -150,15 +150,15 @@ export const queueMutants: readonly Mutant[] = [
     guard: 'nobody enters a draw whose list has closed',
     file: `${queue}/state/newcomer-sql.ts`,
     find: '(locked.phase, "drawAtMs"',
-    replace: '($5::text, "drawAtMs"',
+    replace: '($4::text, "drawAtMs"',
     test: { path: `${queue}/entry/newcomers.int-spec.ts`, name: 'whose list has closed' },
   },
   {
     name: 'newcomer-joins-after-deadline',
     guard: 'the time after the wait for the lock decides on the draw and the close',
     file: `${queue}/state/newcomer-sql.ts`,
-    find: '"nowMs" < $8',
-    replace: '0 < $8::bigint',
+    find: '"nowMs" < $7',
+    replace: '0 < $7::bigint',
     test: { path: `${queue}/entry/newcomers.int-spec.ts`, name: 'passes during the wait' },
   },
   {

@@ -91,7 +91,7 @@ export class PutEntries {
     return all.map((request) => joined.get(request) ?? results.shift()!);
   }
 
-  /** Decides without the lock for those who have neither an entry nor a place. Answers nobody if that is outdated when they are stored. */
+  /** Decides without the lock for those who have neither an entry nor a place. Returns nothing if the decision becomes outdated. */
   private async joinNewcomers({ sale, requests, checks }: Batch): Promise<Map<PersonRequest, Outcome<FoundEntry>>> {
     const { database } = this;
     const stored = await findEntries(database, sale, accountsOf(requests));
@@ -105,8 +105,7 @@ export class PutEntries {
     const { results, entries } = decide({ sale, requests: newcomers, checks }, known);
 
     const validUntilMs = Math.min(sale.closesAtMs, queue.phase === 'joining' ? queue.drawAtMs : Infinity);
-    const add = (): Promise<number | null> =>
-      addNewcomers(database, sale, { queue, places: places.unsaved, entries, validUntilMs });
+    const add = (): Promise<number | null> => addNewcomers(database, sale, { queue, entries, validUntilMs });
     // A single statement isn't retried after a lock time-out, so that case also falls back to the transaction.
     const shift = entries.length > 0 ? await unlessLocked(this.turns.run(sale.saleId, add)) : 0;
     if (shift === null) return new Map();

@@ -92,8 +92,25 @@ export async function findEntries(
   return found;
 }
 
-export const entriesJson = (sale: QueueSale, entries: readonly Entry[]): string =>
-  JSON.stringify(entries.map((entry) => ({ ...entry, person: personKeyInSale(sale, entry.accountId) })));
+/** Postgres parses every key, so this leaves out those that are null or not stored. */
+export function entriesJson(sale: QueueSale, entries: readonly Entry[]): string {
+  const rows = entries.map((entry) => ({
+    accountId: entry.accountId,
+    person: personKeyInSale(sale, entry.accountId),
+    pseudonym: entry.pseudonym,
+    ipHash: entry.ipHash,
+    items: entry.items,
+    allowPartial: entry.allowPartial,
+    essentialItemIds: entry.essentialItemIds ?? undefined,
+    maxTotal: entry.maxTotal,
+    rank: entry.rank ?? undefined,
+    madeAtMs: entry.madeAtMs,
+    extraItemIds: entry.extraItemIds ?? undefined,
+    mailDomain: entry.mailDomain,
+    network: entry.network,
+  }));
+  return JSON.stringify(rows);
+}
 
 /** The rows of `entriesJson` in the parameter `$2`. */
 export const entryRowsSql = `json_to_recordset($2) AS n ("accountId" text, person text, pseudonym text, "ipHash" text, items jsonb,

@@ -1,7 +1,6 @@
 import { queueEntriesMax } from '@floodgate/contracts';
 import { sqlState, type Database } from '@floodgate/platform';
 import { entriesJson, entryRowsSql, insertEntriesSql, type Entry } from './entry-sql.js';
-import type { Place } from './places.js';
 import { lockedSeconds, lockQueueSql, type Queue } from './queue-row.js';
 import type { QueueSale } from './queue-sales.js';
 
@@ -11,7 +10,7 @@ const uniqueViolation = '23505';
 export interface Newcomers {
   /** The queue as the decision has left it. */
   queue: Queue;
-  places: readonly Place[];
+  /** Each one gets a new place with its rank. Those without a rank are in the draw. */
   entries: readonly Entry[];
   /** From this time on, the decision would be a different one. */
   validUntilMs: number;
@@ -25,23 +24,16 @@ export interface Newcomers {
 export async function addNewcomers(
   database: Database,
   sale: QueueSale,
-  { queue, places, entries, validUntilMs }: Newcomers,
+  { queue, entries, validUntilMs }: Newcomers,
 ): Promise<number | null> {
+  const { lastRank, phase, drawAtMs, pricedVersion } = queue;
+  const values = [sale.saleId, entriesJson(sale, entries), lastRank, phase, drawAtMs, pricedVersion, validUntilMs];
   const sentAtMs = performance.now();
   try {
     const [added] = await database.query<{ shift: number | null; waitedMs: number }>({
       name: 'newcomers-add',
       text: addSql,
-      values: [
-        sale.saleId,
-        entriesJson(sale, entries),
-        JSON.stringify(places, ['pseudonym', 'inDraw', 'rank', 'arrivalNumber']),
-        queue.lastRank,
-        queue.phase,
-        queue.drawAtMs,
-        queue.pricedVersion,
-        validUntilMs,
-      ],
+      values,
     });
     if (!added) return null;
     lockedSeconds.inc(Math.max(0, performance.now() - sentAtMs - added.waitedMs) / 1_000);
@@ -59,16 +51,15 @@ export async function addNewcomers(
  */
 const addSql = `
 WITH entry AS MATERIALIZED (SELECT * FROM ${entryRowsSql}),
-place AS MATERIALIZED (SELECT * FROM json_to_recordset($3) AS n (pseudonym text, "inDraw" boolean, rank int, "arrivalNumber" int)),
-batch AS MATERIALIZED (SELECT (SELECT count(*) FROM entry) AS size, count(*) FILTER (WHERE "inDraw") AS in_draw FROM place),
+batch AS MATERIALIZED (SELECT count(*) AS size, count(*) FILTER (WHERE rank IS NULL) AS in_draw FROM entry),
 locked AS MATERIALIZED (SELECT * FROM batch, LATERAL (${lockQueueSql} WHERE size > 0) AS queue),
 counted AS (
   UPDATE queue q SET version = q.version + 1, last_rank = q.last_rank + size, joined = q.joined + in_draw FROM locked
-  WHERE q.sale_id = $1 AND (locked.phase, "drawAtMs", "pricedVersion") = ($5, $6, $7)
-    AND "nowMs" < $8 AND "lastRank" + size <= ${queueEntriesMax}
-  RETURNING q.last_rank - $4 AS shift),
+  WHERE q.sale_id = $1 AND (locked.phase, "drawAtMs", "pricedVersion") = ($4, $5, $6)
+    AND "nowMs" < $7 AND "lastRank" + size <= ${queueEntriesMax}
+  RETURNING q.last_rank - $3 AS shift),
 placed AS (
   INSERT INTO queue_place (sale_id, pseudonym, in_draw, rank, number)
-  SELECT $1, pseudonym, "inDraw", rank + shift, "arrivalNumber" + shift FROM counted, place RETURNING 1),
+  SELECT $1, pseudonym, rank IS NULL, rank + shift, rank + shift FROM counted, entry RETURNING 1),
 entered AS (${insertEntriesSql('rank + shift')} FROM counted, entry WHERE (SELECT count(*) FROM placed) > 0)
 SELECT (SELECT shift FROM counted), ("nowMs" - extract(epoch FROM now()) * 1000)::float8 AS "waitedMs" FROM locked`;

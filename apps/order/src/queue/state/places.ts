@@ -46,10 +46,6 @@ export class Places {
     return new Places(queue, new Map(places.map((place) => [place.pseudonym, place])));
   }
 
-  get unsaved(): Place[] {
-    return [...this.changed];
-  }
-
   find(person: Person): Place | undefined {
     return person.map((pseudonym) => this.known.get(pseudonym)).find((place) => place !== undefined);
   }
@@ -81,7 +77,7 @@ export class Places {
         SELECT $1, * FROM json_to_recordset($2) AS n (pseudonym text, "inDraw" boolean, rank int, "arrivalNumber" int)
         ON CONFLICT (sale_id, pseudonym) DO UPDATE
         SET rank = coalesce(excluded.rank, p.rank), number = excluded.number, awaits_entry = false`,
-      values: [this.queue.saleId, JSON.stringify(this.unsaved)],
+      values: [this.queue.saleId, JSON.stringify([...this.changed])],
     });
     this.changed.clear();
   }
