@@ -10,6 +10,7 @@ import { publicState } from '../../purchase/order/order-transitions.js';
 import { OutsideMoneyStore, shopPaymentId } from '../money-records/outside-money.store.js';
 import { RefundStore, type RefundRow } from '../money-records/refund.store.js';
 import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
+import { reviewAgain } from '../money-records/review-again.js';
 import { outsideName, paymentOf } from '../provider/outside-provider.js';
 import { isSameMoney } from './refund-report.js';
 import { ReportedRefundStore, type MoneyReport } from './reported-refund.store.js';
@@ -115,6 +116,7 @@ export class ShopMoney {
     if (!paid || isSameMoney(before, paid)) return null;
     if (!(await this.records.addPaid(tx, paymentId, paid)))
       return refuseField('/paid', because('payment-reported-otherwise', { reported: moneyText(before) }));
+    await reviewAgain(tx, paymentId);
     await this.announcer.changed(tx, [order]);
     await this.acts.note(tx, { ...actOf(accountId, rid), action: 'report-payment', before: { state }, after });
     return null;

@@ -301,3 +301,17 @@ describe('a payment in another currency', () => {
     expect(await documentOf(order)).toMatchObject({ state: 'PAID', refunds: [{ amount: yen(total) }] });
   });
 });
+
+it.each<[string, Fields, number]>([
+  ['a refund of a part', { paid: money(100) }, total - 100],
+  ['a higher amount', { state: 'captured', paid: money(total + 50) }, total + 50],
+])('an ending order is refunded at once if its review has missed the report of %s', async (_, fields, owed) => {
+  const order = await paid();
+  await at.database.transaction(async (tx) => {
+    await at.purchaseService.ending.begin(tx, order.saleId, [order.rid], 'sale-withdrawn');
+    await tx.query(`UPDATE orders SET next_attempt_at = now() + interval '10 minutes' WHERE rid = $1`, [order.rid]);
+  });
+  await report(order, fields);
+  const waiting = `SELECT amount::int FROM refund WHERE rid = $1 AND state = 'WAITING'`;
+  await eventually(async () => expect(await at.database.query(waiting, [order.rid])).toEqual([{ amount: owed }]));
+});

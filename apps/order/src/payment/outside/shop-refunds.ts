@@ -17,6 +17,7 @@ import { NoteRefunds } from '../money-records/note-refunds.js';
 import { OutsideMoneyStore, type OutsideMoney } from '../money-records/outside-money.store.js';
 import { RefundCredits } from '../money-records/refund-credits.js';
 import { RefundStore } from '../money-records/refund.store.js';
+import { reviewAgain } from '../money-records/review-again.js';
 import { isSameMoney, requestedOf, unitsNamed, unrefundedOf, worthOf, type ShopRefund } from './refund-report.js';
 import { ReportedRefundStore, type RefundReport } from './reported-refund.store.js';
 
@@ -81,6 +82,8 @@ export class ShopRefunds {
     }
     await this.bookUnrequested(tx, booking, amount, isShort);
     if (pays && order.state === 'REFUNDING') {
+      // This report's refund may have taken the number of the one that a review was adding.
+      await reviewAgain(tx, paymentId);
       if (report.units === 'missing') await this.units.dropAll(tx, rid);
       else if (report.units === 'sell' && !report.items) await this.units.takeBackFromShop(tx, rid);
     }
