@@ -188,6 +188,11 @@ export class RefundStore {
            AND NOT p.pays AND ${isSettledSql})`,
       [paymentId],
     );
+    // The lane isn't locked. An order that began to end before this commits would be reviewed without this refund.
+    await tx.query(
+      'SELECT FROM orders WHERE (sale_id, rid) = (SELECT sale_id, rid FROM payment WHERE payment_id = $1) FOR NO KEY UPDATE',
+      [paymentId],
+    );
     await reviewAgain(tx, paymentId);
   }
 

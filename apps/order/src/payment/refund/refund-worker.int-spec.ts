@@ -2,9 +2,11 @@ import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { Jobs } from '@floodgate/platform';
 import { eventually, rowsRead } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
+import { groupWaitingRefunds, indexRefundingOrders } from '../../migrations/index-refund-work.migration.js';
 import { StuckSagaStore } from '../../parked/stuck-saga/stuck-saga.store.js';
 import { OrderHarness } from '../../support/order-harness.js';
 import { paidOrders } from '../../support/paid-orders.js';
+import { RefundStore } from '../money-records/refund.store.js';
 import { reviewAgain } from '../money-records/review-again.js';
 import { RefundWorker } from './refund-worker.js';
 import { RefundingOrderStore } from './refunding-order.store.js';
@@ -23,33 +25,45 @@ const work = (stopping?: AbortSignal) => at.service.get(RefundWorker).run(stoppi
 const review = () => at.service.get(RefundingOrders).review();
 
 /** A new sale whose orders are all in REFUNDING. */
-async function cancelledSale(count: number, provider = at.provider) {
-  const sale = await at.sale({}, count);
-  const rids = await paidOrders(at, sale, count, provider);
-  await at.database.transaction((tx) => at.purchaseService.ending.begin(tx, sale.saleId, rids, 'sale-withdrawn'));
+async function cancelledSale(count: number, provider = at.provider, on = at) {
+  const sale = await on.sale({}, count);
+  const rids = await paidOrders(on, sale, count, provider);
+  await on.database.transaction((tx) => on.purchaseService.ending.begin(tx, sale.saleId, rids, 'sale-withdrawn'));
   return { saleId: sale.saleId, rids };
 }
 
-it('refunds a whole sale in one run, and reads a constant number of rows per refund', async () => {
-  const count = 400;
-  const sale = await cancelledSale(count);
-  const read = await rowsRead(at.database, work);
-  expect(await at.units(sale)).toEqual({ held: 0, sold: 0, free: count });
-  // Reading the whole sale for each batch would add hundreds.
-  for (const table of ['orders', 'payment', 'refund']) expect(read.get(table)! / count).toBeLessThan(100);
-});
+/** The rows that the gauge and the worker read for each order of a cancelled sale, in a database that nothing else reads. */
+async function rowsPerOrder(count: number): Promise<{ gauge: number; worker: number }> {
+  const own = await OrderHarness.start();
+  const measure = async (step: () => Promise<unknown>): Promise<number> => {
+    const read = await rowsRead(own.database, step);
+    return (read.get('orders')! + read.get('payment')! + read.get('refund')!) / count;
+  };
+  try {
+    await own.service.get(Jobs).stop('refund');
+    const sale = await cancelledSale(count, own.provider, own);
+    await own.service.get(Jobs).stop();
+    const reviews = await measure(async () => {
+      while (await own.service.get(RefundingOrders).review());
+    });
+    expect(await own.service.get(RefundingOrderStore).due(count)).toEqual([]);
+    const gauge = await measure(async () => {
+      expect(await own.service.get(StuckSagaStore).tally()).toMatchObject([{ kind: 'refunding', count }]);
+    });
+    const refunds = await measure(() => own.service.get(RefundWorker).run());
+    expect(await own.units(sale)).toEqual({ held: 0, sold: 0, free: count });
+    return { gauge, worker: reviews + refunds };
+  } finally {
+    await own.stop();
+  }
+}
 
-it('does not read the orders again while their refunds wait, and counts them without comparing each with every refund', async () => {
-  const count = 400;
-  await cancelledSale(count);
-  await review();
-  expect(await at.service.get(RefundingOrderStore).due(count)).toEqual([]);
-  const gauge = await rowsRead(at.database, async () => {
-    expect(await at.service.get(StuckSagaStore).tally()).toMatchObject([{ kind: 'refunding', count }]);
-  });
-  await work();
-  expect(gauge.get('orders')! + gauge.get('refund')!).toBeLessThan((count * count) / 10);
-});
+it('refunds a whole sale in one run, and reads no more rows per order if the sale is eight times as large', async () => {
+  const small = await rowsPerOrder(200);
+  const large = await rowsPerOrder(1_600);
+  expect(large.worker).toBeLessThan(1.5 * small.worker);
+  expect(large.gauge).toBeLessThan(1.5 * small.gauge);
+}, 180_000);
 
 it("a refund of another sale doesn't wait for those of a cancelled sale", async () => {
   const before = at.provider.refunds.length;
@@ -87,6 +101,17 @@ it('an order whose money changes during its review is reviewed again', async () 
   await work();
 });
 
+it('an order cannot begin to end while staff settle one of its refunds', async () => {
+  const [rid] = await paidOrders(at, await at.sale(), 1);
+  const refunds = at.service.get(RefundStore);
+  const part = { amount: 1, items: null, isLast: false };
+  const key = await at.database.transaction((tx) => refunds.requestPart(tx, `pay-${rid}`, part, 'goodwill'));
+  await at.database.transaction(async (tx) => {
+    await refunds.noteMadeByStaff(tx, key, 'staff-1');
+    expect(await at.database.query('SELECT FROM orders WHERE rid = $1 FOR UPDATE SKIP LOCKED', [rid])).toEqual([]);
+  });
+});
+
 it("two instances request each refund once, and a provider that hangs doesn't delay another", async () => {
   const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
   const refund = other.refund.bind(other);
@@ -104,3 +129,20 @@ it("two instances request each refund once, and a provider that hangs doesn't de
   }
   expect(calls).toHaveBeenCalledTimes(300);
 }, 60_000);
+
+it('finishes the refunds that were under way before the migrations', async () => {
+  await at.service.get(Jobs).stop();
+  const requested = await cancelledSale(2);
+  await review();
+  const unrequested = await cancelledSale(2);
+  await at.database.query(`
+    DROP FUNCTION copy_refund_provider CASCADE;
+    ALTER TABLE refund DROP COLUMN provider;
+    DROP INDEX orders_refunding, refund_failed;
+    CREATE INDEX refund_waiting ON refund (next_attempt_at) WHERE state = 'WAITING';
+    UPDATE orders SET next_attempt_at = NULL WHERE state = 'REFUNDING'`);
+  for (const { sql } of [indexRefundingOrders, groupWaitingRefunds])
+    for (const statement of [sql].flat() as string[]) await at.database.query(statement);
+  await work();
+  for (const sale of [requested, unrequested]) expect(await at.units(sale)).toEqual({ held: 0, sold: 0, free: 2 });
+});
