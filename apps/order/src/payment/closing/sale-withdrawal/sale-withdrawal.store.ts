@@ -74,6 +74,15 @@ export class SaleWithdrawalStore {
     );
   }
 
+  /** OFFSET 0 makes Postgres read the index of unfinished orders instead of the whole sale. */
+  async hasClosingOrders(saleId: string): Promise<boolean> {
+    const rows = await this.database.query(
+      `SELECT FROM (SELECT sale_id FROM orders WHERE state = 'CLOSING' OFFSET 0) AS o WHERE sale_id = $1 LIMIT 1`,
+      [saleId],
+    );
+    return rows.length > 0;
+  }
+
   /** A page of the orders whose buyers keep what they have, sorted by id. */
   async kept(saleId: string, after: string, limit: number): Promise<OrderRow[]> {
     return this.database.page<OrderRow>(

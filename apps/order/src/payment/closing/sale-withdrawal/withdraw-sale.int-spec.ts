@@ -1,7 +1,9 @@
+import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../../support/order-harness.js';
-import { pageMax } from './withdraw-sale.job.js';
+import { SaleWithdrawalStore } from './sale-withdrawal.store.js';
+import { pageMax, WithdrawSaleJob } from './withdraw-sale.job.js';
 
 let at: OrderHarness;
 beforeAll(async () => {
@@ -129,4 +131,26 @@ describe('withdrawing a sale', () => {
       expect(await progress(sale.saleId, accountId, role)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     expect(await progress('none')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
   });
+});
+
+it('a sale that only waits for orders in CLOSING is read again after a while, or as soon as they have closed', async () => {
+  await at.service.get(Jobs).stop('withdraw-sale', 'sweeper');
+  const { saleId, rid } = await at.orderIn('CLOSING', { sale: await at.sale() });
+  const withdrawals = at.service.get(SaleWithdrawalStore);
+  await at.service.publisher.publish('sale.changed', { saleId, version: 9, state: 'WITHDRAWN' });
+  const isUnfinished = async () => (await withdrawals.unfinished()).some((sale) => sale.saleId === saleId);
+  await eventually(async () => expect(await isUnfinished()).toBe(true));
+  const open = jest.spyOn(withdrawals, 'open');
+  const readsSale = async (): Promise<boolean> => {
+    open.mockClear();
+    await at.service.get(WithdrawSaleJob).run(new AbortController().signal);
+    return open.mock.calls.some(([id]) => id === saleId);
+  };
+  expect([await readsSale(), await readsSale()]).toEqual([true, false]);
+  const later = jest.spyOn(performance, 'now').mockReturnValueOnce(Infinity);
+  expect(await readsSale()).toBe(true);
+  later.mockRestore();
+  await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, saleId, [rid], 'sale-withdrawn'));
+  await readsSale();
+  expect(await isUnfinished()).toBe(false);
 });

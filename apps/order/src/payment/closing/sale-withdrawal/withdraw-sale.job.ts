@@ -8,6 +8,8 @@ import { WithdrawOrders } from './withdraw-orders.js';
 import { SaleWithdrawalStore, type OpenOrder, type WithdrawnSale } from './sale-withdrawal.store.js';
 
 const pauseMs = 1_000;
+/** How often a sale is read while it only waits for orders in CLOSING. Other orders can need a refund meanwhile, if a shipment is undone. */
+const rereadMs = 30_000;
 /** The most orders in one transaction, because it locks their lanes. */
 export const pageMax = 500;
 
@@ -20,6 +22,8 @@ export const pageMax = 500;
 @Injectable()
 export class WithdrawSaleJob {
   private readonly log = createLogger('withdraw-sale');
+  /** When to read the sales again whose open orders were all in CLOSING. */
+  private readonly rereadAtMs = new Map<string, number>();
 
   constructor(
     private readonly database: Database,
@@ -31,7 +35,10 @@ export class WithdrawSaleJob {
   /** One round over all withdrawn sales. Two instances may run at once: every step is a compare-and-set. */
   @Job({ name: 'withdraw-sale', everyMs: pauseMs, watches: ['sale'] })
   async run(stopping: AbortSignal): Promise<void> {
-    for (const sale of await this.withdrawals.unfinished()) await unlessLocked(this.withdraw(sale, stopping));
+    for (const [saleId, atMs] of this.rereadAtMs)
+      if (atMs <= performance.now() || !(await this.withdrawals.hasClosingOrders(saleId))) this.rereadAtMs.delete(saleId);
+    for (const sale of await this.withdrawals.unfinished())
+      if (!this.rereadAtMs.has(sale.saleId)) await unlessLocked(this.withdraw(sale, stopping));
   }
 
   private async withdraw(sale: WithdrawnSale, stopping: AbortSignal): Promise<void> {
@@ -39,15 +46,16 @@ export class WithdrawSaleJob {
     // A transaction that has read the sale's old state holds the lock of its lane. Once this job has held every lock,
     // all later transactions see WITHDRAWN.
     await this.database.transaction((tx) => lockAllLanes(tx, { saleId, lanes }));
-    let seen = 0;
+    const seen = new Set<OpenOrder['state']>();
     for (let after: string | undefined = ''; after !== undefined;) {
       if (stopping.aborted) return;
       const page: OpenOrder[] = await this.withdrawals.open(saleId, after, pageMax);
-      seen += page.length;
+      for (const { state } of page) seen.add(state);
       if (page.length > 0) await this.moveOut(sale, page);
       after = page.at(-1)?.rid;
     }
-    if (seen > 0) return;
+    if (seen.size === 1 && seen.has('CLOSING')) this.rereadAtMs.set(saleId, performance.now() + rereadMs);
+    if (seen.size > 0) return;
     if (!isNotified) await this.announceKept(saleId);
     await this.withdrawals.noteDone(saleId);
   }
