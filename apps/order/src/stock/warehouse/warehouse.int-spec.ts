@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { rehearsalId, type SaleDocument } from '@floodgate/contracts';
+import { InfrastructureError, Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { handledCount } from '../../support/locked-lane.js';
 import { OrderHarness } from '../../support/order-harness.js';
 import { FakeWarehouse } from '../../support/fake-warehouse.js';
+import { WarehouseBlockStore } from './warehouse-block.store.js';
 import { WarehouseClient } from './warehouse.client.js';
+import { WarehouseJob } from './warehouse.job.js';
 import { InventoryStore } from '../inventory/inventory.store.js';
 
 const secret = 'a secret of both sides';
@@ -176,4 +179,20 @@ it('the warehouse refuses a request with a wrong signature', async () => {
   };
   await expect(client.carryOut(block)).rejects.toThrow('status 401');
   expect(shelf.operations.has(block.operationId)).toBe(false);
+});
+
+it('one run sends all due requests, but only one batch while the warehouse is down', async () => {
+  await at.service.get(Jobs).stop();
+  const blocks = at.service.get(WarehouseBlockStore);
+  await at.database.transaction(async (tx) => {
+    for (let n = 0; n < 60; n++) await blocks.add(tx, { merchantId: 'm-1', skuId: `many-${n}` }, 'take', 1);
+  });
+  const run = () => at.service.get(WarehouseJob).run(new AbortController().signal);
+  const calls = jest.spyOn(at.service.get(WarehouseClient), 'carryOut');
+  calls.mockRejectedValue(new InfrastructureError('the warehouse is down'));
+  await run();
+  expect(calls).toHaveBeenCalledTimes(16);
+  calls.mockResolvedValue(1);
+  await run();
+  expect(await at.database.query(`SELECT FROM warehouse_block WHERE state = 'WAITING' AND attempts = 0`)).toEqual([]);
 });

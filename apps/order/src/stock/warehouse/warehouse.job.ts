@@ -16,14 +16,18 @@ export class WarehouseJob {
     private readonly client: WarehouseClient,
   ) {}
 
-  /** One round. Failed requests are repeated later and do not delay the others. */
+  /** Goes on until no request is due. Failed requests are repeated later, and a warehouse that is down gets one batch per run. */
   @Job({ name: 'warehouse', everyMs: pauseMs, watches: ['warehouse_block'] })
-  async run(): Promise<void> {
-    const due = await this.blocks.due(batchMax);
-    await Promise.all(due.map((block) => this.request(block)));
+  async run(stopping: AbortSignal): Promise<void> {
+    for (let more = true; more && !stopping.aborted;) {
+      const due = await this.blocks.due(batchMax);
+      const answered = await Promise.all(due.map((block) => this.request(block)));
+      more = due.length === batchMax && answered.every(Boolean);
+    }
   }
 
-  private async request(block: WarehouseBlock): Promise<void> {
+  /** Returns whether the warehouse has answered. */
+  private async request(block: WarehouseBlock): Promise<boolean> {
     let units: number;
     try {
       units = await this.client.carryOut(block);
@@ -33,7 +37,8 @@ export class WarehouseJob {
         { operationId: block.operationId, skuId: block.skuId, attempts: block.attempts + 1 },
         errorText(error),
       );
-      return this.blocks.later(block, errorText(error));
+      await this.blocks.later(block, errorText(error));
+      return false;
     }
     if (units < block.units)
       this.logger.warn(
@@ -41,5 +46,6 @@ export class WarehouseJob {
         'the warehouse has less than the sales promise',
       );
     await this.blocks.settle(block, units);
+    return true;
   }
 }
