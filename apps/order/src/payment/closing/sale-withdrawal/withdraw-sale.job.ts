@@ -36,7 +36,8 @@ export class WithdrawSaleJob {
   @Job({ name: 'withdraw-sale', everyMs: pauseMs, watches: ['sale'] })
   async run(stopping: AbortSignal): Promise<void> {
     for (const [saleId, atMs] of this.rereadAtMs)
-      if (atMs <= performance.now() || !(await this.withdrawals.hasClosingOrders(saleId))) this.rereadAtMs.delete(saleId);
+      if (atMs <= performance.now() || !(await this.withdrawals.hasClosingOrders(saleId)))
+        this.rereadAtMs.delete(saleId);
     for (const sale of await this.withdrawals.unfinished())
       if (!this.rereadAtMs.has(sale.saleId)) await unlessLocked(this.withdraw(sale, stopping));
   }
