@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api } from '../api.js';
 import type { CliOptions, CliRun } from '../cli.js';
+import { eventually } from '../eventually.js';
 import type { SaleFixtures } from '../samples/sale-fixtures.js';
 
 export interface SaleStage {
@@ -12,6 +13,11 @@ export interface SaleStage {
 
 const stateOf = async (api: Api, id: string): Promise<string> =>
   expectStatus(200, await api.admin('operator', 'GET', `/sales/${id}`)).state;
+
+const pulledIn = async (api: Api, id: string): Promise<string[]> => {
+  const { items } = expectStatus(200, await api.call('GET', `/v1/sales/${id}/stock`));
+  return items.filter((item: { pulled?: boolean }) => item.pulled).map((item: { id: string }) => item.id);
+};
 
 const draft = async (api: Api): Promise<string> => {
   const times = { opensAt: '2090-01-01T10:00:00.000Z', closesAt: '2090-01-01T11:00:00.000Z' };
@@ -233,6 +239,25 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const { id } = await api.armedSale([{}]);
     await ended(0, `sale pause ${id}`);
     expect((await ended(0, `sale resume ${id}`)).out).toBe(`${id} is OPEN\n`);
+  },
+  'sale pull': async () => {
+    const { api, ended } = stage();
+    const { id, items } = await api.armedSale([{}, {}]);
+    const pull = `sale pull ${id} ${items[0]!.skuId}`;
+    expect((await ended(2, pull)).err).toContain('add --yes');
+    expect((await ended(2, `sale pull ${id} unknown --yes`)).err).toContain('no SKU or product named unknown');
+    expect((await ended(0, `${pull} --dry-run`)).out).toContain('would be off sale');
+    expect(await pulledIn(api, id)).toEqual([]);
+    expect((await ended(0, `${pull} --yes`)).out).toContain('is off sale\nunpaid orders cancelled: 0');
+    await eventually(async () => expect(await pulledIn(api, id)).toEqual([items[0]!.id]));
+  },
+  'sale restore': async () => {
+    const { api, ended } = stage();
+    const { id, items } = await api.armedSale([{}]);
+    const { skuId } = items[0]!;
+    await ended(0, `sale pull ${id} ${skuId} --yes`);
+    expect((await ended(0, `sale restore ${id} ${skuId}`)).out).toBe(`${skuId} is restored\n`);
+    expect((await ended(0, `sale restore ${id} ${skuId}`)).out).toBe(`${skuId} was not pulled\n`);
   },
   'sale close': async () => {
     const { api, ended } = stage();
