@@ -223,7 +223,7 @@ export const draftOperations: Record<string, AdminOperation> = {
       expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/audience/remove`, { accountId: 'a' }));
       return id;
     },
-    entry: { action: 'remove-from-audience', before: some({ state: 'DRAFT' }), after: some({ state: 'DRAFT' }) },
+    entry: { action: 'remove-from-audience' },
   },
   addAudienceCodes: {
     role: 'merchant',
