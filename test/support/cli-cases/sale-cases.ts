@@ -243,9 +243,11 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
   'sale pull': async () => {
     const { api, ended } = stage();
     const { id, items } = await api.armedSale([{}, {}]);
-    const pull = `sale pull ${id} ${items[0]!.skuId}`;
+    const pull = `sale pull ${id} ${items[0]!.skuId} --reason recall`;
     expect((await ended(2, pull)).err).toContain('add --yes');
-    expect((await ended(2, `sale pull ${id} unknown --yes`)).err).toContain('no SKU or product named unknown');
+    expect((await ended(2, `sale pull ${id} unknown --reason recall --yes`)).err).toContain(
+      'no SKU or product named unknown',
+    );
     expect((await ended(0, `${pull} --dry-run`)).out).toContain('would be off sale');
     expect(await pulledIn(api, id)).toEqual([]);
     expect((await ended(0, `${pull} --yes`)).out).toContain('is off sale\nunpaid orders cancelled: 0');
@@ -255,9 +257,9 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const { api, ended } = stage();
     const { id, items } = await api.armedSale([{}]);
     const { skuId } = items[0]!;
-    await ended(0, `sale pull ${id} ${skuId} --yes`);
-    expect((await ended(0, `sale restore ${id} ${skuId}`)).out).toBe(`${skuId} is restored\n`);
-    expect((await ended(0, `sale restore ${id} ${skuId}`)).out).toBe(`${skuId} was not pulled\n`);
+    await ended(0, `sale pull ${id} ${skuId} --reason recall --yes`);
+    expect((await ended(0, `sale restore ${id} ${skuId} --reason safe`)).out).toBe(`${skuId} is restored\n`);
+    expect((await ended(0, `sale restore ${id} ${skuId} --reason safe`)).out).toBe(`${skuId} was not pulled\n`);
   },
   'sale close': async () => {
     const { api, ended } = stage();
