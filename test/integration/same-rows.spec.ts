@@ -106,6 +106,8 @@ describe('promise: a list gives the same rows through the API, the CLI and the c
     ['guests', 'utf-8', 'Email\nann@a.example; bo@a.example\n@a.example', ['ann@a.example', 'bo@a.example']],
     ['guests', 'windows-1252', 'Name;E-Mail\r\nJürgen Weiß;j@a.example\r\n', ['j@a.example']],
     ['guests', 'gb18030', '邮箱,姓名\r\nli@a.example,李伟\r\n', ['li@a.example']],
+    ['guests', 'windows-1251', 'Имя;E-mail\r\nИван Петров;ivan@a.example\r\n', ['ivan@a.example']],
+    ['guests', 'utf-16le', '\uFEFF姓名\t邮箱\r\n李伟\tli@a.example\r\n', ['li@a.example']],
     ['parcels', 'utf-8', 'Order,AWB,Return label\n1001,1234567,yes\n1001,2234567,no', ['1001 2234567']],
     ['parcels', 'utf-8', 'Order,AWB,Type\n1001,1234567,Return\n1001,2234567,Outbound', ['1001 2234567']],
     [
@@ -121,6 +123,9 @@ describe('promise: a list gives the same rows through the API, the CLI and the c
       ['1001 1234567', '1002 2234567'],
     ],
     ['parcels', 'gb18030', '订单号,运单号,快递公司\r\n1001,SF1234567,顺丰速运\r\n', ['1001 SF1234567 顺丰速运']],
+    ['parcels', 'windows-1251', 'Номер заказа;Трек-номер\r\n1001;80081234567\r\n', ['1001 80081234567']],
+    ['parcels', 'windows-1252', 'Bestellnummer;Sendungsnummer;Empfänger\r\n1001;1234567;Weiß\r\n', ['1001 1234567']],
+    ['parcels', 'utf-16le', '\uFEFF订单号\t运单号\r\n1001\tSF1234567\r\n', ['1001 SF1234567']],
   ])('%s in %s: %j', async (kind, charset, text, rows) => {
     const bytes = iconv.encode(text, charset);
     const file = path.join(folder, 'list.csv');
