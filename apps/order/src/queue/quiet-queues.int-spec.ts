@@ -95,8 +95,13 @@ it('gives a returned unit to the next buyer in the very next run, and reads no o
 
 it('finds a unit that was returned by an instance which then died', async () => {
   const sale = await soldOutSale();
-  jest.spyOn(at.get(LedgerStore).revisions, 'note').mockReturnValueOnce();
+  // Until the waitlist is announced, a poll would find the unit too.
+  await comeToRest();
+  const note = jest.spyOn(at.get(LedgerStore).revisions, 'note').mockReturnValue();
   await queues.restock(sale, [1]);
+  note.mockRestore();
+  await runAfter(0);
+  expect(await queues.winners(sale)).toEqual(['b0']);
   await runAfter(5_000);
   expect(await queues.winners(sale)).toEqual(['b0', 'b1']);
 });
