@@ -78,7 +78,7 @@ describe('the page of a first-come sale', () => {
   it('promises no unpaid units that can only expire after the close', async () => {
     const page = await open(dueAfterClose(shoes({ isEmpty: true, unpaid: 2 })));
     await shows(page, 'only be back after a cancellation or a restock');
-    expect(await page.locator('.sale').innerText()).not.toMatch(/come back|back on sale|for now/);
+    expect(await page.locator('.sale').innerText()).not.toMatch(/come back|back on sale|for now|Pay within/);
     expect(await faultsOf(page, 'due-after-close')).toEqual([]);
   });
 

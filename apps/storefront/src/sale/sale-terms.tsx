@@ -19,12 +19,15 @@ export function SaleTerms({ sale, view, clock }: Props): JSX.Element | null {
   const ofProduct = isOneProduct(sale.items) && sale.items[0] ? productLimitOf(sale.items[0]) : Infinity;
   const limit = Math.min(sale.limits.perAccount ?? Infinity, ofProduct);
   const { paymentWindowSeconds: short, winnersWindowSeconds: long = 0 } = sale;
+  // Beside "Sold out", the time to pay would read as the time until units return.
+  const isSoldOut = sale.firstCome && sale.items.every(({ soldOut }) => soldOut);
   const terms = [
     sale.firstCome && t.firstCome,
     limit < Infinity && t.perAccount(limit),
     sale.onePerHousehold && t.oneHousehold,
     sale.oneSessionPerBuyer && t.oneSession,
-    sale.payment !== 'at-pickup' &&
+    !isSoldOut &&
+      sale.payment !== 'at-pickup' &&
       (long > short ? t.payWithinEither(duration(short), duration(long)) : t.payWithin(duration(short))),
   ];
   return <SaleFacts sale={sale} terms={terms} />;
