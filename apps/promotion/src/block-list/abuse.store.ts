@@ -5,6 +5,9 @@ import { AuditLogStore, platformAccount } from '../audit-log/audit-log.store.js'
 import { SwitchStore } from '../switches/switch.store.js';
 import { BlockListStore } from './block-list.store.js';
 
+type Abuse = RequestOf<'report-refusals'>['abuses'][number];
+type PersonAbuse = Abuse & { person: string };
+
 /**
  * Forged attempts of a person are counted within this time. Operators set the allowed number and the duration of the block by switches.
  */
@@ -30,10 +33,7 @@ export class AbuseStore {
       if (first.length === 0) return false;
       // Every transaction locks the accounts in the same order, and the audit log last. Otherwise concurrent reports and operators could
       // deadlock.
-      const sorted = abuses.toSorted(
-        (a, b) => compare(personKey(a.accountId), personKey(b.accountId)) || compare(a.saleId, b.saleId),
-      );
-      for (const abuse of sorted) await this.count(tx, abuse);
+      if (abuses.length > 0) await this.count(tx, byPerson(abuses));
       for (const { accountId, operation, path, count, firstMs, lastMs } of forbidden) {
         const after = { path: plainPath(path), count, firstAt: isoTime(firstMs), lastAt: isoTime(lastMs) };
         await this.auditLog.add(tx, { accountId, action: 'refused', subject: operation, reason: 'FORBIDDEN', after });
@@ -42,33 +42,50 @@ export class AbuseStore {
     });
   }
 
-  private async count(
-    tx: Transaction,
-    { accountId, saleId, merchantId, count }: RequestOf<'report-refusals'>['abuses'][number],
-  ): Promise<void> {
-    const [row] = await tx.query<{ attempts: number; now: Date }>(countSql, [personKey(accountId), saleId, count]);
-    const { attempts, now } = row!;
+  /** Counts with one statement, because a crowd of bots fills every report. */
+  private async count(tx: Transaction, abuses: readonly PersonAbuse[]): Promise<void> {
     const { 'block-list.forged-attempts-max': attemptsMax, 'block-list.block-minutes': minutes } =
       await this.switches.valuesIn(tx);
-    // Only the report that crosses the threshold blocks the account. After later reports it is already blocked.
-    if (attemptsMax === 0 || attempts <= attemptsMax || attempts - count > attemptsMax) return;
-    await this.blockList.blockIn(tx, {
-      accountId,
-      merchantId,
-      reason: `${attempts} forged attempts in sale ${saleId}`,
-      untilMs: now.getTime() + minutes * 60_000,
-      actor: platformAccount,
-    });
+    const rows = await tx.query<{ person: string; saleId: string; attempts: number; now: Date }>(countSql, [
+      abuses.map(({ person }) => person),
+      abuses.map(({ saleId }) => saleId),
+      abuses.map(({ count }) => count),
+    ]);
+    const totals = new Map(rows.map((row) => [keyOf(row), row]));
+    for (const abuse of abuses) {
+      const { accountId, saleId, merchantId, count } = abuse;
+      const { attempts, now } = totals.get(keyOf(abuse))!;
+      // Only the report that crosses the threshold blocks the account. After later reports it is already blocked.
+      if (attemptsMax === 0 || attempts <= attemptsMax || attempts - count > attemptsMax) continue;
+      await this.blockList.blockIn(tx, {
+        accountId,
+        merchantId,
+        reason: `${attempts} forged attempts in sale ${saleId}`,
+        untilMs: now.getTime() + minutes * 60_000,
+        actor: platformAccount,
+      });
+    }
   }
+}
+
+const keyOf = ({ person, saleId }: Pick<PersonAbuse, 'person' | 'saleId'>): string => `${saleId} ${person}`;
+
+/** One entry per person and sale, sorted. Several accounts can be one person, and a statement can change a row only once. */
+function byPerson(abuses: readonly Abuse[]): PersonAbuse[] {
+  const named = abuses.map((abuse) => ({ ...abuse, person: personKey(abuse.accountId) }));
+  return [...Map.groupBy(named, keyOf).values()]
+    .map((same) => ({ ...same.at(-1)!, count: same.reduce((sum, { count }) => sum + count, 0) }))
+    .sort((a, b) => compare(a.person, b.person) || compare(a.saleId, b.saleId));
 }
 
 const expiredSql = `abuse.since <= clock_timestamp() - interval '${countedMs} milliseconds'`;
 const countSql = `
-INSERT INTO abuse (account_id, sale_id, attempts, since) VALUES ($1, $2, $3, clock_timestamp())
+INSERT INTO abuse (account_id, sale_id, attempts, since)
+SELECT *, clock_timestamp() FROM unnest($1::text[], $2::text[], $3::int[])
 ON CONFLICT (account_id, sale_id) DO UPDATE SET
   attempts = CASE WHEN ${expiredSql} THEN excluded.attempts ELSE least(abuse.attempts + excluded.attempts, 1000000000) END,
   since = CASE WHEN ${expiredSql} THEN excluded.since ELSE abuse.since END
-RETURNING attempts, clock_timestamp() AS now`;
+RETURNING account_id AS person, sale_id AS "saleId", attempts, clock_timestamp() AS now`;
 
 /** Decodes percent-encoded ASCII characters, so that an account in the path is found even if it was written with `%` codes. */
 const plainPath = (path: string): string =>
