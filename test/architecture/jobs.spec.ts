@@ -11,7 +11,7 @@ it('jobs watch only tables that their service creates', () => {
       ),
     );
   const isCreated = ({ app, table }: (typeof watched)[number]): boolean =>
-    files(`apps/${app}/src/migrations/*.ts`).some(({ text }) => text.includes(`CREATE TABLE ${table} (`));
+    files(`apps/${app}/schema.sql`).some(({ text }) => text.includes(`CREATE TABLE ${table} (`));
   expect(watched).not.toEqual([]);
   expect(watched.filter((one) => !isCreated(one))).toEqual([]);
 });

@@ -45,7 +45,7 @@ export class FreeStockJob {
     private readonly jobs: Jobs,
   ) {}
 
-  @Job({ name, everyMs, watches: ['sale', 'inventory'] })
+  @Job({ name, everyMs, watches: ['sale', 'stock_count'] })
   async run(stopping: AbortSignal): Promise<void> {
     const sales = await this.database.query<EndedSale>(
       `SELECT sale_id AS "saleId", merchant_id AS "merchantId", lanes, EXISTS (SELECT FROM lane l
