@@ -1,8 +1,5 @@
-import { createRequire } from 'node:module';
-import type { Browser, Page, Request } from 'playwright-core';
+import type { Page, Request } from 'playwright-core';
 
-import { chromiumOptions } from '@floodgate/local-platform/infra/chromium.js';
-import type { Action } from './feature.js';
 import type { Shop } from './shop.js';
 
 export type PageName = `${'console' | 'storefront'}/${string}`;
@@ -12,24 +9,13 @@ const lookEveryMs = 50;
 const desktop = { width: 1_366, height: 900 };
 const phone = { width: 390, height: 844 };
 
-/** Starts when the first page needs it. */
-export class Chromium {
-  private browser: Promise<Browser> | undefined;
-
-  get(): Promise<Browser> {
-    // Playwright finds its own files by their paths, so it can't be bundled.
-    const { chromium } = createRequire(import.meta.url)('playwright-core') as typeof import('playwright-core');
-    const ownSignals = { handleSIGINT: false, handleSIGTERM: false, handleSIGHUP: false };
-    return (this.browser ??= chromiumOptions().then((options) => chromium.launch({ ...options, ...ownSignals })));
-  }
-
-  async stop(): Promise<void> {
-    await (await this.browser?.catch(() => undefined))?.close();
-  }
-}
-
 /** Opens an empty tab: the merchant's on a desktop, or a visitor's on a phone. The action reports the CPU time of its main thread. */
-export async function openPage(shop: Shop, name: PageName, path: string, shows: string): Promise<Action> {
+export async function openPage(
+  shop: Shop,
+  name: PageName,
+  path: string,
+  shows: string,
+): Promise<() => Promise<{ clientUs: number }>> {
   const isConsole = name.startsWith('console/');
   const browser = await shop.chromium.get();
   const context = await browser.newContext({ locale: 'en-GB', viewport: isConsole ? desktop : phone });

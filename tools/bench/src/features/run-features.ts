@@ -9,7 +9,7 @@ import { buildCheckout } from '../other-checkout.js';
 import { rotated } from '../statistics.js';
 import type { Outcome, Sample } from './feature-report.js';
 import { fullName, type Action, type Feature, type Scene, type Suite } from './feature.js';
-import { Chromium } from './pages.js';
+import { Chromium } from './chromium.js';
 import { Shop } from './shop.js';
 import { Site, sizeNames } from './site.js';
 

@@ -11,7 +11,7 @@ import { Caller, signedIn } from '@floodgate/scenario/caller.js';
 import { armSale } from '@floodgate/scenario/make-sale.js';
 import type { Stage } from '@floodgate/scenario/stage.js';
 import { endedChildrenUs } from '../process-cpu.js';
-import type { Chromium } from './pages.js';
+import type { Chromium } from './chromium.js';
 import type { Site } from './site.js';
 
 export type Role = 'anyone' | 'buyer' | 'merchant' | 'approver' | 'operator' | 'auditor' | 'support';

@@ -1,6 +1,5 @@
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { hasUnannouncedSql } from '../waitlist/waitlist-announcer.js';
 import { nowMsSql, queueColumns, type Queue } from './queue-row.js';
 
 /** Just enough of a running queue to tell whether it needs attention. */
@@ -69,6 +68,10 @@ SELECT q.sale_id AS "saleId", q.draw_at_ms + q.draw_lead_ms AS "opensAtMs", (SEL
   ${hasGrantsSql('q.sale_id')} AS "hasGrants", CASE WHEN $1 THEN ${wantedStockSql} END AS "wantedStock"
 FROM queue q
 WHERE q.sale_id = ANY (ARRAY(SELECT sale_id FROM queue WHERE phase <> 'over' UNION SELECT sale_id FROM queue_grant))`;
+
+/** SQL: the queue `q` has entries that the waitlist announcer has yet to consider. */
+const hasUnannouncedSql = `(q.phase = 'ranked'
+  AND (SELECT entry_id FROM queue_entry WHERE sale_id = q.sale_id ORDER BY entry_id DESC LIMIT 1) > q.waitlisted_up_to) IS TRUE`;
 
 const readSql = `
 SELECT ${queueColumns}, ${wantedStockSql} AS "wantedStock", ${hasGrantsSql('q.sale_id')} AS "hasGrants",

@@ -12,10 +12,6 @@ import { readSupply } from './supply.js';
 
 const pageSize = 1_000;
 
-/** SQL: the queue `q` has entries that the announcer has yet to consider. */
-export const hasUnannouncedSql = `(q.phase = 'ranked'
-  AND (SELECT entry_id FROM queue_entry WHERE sale_id = q.sale_id ORDER BY entry_id DESC LIMIT 1) > q.waitlisted_up_to) IS TRUE`;
-
 /**
  * Publishes `queue.waitlisted` for entries whose items have sold out. The dispatcher serves every entry that it can, so each one soon
  * either wins or is on the waitlist, and a single pass in order of arrival is enough. The queue's row has the position.
