@@ -110,9 +110,8 @@ export class DouyinStage {
   }
 
   runJob(instance: 0 | 1): Promise<void> {
-    return [this.stage.services.order, this.second]
-      [instance]!.service.get(PartnerTaskJob)
-      .run(new AbortController().signal);
+    const { service } = instance === 0 ? this.stage.services.order : this.second;
+    return service.get(PartnerTaskJob).run(new AbortController().signal);
   }
 
   /** Lets time pass until no task is left. */
