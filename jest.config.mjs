@@ -1,9 +1,6 @@
-import './test/support/jest/suitable-node.mjs';
-import { createRequire } from 'node:module';
+import './test/support/jest/node-flags.mjs';
 import { bundledPackages } from './test/support/jest/bundled-packages.mjs';
-
-// Not `import`, because Node 20 would refuse TypeScript before the first line above has replaced it.
-const { withOwnPlatform } = createRequire(import.meta.url)('./tools/commands/src/commands/test-files.ts');
+import { withOwnPlatform } from './tools/commands/src/commands/test-files.ts';
 
 /** Compiles decorators with metadata, as the bundler does: Nest's injection reads the types of constructor parameters. */
 const swc = {

@@ -3,7 +3,7 @@
 # Packages come from the registry that npm is configured for:
 #   --secret id=npmrc,src=$HOME/.npmrc   names another one
 #   --secret id=ca,src=FILE              certificate authorities to trust, for example your company's
-ARG NODE=node:24.24.0-bookworm-slim
+ARG NODE=node:26.15.1-bookworm-slim
 
 # Nothing but what npm reads: the packages below are fetched again only when one of these files has changed.
 FROM ${NODE} AS manifests
@@ -17,9 +17,9 @@ COPY package.json package-lock.json .npmrc ./
 FROM ${NODE} AS packages
 WORKDIR /app
 COPY --from=manifests /app ./
-# The engine stores this layer and reads it again, so leave out what the build does not need: test tools, npm's cache, a second Node.
+# The engine stores this layer and reads it again, so leave out what the build does not need: test tools and npm's cache.
 RUN --mount=type=secret,id=npmrc,target=/root/.npmrc --mount=type=secret,id=ca,target=/run/secrets/ca.pem \
-  if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm node_modules/node-linux-*
+  if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm
 
 FROM packages AS build
 COPY rolldown.config.mjs rolldown.packages.config.mjs tsconfig.base.json ./

@@ -1,4 +1,4 @@
-// Keeps `dist` in line with the sources. Like bootstrap.mjs, it runs on Node 20 before anything is installed.
+// Keeps `dist` in line with the sources. Like bootstrap.mjs, it runs before anything is installed.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

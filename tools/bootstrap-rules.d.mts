@@ -22,8 +22,6 @@ export interface Lockfile {
     >
   >;
 }
-export const platformNodeMin: string;
-export function supportsTools(version: string, least: string): boolean;
 export function lacks(lockfile: Lockfile, installed: Partial<Lockfile> | null): string | null;
 export function dataFolder(options: {
   root: string;

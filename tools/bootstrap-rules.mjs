@@ -1,15 +1,5 @@
 // The decisions of bootstrap.mjs, free of I/O so that they can be tested.
 
-/** The platform and the tests need this Node. The commands start on an older one, and switch to the lockfile's. */
-export const platformNodeMin = '24.9.0';
-
-/** Whether a Node version is at least the given one. */
-export function supportsTools(version, least) {
-  const [a, b] = [version, least].map((text) => text.split('.').map(Number));
-  for (const [index, part] of b.entries()) if (a[index] !== part) return a[index] > part;
-  return true;
-}
-
 /**
  * The reason why the installed packages do not satisfy the lockfile; null if they do. npm writes its own lockfile into node_modules at
  * the end of an installation, so an interrupted installation counts as none.

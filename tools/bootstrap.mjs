@@ -1,6 +1,6 @@
-// The entry point of every command: plain JavaScript for Node 20 with only node: imports, because it may run before
-// anything is installed. It installs, builds what changed, and runs dist/tools/main.js under the pinned Node. In the npm
-// package everything is built, so there it only runs.
+// The entry point of every command: plain JavaScript with only node: imports, because it may run before anything is
+// installed. It installs, builds what changed, and runs dist/tools/main.js. In the npm package everything is built, so
+// there it only runs.
 import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statfsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -8,7 +8,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { build, isBuilt, withLock } from './bootstrap-build.mjs';
-import { dataFolder, lacks, launchersOf, platformNodeMin, projectsToBuild, supportsTools } from './bootstrap-rules.mjs';
+import { dataFolder, lacks, launchersOf, projectsToBuild } from './bootstrap-rules.mjs';
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const inRoot = (...parts) => path.join(root, ...parts);
@@ -88,8 +88,9 @@ try {
 }
 
 async function main() {
-  if (!supportsTools(process.versions.node, '20.19.0'))
-    throw new Impossible(`Node ${process.versions.node} is too old: 20.19 or newer is needed`);
+  const nodeMin = Number(readJson(inRoot('package.json')).engines.node.replace('>=', ''));
+  if (Number.parseInt(process.versions.node) < nodeMin)
+    throw new Impossible(`Node ${process.versions.node} is too old: ${nodeMin} or newer is needed`);
   const known = isClone ? commands : packaged;
   if (!known.includes(command))
     throw new Impossible(`there is no command "${command}": choose one of ${known.join(', ')}`);
@@ -104,7 +105,7 @@ async function main() {
     const folders = args[0] === 'client' ? ['./libs/client'] : [stagePackage(root), './libs/client'];
     return await runNpm(['pack', ...folders, '--ignore-scripts', '--loglevel=error', destination]);
   }
-  return await run(pinnedNode(), [inRoot('dist', 'tools', 'main.js'), command, ...args], {
+  return await run(process.execPath, [inRoot('dist', 'tools', 'main.js'), command, ...args], {
     stdio: 'inherit',
     deathSignal: 'TERM',
     env: {
@@ -184,29 +185,12 @@ function fullDisk() {
   return free < diskMegabytesMin ? `: the disk is full, ${free} MB are free in ${root}` : '';
 }
 
-/** The Node version of the lockfile if a package for this machine exists, otherwise the current one if it is new enough. */
-function pinnedNode() {
-  const name = path.join('node_modules', `node-${process.platform}-${process.arch}`, 'bin', 'node');
-  // npm may have installed the package with Node in a folder above this one.
-  const above = root
-    .split(path.sep)
-    .map((_, index, parts) => parts.slice(0, parts.length - index).join(path.sep) || '/');
-  for (const candidate of [...above.map((folder) => path.join(folder, name)), process.execPath]) {
-    if (!existsSync(candidate)) continue;
-    const response = spawnSync(candidate, ['-p', 'process.versions.node'], { encoding: 'utf8' }); // A binary for glibc does not run on musl.
-    if (response.status === 0 && supportsTools(response.stdout.trim(), platformNodeMin)) return candidate;
-  }
-  throw new Impossible(
-    `Node 24.9 or newer is needed to run the platform, and this is Node ${process.versions.node}. The commands bring their own only on Linux with glibc: install it and try again`,
-  );
-}
-
 async function runNx(projects) {
   const nx = inRoot('node_modules', 'nx', readJson(inRoot('node_modules', 'nx', 'package.json')).bin.nx);
   const selection = projects === 'all' ? [] : ['--projects', projects.join(',')];
   const chunks = [];
   const task = ['run-many', '--target', 'build', '--configuration', 'staged', '--outputStyle', 'static'];
-  const code = await run(pinnedNode(), [nx, ...task, ...selection], {
+  const code = await run(process.execPath, [nx, ...task, ...selection], {
     stdio: ['ignore', 'pipe', 'pipe'],
     deathSignal: 'TERM',
     onOutput: (chunk) => chunks.push(chunk),

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 import { dataFolder } from './bootstrap-rules.mjs';
 
-/** Commands that install and build first if necessary, and start the platform with the Node version that it needs. */
+/** Commands that install and build first if necessary, and then start or stop the platform. */
 const platformCommands = {
   start: `start [--once] [--scenario NAME] [--seed N] [--report FILE] [--observe]
   Plays a sale with virtual buyers on a platform with fresh data, and prints the verdict. --once: then ends.`,

@@ -8,8 +8,8 @@ const always = ['README.md', 'LICENSE'];
 const onlyInClones = ['dependencies', 'devDependencies', 'overrides', 'private', 'scripts', 'workspaces'];
 
 /**
- * Copies the built platform into dist/npm, and returns this folder. Its package.json names only what has binaries for each machine: Node
- * itself, and sharp. All other packages are in dist/packages. So npm does not warn that some of them need a newer Node than the command.
+ * Copies the built platform into dist/npm, and returns this folder. Its package.json names only sharp, which has binaries for each
+ * machine. All other packages are in dist/packages.
  */
 export function stagePackage(root) {
   const folder = path.join(root, 'dist', 'npm');

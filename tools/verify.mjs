@@ -1,8 +1,8 @@
-// Verifies the export of a sale: see `usage`. It is a single file that needs only Node 18 or newer, so that auditors can read it, copy it
+// Verifies the export of a sale: see `usage`. It is a single file that needs only Node 26 or newer, so that auditors can read it, copy it
 // and run it anywhere. docs/operate/audit.md says what it proves, and what not. To prove a raffle, it also needs the packages
 // @noble/curves and pkijs, and the root certificate of a time-stamping authority that you trust.
 // Exit code 0: verified. 1: not verified, with one line per finding; with --require-proof also: no proven raffle. 2: unreadable.
-import { createHash, createHmac, webcrypto, X509Certificate } from 'node:crypto';
+import { createHash, createHmac, X509Certificate } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -1180,7 +1180,6 @@ async function checkWitness(certificate, { report, missing, unchecked, roots, ch
   const notes = [`root of the list ${root}, SHA-256 of the statement for the witness ${sha256(statement)}`];
   const lacks = (what) => (missing.push(what), notes);
   if (!stamp) return lacks('no witness has stamped the list before the round');
-  globalThis.crypto ??= webcrypto; // pkijs needs it, and Node 18 lacks it.
   const pkijs = await import('pkijs').catch(() => null);
   if (!pkijs || roots.length === 0) unchecked.push('the witness');
   if (!pkijs) return lacks('the time stamp was not checked: install pkijs beside this file');

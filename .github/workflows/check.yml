@@ -22,7 +22,7 @@ jobs:
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Some tests need network namespaces and mounts of their own.
       options: --init --shm-size 1g --privileged
     timeout-minutes: 60
@@ -48,7 +48,7 @@ jobs:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Some tests need network namespaces and mounts of their own.
       options: --init --shm-size 1g --privileged
     timeout-minutes: 120

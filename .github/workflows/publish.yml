@@ -125,7 +125,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: npm run package
       - uses: actions/upload-artifact@v7
@@ -143,10 +143,9 @@ jobs:
     permissions:
       id-token: write
     steps:
-      # Trusted publishing needs npm 11.5.1 or newer, which comes with Node 24.
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - uses: actions/download-artifact@v8
         with:

@@ -22,7 +22,7 @@ jobs:
           - part: ${{ !inputs.nightly && 'walks' || '' }}
     runs-on: ubuntu-24.04
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Some tests need network namespaces, mounts and cgroups of their own.
       options: --init --shm-size 1g --privileged --cgroupns host
     timeout-minutes: 90

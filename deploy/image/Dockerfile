@@ -4,7 +4,7 @@
 #   docker run floodgate setup --help      the installation for one server
 #   docker run floodgate sale list    any other argument is for the command line
 # It takes the same secrets as deploy/Dockerfile, which builds one image for each service.
-ARG NODE=node:24.24.0-bookworm-slim
+ARG NODE=node:26.15.1-bookworm-slim
 
 # Nothing is compiled for a processor. So the build runs once, on the builder's own processor, for all platforms.
 FROM --platform=${BUILDPLATFORM} ${NODE} AS manifests
@@ -19,7 +19,7 @@ FROM --platform=${BUILDPLATFORM} ${NODE} AS packages
 WORKDIR /app
 COPY --from=manifests /app ./
 RUN --mount=type=secret,id=npmrc,target=/root/.npmrc --mount=type=secret,id=ca,target=/run/secrets/ca.pem \
-  if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm node_modules/node-linux-*
+  if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm
 
 FROM packages AS build
 COPY rolldown.config.mjs rolldown.packages.config.mjs tsconfig.base.json ./

@@ -16,6 +16,7 @@ const reasons: Record<string, string> = {
   '@nx/eslint-plugin': '.oxlintrc.json checks the borders between projects with it',
   nx: 'that plugin reads the graph of the projects from it',
   '@swc/jest': 'jest.config.mjs compiles the tests with it',
+  '@typescript/native': 'a command: `tsc` 7. `typescript` is version 6, whose API Nx and openapi-typescript need',
   oxfmt: 'a command: it formats the files',
   oxlint: 'a command: it lints the code',
   'oxlint-tsgolint': 'oxlint needs it for --type-aware',

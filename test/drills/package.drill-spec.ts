@@ -88,10 +88,10 @@ describe('promise: the packed file runs the platform in an empty folder', () => 
   });
   afterAll(() => project.floodgate('down'));
 
-  it('is smaller than seven megabytes, and needs no package but Node and sharp', () => {
+  it('is smaller than seven megabytes, and needs no package but sharp', () => {
     expect(statSync(packed('floodgate')).size).toBeLessThan(7 * megabyte);
     const packages = readdirSync(path.join(project.folder, 'node_modules')).filter((name) => !name.startsWith('.'));
-    expect(packages).toEqual(['@img', 'detect-libc', 'floodgate', `node-linux-${process.arch}`, 'semver', 'sharp']);
+    expect(packages).toEqual(['@img', 'detect-libc', 'floodgate', 'semver', 'sharp']);
     expect(installed.stderr).not.toMatch(/warn/i); // For example about the version of Node.
   });
 
@@ -138,7 +138,7 @@ it('promise: the packed client works in a project of its own, in Node and with t
   writeFileSync(path.join(shop, 'page.mts'), program);
   const { stdout } = await run(process.execPath, ['page.mts'], { cwd: shop });
   expect(stdout).toBe('loading\n');
-  const tsc = path.join(root, 'node_modules/typescript/bin/tsc');
+  const tsc = path.join(root, 'node_modules/.bin/tsc');
   const checked = run(process.execPath, [tsc, '--noEmit', '--strict', '--module', 'nodenext', 'page.mts'], {
     cwd: shop,
   });

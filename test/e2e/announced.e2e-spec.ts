@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
@@ -18,7 +18,7 @@ const anyState = fc.record({
   added: fc.integer({ min: 1, max: 9 }),
   stop: fc.constantFrom('pause', 'close'),
 });
-const states = fc.sample(anyState, { seed: 1, numRuns: 6, unbiased: true });
+const states = await fc.sample(fc.noBias(anyState), { seed: 1, numRuns: 6 });
 type State = (typeof states)[number];
 type Sale = { id: string; items: { id: string }[] };
 

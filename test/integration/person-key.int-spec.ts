@@ -15,7 +15,7 @@ import {
 import { BlockList, bindPerson, Database, isPerson, namesPerson, texts } from '@floodgate/platform';
 import { startService, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AppModule as Notification } from '../../apps/notification/src/app.module.js';
 import { LoginCodeStore } from '../../apps/notification/src/login/login-code.store.js';
 import { ReminderStore } from '../../apps/notification/src/remind/reminder.store.js';
@@ -156,7 +156,7 @@ describe('for any two spellings', () => {
   ];
 
   it('every rule agrees on whether they are one person', async () => {
-    const property = fc.asyncProperty(pairs, async ([one, other]) => {
+    const property = fc.property(pairs, async ([one, other]) => {
       const rules = {
         ...(await rulesOfSale('mailbox', one.accountId, other.accountId)),
         ...(await rulesOfPlatform(one.accountId, other.accountId)),
@@ -168,7 +168,7 @@ describe('for any two spellings', () => {
   }, 60_000);
 
   it('a sale of an earlier release ignores only letter case', async () => {
-    const property = fc.asyncProperty(pairs, async ([{ accountId: one }, { accountId: other }]) => {
+    const property = fc.property(pairs, async ([{ accountId: one }, { accountId: other }]) => {
       const isSame = one.includes('@') ? one.toLowerCase() === other.toLowerCase() : one === other;
       expect(dissenters(await rulesOfSale('letter-case', one, other), isSame)).toEqual([]);
     });
@@ -176,22 +176,22 @@ describe('for any two spellings', () => {
   }, 60_000);
 });
 
-describe('for any account', () => {
-  const signs = fc.constantFrom(...String.raw`aaaaaaBBBg1..++|%:@ '$*\-_"`.split(''), '%7C');
-  const domains = fc.constantFrom(
-    'shop.example',
-    'GMail.com',
-    'googlemail.com',
-    'g.example',
-    'realm',
-    '10.0.0.5',
-    'a+b.c',
-  );
-  const arbitrary = fc
-    .tuple(fc.array(signs, { maxLength: 5 }), domains)
-    .map(([name, domain]) => `${name.join('')}@${domain}`);
-  const accounts = [...new Set([...fc.sample(arbitrary, { seed: 1, numRuns: 1_500 }), ...people.flat()])];
+const signs = fc.constantFrom(...String.raw`aaaaaaBBBg1..++|%:@ '$*\-_"`.split(''), '%7C');
+const domains = fc.constantFrom(
+  'shop.example',
+  'GMail.com',
+  'googlemail.com',
+  'g.example',
+  'realm',
+  '10.0.0.5',
+  'a+b.c',
+);
+const arbitrary = fc
+  .tuple(fc.array(signs, { maxLength: 5 }), domains)
+  .map(([name, domain]) => `${name.join('')}@${domain}`);
+const accounts = [...new Set([...(await fc.sample(arbitrary, { seed: 1, numRuns: 1_500 })), ...people.flat()])];
 
+describe('for any account', () => {
   it.each(personRules)('Postgres and Redis derive the same key as the services (%s)', async (personRule) => {
     const keys = accounts.map((accountId) => personKeyInSale({ personRule }, accountId));
     const rows = await at.database.query<{ key: string }>(

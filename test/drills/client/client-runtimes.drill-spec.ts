@@ -66,12 +66,9 @@ describe('promise: the packed client buys in every supported runtime', () => {
     return `program.buy(${JSON.stringify({ url: api.run.gatewayUrl, token: api.buyer().token, saleId })})`;
   }
 
-  it.each([
-    ['the oldest', project.path(`node_modules/node-linux-${process.arch}/bin/node`)],
-    ["the project's", process.execPath],
-  ])('in %s Node, which then exits by itself', async (_, program) => {
+  it('in Node, which then exits by itself', async () => {
     project.write('main.js', `import * as program from './buyer.js'; console.log(await ${await purchase()});`);
-    expect(await project.run(program, ['main.js'])).toMatch(germanButton);
+    expect(await project.run(process.execPath, ['main.js'])).toMatch(germanButton);
   });
 
   it("on React Native's polyfills, where it names the one that the app must add", async () => {

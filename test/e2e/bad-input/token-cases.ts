@@ -88,7 +88,7 @@ export const tokenCases: readonly BadCase[] = [
       getOrders(
         w,
         craftToken(w, {
-          secret: generateKeyPairSync('ed25519').publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+          secret: generateKeyPairSync('ed25519').publicKey.export({ type: 'spki', format: 'pem' }),
         }),
       ),
   },

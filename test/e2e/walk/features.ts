@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { realProviders } from '../../support/payments/dashboards.js';
 
 /** The first value of each feature is the plain one. A failed walk shrinks towards it. */

@@ -85,7 +85,7 @@ async function walkAll(stage: Stage, { seeds, kills, endsAtViolation, note }: Wa
   const all: Walked[] = [];
   await eachOf(seeds, walksAtOnce, async (seed) => {
     const plans = anyPlan();
-    const plan = planOf(plans, seed);
+    const plan = await planOf(plans, seed);
     const outcome = await walk({ ...stage, stop: failed.signal }, plan.value);
     if (failed.signal.aborted) return;
     all.push({ seed, plans, plan, outcome });

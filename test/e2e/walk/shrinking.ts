@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Stage } from './caller.js';
 import { stepsMin, walk, type Outcome, type Plan } from './walk.js';
 
@@ -32,13 +32,13 @@ class WithContext extends fc.Arbitrary<Drawn> {
     return false;
   }
 
-  shrink(): fc.Stream<fc.Value<Drawn>> {
-    return fc.Stream.nil();
+  shrink(): IteratorObject<fc.Value<Drawn>> {
+    return [].values();
   }
 }
 
-export const planOf = (plans: fc.Arbitrary<Plan>, seed: number): Drawn =>
-  fc.sample(new WithContext(plans), { seed, numRuns: 1 })[0]!;
+export const planOf = async (plans: fc.Arbitrary<Plan>, seed: number): Promise<Drawn> =>
+  (await fc.sample(new WithContext(plans), { seed, numRuns: 1 }))[0]!;
 
 export interface Failure {
   readonly plan: Drawn;
@@ -53,7 +53,7 @@ export async function shrink(
   { withinMs, onShorter }: { withinMs: number; onShorter: (outcome: Outcome) => void },
 ): Promise<Outcome> {
   const { rule } = failure.outcome.violations[0]!;
-  const smallerThan = ({ plan }: Failure) => plans.shrink(plan.value, plan.context)[Symbol.iterator]();
+  const smallerThan = ({ plan }: Failure) => plans.shrink(plan.value, plan.context);
   let best = failure;
   let candidates = smallerThan(best);
   for (const endMs = Date.now() + withinMs; Date.now() < endMs;) {

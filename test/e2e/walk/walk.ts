@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Act, Subject } from './acts/act.js';
 import { acts } from './acts/acts.js';
 import { raffleActs } from './acts/raffle-acts.js';

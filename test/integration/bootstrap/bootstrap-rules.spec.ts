@@ -1,26 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 
-import {
-  dataFolder,
-  lacks,
-  launchersOf,
-  projectsToBuild,
-  supportsTools,
-  type ProcessView,
-} from '../../../tools/bootstrap-rules.mjs';
-
-describe('the version of Node that the tools need', () => {
-  it.each([
-    ['20.19.0', true],
-    ['20.20.2', true],
-    ['24.0.0', true],
-    ['20.18.9', false],
-    ['18.99.99', false],
-    ['9.0.0', false],
-  ])('version %s is new enough if they need 20.19.0: %s', (version, enough) => {
-    expect(supportsTools(version, '20.19.0')).toBe(enough);
-  });
-});
+import { dataFolder, lacks, launchersOf, projectsToBuild, type ProcessView } from '../../../tools/bootstrap-rules.mjs';
 
 describe('whether packages must be installed', () => {
   const lockfile = {

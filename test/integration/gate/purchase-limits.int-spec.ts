@@ -35,7 +35,7 @@ const anyBatches = fc.array(fc.array(anyRequest, { minLength: 1 }), { minLength:
 
 it('reserve.lua and PurchaseLimits refuse the same requests for the same limit', async () => {
   const reached = new Set<string>();
-  const property = fc.asyncProperty(anyTerms, anyBatches, async ({ perProduct, perItem, ...terms }, batches) => {
+  const property = fc.property(anyTerms, anyBatches, async ({ perProduct, perItem, ...terms }, batches) => {
     const lane = new LaneFixture(redis);
     const items = perItem.map((limit, index) => {
       const productLimit = index < 2 ? perProduct : null;

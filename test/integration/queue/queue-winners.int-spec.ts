@@ -1,6 +1,6 @@
 import { setLogLevel } from '@floodgate/platform';
 import { afterAll, beforeAll, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase-fixture.js';
 import { QueueFixture } from '../../../apps/order/src/support/queue-fixture.js';
 import { ModelledSale, type Wanted } from './modelled-sale.js';
@@ -52,7 +52,7 @@ afterAll(() => at.drop());
 
 it.each(seeds)('the queue picks the same winners as the reference model in sale %i', (seed) =>
   fc.assert(
-    fc.asyncProperty(plan, async ({ entries, events, front, ...terms }) => {
+    fc.property(plan, async ({ entries, events, front, ...terms }) => {
       const sale = await ModelledSale.announce(at, queue, { ...terms, seed });
       await sale.open(entries, front);
       await sale.settle({ isRedisDown: false });
@@ -64,6 +64,6 @@ it.each(seeds)('the queue picks the same winners as the reference model in sale 
       await sale.expectPositions();
       await sale.expectVerifiedExport();
     }),
-    { seed, numRuns: 1, unbiased: true, endOnFailure: true, includeErrorInReport: true },
+    { seed, numRuns: 1, plugins: [fc.unbiased()], endOnFailure: true },
   ),
 );

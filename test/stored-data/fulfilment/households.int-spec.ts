@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { itemId, type OrderDocumentView, type Recipient, type RequestOf, type Schema } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { OrderDocuments } from '../../../apps/fulfilment/src/document/order-documents.js';
 import { columnNames, rowsOf } from '../../../apps/fulfilment/src/export/order-rows.js';
@@ -299,7 +299,7 @@ it.each([1, 2, 3])('clears at most one unreviewed order per home, in random conc
     await watch();
   };
   const act = fc.tuple(fc.constantFrom(...rids), fc.nat(9));
-  for (const acts of fc.sample(fc.tuple(act, act, act), { seed, numRuns: 12, unbiased: true })) {
+  for (const acts of await fc.sample(fc.noBias(fc.tuple(act, act, act)), { seed, numRuns: 12 })) {
     await Promise.all(acts.map(play));
     await eventually(async () => expect(await shop.list()).toHaveLength(paid.size));
   }

@@ -72,7 +72,7 @@ tmp_dir = "${folder}/engine"
     });
   }
 
-  /** Builds the base image of deploy/Dockerfile from Debian, the pinned Node, and npm. */
+  /** Builds the base image of deploy/Dockerfile from Debian, this machine's Node, and npm. */
   async makeBaseImage(): Promise<void> {
     const image = /^ARG NODE=(\S+)$/m.exec(readFileSync(path.join(root, 'deploy/Dockerfile'), 'utf8'))![1]!;
     const suite = /-([a-z]+)-slim$/.exec(image)![1]!;

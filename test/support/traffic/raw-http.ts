@@ -32,7 +32,7 @@ export async function sendRaw(
       clearTimeout(deadline);
       resolve();
     };
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received.push(chunk);
       if (!drip && isComplete(Buffer.concat(received))) end();
     });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { errorsMax, type FieldError } from '@floodgate/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonLimits } from '../http/json-limits.js';
 import { operations, type Operation } from '../openapi/openapi-document.js';
 import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
@@ -55,7 +55,7 @@ describe.each([...operations.values()].filter(({ body }) => body).map((one) => [
       const depths = fc.integer({ min: jsonLimits.depthMax + 1, max: Math.min(10_000, operation.bodyBytesMax / 8) });
       const brackets = fc.constantFrom(['[', ']'], ['{"a":', '}']);
       await fc.assert(
-        fc.asyncProperty(fc.constantFrom(...places), depths, brackets, async (place, depth, [open, close]) => {
+        fc.property(fc.constantFrom(...places), depths, brackets, async (place, depth, [open, close]) => {
           const { status, errors } = await send(
             operation,
             bodyWith(place, `${open.repeat(depth)}1${close.repeat(depth)}`),
@@ -68,7 +68,7 @@ describe.each([...operations.values()].filter(({ body }) => body).map((one) => [
 
     it('is refused if it, or any of its values, is too long', async () => {
       expect((await send(operation, `"${'x'.repeat(operation.bodyBytesMax - 1)}"`)).status).toBe(413);
-      const excesses = fc.sample(fc.integer({ min: 1, max: 1_000 }), { seed, numRuns: places.length });
+      const excesses = await fc.sample(fc.integer({ min: 1, max: 1_000 }), { seed, numRuns: places.length });
       for (const [at, place] of checkedPlaces.entries()) {
         const value = tooLong(place, excesses[at]!);
         if (value === null) continue;
@@ -87,7 +87,7 @@ describe.each([...operations.values()].filter(({ body }) => body).map((one) => [
       const wrongRows = fc.constantFrom('{"?":1}', '[[]]', '-1.5', 'true');
       for (const list of lists)
         await fc.assert(
-          fc.asyncProperty(wrongRows, async (row) => {
+          fc.property(wrongRows, async (row) => {
             const length = Math.min(Number(list.schema['maxItems']), Math.floor(operation.bodyBytesMax / 10), 5_000);
             const { status, errors } = await send(operation, bodyWith(list, listOf(length, row)));
             expect(status).toBe(400);

@@ -87,9 +87,9 @@ describe('waves', () => {
     expect(errorsOf(body(waves, quota))).toMatchObject([{ path, message, reason: expect.any(String) }]);
   });
 
-  it('are accepted exactly if each comes in time, whatever their number and units', () => {
+  it('are accepted exactly if each comes in time, whatever their number and units', async () => {
     const wave = fc.record({ after: fc.integer({ min: -20, max: 3_620 }), units: fc.integer({ min: 1, max: 1_000 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(wave, { minLength: 1, maxLength: 6 }), fc.boolean(), (some, isSorted) => {
         const waves = isSorted ? some.toSorted((a, b) => a.after - b.after) : some;
         const invalid = waves.flatMap(({ after }, index) =>

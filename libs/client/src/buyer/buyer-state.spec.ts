@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canReserveIn, mineIn, phaseOf, type SaleView } from '../session/sale-view.js';
 import { buyerLanguages, loadLanguage } from '../texts/buyer-language.js';
 import { allowanceOf } from './allowance.js';
@@ -89,9 +89,10 @@ const anyFacts = fc.record({
 });
 
 type Case = SaleView & BuyerFacts & { state: BuyerState };
-const cases = fc
-  .sample(fc.tuple(anyView, anyFacts), { seed: 1, numRuns: 20_000, unbiased: true })
-  .map(([view, facts]) => ({ ...view, ...facts, state: buyerState(view, facts as BuyerFacts) }) as Case);
+const samples = await fc.sample(fc.noBias(fc.tuple(anyView, anyFacts)), { seed: 1, numRuns: 20_000 });
+const cases = samples.map(
+  ([view, facts]) => ({ ...view, ...facts, state: buyerState(view, facts as BuyerFacts) }) as Case,
+);
 const namesWhere = (applies: (one: Case) => unknown) =>
   [...new Set(cases.filter(applies).map(({ state }) => state.name))].sort();
 const isShort = ({ sale, choice }: Case) => !!choice && sale!.items[0]!.remaining < choice.items[0]!.quantity;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describePurchase, type PurchaseAction, type PurchaseState } from '../index.js';
 import { FakeQueue } from '../test-kit/fake-queue.js';
 import { PurchaseScene, seconds } from '../testing/purchase-scene.js';
@@ -84,44 +84,40 @@ const anyEvent = fc.oneof(fc.constantFrom('step', 'step', 'click'), fc.constantF
 
 it('the offered action leads from every reachable state to an order, or to a true reason why not', async () => {
   const reached = new Set<string | null>();
-  const property = fc.asyncProperty(
-    anyShop,
-    fc.array(anyEvent, { maxLength: 12, size: 'max' }),
-    async (shop, history) => {
-      const scene = new PurchaseScene();
-      const { start, account, ...terms } = shop;
-      Object.assign(scene.drop.sale, { ...terms, acceptsCodes: true });
-      if (start === 'upcoming') scene.drop.postpone(30);
-      if (start === 'queue') scene.drop.queue = new FakeQueue(3);
-      scene.account = account;
-      const look = (): PurchaseState => {
-        const { state } = scene.purchase;
-        const { sentence, details, button } = describePurchase(state, 'en');
-        expect([sentence, details, button].join()).toMatch(/^(?!.*(?:undefined|NaN))\w/);
-        reached.add(state.name).add(state.action);
-        return state;
-      };
-      try {
-        await scene.open();
-        for (const name of history) {
-          await events[name]!(scene);
-          look();
-        }
-        [scene.isOffline, scene.outage] = [false, null];
-        const trail: string[] = [];
-        for (let state = look(); state.action || !isOver(scene, state); state = look()) {
-          if (trail.push(`${state.name}/${state.action}`) > 14) throw new Error(`No progress: ${trail.join(' ')}`);
-          if (state.action) await step(scene);
-          else if (state.entry) serveQueue(scene);
-          await (state.entry && !state.action ? scene.refresh() : seconds(7));
-        }
-      } finally {
-        scene.purchase.close();
-        jest.clearAllTimers();
+  const property = fc.property(anyShop, fc.array(anyEvent, { maxLength: 12, size: 'max' }), async (shop, history) => {
+    const scene = new PurchaseScene();
+    const { start, account, ...terms } = shop;
+    Object.assign(scene.drop.sale, { ...terms, acceptsCodes: true });
+    if (start === 'upcoming') scene.drop.postpone(30);
+    if (start === 'queue') scene.drop.queue = new FakeQueue(3);
+    scene.account = account;
+    const look = (): PurchaseState => {
+      const { state } = scene.purchase;
+      const { sentence, details, button } = describePurchase(state, 'en');
+      expect([sentence, details, button].join()).toMatch(/^(?!.*(?:undefined|NaN))\w/);
+      reached.add(state.name).add(state.action);
+      return state;
+    };
+    try {
+      await scene.open();
+      for (const name of history) {
+        await events[name]!(scene);
+        look();
       }
-    },
-  );
-  await fc.assert(property, { seed: 1, numRuns: 300, unbiased: true });
+      [scene.isOffline, scene.outage] = [false, null];
+      const trail: string[] = [];
+      for (let state = look(); state.action || !isOver(scene, state); state = look()) {
+        if (trail.push(`${state.name}/${state.action}`) > 14) throw new Error(`No progress: ${trail.join(' ')}`);
+        if (state.action) await step(scene);
+        else if (state.entry) serveQueue(scene);
+        await (state.entry && !state.action ? scene.refresh() : seconds(7));
+      }
+    } finally {
+      scene.purchase.close();
+      jest.clearAllTimers();
+    }
+  });
+  await fc.assert(property, { seed: 1, numRuns: 300, plugins: [fc.unbiased()] });
 
   const actions: PurchaseAction[] = [
     'choose',

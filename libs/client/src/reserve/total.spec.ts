@@ -1,6 +1,6 @@
 import { priceOf } from '@floodgate/contracts';
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { enterRaffle } from '../raffle/raffle.js';
 import { getSale } from '../sales.js';
 import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
@@ -11,7 +11,7 @@ import { totalOf, type TotalOptions } from './total.js';
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 const items = [{ itemId: 'I1', quantity: 1 }];
 
-it('the total of the client is that of the platform', () => {
+it('the total of the client is that of the platform', async () => {
   const anyLine = fc.record({
     kind: fc.constantFrom('goods', 'voucher'),
     price: fc.nat(5),
@@ -29,7 +29,7 @@ it('the total of the client is that of the platform', () => {
     const wanted = lines.map(({ quantity }, at) => ({ itemId: `${at}`, quantity }));
     expect(totalOf(sale, wanted)).toEqual(euros(priceOf({ shipping }, lines).amount));
   });
-  fc.assert(isSame, { seed: 1, numRuns: 500 });
+  await fc.assert(isSame, { seed: 1, numRuns: 500 });
 });
 
 /** A sale whose price can change. */

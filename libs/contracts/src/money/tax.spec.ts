@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addTax, taxedLines, taxOf, type RatedOrder, type TaxedOrder, type TaxRow } from './tax.js';
 
 const line = (itemId: string, price: number, rate: number | null, quantity = 1) => ({ itemId, price, rate, quantity });
@@ -175,7 +175,7 @@ function errorsOf(rows: readonly TaxRow[], before: readonly TaxRow[]): string[] 
   });
 }
 
-it('promise: for any basket and any partial refunds, net and tax add up to the cent, and a complete refund leaves zero', () => {
+it('promise: for any basket and any partial refunds, net and tax add up to the cent, and a complete refund leaves zero', async () => {
   const holds = fc.property(anyOrder, (order) => {
     const refunds = [...order.refunds, plain(order.taken - sum(order.refunds.map(({ amount }) => amount)))];
     let rows: TaxRow[] = [];
@@ -191,5 +191,5 @@ it('promise: for any basket and any partial refunds, net and tax add up to the c
     }
     expect(sum(rows.map(({ kept }) => kept.net + kept.tax + kept.gross))).toBe(0);
   });
-  fc.assert(holds, { seed: 19, numRuns: 500 });
+  await fc.assert(holds, { seed: 19, numRuns: 500 });
 });

@@ -9,7 +9,7 @@ const signing = 'alipay-sdk/dist/esm/util.js';
 const { signatureV3 } = (await import(signing)) as { signatureV3: (content: Buffer, key: string) => string };
 
 export const pemOf = (key: KeyObject): string =>
-  key.export({ format: 'pem', type: key.type === 'private' ? 'pkcs8' : 'spki' }).toString();
+  key.export({ format: 'pem', type: key.type === 'private' ? 'pkcs8' : 'spki' });
 
 /** Signs with the function of Alipay's own package. */
 export const signedByAlipay = (content: Buffer, key: KeyObject): string => signatureV3(content, pemOf(key));

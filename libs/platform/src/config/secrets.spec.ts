@@ -13,7 +13,7 @@ it.each(['ALIPAY_APP_ID', 'ALIPAY_SELLER_ID', 'ALIPAY_APP_CERTIFICATE', 'WECHAT_
 );
 
 it('takes keys as PEM in production, although their lines are short, but no weak secret beside them', () => {
-  const pem = generateKeyPairSync('ed25519').publicKey.export({ format: 'pem', type: 'spki' }).toString();
+  const pem = generateKeyPairSync('ed25519').publicKey.export({ format: 'pem', type: 'spki' });
   const errorsOf = (PUBLIC_KEYS: string) => weakSecrets({ PUBLIC_KEYS }, ['PUBLIC_KEYS']);
   expect(errorsOf(`${pem}${pem},PUB_KEY_ID_1:${pem}`)).toEqual([]);
   expect(errorsOf(`short,${pem}`)).toHaveLength(1);

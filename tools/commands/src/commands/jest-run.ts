@@ -162,7 +162,7 @@ export const jestEnvironment = (urls: InfraUrls | null): Record<string, string> 
   ...serverVariables(urls),
   // The command builds and starts servers, so test/support/jest/runner.mjs need not.
   TEST_PREPARED: 'true',
-  // The flags of test/support/jest/suitable-node.mjs, which would otherwise start Jest a second time.
+  // The flags of test/support/jest/node-flags.mjs, which would otherwise start Jest a second time.
   NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning --max-semi-space-size=32',
 });
 

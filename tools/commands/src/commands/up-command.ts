@@ -106,7 +106,7 @@ async function superviseDetached(context: CommandContext, options: UpOptions): P
     send({ failed: (error as Error).message });
     throw error;
   } finally {
-    if (process.connected) process.disconnect();
+    if (process.connected) process.disconnect?.();
   }
 }
 

@@ -33,5 +33,5 @@ export async function runBots(stop: AbortSignal): Promise<void> {
   });
   await sender?.end();
   if (sender) await send({ counts: sender.counts });
-  if (process.connected) process.disconnect();
+  if (process.connected) process.disconnect?.();
 }

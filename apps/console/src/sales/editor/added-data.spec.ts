@@ -1,6 +1,6 @@
 import type { Cell } from '@floodgate/contracts/tables';
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
 import type { Sheet, Workbook } from '../../spreadsheet/sheet.js';
 import { importWorkbook } from './import-harness.js';
@@ -50,8 +50,8 @@ function expectDetected(before: Workbook, after: Workbook): void {
   expect(sold(after)).not.toEqual(sold(before));
 }
 
-it('an added column is asked about, or taken into account', () => {
-  fc.assert(
+it('an added column is asked about, or taken into account', async () => {
+  await fc.assert(
     fc.property(file, heading, cells, fc.nat(8), (workbook, head, values, position) => {
       const [sheet] = workbook.sheets as [Sheet];
       // An export has each of its own headings once.
@@ -66,9 +66,9 @@ it('an added column is asked about, or taken into account', () => {
   );
 });
 
-it('an added sheet is asked about', () => {
+it('an added sheet is asked about', async () => {
   const heads = fc.oneof(fc.constant(['SKU', 'Name', 'Price']), fc.array(heading, { minLength: 1, maxLength: 3 }));
-  fc.assert(
+  await fc.assert(
     fc.property(file, heads, cells, fc.boolean(), (workbook, first, values, isFirst) => {
       const rows = [first, ['Mug', ...values]].map((row, at) => ({ number: at + 1, cells: row }));
       const added: Sheet = { name: 'More', rows, units: [], hidden: [] };

@@ -1,6 +1,6 @@
 import { accountLayout, codeLayout, courierLayout, headingsIn } from '@floodgate/contracts/tables';
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { productLayout } from '../products/product-layout.js';
 import type { Sheet } from '../sheet.js';
 import type { Layout } from './layout.js';
@@ -43,7 +43,7 @@ const layouts: [string, Layout<string>][] = [
   ['couriers', courierLayout],
 ];
 
-it.each(layouts)('if two columns fit a field, neither is dropped without an answer: %s', (_, layout) => {
+it.each(layouts)('if two columns fit a field, neither is dropped without an answer: %s', async (_, layout) => {
   const { rules } = layout;
   const fields = layout.fields.filter((field) => rules[field]!.headings !== '' && !rules[field]!.isRepeated);
   const listed = (field: string) => headingsIn(rules[field]?.headings);
@@ -62,7 +62,7 @@ it.each(layouts)('if two columns fit a field, neither is dropped without an answ
       places: fc.tuple(fc.nat(12), fc.nat(12)),
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(files, ({ field, first, second, others, places }) => {
       const columns = others.map((text) => ({ text, fits: false }));
       columns.splice(places[0], 0, { text: first, fits: true });

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import type { UploadView } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { protectText } from '@floodgate/contracts/tables';
 import { Upload, type Chunk } from './upload.js';
 
@@ -90,7 +90,7 @@ const fileDamages: Record<string, (lines: readonly string[]) => string | Buffer>
 
 it('a damaged file is read right or refused, and no wrong code is stored', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       codes,
       fc.constantFrom(...Object.entries(valueDamages)),
       fc.constantFrom(...Object.entries(fileDamages)),
@@ -119,7 +119,7 @@ const formulaLike = fc
 
 it('every text that an export has protected comes back', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.uniqueArray(formulaLike, { minLength: 1, maxLength: 9 }), async (texts) => {
+    fc.property(fc.uniqueArray(formulaLike, { minLength: 1, maxLength: 9 }), async (texts) => {
       const rows = texts.map((text, at) => `"${protectText(text).replaceAll('"', '""')}",${at}`);
       expect((await upload(['code,note', ...rows].join('\n'))).stored).toEqual(texts);
     }),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cellText, CsvParser, invitationLayout, protectText, rowCharactersMax } from '@floodgate/contracts/tables';
 import { TableReader } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
@@ -157,12 +157,12 @@ describe('a table', () => {
 });
 
 describe('the rows of a table', () => {
-  it('have the texts that an export wrote, also those that a spreadsheet would calculate', () => {
+  it('have the texts that an export wrote, also those that a spreadsheet would calculate', async () => {
     const text = fc
       .string({ unit: fc.constantFrom('=', '+', '-', '@', "'", '"', ',', '\n', ' ', 'O', 'é', '1'), maxLength: 8 })
       .filter((made) => made === made.trim());
     const exported = (made: string): string => `"${protectText(made).replaceAll('"', '""')}"`;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text, { minLength: 1 }), (texts) => {
         const rows = new CsvParser(',').push(`${texts.map(exported).join(',')}\n`, false);
         expect(rows.map((row) => 'cells' in row && row.cells.map((cell) => cellText(cell)))).toEqual([texts]);
@@ -171,9 +171,9 @@ describe('the rows of a table', () => {
     );
   });
 
-  it('are the same that csv-parse finds, however the stream is divided into pieces', () => {
+  it('are the same that csv-parse finds, however the stream is divided into pieces', async () => {
     const cell = fc.string({ unit: fc.constantFrom('a', '"', ',', '\n', ' ', 'é'), maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.array(cell, { minLength: 2, maxLength: 3 }), { minLength: 1 }),
         fc.nat(9),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { switchValues } from '@floodgate/contracts';
 import { ChallengeDifficulty, triesUnder } from './challenge-difficulty.js';
 
@@ -20,12 +20,12 @@ describe('the difficulty of a puzzle', () => {
     [{ solvedPerSecond: 100, requestedByAccount: 5 }, 8_000],
   ])('under %j is %i tries', (pressure, tries) => expect(triesUnder(pressure, values)).toBe(tries));
 
-  it('never decreases while the pressure rises, and stays within its limits', () => {
+  it('never decreases while the pressure rises, and stays within its limits', async () => {
     const pressure = fc.record({
       solvedPerSecond: fc.float({ min: 0, max: 1e6, noNaN: true }),
       requestedByAccount: fc.nat(1e6),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(pressure, pressure, (a, b) => {
         const more = {
           solvedPerSecond: Math.max(a.solvedPerSecond, b.solvedPerSecond),

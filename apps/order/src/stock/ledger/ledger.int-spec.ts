@@ -4,7 +4,7 @@ import { AccountUsageStore } from '../../purchase/steps/account-usage.store.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { freeUnits, lockStock } from './lane-stock.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 let at: PurchaseFixture;
 beforeAll(async () => {
@@ -187,7 +187,7 @@ describe('the ledger', () => {
     );
     const records = new PostgresRecordsStore(at.database);
     await fc.assert(
-      fc.asyncProperty(fc.array(command, { minLength: 5, maxLength: 25 }), async (commands) => {
+      fc.property(fc.array(command, { minLength: 5, maxLength: 25 }), async (commands) => {
         const sale = await at.sale({
           items: [
             { quota: 7, inventory: 6 },

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { numbers, texts } from '@floodgate/platform';
 
@@ -19,7 +19,7 @@ it('passes strings, nulls and numbers to Postgres unchanged', async () => {
     .filter((value) => !value.includes('\0'));
   const pairs = fc.array(fc.tuple(fc.option(text), fc.maxSafeInteger()), { maxLength: 30 });
   await fc.assert(
-    fc.asyncProperty(pairs, async (rows) => {
+    fc.property(pairs, async (rows) => {
       const found = await at.database.query<{ text: string | null; number: number }>(
         'SELECT * FROM unnest($1::text[], $2::bigint[]) AS r (text, number)',
         [texts(rows.map(([value]) => value)), numbers(rows.map(([, value]) => value))],

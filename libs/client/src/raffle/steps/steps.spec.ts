@@ -1,7 +1,7 @@
 import { hash as digest } from 'node:crypto';
 import { merkleLeaf, MerkleTree, personKey } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Hash } from './bytes.js';
 import { GrowingTree, rootOfPath } from './merkle.js';
 import { personOf } from './person.js';
@@ -35,14 +35,14 @@ it('refuses a path that is too long or too short, and an index outside of the li
   ]);
 });
 
-it('knows the same person behind an account as the platform', () => {
+it('knows the same person behind an account as the platform', async () => {
   const part = fc.string({ unit: fc.constantFrom(...'aB1.+|_-:@ '.split('')), maxLength: 5 });
   const domain = fc.constantFrom('@gmail.com', '@GoogleMail.com', '@Shop.example', '@ims', '@a.1', '');
   const accounts = fc.oneof(
     fc.emailAddress(),
     fc.tuple(part, domain).map((parts) => parts.join('')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(accounts, (account) => personOf(account) === personKey(account)),
     { seed: 1, numRuns: 3_000 },
   );

@@ -1,12 +1,12 @@
 import { expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { itemsShare, shippingShare, type RefundBasis } from './refund-shares.js';
 
 const money = (amount: number) => ({ amount, currency: 'EUR' });
 
-it("the shares of all units and of the fee add up to what the buyer paid, also after a shop's discount", () => {
+it("the shares of all units and of the fee add up to what the buyer paid, also after a shop's discount", async () => {
   const upTo = (max: number) => fc.integer({ min: 1, max });
-  fc.assert(
+  await fc.assert(
     fc.property(upTo(9_999), upTo(5), upTo(999), upTo(100), (price, quantity, fee, percent) => {
       const total = price * quantity + fee;
       const taken = Math.ceil((total * percent) / 100);
