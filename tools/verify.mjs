@@ -749,7 +749,7 @@ async function readQueueFile(dir, { certificate, earlier }, name, report) {
   if (certificate.files[name])
     await readLines(dir, certificate, name, report, (row) => {
       if (!queueLines[name](row)) throw new TypeError(name);
-      row.items &&= entryIn(carts, JSON.stringify(row.items), () => row.items);
+      row.items &&= carts.getOrInsertComputed(JSON.stringify(row.items), () => row.items);
       rows.push(row);
     });
   const before = name !== 'queue.ndjson' && earlier?.files[name];
@@ -929,13 +929,8 @@ const keyOfUnits = (items) =>
 
 function groupedBy(rows, name) {
   const groups = new Map();
-  for (const row of rows) entryIn(groups, row[name], () => []).push(row);
+  for (const row of rows) groups.getOrInsertComputed(row[name], () => []).push(row);
   return groups;
-}
-
-function entryIn(map, key, create) {
-  if (!map.has(key)) map.set(key, create());
-  return map.get(key);
 }
 
 /** A number of units for each item. */
@@ -964,9 +959,9 @@ class Demand {
   add(entry) {
     for (const { items, required } of needsOf(entry)) {
       const key = `${keyOfUnits(items)} ${keyOfUnits(required)}`;
-      const need = entryIn(this.#needs, key, () => ({ items, required, entries: new RankHeap() }));
+      const need = this.#needs.getOrInsertComputed(key, () => ({ items, required, entries: new RankHeap() }));
       need.entries.push(entry);
-      for (const { itemId } of items) entryIn(this.#needsOfItem, itemId, () => new Set()).add(need);
+      for (const { itemId } of items) this.#needsOfItem.getOrInsertComputed(itemId, () => new Set()).add(need);
     }
   }
 
@@ -1017,7 +1012,7 @@ class DemandWalk {
     if (!this.isWaiting(entry)) return;
     this.#visited.push([need, entry]);
     for (const { itemId, quantity } of need.items) {
-      const ahead = entryIn(this.#ahead, itemId, () => []);
+      const ahead = this.#ahead.getOrInsertComputed(itemId, () => []);
       // An extra is owed once, however many of the entry's main items are free.
       if (ahead.at(-1)?.rank !== entry.rank) ahead.push({ rank: entry.rank, units: owed(itemId) + quantity });
     }

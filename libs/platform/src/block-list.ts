@@ -23,8 +23,7 @@ export class BlockList {
   apply(entries: readonly Block[]): void {
     for (const { accountId, merchantId, version, blocked, untilMs } of entries) {
       const person = accountKeyOf(personKey(accountId), merchantId);
-      const addresses = this.people.get(person) ?? new Map<string, Entry>();
-      this.people.set(person, addresses);
+      const addresses = this.people.getOrInsertComputed(person, () => new Map<string, Entry>());
       const address = letterCaseKey(accountId);
       const known = addresses.get(address);
       if (known && version <= known.version) continue;

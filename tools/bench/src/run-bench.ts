@@ -137,8 +137,7 @@ async function warmAll(
   const { seconds } = options;
   const warmed = new Map<Comparison['warmUp'], Set<string>>();
   for (const { warmUp, subjects } of measured.map(({ comparison }) => comparison)) {
-    const warm = warmed.get(warmUp) ?? new Set();
-    warmed.set(warmUp, warm);
+    const warm = warmed.getOrInsertComputed(warmUp, () => new Set());
     for (const name of warmUp ? subjects.filter((one) => !warm.has(one)) : []) {
       note(`warming up ${name}`);
       await warmUp?.(arena.subject(name), {

@@ -60,9 +60,7 @@ export class Stage {
 
   /** A buyer's token. It is signed here, to avoid thousands of log-ins. */
   tokenOf(buyer: string): string {
-    let token = this.tokens.get(buyer);
-    if (token === undefined) this.tokens.set(buyer, (token = signToken(this.run.jwtSecret, buyer, ['buyer'])));
-    return token;
+    return this.tokens.getOrInsertComputed(buyer, () => signToken(this.run.jwtSecret, buyer, ['buyer']));
   }
 
   /** The token and the address for a buyer's call. */
@@ -99,9 +97,7 @@ export class Stage {
 
   /** The HTTP client for the payment provider at this address. */
   providerAt(origin: string): HttpClient {
-    let client = this.providers.get(origin);
-    if (!client) this.providers.set(origin, (client = new HttpClient(origin, 16, this.options.onResponse)));
-    return client;
+    return this.providers.getOrInsertComputed(origin, () => new HttpClient(origin, 16, this.options.onResponse));
   }
 
   async close(): Promise<void> {

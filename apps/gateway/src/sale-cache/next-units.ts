@@ -25,8 +25,7 @@ export function nextUnitsOf(
 
 /** When more units of any item are due. Undefined if all have come. */
 export function nextUnits(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number): string | undefined {
-  let items = planned.get(document);
-  if (!items) planned.set(document, (items = document.items.filter(({ waves }) => waves)));
+  const items = planned.getOrInsertComputed(document, () => document.items.filter(({ waves }) => waves));
   const waves = items.map((item) => nextWaveAtMs(item, document, nowMs));
   return earliest([...waves, ...lanes.map((lane) => lane.firstLeftoversAtMs)]);
 }

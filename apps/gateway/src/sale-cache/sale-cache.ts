@@ -149,8 +149,7 @@ export class SaleCache {
       admitted: new Set<number>(),
     };
     this.sales.set(message.saleId, sale);
-    const lane = sale.lanes.get(message.lane) ?? new LaneSnapshot();
-    sale.lanes.set(message.lane, lane);
+    const lane = sale.lanes.getOrInsertComputed(message.lane, () => new LaneSnapshot());
     return lane.apply(message, sale.admitted);
   }
 }

@@ -76,7 +76,5 @@ const termsOf = ({ document, item }: Listing) => ({
 });
 
 function itemsOf(sale: SaleDocument): ReadonlyMap<string, Item> {
-  let items = bySku.get(sale);
-  if (!items) bySku.set(sale, (items = new Map(sale.items.map((item) => [item.skuId, item]))));
-  return items;
+  return bySku.getOrInsertComputed(sale, () => new Map(sale.items.map((item) => [item.skuId, item])));
 }

@@ -89,8 +89,10 @@ export class PlaceShopOrder {
 
   /** A cart may list a SKU on several lines, which count together. */
   private itemsOf({ items }: SaleDocument, lines: PlaceCall['body']['items']): Outcome<ItemQuantity[]> {
-    let bySku = this.itemIds.get(items);
-    if (!bySku) this.itemIds.set(items, (bySku = new Map(items.map(({ skuId, itemId }) => [skuId, itemId]))));
+    const bySku = this.itemIds.getOrInsertComputed(
+      items,
+      () => new Map(items.map(({ skuId, itemId }) => [skuId, itemId])),
+    );
     const quantities = new Map<string, number>();
     for (const [index, { skuId, quantity }] of lines.entries()) {
       const itemId = bySku.get(skuId);

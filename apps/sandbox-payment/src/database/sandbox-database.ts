@@ -72,8 +72,7 @@ export class SandboxDatabase implements OnApplicationShutdown {
   }
 
   private prepared(sql: string): StatementSync {
-    if (!this.statements.has(sql)) this.statements.set(sql, this.db.prepare(sql));
-    return this.statements.get(sql)!;
+    return this.statements.getOrInsertComputed(sql, () => this.db.prepare(sql));
   }
 
   private addColumn(table: string, column: string, type: string): void {

@@ -93,8 +93,7 @@ export class Misbehaviour {
   }
 
   private draw(name: string): number {
-    if (!this.dice.has(name)) this.dice.set(name, seededDice(this.current.seed, name));
-    return this.dice.get(name)!();
+    return this.dice.getOrInsertComputed(name, () => seededDice(this.current.seed, name))();
   }
 }
 

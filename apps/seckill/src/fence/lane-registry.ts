@@ -145,11 +145,8 @@ export class LaneRegistry {
   }
 
   obtain(saleId: string, lane: number): Lane {
-    let lanes = this.sales.get(saleId);
-    if (!lanes) this.sales.set(saleId, (lanes = new Map()));
-    let found = lanes.get(lane);
-    if (!found) lanes.set(lane, (found = new Lane(saleId, lane)));
-    return found;
+    const lanes = this.sales.getOrInsertComputed(saleId, () => new Map());
+    return lanes.getOrInsertComputed(lane, () => new Lane(saleId, lane));
   }
 
   remove({ saleId, lane }: Lane): void {

@@ -113,8 +113,7 @@ export class StockBroadcaster implements OnApplicationBootstrap {
     if (nowMs === 0) return; // a stock update needs the time by Redis's clock, but Redis was not reached yet
     const changed: LaneUpdate[] = [];
     for (const lane of lanes) {
-      let changes = this.sent.get(lane);
-      if (!changes) this.sent.set(lane, (changes = new LaneChanges()));
+      const changes = this.sent.getOrInsertComputed(lane, () => new LaneChanges());
       const laneUpdate = changes.next(lane, nowMs);
       if (laneUpdate) changed.push(laneUpdate);
     }

@@ -21,8 +21,7 @@ export class Semaphore {
 
   /** Resolves to false if no slot became free in time. Otherwise the caller must {@link release} its slot. */
   acquire(key = ''): Promise<boolean> {
-    const slots = this.keys.get(key) ?? { used: 0, waiting: [] };
-    this.keys.set(key, slots);
+    const slots = this.keys.getOrInsert(key, { used: 0, waiting: [] });
     const { waitMaxMs } = this.patience;
     return new Promise((resolve) => {
       // All callers have the same timeout, so the one that expires is always the oldest.

@@ -13,8 +13,7 @@ const quick = new WeakMap<z.ZodType, ValidateFunction | null>();
  * is to be removed), the schema itself decides.
  */
 export function parseBy<T extends z.ZodType>(schema: T, value: unknown): z.ZodSafeParseResult<z.output<T>> {
-  let fits = quick.get(schema);
-  if (fits === undefined) quick.set(schema, (fits = compiled(schema)));
+  const fits = quick.getOrInsertComputed(schema, () => compiled(schema));
   return fits?.(value) ? { success: true, data: value as z.output<T> } : schema.safeParse(value);
 }
 

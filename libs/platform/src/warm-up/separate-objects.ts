@@ -26,8 +26,7 @@ export class SeparateObjects {
   }
 
   private of(token: unknown): unknown {
-    if (!this.made.has(token)) this.made.set(token, this.make(token));
-    return this.made.get(token);
+    return this.made.getOrInsertComputed(token, () => this.make(token));
   }
 
   private make(token: unknown): unknown {

@@ -39,8 +39,7 @@ export class Browsers {
 
   /** Repeats the call after a temporary failure, as pages do. @throws if the response has another status */
   async demand(status: number, call: Call, origin = this.origin): Promise<Responded['body']> {
-    const client = this.clients.get(origin) ?? new HttpClient(origin, connectionsMax);
-    this.clients.set(origin, client);
+    const client = this.clients.getOrInsertComputed(origin, () => new HttpClient(origin, connectionsMax));
     const response = await persist(() => client.call(call), { pauses: this.pauses, untilMs: Date.now() + patienceMs });
     if (!response) throw new Error(`${call.method} ${call.path} failed for ${patienceMs / 1_000} s`);
     if (response.status !== status)

@@ -39,9 +39,7 @@ export class Admission {
 
   /** The buyer's entry token; null if the platform gives none. */
   tokenOf(buyer: string): Promise<string | null> {
-    let token = this.tokens.get(buyer);
-    if (!token) this.tokens.set(buyer, (token = this.fetch(buyer)));
-    return token;
+    return this.tokens.getOrInsertComputed(buyer, () => this.fetch(buyer));
   }
 
   /** Returns a new token after `refused` was rejected. Concurrent callers get the same one. */

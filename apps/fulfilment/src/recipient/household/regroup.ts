@@ -27,11 +27,7 @@ export function regroup(members: readonly Member[]): Member[] {
     .filter(({ getsGoods }) => getsGoods)
     .sort((one, other) => one.paidAtMs - other.paidAtMs || (one.rid < other.rid ? -1 : 1));
   const owners = new Map<string, Member[]>();
-  for (const member of counted)
-    for (const hash of member.hashes) {
-      if (!owners.has(hash)) owners.set(hash, []);
-      owners.get(hash)!.push(member);
-    }
+  for (const member of counted) for (const hash of member.hashes) owners.getOrInsert(hash, []).push(member);
 
   const groupIds = new Map<Member, string>();
   for (const first of counted) {

@@ -86,8 +86,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
     };
     const { saleId } = document;
     const view = { ...this.sales.look(this.catalogue.get(saleId) ?? document), course: this.sales.earlier(saleId) };
-    const watched = this.watched.get(saleId) ?? { streams: new Set(), items: byId(view.items) };
-    this.watched.set(saleId, watched);
+    const watched = this.watched.getOrInsertComputed(saleId, () => ({ streams: new Set(), items: byId(view.items) }));
     watched.streams.add(stream);
     stream.start(reply, eventOf(view));
     return null;

@@ -76,9 +76,9 @@ export class Audiences implements OnApplicationBootstrap {
   }
 
   private load(saleId: string): Promise<boolean> {
-    const loading = this.loading.get(saleId) ?? this.readMembers(saleId).finally(() => this.loading.delete(saleId));
-    this.loading.set(saleId, loading);
-    return loading;
+    return this.loading.getOrInsertComputed(saleId, () =>
+      this.readMembers(saleId).finally(() => this.loading.delete(saleId)),
+    );
   }
 
   private async readMembers(saleId: string): Promise<boolean> {
@@ -104,8 +104,7 @@ export class Audiences implements OnApplicationBootstrap {
 
   /** Calls during a request share the next request, because the running one may miss guests who joined after it began. */
   private fetchGuests(saleId: string): Promise<boolean> {
-    const requests = this.guests.get(saleId) ?? { current: null, next: null };
-    this.guests.set(saleId, requests);
+    const requests = this.guests.getOrInsert(saleId, { current: null, next: null });
     if (!requests.current) {
       requests.current = this.readGuests(saleId).finally(() => {
         requests.current = null;

@@ -99,8 +99,7 @@ export class ProviderOutages {
   }
 
   private signsOf(provider: PaymentProvider): Signs {
-    if (!this.signs.has(provider)) this.signs.set(provider, { probedAtMs: -Infinity });
-    return this.signs.get(provider)!;
+    return this.signs.getOrInsert(provider, { probedAtMs: -Infinity });
   }
 }
 

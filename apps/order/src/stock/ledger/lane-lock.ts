@@ -29,8 +29,7 @@ const lockedBy = new WeakMap<Transaction, Set<string>>();
 export async function lockLane(tx: Transaction, saleId: string, lane: number): Promise<void> {
   const name = `${saleId}/${lane}`;
   if (lockedBy.get(tx)?.has(name)) return;
-  const waits = lanes.get(name) ?? { waiters: 0, movedAtMs: performance.now(), timedOutAtMs: null };
-  lanes.set(name, waits);
+  const waits = lanes.getOrInsert(name, { waiters: 0, movedAtMs: performance.now(), timedOutAtMs: null });
   const way = wayTo(waits);
   let isLocked = false;
   waits.waiters += Number(way !== 'try');

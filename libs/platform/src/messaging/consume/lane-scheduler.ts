@@ -75,8 +75,7 @@ export class LaneScheduler<T> {
   private laneOf(message: T): Lane<T> {
     const { saleId, lane } = this.work.laneOf(message);
     const name = `${saleId}/${lane}`;
-    if (!this.lanes.has(name)) this.lanes.set(name, { name, saleId, waiting: [], call: 'none' });
-    return this.lanes.get(name)!;
+    return this.lanes.getOrInsert(name, { name, saleId, waiting: [], call: 'none' });
   }
 
   private review(): void {

@@ -20,8 +20,7 @@ export class Bundles<Part> {
 
   add(address: string, part: Part): void {
     if (this.open.size === 0) setImmediate(() => this.flush());
-    const parts = this.open.get(address) ?? [];
-    this.open.set(address, parts);
+    const parts = this.open.getOrInsert(address, []);
     if (parts.push(part) === partsMax) this.send(parts.splice(0));
   }
 
