@@ -30,6 +30,7 @@ interface NodemailerError {
   response?: string;
   responseCode?: number;
   syscall?: string;
+  rejected?: string[];
 }
 
 const accountWords =
@@ -63,9 +64,12 @@ const recipientWords = /\brecipient\b(?! address rejected)|mailbox|receiv|\bto t
  * failure is the recipient's only if the reply says so.
  */
 export function readFailure(error: unknown, recipient: string): SmtpFailure {
-  const { code = 'no reason', command, response = '', responseCode } = error as NodemailerError;
+  const { code = 'no reason', command, response = '', responseCode, rejected } = error as NodemailerError;
   const status = /^\d{3}[ -]#?([45]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1];
   const text = `the mail server: ${[responseCode, status, code, command && `after ${command}`].filter(Boolean).join(' ')}`;
+  // Nodemailer itself refuses some rare addresses, such as one that starts with a dot.
+  if (command === 'API' && rejected?.length)
+    return { cause: 'recipient', temporary: null, isThrottled: false, mayBeOneMailbox: false, text };
   const isAboutMail = (code === 'EENVELOPE' || code === 'EMESSAGE') && (command === 'RCPT TO' || command === 'DATA');
   const words = withoutAddresses(response, recipient);
   if (dailyQuotaWords.test(words) && !recipientWords.test(words))

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import nodemailer from 'nodemailer';
 import { throttlingReplies } from '../../support/smtp-refusals.js';
 import { FailureStreak } from './failure-streak.js';
 import { readFailure } from './smtp-failure.js';
@@ -17,6 +18,16 @@ describe('a failure', () => {
     ['a sender that cannot be written', { code: 'EENVELOPE', command: 'API' }, null],
   ])("is the server's: %s", (_what, error, temporary) => {
     expect(readFailure(error, 'ann@shop.example')).toMatchObject({ cause: 'server', temporary });
+  });
+
+  it("is the recipient's, and no outage, if Nodemailer refuses the address", async () => {
+    const to = '.ann@shop.example';
+    const mail = smtpMessageOf({ to, subject: 'You won', text: '' }, { name: '', address: 'sales@shop.example' });
+    const error = await nodemailer
+      .createTransport({ jsonTransport: true })
+      .sendMail(mail)
+      .catch((refusal: unknown) => refusal);
+    expect(readFailure(error, to)).toMatchObject({ cause: 'recipient', temporary: null });
   });
 
   it.each([
