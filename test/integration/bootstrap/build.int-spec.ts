@@ -60,6 +60,7 @@ beforeEach(async () => {
   for (const name of ['bootstrap.mjs', 'bootstrap-build.mjs', 'bootstrap-rules.mjs'])
     fs.cpSync(path.join(tools, name), inClone(`tools/${name}`));
   for (const file of ['package-lock.json', 'node_modules/.package-lock.json']) write(file, '{"packages": {}}');
+  write('package.json', '{"engines": {"node": ">=26"}}');
   write('node_modules/nx/package.json', '{"bin": {"nx": "nx.js"}}');
   write('node_modules/nx/nx.js', nx);
   write('apps/tools/main.js');
@@ -70,6 +71,15 @@ beforeEach(async () => {
 afterEach(() => remove('.'));
 
 describe('the build before a command', () => {
+  it('does not start on a Node that is older than package.json requires', async () => {
+    write('package.json', '{"engines": {"node": ">=999"}}');
+    const { code, output } = start('build');
+    expect([await code, output()]).toEqual([
+      1,
+      `floodgate: Node ${process.versions.node} is too old: 999 or newer is needed\n`,
+    ]);
+  });
+
   it('does not start Nx or touch dist if only tests, docs and file times have changed', async () => {
     const before = versionsOf('dist');
     write('apps/order/main.js', 'old');
