@@ -26,6 +26,7 @@ beforeEach(() => {
   for (const name of ['bootstrap.mjs', 'bootstrap-build.mjs', 'bootstrap-rules.mjs'])
     cpSync(path.join(tools, name), inside('clone', 'tools', name));
   writeFileSync(inside('clone', 'package-lock.json'), '{"packages": {"node_modules/a": {"version": "1.0.0"}}}');
+  cpSync(path.join(tools, '../package.json'), inside('clone', 'package.json'));
   writeFileSync(inside('npm.js'), npm);
 });
 afterEach(() => rmSync(parent, { recursive: true, force: true }));
