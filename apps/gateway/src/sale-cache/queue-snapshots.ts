@@ -57,6 +57,17 @@ export class QueueSnapshots {
     }
   }
 
+  /**
+   * Takes the list of all running queues. A closed sale's queue that it lacks is over, and its last broadcast may have been missed. Other
+   * queues are kept, because an instance that has just started doesn't list them yet.
+   */
+  applyRunning(snapshots: readonly QueueSnapshot[], nowMs: number): void {
+    const running = new Set(snapshots.map(({ saleId }) => saleId));
+    for (const [saleId, { closesAtMs }] of this.known)
+      if (closesAtMs <= nowMs && !running.has(saleId)) this.known.delete(saleId);
+    this.apply(snapshots);
+  }
+
   /** An estimate of the open pages of all buyers who have joined a queue. */
   get openPages(): number {
     let pages = 0;

@@ -106,7 +106,7 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
       this.hasListedQueues = true;
       const response = await this.services.request('list-sale-queues', {});
       if (isRefusal(response)) this.hasListedQueues = false;
-      else this.snapshots.apply(response.lines);
+      else this.snapshots.applyRunning(response.lines, Date.now());
     }
     return { pauseMs: pollMs };
   }
