@@ -28,11 +28,22 @@ const itemCounts: Readonly<Record<string, readonly (readonly [number, number, nu
   'waiting-partner': [[1, 0, 1]],
 };
 
+/** `entered` now counts buyers instead of entries, so it includes the excluded ones, and a winner who has rejoined only once. */
+const enteredChanges = { exclusions: 3, winners: -1 };
+
 /** A recorded answer as it must be today. The released version has given some wrong results, which this version corrects. */
 export function corrected(release: string, recording: Recording, response: ReadResponse): ReadResponse {
+  response = withDiscardedOrders(response);
+  if (isEntryOfForgottenSale(recording, response))
+    return { ...response, path: response.path.replace(/wishes$/, 'queue-entry'), status: 404, body: {} };
   if (response.path.endsWith('/wishes')) return asQueueEntry(recording, response);
   if (/\/(?:queue-entry|queue-entries|explain|demand|overview)$/.test(response.path))
     response = forTodaysQueue(recording, response);
+  for (const [sale, change] of Object.entries(enteredChanges))
+    if (response.path === `/v1/admin/sales/${recording.names.sales[sale]}/overview`) {
+      const asBuyers = (name: string, value: number): number => (name === 'entered' ? value + change : value);
+      response = { ...response, body: JSON.parse(JSON.stringify(response.body), asBuyers) };
+    }
   // A receipt counted money that was charged back as kept.
   const { money } = (response.body ?? {}) as { money?: { kept?: unknown } };
   if (response.path.endsWith('/receipt') && money?.kept)
@@ -74,6 +85,24 @@ export function corrected(release: string, recording: Recording, response: ReadR
     return { ...response, body: JSON.parse(JSON.stringify(response.body), withoutAddress) };
   }
   return release === '0c2b779' ? correctedSince0c2b779(recording, response) : response;
+}
+
+/** These two sales ended on the day of their recording. In every release, buyers can read their entries for only a few days after that. */
+function isEntryOfForgottenSale({ answers }: Recording, { path }: ReadResponse): boolean {
+  const saleId = /^\/v1\/sales\/(\w+)\/(?:queue-entry|wishes)$/.exec(path)?.[1];
+  const sale = answers.find((answer) => answer.path === `/v1/admin/sales/${saleId}`)?.body as { title?: string };
+  return sale?.title === 'feeds' || sale?.title === 'handed-over';
+}
+
+/** The rejected orders of the recordings were stuck and had their dead letters discarded, which now has a cause of its own. */
+function withDiscardedOrders(response: ReadResponse): ReadResponse {
+  const correct = (name: string, value: unknown): unknown => {
+    if (name === 'cause' && value === 'order-rejected') return 'processing-failed';
+    if (name !== 'causes' || !Object.hasOwn(value as object, 'order-rejected')) return value;
+    const { 'order-rejected': count, ...others } = value as Record<string, number>;
+    return { ...others, 'processing-failed': count };
+  };
+  return { ...response, body: JSON.parse(JSON.stringify(response.body), correct) };
 }
 
 /** What a release said about a wish must now be found in the buyer's queue entry. */
