@@ -1,8 +1,8 @@
-// Verifies the export of a sale: see `usage`. It is a single file that needs only Node 26 or newer, so that auditors can read it, copy it
+// Verifies the export of a sale: see `usage`. It is a single file that needs only Node 18 or newer, so that auditors can read it, copy it
 // and run it anywhere. docs/operate/audit.md says what it proves, and what not. To prove a raffle, it also needs the packages
 // @noble/curves and pkijs, and the root certificate of a time-stamping authority that you trust.
 // Exit code 0: verified. 1: not verified, with one line per finding; with --require-proof also: no proven raffle. 2: unreadable.
-import { createHash, createHmac, X509Certificate } from 'node:crypto';
+import { createHash, createHmac, webcrypto, X509Certificate } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -749,7 +749,7 @@ async function readQueueFile(dir, { certificate, earlier }, name, report) {
   if (certificate.files[name])
     await readLines(dir, certificate, name, report, (row) => {
       if (!queueLines[name](row)) throw new TypeError(name);
-      row.items &&= carts.getOrInsertComputed(JSON.stringify(row.items), () => row.items);
+      row.items &&= entryIn(carts, JSON.stringify(row.items), () => row.items);
       rows.push(row);
     });
   const before = name !== 'queue.ndjson' && earlier?.files[name];
@@ -929,8 +929,13 @@ const keyOfUnits = (items) =>
 
 function groupedBy(rows, name) {
   const groups = new Map();
-  for (const row of rows) groups.getOrInsertComputed(row[name], () => []).push(row);
+  for (const row of rows) entryIn(groups, row[name], () => []).push(row);
   return groups;
+}
+
+function entryIn(map, key, create) {
+  if (!map.has(key)) map.set(key, create());
+  return map.get(key);
 }
 
 /** A number of units for each item. */
@@ -959,9 +964,9 @@ class Demand {
   add(entry) {
     for (const { items, required } of needsOf(entry)) {
       const key = `${keyOfUnits(items)} ${keyOfUnits(required)}`;
-      const need = this.#needs.getOrInsertComputed(key, () => ({ items, required, entries: new RankHeap() }));
+      const need = entryIn(this.#needs, key, () => ({ items, required, entries: new RankHeap() }));
       need.entries.push(entry);
-      for (const { itemId } of items) this.#needsOfItem.getOrInsertComputed(itemId, () => new Set()).add(need);
+      for (const { itemId } of items) entryIn(this.#needsOfItem, itemId, () => new Set()).add(need);
     }
   }
 
@@ -1012,7 +1017,7 @@ class DemandWalk {
     if (!this.isWaiting(entry)) return;
     this.#visited.push([need, entry]);
     for (const { itemId, quantity } of need.items) {
-      const ahead = this.#ahead.getOrInsertComputed(itemId, () => []);
+      const ahead = entryIn(this.#ahead, itemId, () => []);
       // An extra is owed once, however many of the entry's main items are free.
       if (ahead.at(-1)?.rank !== entry.rank) ahead.push({ rank: entry.rank, units: owed(itemId) + quantity });
     }
@@ -1175,6 +1180,7 @@ async function checkWitness(certificate, { report, missing, unchecked, roots, ch
   const notes = [`root of the list ${root}, SHA-256 of the statement for the witness ${sha256(statement)}`];
   const lacks = (what) => (missing.push(what), notes);
   if (!stamp) return lacks('no witness has stamped the list before the round');
+  globalThis.crypto ??= webcrypto; // pkijs needs it, and Node 18 lacks it.
   const pkijs = await import('pkijs').catch(() => null);
   if (!pkijs || roots.length === 0) unchecked.push('the witness');
   if (!pkijs) return lacks('the time stamp was not checked: install pkijs beside this file');

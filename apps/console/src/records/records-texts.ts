@@ -43,7 +43,7 @@ export const useRecordsTexts = textsOf({
     download: 'Download proof',
     howToVerify: 'To verify it, unzip it into a new folder, add the verifier, and run this command there:',
     verifierAbout:
-      'The verifier is one file, tools/verify.mjs in Floodgate’s source code, and needs Node.js 26 or later. Get it from a source you trust, not from the party you’re auditing.',
+      'The verifier is one file, tools/verify.mjs in Floodgate’s source code, and needs Node.js 18 or later. Get it from a source you trust, not from the party you’re auditing.',
     preparing: (lines: number) => `${formatCount(lines)} lines`,
     tooLarge: 'This export is too large for a browser. Use: floodgate sale export',
     damaged: (file: string) => `${file} was corrupted during download. Download the proof again.`,
@@ -132,7 +132,7 @@ export const useRecordsTexts = textsOf({
     download: '下载证明',
     howToVerify: '如需验证，请将其解压到一个新文件夹，放入验证程序，然后在该文件夹中运行：',
     verifierAbout:
-      '验证程序是单个文件，即 Floodgate 源代码中的 tools/verify.mjs，需要 Node.js 26 或更高版本。请从可信的来源获取，不要向被审计方索取。',
+      '验证程序是单个文件，即 Floodgate 源代码中的 tools/verify.mjs，需要 Node.js 18 或更高版本。请从可信的来源获取，不要向被审计方索取。',
     preparing: (lines) => `${formatCount(lines)} 行`,
     tooLarge: '导出内容对浏览器来说过大。请使用：floodgate sale export',
     damaged: (file) => `${file} 在传输中损坏，请重新下载。`,
