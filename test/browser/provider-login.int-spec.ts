@@ -12,6 +12,27 @@ import { buttonOf, shows } from '../support/browser/storefront.js';
 const clientId = 'floodgate';
 const emptyPage = () => accept({ items: [], nextCursor: null });
 
+/** Runs in the page. Each tab has its own copy of `localStorage`, and on a busy device, other tabs' writes reach it late. */
+const delayWritesOfOtherTabs = `{
+  const real = localStorage;
+  const copy = new Map(Object.entries(real));
+  const lagging = {
+    getItem: (key) => copy.get(key) ?? null,
+    setItem: (key, value) => copy.set(key, value) && real.setItem(key, value),
+    removeItem: (key) => copy.delete(key) && real.removeItem(key),
+  };
+  const value = new Proxy(real, { get: (_, name) => lagging[name] ?? real[name] });
+  Object.defineProperty(window, 'localStorage', { value });
+  addEventListener('storage', (event) => {
+    if (!event.isTrusted) return;
+    event.stopImmediatePropagation();
+    setTimeout(() => {
+      copy.set(event.key, event.newValue);
+      dispatchEvent(new StorageEvent('storage', { key: event.key }));
+    }, 500);
+  });
+}`;
+
 describe('the login at an OpenID Connect provider', () => {
   const client = new FakeClient()
     .on('list-published', () => ({ sales: [], next: null }))
@@ -81,6 +102,7 @@ describe('the login at an OpenID Connect provider', () => {
     expect(client.bodies('list-orders')[0]!.accountId).toBe('auth0|ann');
 
     await ageLogin('floodgate login ');
+    await context.addInitScript(delayWritesOfOtherTabs);
     const tabs = [page, await context.newPage(), await context.newPage()];
     await Promise.all(tabs.map((tab) => tab.goto(`${url}/?tab#/orders`)));
     await Promise.all(tabs.map((tab) => shows(tab, 'No orders yet')));

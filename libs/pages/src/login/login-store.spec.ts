@@ -42,7 +42,8 @@ beforeEach(() => {
   writeJson(deviceStorage, profileKey, { refresh_token: 'r', profile: { sub: 'ann' } });
   validFrom = 2;
 });
-afterEach(() => {
+afterEach(async () => {
+  await jest.runOnlyPendingTimersAsync(); // A renewal keeps its lock for a while.
   jest.useRealTimers();
   jest.restoreAllMocks();
 });

@@ -3,6 +3,9 @@ import { fetchEarly } from './early.js';
 import type { Login, LoginOffer } from './login.js';
 import { deviceStorage, readJson, writeJson } from '../storage.js';
 
+/** How long a tab's write may take to reach the other tabs' copies of `localStorage`. A lock can reach them sooner. */
+const storageLagMaxMs = 10_000;
+
 /** Stores who is logged in, for all tabs of this browser. */
 export class LoginStore {
   private readonly key: string;
@@ -122,15 +125,18 @@ export class LoginStore {
     return token;
   }
 
-  /** Many providers accept a refresh token only once, and end the login if a second tab sends it, too. */
+  /**
+   * Many providers accept a refresh token only once, and end the login if a second tab sends it, too. So the tab that has renewed a
+   * login keeps its lock for a while, and the others stop waiting for the lock when they see the new login.
+   */
   private async renewInOneTab(): Promise<void> {
     const login = this.stored;
+    if (!login) return;
     const isUnchanged = (): boolean => JSON.stringify(this.stored) === JSON.stringify(login);
     const offer = await this.howToLogIn();
     if (!offer.ok) throw new Error(offer.detail);
     const provider = offer.value.kind === 'openid-connect' ? await import('./openid-login.js') : null;
-    await this.client.tabs.alone(this.key, async () => {
-      if (!login || !isUnchanged()) return;
+    const renew = async (): Promise<void> => {
       const renewed = await provider?.renewLogin(this, offer.value);
       // The buyer may have logged out in the meantime, and the renewal has then stored their profile again.
       if (!this.stored) this.forgetProfile();
@@ -139,7 +145,22 @@ export class LoginStore {
       const isExtended = renewed && renewed.expiresAtMs > login.expiresAtMs;
       writeJson(deviceStorage, this.key, isExtended ? renewed : { ...login, isRenewable: false });
       if (isExtended || !this.isLoggedIn) this.changed();
-    });
+    };
+    if (isUnchanged()) await this.onceInAllTabs(`${this.key} ${login.expiresAtMs}`, renew, isUnchanged);
+  }
+
+  /** Resolves when `work` has ended here, or when a change of the login has made it needless. If it fails, the next tab tries. */
+  private onceInAllTabs(name: string, work: () => Promise<void>, isNeeded: () => boolean): Promise<unknown> {
+    const needless = new AbortController();
+    const stop = this.subscribe(() => isNeeded() || needless.abort());
+    return new Promise((resolve, reject) => {
+      const workAndWait = async (): Promise<void> => {
+        if (!isNeeded()) return;
+        resolve(await work());
+        await new Promise((passed) => setTimeout(passed, storageLagMaxMs));
+      };
+      this.client.tabs.alone(name, workAndWait, needless.signal).then(resolve, reject);
+    }).finally(stop);
   }
 
   /** The OpenID Connect library stores the person's profile and refresh token under names of its own. */
