@@ -12,7 +12,7 @@ import {
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
-import { Answers, Database, isoTime, Outbox, parseTime, type Transaction } from '@floodgate/platform';
+import { Answers, Database, isoTime, Jobs, Outbox, parseTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { adminAct, type Change } from '../audit-log/admin-act.js';
 import { WebhookClients } from './webhook-clients.js';
@@ -34,6 +34,7 @@ export class WebhookController {
     private readonly sender: WebhookSender,
     private readonly clients: WebhookClients,
     private readonly outbox: Outbox,
+    private readonly jobs: Jobs,
   ) {}
 
   @Answers('listWebhooks')
@@ -113,10 +114,10 @@ export class WebhookController {
   }
 
   @Answers('sendEventsAgain')
-  sendAgain({ body, ...one }: RequestOf<'sendEventsAgain'>): Promise<ResponseOf<'sendEventsAgain'>> {
+  async sendAgain({ body, ...one }: RequestOf<'sendEventsAgain'>): Promise<ResponseOf<'sendEventsAgain'>> {
     const after = body.after ?? null;
     const sinceMs = parseTime(body.since);
-    return this.change(one, async (tx, webhook) => {
+    const result = await this.change(one, async (tx, webhook) => {
       if ((after === null) === (sinceMs === null)) return refuseField('/after', 'replay-start-missing');
       const subscribed = feedsOf(webhook.types);
       // A time applies to every feed, but a number belongs to one.
@@ -129,6 +130,8 @@ export class WebhookController {
       await this.note(tx, one, 'send-events-again', { before: { after: webhook.after }, after: { after: now.after } });
       return accept(viewOf(now));
     });
+    this.jobs.wake('send-webhooks');
+    return result;
   }
 
   private async change<T>(
