@@ -16,8 +16,8 @@ export const orders: Suite<{ sale: Sale; orderId: string }> = {
   sizes: [2_000, 20_000],
   async build(shop) {
     const { sale, orderIds } = await paidSale(shop, shop.size, { recipient: 'address' });
-    const listed = () => shop.as('merchant').call('listSoldOrders', { query: { total: true, limit: 1 } });
-    await shop.until('the order list', async () => (await listed()).total === shop.size, 500);
+    // The list's total stops at 10,000, but its events tell that it has every order.
+    await readFeed(shop, shop.size);
     return { sale, orderId: orderIds[shop.size / 2]! };
   },
   features: [
