@@ -277,6 +277,7 @@ CREATE TABLE sale (
   taken_stock jsonb,
   submissions integer NOT NULL DEFAULT 0,
   reference text,
+  item_counts jsonb NOT NULL,
   PRIMARY KEY (id),
   UNIQUE ("position"),
   FOREIGN KEY (activity_id) REFERENCES activity(id),
@@ -301,6 +302,20 @@ CREATE TABLE sale_defaults (
   defaults jsonb NOT NULL,
   PRIMARY KEY (merchant_id)
 );
+
+-- The index in which merchants search the products of their own sales.
+CREATE TABLE sale_product (
+  sale_id text NOT NULL,
+  item integer NOT NULL,
+  merchant_id text NOT NULL,
+  recency bigint NOT NULL,
+  kind text NOT NULL,
+  name text NOT NULL,
+  text text NOT NULL,
+  PRIMARY KEY (sale_id, item),
+  FOREIGN KEY (sale_id) REFERENCES sale(id) ON DELETE CASCADE
+);
+CREATE INDEX sale_product_newest_first ON sale_product (merchant_id, recency, item);
 
 -- The search index of sales.
 CREATE TABLE sale_words (

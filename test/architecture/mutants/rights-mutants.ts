@@ -299,10 +299,10 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'products-of-another-merchant-are-found',
     guard: 'a merchant finds only the products of its own sales',
-    file: 'apps/promotion/src/sale/search/earlier-products.controller.ts',
-    find: 'page({ merchantId, nowMs }',
-    replace: 'page({ merchantId: merchantId && null, nowMs }',
-    test: { path: 'apps/promotion/src/sale/sale.controller.int-spec.ts', name: 'found only by their merchant' },
+    file: 'apps/promotion/src/sale/search/sale-products.store.ts',
+    find: 'WHERE p.merchant_id = $1 AND',
+    replace: 'WHERE',
+    test: { path: 'apps/promotion/src/sale/search/earlier-products.int-spec.ts', name: 'found only by their merchant' },
   },
   {
     name: 'spelling-approves-own-sale',

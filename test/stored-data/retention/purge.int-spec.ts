@@ -89,8 +89,9 @@ describe.each(Object.entries(services))('a purged sale in %s', (_, { options, fo
       `SELECT table_name AS name FROM information_schema.columns WHERE table_schema = current_schema()
          AND column_name = 'sale_id' ORDER BY 1`,
     );
-    // The words of a title leave the search two days after the sale's end, long before a purge.
-    expect(tables.map(({ name }) => name).filter((name) => name !== 'sale_words')).toEqual(Object.keys(rows));
+    // The words of a title leave the search two days after the sale's end, long before a purge. A purged sale keeps its products.
+    const searchIndexes = ['sale_product', 'sale_words'];
+    expect(tables.map(({ name }) => name).filter((name) => !searchIndexes.includes(name))).toEqual(Object.keys(rows));
     for (const saleId of ['Gone', 'Kept'])
       for (const statement of Object.values(rows)) await database.query(statement, [saleId]);
     await forget(database);

@@ -26,9 +26,9 @@ afterAll(async () => {
 
 const promotedSale = `INSERT INTO sale (id, merchant_id, state, version, title, mode, opens_at, closes_at,
     payment_window_seconds, late_payment, limits, challenge,
-  items, rid_secret, edited_by, created_at, updated_at)
+  items, item_counts, rid_secret, edited_by, created_at, updated_at)
   VALUES ($1, 'm', 'ENDED', 1, 't', 'race', $2::timestamptz - interval '1 hour', $2, 60, 'refund', '{}', 'none', '[]',
-    '', 'm', $2, $2)`;
+    '{}', '', 'm', $2, $2)`;
 
 const webhook = [
   `INSERT INTO merchant (merchant_id) VALUES ('w') ON CONFLICT DO NOTHING`,

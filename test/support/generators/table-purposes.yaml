@@ -118,6 +118,7 @@ promotion:
   refusal_report: Ids of the gateways' refusal reports, so that each is counted once.
   sale: Sales as merchants edit them, with their items and approval. Other services keep copies.
   sale_defaults: The settings with which a merchant's new sales start.
+  sale_product: The index in which merchants search the products of their own sales.
   sale_words: The search index of sales.
   self_publisher: Merchants who may publish without a second person's approval.
   shop: Each merchant's public shop profile.

@@ -53,6 +53,8 @@ import { dropSaleCodes } from './1799174124728-drop-sale-codes.migration.js';
 import { references } from './1799183945569-references.migration.js';
 import { lastingActivities } from './1799184357393-lasting-activities.migration.js';
 import { removedGuests } from './1799185391755-removed-guests.migration.js';
+import { itemCounts } from './1799415000001-item-counts.migration.js';
+import { saleProducts } from './1799415000002-sale-products.migration.js';
 
 /** Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -110,4 +112,6 @@ export const migrations: readonly Migration[] = [
   references,
   lastingActivities,
   removedGuests,
+  itemCounts,
+  saleProducts,
 ];

@@ -54,7 +54,7 @@ export const accountColumns: Declaration = {
     exports: 'ended_at',
   },
   sale: {
-    plain: `id state title mode late_payment limits challenge items rid_secret person_rule arm_error former_items after_decline
+    plain: `id state title mode late_payment limits challenge items item_counts rid_secret person_rule arm_error former_items after_decline
       description image_urls request_key request_body returns activity_id recipient copied_from remaining_stock
       stock_of taken_stock more_terms draw_terms edits reference`,
     staff: 'merchant_id submitted_by approved_by edited_by',
@@ -89,6 +89,7 @@ export const accountColumns: Declaration = {
   public_merchant_id: { plain: 'public_id', staff: 'merchant_id' },
   refusal_report: { plain: 'report_id' },
   sale_defaults: { plain: 'defaults', staff: 'merchant_id' },
+  sale_product: { plain: 'sale_id kind name text', staff: 'merchant_id' },
   sale_words: { plain: 'sale_id words' },
   self_publisher: { staff: 'merchant_id actor' },
   shop: { plain: 'profile', staff: 'merchant_id' },

@@ -1,5 +1,6 @@
 import { getMetadataArgsStorage, In, Not, type FindManyOptions, type FindOptionsWhere, type Repository } from 'typeorm';
 import { namesOf, saleTerms, termDefaults, type StoredSaleState } from '@floodgate/contracts';
+import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime, type Transaction } from '@floodgate/platform';
 import type { KeyedRequest } from './keyed-request.js';
 import { SaleEntity } from './sale.entity.js';
@@ -101,11 +102,16 @@ function rowOf(rows: SaleRepository, sale: Sale) {
     imageUrls: sale.imageUrls ?? null,
     moreTerms: Object.fromEntries(termsWithoutColumn.map((name) => [name, sale[name] ?? null])),
     activityId: activity?.id ?? null,
+    itemCounts: {
+      itemCount: sale.items.length,
+      productCount: productCountOf(sale.items),
+      units: sale.items.reduce((sum, { quota }) => sum + quota, 0),
+    },
   });
 }
 
 export function saleOf(row: SaleEntity): Sale {
-  const { position: _position, moreTerms, armAsks, quotas, ...fields } = row;
+  const { position: _position, moreTerms, armAsks, itemCounts: _counts, ...fields } = row;
   const stored = termsWithoutColumn
     .map((name) => [name, moreTerms[name]] as const)
     .filter(([, value]) => value != null);
@@ -117,7 +123,7 @@ export function saleOf(row: SaleEntity): Sale {
     description: row.description ?? undefined,
     imageUrls: row.imageUrls ?? undefined,
     // An item without a number gets the number of its position, from which older versions made its id.
-    items: (quotas ?? row.items).map((item, index) => ({ ...item, number: item.number ?? index + 1 })),
+    items: row.items.map((item, index) => ({ ...item, number: item.number ?? index + 1 })),
     // For a sale that an older version has ended, the time of its last change stands for the end.
     endedAtMs: row.endedAtMs ?? (isOver ? row.updatedAtMs : undefined),
     isCopied: armAsks > 0,

@@ -8,10 +8,9 @@ import {
   type SaleSummaryView,
   type SaleView,
 } from '@floodgate/contracts';
-import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime } from '@floodgate/platform';
 import { proposalView } from './change/proposal-view.js';
-import { currencyOf, idOfItem, type Sale, type SaleContent } from './sale.js';
+import { currencyOf, idOfItem, type ItemCounts, type Sale, type SaleContent } from './sale.js';
 import { sellingView } from './selling/selling.js';
 
 /** The sale as staff see it (schema `Sale` of the public API). Its state is the one at the time `nowMs`. */
@@ -53,19 +52,10 @@ export const termsOf = (sale: SaleContent) => ({
   payment: sale.payment ?? (sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const)),
 });
 
-/**
- * The sale in a brief list: its items are only counted. They have only their quotas and products here, so a proposal
- * cannot compare them.
- */
-export function briefView(sale: Sale, nowMs: number): SaleSummaryView {
-  const { items } = sale;
-  const { items: _none, ...view } = saleView({ ...sale, items: [] }, nowMs);
-  return {
-    ...view,
-    itemCount: items.length,
-    productCount: productCountOf(items),
-    units: items.reduce((sum, { quota }) => sum + quota, 0),
-  };
+/** The sale in a brief list, which has only the counts of its items. So a proposal cannot compare them. */
+export function briefView(sale: Sale, counts: ItemCounts, nowMs: number): SaleSummaryView {
+  const { items: _none, ...view } = saleView(sale, nowMs);
+  return { ...view, ...counts };
 }
 
 /** The data that other services need to sell the sale, including the secret. It must be sent only to services of the platform. */

@@ -57,10 +57,10 @@ export class SaleController {
     const own = seesAllSales(actor) ? merchantId : merchantOf(actor);
     // Merchants who filter by another merchant get an empty list.
     if (merchantId !== null && own !== merchantId) return accept({ items: [], nextCursor: null });
-    const { sales, next } = await this.sales.page({ ...filter, nowMs, merchantId: own }, cursor, limit);
+    const { sales, counts, next } = await this.sales.page({ ...filter, nowMs, merchantId: own }, cursor, limit);
     return accept({
-      items: sales.map((sale) => ({
-        ...(filter.brief ? briefView(sale, nowMs) : saleView(sale, nowMs)),
+      items: sales.map((sale, at) => ({
+        ...(filter.brief ? briefView(sale, counts[at]!, nowMs) : saleView(sale, nowMs)),
         audience: shortened(sale.audience),
       })),
       nextCursor: next,

@@ -1,7 +1,7 @@
 import { Column, Entity, PrimaryColumn, VirtualColumn, type ColumnOptions } from 'typeorm';
 import type { Activity, DrawTerms, PersonRule, SaleEdits, Shop } from '@floodgate/contracts';
 import { publicMerchantIdSql } from './public-merchant-id.js';
-import type { Proposal, Sale, SaleItem } from './sale.js';
+import type { ItemCounts, Proposal, Sale, SaleItem } from './sale.js';
 
 /** A column of the type `timestamptz`, as epoch milliseconds. */
 const time = (name: string, options?: ColumnOptions): ColumnOptions => ({
@@ -20,9 +20,6 @@ const shopSql = (sale: string): string =>
 const activitySql = (sale: string): string => `
   SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
   FROM activity a WHERE a.id = ${sale}.activity_id`;
-const quotasSql = (sale: string): string =>
-  `SELECT jsonb_agg(jsonb_build_object('quota', item -> 'quota', 'product', item -> 'product'))
-   FROM jsonb_array_elements(${sale}.items) AS item`;
 
 /** In rows that older versions have written, items have no `number`. */
 type StoredItem = Omit<SaleItem, 'number'> & { number?: number };
@@ -56,6 +53,8 @@ export class SaleEntity {
   /** All other terms, by their names. */
   @Column('jsonb') moreTerms: Record<string, {} | null>;
   @Column('jsonb') items: StoredItem[];
+  /** Lets a brief list leave out `items`. */
+  @Column('jsonb') itemCounts: ItemCounts;
   @Column('jsonb') formerItems: Sale['formerItems'];
 
   @Column('text') editedBy: string;
@@ -99,6 +98,4 @@ export class SaleEntity {
   @VirtualColumn('jsonb', { query: shopSql }) shop: Shop | null;
   @VirtualColumn('text', { query: publicMerchantIdSql }) publicMerchantId: string | null;
   @VirtualColumn('json', { query: activitySql }) activity: Activity | null;
-  /** The items without their texts, prices and pictures, so that a list of large sales is quick. */
-  @VirtualColumn('jsonb', { query: quotasSql, select: false }) quotas?: StoredItem[];
 }

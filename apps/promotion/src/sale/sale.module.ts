@@ -29,6 +29,7 @@ import { SaleStore } from './sale.store.js';
 import { EarlierProductsController } from './search/earlier-products.controller.js';
 import { OtherSalesController } from './search/other-sales.controller.js';
 import { OtherSalesStore } from './search/other-sales.store.js';
+import { SaleProducts } from './search/sale-products.store.js';
 import { SaleWords } from './search/sale-words.store.js';
 import { SearchController } from './search/search.controller.js';
 import { StockHoldersStore } from './units/stock-holders.store.js';
@@ -76,6 +77,7 @@ import { SaleUnits } from './units/sale-units.js';
     SaleUpdates,
     WaitingBuyers,
     SaleStore,
+    SaleProducts,
     SaleWords,
     SelfPublisherStore,
     { provide: lanesMaxToken, useFactory: (config: Partial<Config>) => config.SALE_LANES ?? 1, inject: [configToken] },

@@ -18,11 +18,12 @@ import { notFound } from './draft/edit-sale.js';
 import { validateSale } from './validation/validate-sale.js';
 import { madeEarlier, type KeyedRequest } from './keyed-request.js';
 import { assignPublicMerchantId } from './public-merchant-id.js';
+import { SaleProducts } from './search/sale-products.store.js';
 import { movedHandOver, sourcesAffected } from './sessions/hand-over.js';
 import { takerOf } from './sessions/leftovers.js';
 import { SaleUpdates } from './sale-updates.js';
 import { SaleEntity } from './sale.entity.js';
-import type { Sale } from './sale.js';
+import type { ItemCounts, Sale } from './sale.js';
 import {
   auditedPart,
   findSales,
@@ -71,6 +72,7 @@ export class SaleStore {
     private readonly auditLog: AuditLogStore,
     private readonly members: AudienceMembers,
     private readonly updates: SaleUpdates,
+    private readonly products: SaleProducts,
   ) {}
 
   /**
@@ -97,6 +99,7 @@ export class SaleStore {
   async add(tx: Transaction, sale: Sale, request: KeyedRequest | null = null): Promise<void> {
     await assignPublicMerchantId(tx, sale.merchantId);
     await insertSale(tx.with(this.rows), sale, request);
+    await this.products.note(tx, null, sale);
     await notePictureUses(tx, saleUseChange(sale.merchantId, null, sale));
     if (sale.audience) await this.members.add(tx, sale, sale.audience.accounts);
     const after = auditedPart(sale);
@@ -118,7 +121,7 @@ export class SaleStore {
     { merchantId, state, nowMs, opensFrom, opensUntil, proposal, brief }: SaleFilter,
     before: string | null,
     limit: number,
-  ): Promise<{ sales: Sale[]; next: string | null }> {
+  ): Promise<{ sales: Sale[]; counts: ItemCounts[]; next: string | null }> {
     const query = this.rows.createQueryBuilder('sale').where(`NOT ${isRehearsalSql('id')}`);
     if (merchantId !== null) query.andWhere({ merchantId });
     if (before !== null) query.andWhere('position < :before', { before });
@@ -129,13 +132,14 @@ export class SaleStore {
       query.andWhere(`proposal IS NOT NULL AND (${isRunningSql} OR ${mayHaveWaitlistSql})`, { now: new Date(nowMs) });
     if (brief) {
       const columns = this.rows.metadata.columns.filter((one) => one.isSelect && one.propertyName !== 'items');
-      query.select([...columns.map((one) => `sale.${one.propertyName}`), 'sale.quotas']);
+      query.select(columns.map((one) => `sale.${one.propertyName}`));
     }
     const rows = await query
       .orderBy('sale.position', 'DESC')
       .limit(limit + 1)
       .getMany();
-    return cut(rows, limit, (row) => String(row.position), brief ? Infinity : itemsPerPageMax);
+    if (brief) for (const row of rows) row.items = [];
+    return { ...cut(rows, limit, (row) => String(row.position)), counts: rows.map((row) => row.itemCounts) };
   }
 
   /** The second persons who have approved the last 100 sales of a merchant, the latest first. */
@@ -231,6 +235,7 @@ export class SaleStore {
   async write(tx: Transaction, before: Sale, change: Change, changes: Partial<Sale>): Promise<Sale> {
     const after = changed(before, changes);
     await updateSale(tx.with(this.rows), after);
+    await this.products.note(tx, before, after);
     await notePictureUses(tx, saleUseChange(after.merchantId, before, after));
     if (after.audience !== before.audience) await this.members.change(tx, after, before.audience);
     const entry = { ...change, subject: after.id, before: auditedPart(before), after: auditedPart(after) };
@@ -295,15 +300,14 @@ function cut(
   rows: SaleEntity[],
   limit: number,
   key: (row: SaleEntity) => string,
-  itemsMax = itemsPerPageMax,
 ): { sales: Sale[]; next: string | null } {
   let itemCount = 0;
   let characters = 0;
   const fitting = rows.slice(0, limit).filter((row, index) => {
-    const items = row.quotas ?? row.items;
+    const { items } = row;
     itemCount += items.length;
     characters += described(row) + items.reduce((sum, item) => sum + described(item), 0);
-    return index === 0 || (itemCount <= itemsMax && characters <= charactersPerPageMax);
+    return index === 0 || (itemCount <= itemsPerPageMax && characters <= charactersPerPageMax);
   });
   const last = fitting.at(-1);
   return { sales: fitting.map(saleOf), next: last && fitting.length < rows.length ? key(last) : null };

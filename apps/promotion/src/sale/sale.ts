@@ -6,6 +6,7 @@ import {
   type PersonRule,
   type PriceRise,
   type SaleEdits,
+  type SaleSummaryView,
   type saleTerms,
   type Shop,
   type StoredSaleState,
@@ -131,3 +132,5 @@ export const idOfItem = ({ id }: Pick<Sale, 'id'>, { number }: Pick<SaleItem, 'n
 
 /** The currency of a sale. All its items have the same currency, which is checked when a merchant creates or changes the sale. */
 export const currencyOf = (content: Pick<SaleContent, 'items'>): string => content.items[0]?.price.currency ?? '';
+
+export type ItemCounts = Pick<SaleSummaryView, 'itemCount' | 'productCount' | 'units'>;

@@ -8,7 +8,7 @@ paths:
       operationId: listEarlierProducts
       x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: Search your earlier sales for products to reuse
-      description: Returns up to 10 products, each as it appears in its latest sale. Drafts count too. The search reads the merchant's newest 500 sales, and stops after 25,000 items.
+      description: Returns up to 10 products, each as it appears in its latest sale. Drafts count too.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:
