@@ -977,16 +977,16 @@ CREATE TABLE queue_entry (
 CREATE INDEX queue_entry_asked_to_accept ON queue_entry (sale_id) WHERE rid IS NULL AND skip_reason = 'price-changed';
 CREATE INDEX queue_entry_excluded ON queue_entry (sale_id) WHERE rid IS NULL AND skip_reason = 'excluded';
 CREATE INDEX queue_entry_to_adopt ON queue_entry (sale_id) WHERE rid IS NULL AND pseudonym IS NULL;
-CREATE INDEX queue_entry_with_order ON queue_entry (sale_id, (
+CREATE INDEX queue_entry_with_order ON queue_entry ((sale_id || ''), (
 CASE
     WHEN account_id ~~ '_%@%' THEN lower(account_id COLLATE "C")
     ELSE account_id
 END)) WHERE rid IS NOT NULL;
-CREATE UNIQUE INDEX queue_entry_of_key ON queue_entry (sale_id, COALESCE(person,
+CREATE UNIQUE INDEX queue_entry_of_key ON queue_entry (((sale_id || ' ') || COALESCE(person,
 CASE
     WHEN account_id ~~ '_%@%' THEN lower(account_id COLLATE "C")
     ELSE account_id
-END)) WHERE rid IS NULL;
+END))) WHERE rid IS NULL;
 CREATE UNIQUE INDEX queue_entry_of_place ON queue_entry (pseudonym, sale_id) WHERE rid IS NULL AND pseudonym IS NOT NULL;
 CREATE TRIGGER queue_entry_added AFTER INSERT ON queue_entry REFERENCING NEW TABLE AS after FOR EACH STATEMENT EXECUTE FUNCTION follow_queue_entries();
 CREATE TRIGGER queue_entry_changed AFTER UPDATE ON queue_entry REFERENCING OLD TABLE AS before NEW TABLE AS after FOR EACH STATEMENT EXECUTE FUNCTION follow_queue_entries();

@@ -113,8 +113,8 @@ export const personalDataMutants: readonly Mutant[] = [
     name: 'wish-shows-order-of-other-spelling',
     guard: 'only its own account sees the order of a waitlist entry',
     file: 'apps/order/src/queue/state/entry-sql.ts',
-    find: ' AND account_id = wanted.account AND rid IS NOT NULL',
-    replace: ' AND rid IS NOT NULL',
+    find: ' AND account_id = wanted.account',
+    replace: '',
     test: {
       path: 'apps/order/src/records/person/spellings.int-spec.ts',
       name: 'are each seen only by their own account',

@@ -1,8 +1,9 @@
-import { letterCaseKeySql, personKeySql } from '@floodgate/contracts';
+import { personKeySql } from '@floodgate/contracts';
 import { texts, type Database } from '@floodgate/platform';
 import { entrantOfSql, isAtDomainsSql } from '../purchase/gate/excluded-sql.js';
 import type { QueueSale } from '../queue/state/queue-sales.js';
 import type { Target } from './target.js';
+import { isWaitingSql } from '../purchase/gate/queue-entry-sql.js';
 
 /** Long enough to read the largest list. */
 export const scanMs = 25_000;
@@ -14,7 +15,7 @@ const matchesSql = `CASE WHEN $2::text IS NULL THEN ${personKeySql('e.account_id
   ELSE ${isAtDomainsSql('e', 'SELECT $2::text AS domain')} END`;
 
 const byKeySql = `SELECT count(*) AS entries FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS key OFFSET 0) AS n
-  WHERE (SELECT true FROM queue_entry WHERE sale_id = n.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = n.key AND rid IS NULL)
+  WHERE (SELECT true FROM queue_entry WHERE ${isWaitingSql('n.sale_id', 'n.key')})
     OR (SELECT rid IS NULL FROM raffle_entry WHERE mailbox = n.key AND sale_id || '' = n.sale_id)`;
 
 export const isUnpaidSql = `o.state IN ('PENDING', 'STUCK')`;

@@ -129,6 +129,7 @@ import { addPaidInShop } from './1799172522697-paid-in-shop.migration.js';
 import { dropNeedsAllCodes } from './drop-needs-all-codes.migration.js';
 import { addStockTotals, addTotalledItems, addTotalledCounters } from './add-stock-totals.migration.js';
 import { indexExcludedEntries } from './index-excluded-entries.migration.js';
+import { indexEntrantKeys } from './index-entrant-keys.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations: readonly Migration[] = [
@@ -269,4 +270,5 @@ export const migrations: readonly Migration[] = [
   addAwaitedLeftovers,
   indexRefundingOrders,
   groupWaitingRefunds,
+  indexEntrantKeys,
 ];

@@ -1,6 +1,6 @@
 import { texts, type Database } from '@floodgate/platform';
 import { isAtDomainsSql, isExcludedSql, mailDomainSql } from '../../purchase/gate/excluded-sql.js';
-import { entrantKeySql } from '../../queue/state/entry-sql.js';
+import { entrantKeySql } from '../../purchase/gate/queue-entry-sql.js';
 import { scanMs } from '../matches-sql.js';
 
 /** Fewer entrants than this could be one family. */

@@ -1,5 +1,6 @@
-import { letterCaseKeySql, personKeySql } from '@floodgate/contracts';
+import { personKeySql } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
+import { accountHasWonSql, isWaitingSql } from './queue-entry-sql.js';
 
 /* An `entrant` is the alias of a row with `account_id` and `mail_domain`. All other parameters are SQL expressions. */
 
@@ -33,9 +34,9 @@ export const isExcludedSql = (entrant: string, saleId: string): string =>
 export const entrantOfSql = (row: string): string => `(
   SELECT ${row}.account_id, CASE WHEN strpos(${row}.account_id, '@') = 0 THEN coalesce(
     (SELECT mail_domain FROM queue_entry
-     WHERE sale_id = ${row}.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = ${row}.account_id AND rid IS NULL),
+     WHERE ${isWaitingSql(`${row}.sale_id`, `${row}.account_id`)}),
     (SELECT max(mail_domain) FROM queue_entry
-     WHERE sale_id = ${row}.sale_id AND ${letterCaseKeySql('account_id')} = ${row}.account_id AND rid IS NOT NULL),
+     WHERE ${accountHasWonSql(`${row}.sale_id`, `${row}.account_id`)}),
     (SELECT mail_domain FROM raffle_entry WHERE mailbox = ${row}.account_id AND sale_id || '' = ${row}.sale_id)) END AS mail_domain
   OFFSET 0)`;
 

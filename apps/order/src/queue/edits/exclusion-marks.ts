@@ -1,4 +1,3 @@
-import { letterCaseKeySql } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { isExcludedSql } from '../../purchase/gate/excluded-sql.js';
@@ -7,6 +6,7 @@ import { entryColumns } from '../state/entry-sql.js';
 import { lockQueue } from '../state/queue-row.js';
 import { readCopiedSale, type QueueSale } from '../state/queue-sales.js';
 import { EditReview, type ReviewedEntry } from './edit-review.js';
+import { isWaitingSql } from '../../purchase/gate/queue-entry-sql.js';
 
 /** Nobody can join during a page, which takes about a tenth of a second. */
 const entriesAtOnce = 1_000;
@@ -61,7 +61,7 @@ SELECT ${entryColumns}, w.told FROM flipped w WHERE w.skip_reason IS NULL`;
 
 const markPeopleSql = markSql(`(SELECT $1::text AS sale_id, unnest($2::text[]) AS key OFFSET 0) AS n, LATERAL (
   SELECT ctid, * FROM queue_entry
-  WHERE sale_id = n.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = n.key AND rid IS NULL OFFSET 0) AS e`);
+  WHERE ${isWaitingSql('n.sale_id', 'n.key')} OFFSET 0) AS e`);
 
 const restSql = 'FROM queue_entry WHERE sale_id = $1 AND entry_id > $2 ORDER BY entry_id';
 const markPageSql = markSql(`(SELECT ctid, * ${restSql} LIMIT ${entriesAtOnce}) AS e`);

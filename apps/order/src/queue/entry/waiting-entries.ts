@@ -1,8 +1,9 @@
-import { letterCaseKeySql, personKeyInSale, personRules, type QueueEntryView } from '@floodgate/contracts';
+import { personKeyInSale, personRules, type QueueEntryView } from '@floodgate/contracts';
 import { texts, type Database } from '@floodgate/platform';
 import { findEntries } from '../state/entry-sql.js';
 import type { QueueSales } from '../state/queue-sales.js';
 import { viewsOf } from './entry-views.js';
+import { isWaitingSql } from '../../purchase/gate/queue-entry-sql.js';
 
 /** A buyer's waiting entries in all sales, newest first. */
 export async function listWaitingEntries(
@@ -29,5 +30,5 @@ const candidatesSql = `
 SELECT q.sale_id AS "saleId" FROM queue q, unnest($1::text[]) AS wanted (key),
 LATERAL (
   SELECT entry_id FROM queue_entry
-  WHERE sale_id = q.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = wanted.key AND rid IS NULL OFFSET 0) AS w
+  WHERE ${isWaitingSql('q.sale_id', 'wanted.key')} OFFSET 0) AS w
 WHERE q.phase <> 'over' GROUP BY q.sale_id ORDER BY max(w.entry_id) DESC`;

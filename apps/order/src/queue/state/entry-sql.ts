@@ -1,6 +1,7 @@
 import { letterCaseKeySql, personKeyInSale, type ItemQuantity, type QueueEntryView } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import type { QueueSale } from './queue-sales.js';
+import { accountHasWonSql, isWaitingSql } from '../../purchase/gate/queue-entry-sql.js';
 
 /** How long waiting entries outlive their sale. A closing email reads its entry, and a ceiling on bulk emails can delay it by days. */
 export const entriesKeptDays = 30;
@@ -66,9 +67,6 @@ export const entryColumns = `w.entry_id AS "entryId", w.account_id AS "accountId
   w.allow_partial AS "allowPartial", w.max_total AS "maxTotal", w.rank,
   w.essential_item_ids AS "essentialItemIds", w.extra_item_ids AS "extraItemIds", w.skip_reason AS "skipReason",
   floor(extract(epoch FROM w.made_at) * 1000)::bigint AS "madeAtMs"`;
-
-/** The same for all of one person's entries. It is the expression of the index `queue_entry_of_key`. */
-export const entrantKeySql = `coalesce(person, ${letterCaseKeySql('account_id')})`;
 
 /** Whether Postgres refused to give the order `o` its units. The entry then waits again. */
 export const isRefusedSql = `(o.state = 'CLOSED' AND o.version = 1 AND o.reason <> 'cancelled-by-buyer')`;
@@ -162,7 +160,7 @@ export async function countAskedToAccept(from: Database | Transaction, saleId: s
   return asked!.count;
 }
 
-/** The two conditions are the expressions of the indexes `queue_entry_of_key` and `queue_entry_with_order`. */
+/** Most people who join have no entry, and cost only two index probes. */
 const findSql = `
 SELECT wanted.nth, ${entryColumns}, w.rid,
   (SELECT items FROM queue_grant WHERE sale_id = w.sale_id AND rid = w.rid) AS "grantedItems",
@@ -171,9 +169,9 @@ SELECT wanted.nth, ${entryColumns}, w.rid,
    FROM orders o WHERE o.sale_id = w.sale_id AND o.rid = w.rid AND NOT ${isRefusedSql}) AS "order"
 FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS u (account, key, nth) OFFSET 0) AS wanted,
 LATERAL (
-  SELECT * FROM (
-    SELECT * FROM queue_entry WHERE sale_id = wanted.sale_id AND ${entrantKeySql} = wanted.key AND rid IS NULL
-    UNION ALL
-    SELECT * FROM queue_entry WHERE sale_id = wanted.sale_id AND ${letterCaseKeySql('account_id')} = ${letterCaseKeySql('wanted.account')}
-      AND account_id = wanted.account AND rid IS NOT NULL) AS own
-  ORDER BY rid IS NULL DESC, entry_id DESC LIMIT 1) AS w`;
+  SELECT coalesce(
+    (SELECT entry_id FROM queue_entry WHERE ${isWaitingSql('wanted.sale_id', 'wanted.key')}),
+    (SELECT max(entry_id) FROM queue_entry
+     WHERE ${accountHasWonSql('wanted.sale_id', letterCaseKeySql('wanted.account'))} AND account_id = wanted.account)) AS entry_id
+  OFFSET 0) AS own,
+LATERAL (SELECT * FROM queue_entry WHERE sale_id = wanted.sale_id AND entry_id = own.entry_id AND own.entry_id IS NOT NULL OFFSET 0) AS w`;

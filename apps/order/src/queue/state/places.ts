@@ -106,7 +106,7 @@ export async function findWaiting(
   const rows = await database.query<{ pseudonym: string }>(
     `SELECT pseudonym FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS pseudonym OFFSET 0) AS n
        WHERE (SELECT awaits_entry FROM queue_place p WHERE p.sale_id = n.sale_id AND p.pseudonym = n.pseudonym)
-         OR $3 AND (SELECT true FROM queue_entry w WHERE w.sale_id = n.sale_id AND w.pseudonym = n.pseudonym AND w.rid IS NULL)`,
+         OR $3 AND (SELECT true FROM queue_entry w WHERE w.sale_id || '' = n.sale_id AND w.pseudonym = n.pseudonym AND w.rid IS NULL)`,
     [saleId, texts(pseudonyms), withEntries],
   );
   return rows.map(({ pseudonym }) => pseudonym);

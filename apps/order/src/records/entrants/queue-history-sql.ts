@@ -1,8 +1,9 @@
-import { letterCaseKeySql, personKeyInSale, personRules, placePseudonymsOf } from '@floodgate/contracts';
+import { personKeyInSale, personRules, placePseudonymsOf } from '@floodgate/contracts';
 import { texts, type Database } from '@floodgate/platform';
 import { entriesKeptDays, type Entry } from '../../queue/state/entry-sql.js';
 import type { QueueSale } from '../../queue/state/queue-sales.js';
 import type { Overtaking } from './entry-reason.js';
+import { isWaitingSql } from '../../purchase/gate/queue-entry-sql.js';
 
 /** What someone had asked for when they left. Before the draw, nothing is kept, so it has no rank and no items. */
 export type LeftEntry = Pick<Entry, 'rank' | 'items' | 'maxTotal'>;
@@ -17,7 +18,7 @@ export async function newestSales(
   const rows = await database.query<{ saleId: string }>(
     `SELECT sale_id AS "saleId" FROM (
        SELECT q.sale_id FROM queue q, unnest($1::text[]) AS wanted (key), LATERAL (SELECT FROM queue_entry
-         WHERE sale_id = q.sale_id AND coalesce(person, ${letterCaseKeySql('account_id')}) = wanted.key AND rid IS NULL OFFSET 0) AS w
+         WHERE ${isWaitingSql('q.sale_id', 'wanted.key')} OFFSET 0) AS w
        UNION SELECT unnest($2::text[])) AS entered LEFT JOIN sale USING (sale_id) ORDER BY opens_at_ms DESC NULLS FIRST, sale_id`,
     [texts(keys), texts(saleIds)],
   );

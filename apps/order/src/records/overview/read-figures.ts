@@ -2,7 +2,7 @@ import { isRaffle, unitsAtOpening, type View } from '@floodgate/contracts';
 import { itemNameOf } from '@floodgate/contracts/products';
 import type { Database, Transaction } from '@floodgate/platform';
 import { countWaiting } from '../../queue/demand/read-demand.js';
-import { entrantKeySql } from '../../queue/state/entry-sql.js';
+import { entrantKeySql, hasWonSql, isWaitingSql } from '../../purchase/gate/queue-entry-sql.js';
 import type { QueueSale } from '../../queue/state/queue-sales.js';
 import { readItemUnits } from './item-units.js';
 
@@ -70,7 +70,7 @@ async function queueEntries(from: Database | Transaction, saleId: string): Promi
   const unserved = archive?.unserved ?? (await countUnserved(from, saleId));
   const counters = [{ itemId: wholeSale, waiting: unserved.waiting }, ...unserved.items];
   const entries = new Map(counters.map(({ itemId, waiting }) => [itemId, { entered: waiting, waiting }]));
-  const winners = await from.query<ItemCount>(entriesByItemSql('rid IS NOT NULL'), [saleId]);
+  const winners = await from.query<ItemCount>(entriesByItemSql(hasWonSql('$1')), [saleId]);
   const repeats = (unserved.repeated ?? []).map(({ itemId, count }) => ({ itemId, count: -count }));
   for (const { itemId, count } of [...winners, ...(unserved.excluded ?? []), ...repeats]) {
     const { entered, waiting } = entries.get(itemId) ?? noEntries;
@@ -80,7 +80,10 @@ async function queueEntries(from: Database | Transaction, saleId: string): Promi
 }
 
 async function countUnserved(from: Database | Transaction, saleId: string): Promise<Unserved> {
-  const excluded = await from.query<ItemCount>(entriesByItemSql(`rid IS NULL AND skip_reason = 'excluded'`), [saleId]);
+  const excluded = await from.query<ItemCount>(
+    entriesByItemSql(`sale_id = $1 AND rid IS NULL AND skip_reason = 'excluded'`),
+    [saleId],
+  );
   const repeated = await from.query<ItemCount>(repeatedSql, [saleId]);
   return { ...(await countWaiting(from, saleId)), excluded, repeated };
 }
@@ -89,17 +92,17 @@ const askedItemsSql = `LATERAL (SELECT '' UNION ALL SELECT jsonb_array_elements(
 
 /** The entries beyond each person's first. Only winners can have several, so the rest of the queue isn't read. */
 const repeatedSql = `
-  WITH won AS (SELECT ${entrantKeySql} AS entrant, items FROM queue_entry WHERE sale_id = $1 AND rid IS NOT NULL),
+  WITH won AS (SELECT ${entrantKeySql} AS entrant, items FROM queue_entry WHERE ${hasWonSql('$1')}),
   of_winners AS (
     SELECT * FROM won UNION ALL
     SELECT entrant, items FROM (SELECT DISTINCT entrant FROM won) AS winner,
-      LATERAL (SELECT items FROM queue_entry WHERE sale_id = $1 AND ${entrantKeySql} = entrant AND rid IS NULL OFFSET 0) AS rejoined)
+      LATERAL (SELECT items FROM queue_entry WHERE ${isWaitingSql('$1', 'entrant')} OFFSET 0) AS rejoined)
   SELECT item_id AS "itemId", (count(*) - count(DISTINCT entrant))::int AS count
   FROM (SELECT * FROM (SELECT *, count(*) OVER (PARTITION BY entrant) AS entries FROM of_winners) AS counted WHERE entries > 1) AS repeats,
     ${askedItemsSql} GROUP BY 1`;
 
 const entriesByItemSql = (condition: string): string => `SELECT item_id AS "itemId", sum(count)::int AS count
-  FROM (SELECT items, count(*) FROM queue_entry WHERE sale_id = $1 AND ${condition} GROUP BY 1) AS carts,
+  FROM (SELECT items, count(*) FROM queue_entry WHERE ${condition} GROUP BY 1) AS carts,
     ${askedItemsSql} GROUP BY 1`;
 
 async function raffleEntries(from: Database | Transaction, saleId: string): Promise<Map<string, Entries>> {

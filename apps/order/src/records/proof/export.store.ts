@@ -9,6 +9,7 @@ import { saleColumns, type VersionedSale } from '../../stock/sale/sale.store.js'
 import { passesSql } from '../../stock/stock-change/passes-sql.js';
 import { earlierWaitlistSources } from './earlier-waitlist-sql.js';
 import { exclusionsSql, queueSources } from './queue-export-sql.js';
+import { hasWonSql } from '../../purchase/gate/queue-entry-sql.js';
 
 /** The counters of one item, summed over all lanes. `price` in minor units. */
 export interface ItemUnits {
@@ -72,7 +73,7 @@ const sources = {
       (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL
         AND (e.mailbox IS NULL OR (SELECT terms IS NOT NULL FROM raffle WHERE sale_id = $1))) ->> o.rid AS entrant
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units IS NOT TRUE AND rank IS NULL AS got_returns
-      FROM queue_entry LEFT JOIN earlier_waitlist USING (sale_id, entry_id) WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
+      FROM queue_entry LEFT JOIN earlier_waitlist USING (sale_id, entry_id) WHERE ${hasWonSql('$1')}) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state,
       p.pays AS "isOrders",

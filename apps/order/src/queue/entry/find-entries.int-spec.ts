@@ -1,0 +1,36 @@
+import { setLogLevel } from '@floodgate/platform';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
+import { QueueFixture } from '../../support/queue-fixture.js';
+import { findEntries } from '../state/entry-sql.js';
+
+let at: PurchaseFixture;
+beforeAll(async () => {
+  setLogLevel('error');
+  at = await PurchaseFixture.start();
+});
+afterAll(() => at.drop());
+
+it("reads no other buyer's entry while the table's statistics are from before the rush", async () => {
+  const saleId = await at.sale({ items: [{ quota: 0 }] });
+  const sale = await new QueueFixture(at).sale(saleId);
+  const fill = (): Promise<unknown> =>
+    at.database.query(
+      `INSERT INTO queue_entry (sale_id, account_id, pseudonym, ip_hash, items)
+       SELECT $1, 'buyer-' || n, md5(n::text), '', '[]' FROM generate_series(1, 2000) AS n`,
+      [saleId],
+    );
+  await fill();
+  await at.database.query('ALTER TABLE queue_entry SET (autovacuum_enabled = false); ANALYZE queue_entry');
+  await at.database.query('DELETE FROM queue_entry');
+  await at.database.query('VACUUM (ANALYZE) queue_entry');
+
+  const { rows, result } = await at.rowsRead('queue_entry', async (tx) => {
+    await tx.query('SET LOCAL plan_cache_mode = force_generic_plan');
+    await findEntries(tx, sale, ['early']);
+    await fill();
+    return findEntries(tx, sale, ['newcomer', 'buyer-7']);
+  });
+  expect(result.map((entry) => entry?.accountId)).toEqual([undefined, 'buyer-7']);
+  expect(rows).toBeLessThan(10);
+});
