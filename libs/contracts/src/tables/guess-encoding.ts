@@ -19,7 +19,8 @@ const labels: Readonly<Record<string, string>> = {
 
 /**
  * Guesses the encoding of a text file, for the console and the CLI. The gateway doesn't guess, because loading the
- * detector blocks the event loop for 0.2 s and takes 60 MB.
+ * detector blocks the event loop for 0.2 s and takes 60 MB. The much smaller `chardet` misreads most Chinese and Russian
+ * lists in which only the header has such letters.
  */
 export function guessEncoding(bytes: Uint8Array): string {
   const { encoding } = detect(bytes, { detectEncodings: Object.keys(labels) });
