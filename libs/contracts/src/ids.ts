@@ -20,8 +20,9 @@ export const stockChangeId = (saleId: string, secretHex: string, itemId: string,
   idOfHolder(saleId, secretHex, `${stockAccount} ${itemId} ${operator}`, key);
 
 function idOfHolder(saleId: string, secretHex: string, holder: string, idempotencyKey: string): string {
-  const digest = createHmac('sha256', saleKey(secretHex)).update(`${holder}\n${idempotencyKey}`).digest();
-  return `${saleId}.${digest.subarray(0, 16).toString('base64url')}`;
+  // Getting the digest as a Buffer costs as much as computing it.
+  const digest = createHmac('sha256', saleKey(secretHex)).update(`${holder}\n${idempotencyKey}`).digest('hex');
+  return `${saleId}.${Buffer.from(digest.slice(0, 32), 'hex').toString('base64url')}`;
 }
 
 /** Not quick-lru, which needs a newer Node than the CLI does. */
