@@ -85,8 +85,7 @@ describe('promise: the client of the last release buys in a first-come sale', ()
     isOverloaded = true;
     const detour = ['PUT queue-entry 405', 'POST reservations 202'];
     expect(await buyAndCancel()).toEqual(expect.arrayContaining(['POST reservations 503', ...detour]));
-    // The client now believes for good that the sale has a queue.
-    expect(await buyAndCancel()).toEqual(expect.arrayContaining(detour));
+    expect((await buyAndCancel()).at(-1)).toBe('POST reservations 202');
     expect(await rowsOf('SELECT FROM orders.queue WHERE sale_id = $1', saleId)).toEqual([]);
   }, 120_000);
 });

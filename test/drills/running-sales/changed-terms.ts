@@ -3,7 +3,7 @@ import path from 'node:path';
 import { createClient, reserve } from '@floodgate/client';
 import { allTerms, namesOf, sampleInputs, type TermName } from '@floodgate/contracts';
 import { Chance } from '../../../tools/scenario/src/plan/random.js';
-import { Api, expectStatus } from '../../support/api.js';
+import { Api, expectStatus, type Buyer } from '../../support/api.js';
 import { floodgate } from '../../support/cli.js';
 import { eventually } from '../../support/eventually.js';
 import type { Platform } from '../../support/platform.js';
@@ -13,6 +13,7 @@ const buyersAtOnce = 3;
 /** More units than the buyers can buy during the test. */
 const quota = 5_000;
 const minuteMs = 60_000;
+const address = { name: 'Ada Byron', lines: ['1 Mill Lane'], city: 'Leeds', postalCode: 'LS1 4AP', country: 'GB' };
 const patiently = { timeoutMs: 60_000 };
 
 /** A random whole number from 0 to `end - 1`. */
@@ -107,8 +108,19 @@ async function buy(api: Api, saleId: string, itemId: string, pays: boolean): Pro
   if (!accepted.ok) throw new Error(`${accepted.code}: ${accepted.detail}`);
   const id = accepted.value.reservationId;
   const { amount } = await buyer.until(id, ['ORDERED'], patiently.timeoutMs);
-  if (pays) await buyer.pay(id);
+  if (pays) await pay(api, buyer, id);
   return { id, amount: amount.amount };
+}
+
+/** One of the changes makes the sale ask for an address, which the buyer must then give before paying. */
+async function pay(api: Api, buyer: Buyer, id: string): Promise<void> {
+  let payment = await buyer.startPayment(id);
+  if (payment.body.reason === 'address-needed-to-pay') {
+    expectStatus(200, await api.call('PUT', `/v1/orders/${id}/recipient`, { token: buyer.token, body: address }));
+    payment = await buyer.startPayment(id);
+  }
+  expect(await buyer.settle(expectStatus(201, payment).redirectUrl, { outcome: 'capture' })).toBe(202);
+  await buyer.until(id, ['PAID']);
 }
 
 /** Changes one field, with the consent of a second person if it needs it. */
