@@ -84,7 +84,7 @@ it('a reboot raises one alert, without hiding overselling or an outage that outl
     duringReboot.filter((name) => name !== 'BuyersFailing'),
     { endsAt: new Date() },
   );
-  await expectUnmuted(['Oversold', 'BuyersFailing', 'Watchdog']);
+  await expectUnmuted(['BuyersFailing', 'Oversold', 'Watchdog']);
 });
 
 /** Two instances in `shop` report the same two sales. The last sale has no namespace. */
