@@ -318,7 +318,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       const login = await restartAfter("printf 'DEV_LOGIN=true\\nNODE_ENV=development\\n' >> .env", 'gateway');
       expect(login).toEqual({ code: 1, output: expect.stringContaining('DEV_LOGIN: ') });
       const payments = await restartAfter('sed -i s/_live_/_test_/ secrets/payments/STRIPE_SECRET_KEY', 'order');
-      expect(payments).toEqual({ code: 1, output: expect.stringContaining('lets buyers pay without money') });
+      expect(payments).toEqual({ code: 1, output: expect.stringContaining('lets anyone buy with test money') });
       await eventually(() => expect(newSubjects()).toContain('FIRING page: ServiceDown'), untilAlert);
     },
     startMs,

@@ -8,6 +8,8 @@ import { canInstall, install } from '../../../tools/local-platform/src/infra/apt
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
 
 const programs = ['buildah', 'podman', 'runc', 'conmon', 'debootstrap'];
+/** What Node needs beyond a minimal Debian. */
+const inNodeImage = ['ca-certificates', 'libatomic1'];
 const root = repositoryRoot();
 /** What Debian's slim images leave out. Each push would compress it again. */
 const notInSlim = [
@@ -102,10 +104,10 @@ tmp_dir = "${folder}/engine"
 
   /** Installs a small Debian into the user's cache, once for each machine. @returns its archive */
   private async provideDebian(suite: string): Promise<string> {
-    const archive = path.join(homedir(), '.cache/floodgate-programs', `debian-${suite}.tar`);
+    const archive = path.join(homedir(), '.cache/floodgate-programs', `debian-${suite}-${inNodeImage.join('-')}.tar`);
     if (existsSync(archive)) return archive;
     const files = path.join(this.folder, 'debian');
-    await this.run('debootstrap', ['--variant=minbase', '--include=ca-certificates', suite, files]);
+    await this.run('debootstrap', ['--variant=minbase', `--include=${inNodeImage.join()}`, suite, files]);
     mkdirSync(path.dirname(archive), { recursive: true });
     const unfinished = `${archive}.${process.pid}`;
     const exclusions = notInSlim.map((pattern) => `--exclude=${pattern}`);
