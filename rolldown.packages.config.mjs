@@ -3,6 +3,7 @@
 // So containers and the npm package need no node_modules.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { constants, deflateSync, inflateSync } from 'node:zlib';
 
 /**
  * Development packages with which the fake wallets of the sandbox provider sign and verify, and the local mailbox's
@@ -122,7 +123,50 @@ const strictWechatPay = {
 /** Replaces a part of a package that no program uses, but that the bundler can't tell is unused. */
 const without = (name, id, handler) => ({ name: `without-${name}`, transform: { filter: { id }, handler } });
 
+/** jschardet's names for the encodings of guess-encoding.ts that only statistics can tell apart. */
+const guessedEncodings = ['cp1251', 'cp1252', 'cp932', 'gb18030'];
+
+/**
+ * jschardet has 350 statistical models, which take 0.7 MB to download and 23 MB of memory. The 25 for the encodings that
+ * we guess are kept. The formats of the two tables are described in the package's `build/models/_format.js`.
+ */
+export const unusedCharsets = without(
+  'unused-charsets',
+  /jschardet\/(?:build\/models\/(?:models|langnorm)\.bin|dist\/jschardet\.esm\.min)\.js$/,
+  (code) => {
+    const [models, norms] = ['models', 'langnorm'].map((name) => {
+      const source = readFileSync(new URL(`models/${name}.bin.js`, import.meta.resolve('jschardet')), 'utf8');
+      return /const data = "(.+)"/.exec(source)[1];
+    });
+    const fewer = keepGuessedModels(inflateSync(Buffer.from(models, 'base64')), Buffer.from(norms, 'base64'));
+    // The package's decoder for browsers knows only fixed Huffman codes.
+    const deflated = deflateSync(fewer.models, { strategy: constants.Z_FIXED });
+    return code.replace(models, deflated.toString('base64')).replace(norms, fewer.norms.toString('base64'));
+  },
+);
+
+function keepGuessedModels(models, norms) {
+  const [tableBytes, normBytes, normsHeaderBytes] = [65_536, 8, 36];
+  let end = 8;
+  const all = Array.from({ length: models.readUInt32BE(4) }, (_, index) => {
+    const start = end;
+    end += 4 + models.readUInt32BE(start) + normBytes;
+    const [, encoding] = models.toString('utf8', start + 4, end - normBytes).split('/');
+    return { index, encoding, entry: models.subarray(start, end) };
+  });
+  const kept = all.filter(({ encoding }) => guessedEncodings.includes(encoding));
+  const recordsOf = (bytes, first, size) =>
+    kept.map(({ index }) => bytes.subarray(first + index * size, first + (index + 1) * size));
+  const header = Buffer.from(models.subarray(0, 8));
+  header.writeUInt32BE(kept.length, 4);
+  return {
+    models: Buffer.concat([header, ...kept.map(({ entry }) => entry), ...recordsOf(models, end, tableBytes)]),
+    norms: Buffer.concat([norms.subarray(0, normsHeaderBytes), ...recordsOf(norms, normsHeaderBytes, normBytes)]),
+  };
+}
+
 const unusedParts = [
+  unusedCharsets,
   // The fake wallets only sign and verify with their packages, so they need neither HTTP client.
   without(
     'urllib',
@@ -134,11 +178,20 @@ const unusedParts = [
   without('histogram-extras', /hdr-histogram-js\/dist\//, (code) =>
     code.replaceAll(/require\("(?:pako|\.\/generated-wasm)"\)/g, 'null'),
   ),
-  // Programs only send plain requests, without undici's mocks, interceptors, caches, WebSocket or EventSource.
+  // Programs only send plain requests, without undici's mocks, interceptors, caches or web APIs.
   without('undici-extras', /node_modules\/undici\/index\.js$/, (code) =>
     code
-      .replaceAll(/require\('\.\/lib\/(?:mock|interceptor|cache|web\/(?:cache|websocket|eventsource))\/[^']+'\)/g, '{}')
+      .replaceAll(/require\('\.\/lib\/(?:mock|interceptor|cache|web)\/[^']+'\)/g, '{}')
       .replace('new CacheStorage(kConstruct)', 'undefined'),
+  ),
+  // The fake Alipay only writes GBK.
+  without(
+    'other-charsets',
+    /iconv-lite\/dist\/encodings\/tables\/(?!cp936|gbk-added|gb18030)[^/]+\.js$/,
+    () => 'export default [];',
+  ),
+  without('other-databases', /typeorm\/driver\/DriverFactory\.js$/, (code) =>
+    code.replaceAll(/require\("\.\/(?!postgres\/)[^"]+"\)/g, '{}'),
   ),
   without('zod-translations', /zod\/v4\/locales\/index\.js$/, () => "export { default as en } from './en.js';"),
 ];
@@ -167,6 +220,8 @@ export default {
     format: 'esm',
     strictExecutionOrder: true, // Nest's decorators need reflect-metadata before they run.
     keepNames: true,
+    // Line breaks stay, because Node prints the whole line of an uncaught error.
+    minify: { compress: true, mangle: true, codegen: { removeWhitespace: false } },
     comments: { legal: true, annotation: false, jsdoc: false },
     entryFileNames: '[name]',
     chunkFileNames: 'shared/[name]-[hash].mjs',

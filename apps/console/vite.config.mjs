@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { defineConfig, mergeConfig } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite-pages.mjs';
 import { regions } from '../../libs/pages/vite-regions.mjs';
+import { unusedCharsets } from '../../rolldown.packages.config.mjs';
 
 const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
 
@@ -9,6 +10,7 @@ export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('console', mode), {
     define: { FLOODGATE_VERSION: JSON.stringify(version) },
     plugins: [regions],
+    worker: { plugins: () => [unusedCharsets] },
     build: {
       rolldownOptions: {
         output: {

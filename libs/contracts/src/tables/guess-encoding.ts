@@ -2,7 +2,8 @@ import { detect } from 'jschardet';
 
 /**
  * The encodings that are guessed, as the detector and TextDecoder name them. Big5 and Windows-1250 have to be chosen by
- * hand: with them in this list, a GBK file headed `订单号,运单号` and a French price list were both misread.
+ * hand: with them in this list, a GBK file headed `订单号,运单号` and a French price list were both misread. Builds
+ * keep only the detector's models that rolldown.packages.config.mjs lists, so add a new encoding there too.
  */
 const labels: Readonly<Record<string, string>> = {
   ascii: 'utf-8',
@@ -18,8 +19,8 @@ const labels: Readonly<Record<string, string>> = {
 };
 
 /**
- * Guesses the encoding of a text file, for the console and the CLI. The gateway doesn't guess, because loading the
- * detector blocks the event loop for 0.2 s and takes 60 MB. The much smaller `chardet` misreads most Chinese and Russian
+ * Guesses the encoding of a text file, for the console and the CLI. The gateway doesn't guess, because the
+ * detector would block its event loop. The much smaller `chardet` misreads most Chinese and Russian
  * lists in which only the header has such letters.
  */
 export function guessEncoding(bytes: Uint8Array): string {
