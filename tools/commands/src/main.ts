@@ -1,8 +1,6 @@
 import { commandHelp, helpLines } from './command-help.js';
 import { auditCommand } from './commands/audit-command.js';
-import { benchCommand } from './commands/bench-command.js';
 import { botsCommand } from './commands/bots-command.js';
-import { chaosCommand } from './commands/chaos-command.js';
 import { codesCommand } from './commands/codes-command.js';
 import type { Command } from './commands/command.js';
 import { docsCommand } from './commands/docs-command.js';
@@ -40,8 +38,9 @@ const commands: Readonly<Record<string, Command>> = {
   mutants: mutantsCommand,
   model: modelCommand,
   walk: walkCommand,
-  chaos: chaosCommand,
-  bench: benchCommand,
+  // These two are large and only run in a clone, so the npm package leaves out their files.
+  chaos: async (context) => await (await import('./commands/chaos-command.js')).chaosCommand(context),
+  bench: async (context) => await (await import('./commands/bench-command.js')).benchCommand(context),
   bots: botsCommand,
   'release-check': releaseCheckCommand,
 };
