@@ -24,7 +24,7 @@ export function secretFiles(random = () => randomBytes(24).toString('hex')) {
     SANDBOX_API_KEY: random(),
     SANDBOX_WEBHOOK_SECRET: random(),
     ALERTS_SECRET: random(),
-    // Empty until the team writes the address of its chat into the file (docs/operate/monitoring.md).
+    // Empty until the team writes the address of its chat into the file (docs/operate/health.md#dashboards-and-alerts).
     CHAT_URL: '',
     POSTGRES_PASSWORD: postgres,
     GRAFANA_PASSWORD: random(),

@@ -1,4 +1,4 @@
-# Every alert goes to notification, which sends it to the channels that operators configured (docs/operate/monitoring.md). The pages of
+# Every alert goes to notification, which sends it to the channels that operators configured (docs/operate/health.md#dashboards-and-alerts). The pages of
 # Alertmanager show alerts, too. It batches as well; here the first of a group goes at once, since a robot's limits are kept behind it.
 route:
   receiver: look-later

@@ -8,7 +8,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: 'a transaction has been open for {{ $value | humanizeDuration }}'
-          runbook: docs/runbooks/transaction-old.md
+          runbook: docs/runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old
       - alert: CloseLag
         expr: |
           max(floodgate_close_lag_seconds) > 60
@@ -37,7 +37,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: '{{ $value }} refunds did not reach their buyers'
-          runbook: docs/runbooks/refund-failed.md
+          runbook: docs/runbooks/payment-provider.md#a-refund-has-failed
       - alert: WebhookRefuses
         expr: |
           max(floodgate_webhook_refusing_seconds) > 3600
@@ -54,7 +54,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: 'the last backup of Postgres has failed, or is older than 30 hours'
-          runbook: docs/runbooks/backup-failed.md
+          runbook: docs/runbooks/postgres.md#a-backup-has-failed
       - alert: ReplicationLag
         expr: |
           max(cnpg_pg_replication_lag) > 30

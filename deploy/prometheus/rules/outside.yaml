@@ -72,4 +72,4 @@ groups:
         labels: { severity: warn, role: effect }
         annotations:
           summary: 'the draw of the raffle {{ $labels.sale }} is {{ $value | humanizeDuration }} late'
-          runbook: docs/runbooks/raffle-draw-waits.md
+          runbook: docs/runbooks/orders.md#a-raffle-is-not-drawn

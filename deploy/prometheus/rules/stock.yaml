@@ -68,7 +68,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: '{{ $value }} differences ({{ $labels.kind }}) with {{ $labels.provider }}'
-          runbook: docs/runbooks/settlement-differs.md
+          runbook: docs/runbooks/payment-provider.md#the-settlement-differs
       - alert: SaleNotArchived
         expr: |
           max(floodgate_archive_overdue_seconds) > 86400

@@ -14,7 +14,7 @@ tests:
           - exp_labels: { 'severity': 'warn' }
             exp_annotations:
               summary: 'a transaction has been open for 1m 1s'
-              runbook: docs/runbooks/transaction-old.md
+              runbook: docs/runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old
 
   - interval: 30s
     input_series:
@@ -104,7 +104,7 @@ tests:
           - exp_labels: { 'severity': 'ticket' }
             exp_annotations:
               summary: '2 refunds did not reach their buyers'
-              runbook: docs/runbooks/refund-failed.md
+              runbook: docs/runbooks/payment-provider.md#a-refund-has-failed
 
   - interval: 30s
     input_series:

@@ -128,5 +128,5 @@ tests:
           - exp_labels: { severity: warn, role: effect, sale: R1 }
             exp_annotations:
               summary: 'the draw of the raffle R1 is 6m 0s late'
-              runbook: docs/runbooks/raffle-draw-waits.md
+              runbook: docs/runbooks/orders.md#a-raffle-is-not-drawn
       - { alertname: RaffleDrawWaits, eval_time: 12m, exp_alerts: [] }

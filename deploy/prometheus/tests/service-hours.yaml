@@ -43,7 +43,7 @@ tests:
           - exp_labels: { 'severity': 'warn' }
             exp_annotations:
               summary: 'the last backup of Postgres has failed, or is older than 30 hours'
-              runbook: docs/runbooks/backup-failed.md
+              runbook: docs/runbooks/postgres.md#a-backup-has-failed
       - { alertname: BackupFailed, eval_time: 40h, exp_alerts: [] }
       - { alertname: BackupFailed, eval_time: 52h, exp_alerts: *backup }
 

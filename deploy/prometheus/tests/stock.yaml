@@ -191,7 +191,7 @@ tests:
           - exp_labels: { 'severity': 'ticket', 'provider': 'sandbox', 'kind': 'not-here', 'service': 'order' }
             exp_annotations:
               summary: '2 differences (not-here) with sandbox'
-              runbook: docs/runbooks/settlement-differs.md
+              runbook: docs/runbooks/payment-provider.md#the-settlement-differs
 
   - interval: 30s
     input_series:

@@ -2671,7 +2671,7 @@ export interface components {
             feed?: components["schemas"]["OptInFeed"];
             /** @description The merchant's gapless sequence number in this feed. */
             number: number;
-            /** @description One of the types in `docs/build/shops.md`. Ignore unknown types, because more may be added. */
+            /** @description One of the types in `docs/build/own-shop.md`. Ignore unknown types, because more may be added. */
             type: string;
             timestamp: components["schemas"]["Timestamp"];
             /** @description The current state of the order, sale, item, entry or reminder, which may have changed since the event. Null if the sale was purged or the buyer was erased. */
@@ -4720,7 +4720,7 @@ export interface components {
             amount: number;
             currency: components["schemas"]["Currency"];
         };
-        /** @description The highest total that the buyer accepts: items, shipping and tax, in minor units of the sale's currency. The order never costs more. If you omit it, a queue entry uses the current total, and a direct reservation accepts any. A retried reservation keeps its original total. See `docs/build/sales.md#the-accepted-total`. */
+        /** @description The highest total that the buyer accepts: items, shipping and tax, in minor units of the sale's currency. The order never costs more. If you omit it, a queue entry uses the current total, and a direct reservation accepts any. A retried reservation keeps its original total. See `docs/build/api.md#the-accepted-total`. */
         MaxTotal: {
             amount: number;
             currency: components["schemas"]["Currency"];

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { operations } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { files, findAll, type SourceFile } from '../../architecture/source.js';
 
-const byProgram = 'for programs of shops, not for people (docs/build/shops.md)';
+const byProgram = 'for programs of shops, not for people (docs/build/own-shop.md)';
 const byTerminal = 'seldom, and with care: the command line explains each step (docs/reference/cli.md)';
 const byDoctor = 'a part of `floodgate doctor`, which checks from outside: the page shows its last report';
 const shown = (where: string): string => `the page shows the same from another operation: ${where}`;

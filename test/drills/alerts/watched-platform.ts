@@ -11,7 +11,7 @@ import { startPlatform, type OwnPlatform } from '../../support/platform.js';
 import { provideShellTools } from '../on-call/terminal.js';
 import { ClusterMonitoring } from './cluster-monitoring.js';
 
-/** The promise of docs/understand/status.md. */
+/** The promise of docs/understand/evidence.md#what-has-and-hasnt-been-tested. */
 export const promised = { timeoutMs: 120_000 };
 export const runbooks = 'https://git.example.com/floodgate/blob/main/docs/runbooks';
 

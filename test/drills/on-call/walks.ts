@@ -136,7 +136,9 @@ async function forgottenTransaction(path: Path, scene: Scene): Promise<void> {
     expectStatus(202, await buyer.reserve(saleId, items));
     await path.waitForAlert('TransactionOld');
     await path.checkPanel('service', 'Servers', { 'oldest transaction': { atLeast: 5 } });
-    path.explain('[The page](../runbooks/transaction-old.md) asks which session holds the lock:');
+    path.explain(
+      '[The page](../runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old) asks which session holds the lock:',
+    );
     const { out } = await path.runCommand(tableLocks, { until: 'ShareLock' });
     const [pid = ''] = out.split('|');
     path.nameInPage(`${pid}|`, '4711|');
@@ -154,7 +156,7 @@ async function forgottenTransaction(path: Path, scene: Scene): Promise<void> {
   }
 }
 
-/** The query of docs/runbooks/transaction-old.md. */
+/** The query of docs/runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old. */
 const tableLocks =
   "psql $DATABASE_URL -Atc \"select pid, relation::regclass, mode from pg_locks join pg_database d on d.oid = database where datname = current_database() and locktype = 'relation' and granted and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')\"";
 

@@ -1,4 +1,4 @@
-// Keeps a table equal to the platform's paid orders, by events alone (docs/build/shops.md). Usage: node fake-shop.ts GATEWAY TOKEN FILE
+// Keeps a table equal to the platform's paid orders, by events alone (docs/build/own-shop.md). Usage: node fake-shop.ts GATEWAY TOKEN FILE
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as pause } from 'node:timers/promises';
 

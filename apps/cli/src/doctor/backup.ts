@@ -20,11 +20,11 @@ export function parseBackupTime(text: string): BackupTime {
 /** The services cannot see backups, so the caller says when the last one was made. */
 export function examineBackup(last: BackupTime | undefined, nowMs: number): Finding {
   const { ok, warning, failed } = findingsOf('backup');
-  const repair = 'Take a backup now and fix the nightly job: see docs/runbooks/backup-failed.md.';
+  const repair = 'Take a backup now and fix the nightly job: see docs/runbooks/postgres.md#a-backup-has-failed.';
   if (last === undefined)
     return warning(
       'The age of the last backup was not checked.',
-      'Add --last-backup TIME: see docs/operate/doctor.md.',
+      'Add --last-backup TIME: see docs/operate/health.md#check-an-installation.',
     );
   if (last === 'none') return failed('There is no backup.', repair);
   const hours = Math.max(0, Math.floor((nowMs - last) / hourMs));

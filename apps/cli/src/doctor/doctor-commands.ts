@@ -15,7 +15,7 @@ export const doctorCommands: readonly Command[] = [
     about: 'check an installation and suggest fixes; exit 1 if a check fails',
     details: [
       'Checks the servers, `PUBLIC_URL` and its certificate and proxy, email, login, the beacon and witness, payment providers, alerts and the last backup. Run it from a machine that reaches the shop the way buyers do.',
-      "The latest result appears in the console and in each sale's preflight checks. See docs/operate/doctor.md.",
+      "The latest result appears in the console and in each sale's preflight checks. See docs/operate/health.md#check-an-installation.",
     ],
     operation: 'saveDoctorReport',
     options: [

@@ -16,7 +16,7 @@ export const steerCommands: readonly Command[] = [
     name: 'sale create',
     about: 'create a draft from a JSON file containing a createSale request body',
     details: [
-      'Rerunning with the same file does not create a duplicate. See docs/build/sales.md#make-a-sale.',
+      'Rerunning with the same file does not create a duplicate. See docs/build/sales.md#create-a-sale.',
       "Images with a relative path, such as ./shoe.jpg, are uploaded first. Paths are resolved from the JSON file's folder.",
     ],
     operation: 'createSale',

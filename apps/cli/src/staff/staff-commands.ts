@@ -92,7 +92,9 @@ export const staffCommands: readonly Command[] = [
   command({
     name: 'staff allow-publishing',
     about: 'let a merchant publish, edit, end and cancel its sales without separate approval',
-    details: ["Applies to all of the merchant's staff, but not to its API keys. See docs/operate/publish-alone.md."],
+    details: [
+      "Applies to all of the merchant's staff, but not to its API keys. See docs/operate/staff.md#self-publishing.",
+    ],
     operation: 'allowSelfPublishing',
     parameters: [merchantId],
     async run({ gateway, args: [id] }) {

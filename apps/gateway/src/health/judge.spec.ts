@@ -233,7 +233,7 @@ describe('the health verdict', () => {
     expect(aWatch().after(8, locked('orders.orders'), winnersWait, link).causes).toMatchObject([
       {
         sales: [{ id: saleId, title: `Title of ${saleId}` }],
-        runbookUrl: 'https://git.example/docs/runbooks/transaction-old.md',
+        runbookUrl: 'https://git.example/docs/runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old',
       },
     ]);
   });

@@ -21,7 +21,7 @@ export async function examineMail(
 ): Promise<Finding[]> {
   const options = mailOptions(config);
   if (!options) {
-    const todo = 'Set SMTP_URL, MAIL_FROM and BUYER_MAIL: see docs/operate/mail.md.';
+    const todo = 'Set SMTP_URL, MAIL_FROM and BUYER_MAIL: see docs/build/mails.md#connect-a-server.';
     return buyersLogIn || staffLogIn
       ? [failed('Email login is on, but no mail server is configured.', todo)]
       : [ok('No mail server is configured, so shops notify their buyers themselves.')];

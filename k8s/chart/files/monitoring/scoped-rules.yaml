@@ -157,7 +157,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: a transaction has been open for {{ $value | humanizeDuration }}
-            runbook: docs/runbooks/transaction-old.md
+            runbook: docs/runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old
         - alert: CloseLag
           expr: |
             max(floodgate_close_lag_seconds{namespace='<namespace>'}) > 60
@@ -197,7 +197,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} refunds did not reach their buyers"
-            runbook: docs/runbooks/refund-failed.md
+            runbook: docs/runbooks/payment-provider.md#a-refund-has-failed
         - alert: WebhookRefuses
           expr: |
             max(floodgate_webhook_refusing_seconds{namespace='<namespace>'}) > 3600
@@ -217,7 +217,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the last backup of Postgres has failed, or is older than 30 hours
-            runbook: docs/runbooks/backup-failed.md
+            runbook: docs/runbooks/postgres.md#a-backup-has-failed
         - alert: ReplicationLag
           expr: |
             max(cnpg_pg_replication_lag{namespace='<postgres-namespace>'}) > 30
@@ -318,7 +318,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: the draw of the raffle {{ $labels.sale }} is {{ $value | humanizeDuration }} late
-            runbook: docs/runbooks/raffle-draw-waits.md
+            runbook: docs/runbooks/orders.md#a-raffle-is-not-drawn
     - name: floodgate-redis
       interval: 5s
       rules:
@@ -602,7 +602,7 @@ spec:
             namespace: <namespace>
           annotations:
             summary: "{{ $value }} differences ({{ $labels.kind }}) with {{ $labels.provider }}"
-            runbook: docs/runbooks/settlement-differs.md
+            runbook: docs/runbooks/payment-provider.md#the-settlement-differs
         - alert: SaleNotArchived
           expr: |
             max(floodgate_archive_overdue_seconds{namespace='<namespace>'}) > 86400

@@ -51,7 +51,7 @@ export const healthCauses: Record<HealthCauseCode, CauseRow> = {
   },
   'table-locked': {
     check: 'postgres',
-    runbook: 'docs/runbooks/transaction-old.md',
+    runbook: 'docs/runbooks/postgres.md#a-table-is-locked-or-a-transaction-is-old',
     text: (table) => `The Postgres table ${table} is locked by another session.`,
   },
   'redis-down': { check: 'redis', runbook: 'docs/runbooks/redis.md#redis-is-down', text: () => 'Redis is down.' },

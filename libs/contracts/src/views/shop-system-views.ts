@@ -2,7 +2,7 @@
 import type { OrderDocumentView } from './order-views.js';
 import type { Always, Schema } from './schema.js';
 
-/** The main feed. docs/build/shops.md explains each type. Shops must ignore types that they do not know, so types can be added. */
+/** The main feed. docs/build/own-shop.md explains each type. Shops must ignore types that they do not know, so types can be added. */
 export const eventTypes = [
   'order.paid',
   'order.fulfilled',

@@ -12,7 +12,7 @@ const certificates = z.string().transform((pem, context) => {
 export const alipayConfig = {
   /**
    * Your Alipay app ID. Requires `ALIPAY_SELLER_ID`, `ALIPAY_PRIVATE_KEY`, `ALIPAY_PUBLIC_KEYS` and `PUBLIC_URL`. See
-   * docs/build/alipay.md for where to find them.
+   * docs/build/china.md#alipay for where to find them.
    */
   ALIPAY_APP_ID: matching(/^\d{10,32}$/, 'must be the number of the app').optional(),
   /** Your Alipay account ID: 16 digits starting with 2088. Webhooks for other accounts are ignored. */

@@ -29,7 +29,7 @@ function withSerial(text: string): string {
 export const wechatPayConfig = {
   /**
    * Your service account's app ID, starting with `wx`. Requires the next five settings and `PUBLIC_URL`. See
-   * docs/build/wechat-pay.md for where to find them.
+   * docs/build/china.md#wechat-pay for where to find them.
    */
   WECHAT_PAY_APP_ID: matching(/^wx[0-9a-zA-Z]{8,30}$/, 'must begin with wx').optional(),
   /** The service account's secret, used to identify buyers in WeChat's in-app browser. */

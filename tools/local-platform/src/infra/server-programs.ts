@@ -84,7 +84,7 @@ function missingSentence(missing: readonly ServerName[], why: string, dataVersio
   const packages = missing.map((name) => packageOf(name, dataVersion)).join(', ');
   const upgrade =
     missing.includes('postgres') && dataVersion !== undefined
-      ? `; the data is of Postgres ${dataVersion}, and no other version can read it: docs/runbooks/procedures/upgrade-postgres.md says how to upgrade it`
+      ? `; the data is of Postgres ${dataVersion}, and no other version can read it: docs/runbooks/procedures/update-servers.md#a-major-version-of-postgres says how to upgrade it`
       : '';
   return `missing on this machine: ${missing.join(', ')}${why}; install ${packages}, or run as root on Debian or Ubuntu, or set ${variables}${upgrade}`;
 }

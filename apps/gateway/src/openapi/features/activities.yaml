@@ -18,7 +18,7 @@ paths:
         applies to partners' buyers. Such an activity has at most 100 sessions, including past ones. They must be at least a minute apart, with `latePayment: "refund"` and
         `returns: "line"`. A change, submission or approval that breaks these rules is rejected.
 
-        A session sells only its own quotas, unless it has `leftoversFrom` (`docs/build/sales.md#activities`). When units
+        A session sells only its own quotas, unless it has `leftoversFrom` (`docs/build/daily-channel.md`). When units
         move, the earlier session's quota shrinks, so not even a partner can sell them there. Its ledger has
         `STOCK_OUT` and the later one's `STOCK_IN`, with the same operation ID, and the audit log of each names the
         other. Vouchers without a code stay.

@@ -83,7 +83,7 @@ paths:
       operationId: getPreflight
       x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: Run a sale's preflight checks
-      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the `installation` check.
+      description: Runs all checks now. They are explained in `docs/build/sales.md#preflight`. Only operators get the `installation` check.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales, publish-sales]
       parameters:

@@ -188,7 +188,7 @@ components:
       description: >-
         The highest total that the buyer accepts: items, shipping and tax, in minor units of the sale's currency. The
         order never costs more. If you omit it, a queue entry uses the current total, and a direct reservation accepts
-        any. A retried reservation keeps its original total. See `docs/build/sales.md#the-accepted-total`.
+        any. A retried reservation keeps its original total. See `docs/build/api.md#the-accepted-total`.
     Currency:
       type: string
       pattern: '^[A-Z]{3}$'

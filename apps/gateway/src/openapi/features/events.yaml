@@ -13,7 +13,7 @@ paths:
         response's `after` to the next request. Without `after`, you get only the latest event number.
 
         Returns 404 `NOT_FOUND` if the number is unknown or the events after it were deleted. In that case, fetch the
-        orders again. See `docs/build/shops.md`.
+        orders again. See `docs/build/own-shop.md`.
       x-roles: [merchant, operator]
       x-rights: [read-orders]
       parameters:
@@ -51,7 +51,7 @@ components:
         number: { type: integer, minimum: 1, description: The merchant's gapless sequence number in this feed. }
         type:
           type: string
-          description: One of the types in `docs/build/shops.md`. Ignore unknown types, because more may be added.
+          description: One of the types in `docs/build/own-shop.md`. Ignore unknown types, because more may be added.
         timestamp: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         data:
           description: The current state of the order, sale, item, entry or reminder, which may have changed since the event. Null if the sale was purged or the buyer was erased.

@@ -26,7 +26,7 @@ paths:
     post:
       operationId: createSale
       summary: Create a draft sale
-      description: You can send a sale exactly as the API returned it, because read-only fields are ignored. See `docs/build/sales.md#make-a-sale`.
+      description: You can send a sale exactly as the API returned it, because read-only fields are ignored. See `docs/build/sales.md#create-a-sale`.
       x-roles: [merchant]
       x-rights: [manage-sales, publish-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/CreationKey' }]

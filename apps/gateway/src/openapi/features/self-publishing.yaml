@@ -26,7 +26,7 @@ paths:
       description: |-
         Every person who works for this merchant can then publish, change, end and cancel its sales, and draw a raffle
         without its beacon. Its API keys with `publish-sales` can publish and change sales, but not end or cancel them.
-        It is safe to retry. See `docs/operate/publish-alone.md`.
+        It is safe to retry. See `docs/operate/staff.md#self-publishing`.
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/SelfPublisherId' }]
       responses:

@@ -23,7 +23,7 @@ paths:
       summary: Create or update a webhook
       description: |-
         A new webhook receives events from now on, and its `secret` is returned only once. In production, the URL must
-        have a public address, or a host that an operator has listed in `WEBHOOK_INTERNAL_HOSTS`. This is checked again for each batch of messages. `docs/build/shops.md` describes the messages.
+        have a public address, or a host that an operator has listed in `WEBHOOK_INTERNAL_HOSTS`. This is checked again for each batch of messages. `docs/build/own-shop.md` describes the messages.
 
         To verify a signature manually:
 
