@@ -64,8 +64,10 @@ describe('the trial', () => {
       ({ secret }) => secret.name !== 'floodgate-trial-keys' || !keys[secret.items[0].key],
     );
     expect([sources.length > 0, foreign]).toEqual([true, []]);
-    expect(ofKind(manifests, 'Secret').map(nameOf)).toEqual(['Secret/floodgate-trial-keys']);
-    expect(JSON.stringify(manifests)).not.toContain('resource-policy');
+    for (const trial of [manifests, trialWith({ generateKeys: true })]) {
+      expect(ofKind(trial, 'Secret').map(nameOf)).toEqual(['Secret/floodgate-trial-keys']);
+      expect(JSON.stringify(trial)).not.toContain('resource-policy');
+    }
   });
 
   it.each([

@@ -111,7 +111,7 @@ export const stockMutants: readonly Mutant[] = [
     replace: 'Math.min(ordered, unitsOf(',
     test: {
       path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
-      name: 'are not sold again after a chargeback, and nothing more is shipped',
+      name: 'are written off even if staff restock the order',
     },
   },
   {

@@ -200,7 +200,14 @@ describe("a partner's order", () => {
   });
 
   it('has its money booked as returned if a code is missing', async () => {
-    const one = (await stage.selling({ codes: 1 })).order(2);
+    const { order, sale } = await stage.selling({ codes: 2 });
+    const one = order(2);
+    expect((await one.preOrder()).state).toBe('PRE_ORDERED');
+    // An order without a code is refused before any money is taken, so the code has to vanish after that check.
+    await stage.sql(
+      `DELETE FROM code WHERE code_id = (SELECT max(code_id) FROM code JOIN code_pool USING (pool_id) WHERE sale_id = $1)`,
+      sale.saleId,
+    );
     expect(await one.issue()).toMatchObject({ state: 'FAILED', reason: 'SOLD_OUT', vouchers: [] });
     await eventually(async () => expect(await one.rows()).toEqual(['CLOSED 0', 'CLOSED 0']));
   });

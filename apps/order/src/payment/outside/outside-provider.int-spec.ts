@@ -317,8 +317,12 @@ describe('a refund that only the shop can make', () => {
     await work();
     const refundId = (await reported(placed)).refunds[0]!.id;
     expect(await settle(refundId)).toMatchObject({ value: { state: 'DONE' } });
+    const returnedByShop = () =>
+      at.database.query('SELECT returned::int FROM outside_money WHERE order_id = $1', [placed.rid]);
+    expect(await returnedByShop()).toEqual([{ returned: 100 }]);
     await reported(placed, { state: 'refunded', refundId });
     expect(await refundsOf(placed)).toEqual([{ state: 'DONE', amount: 100, isPart: true }]);
+    expect(await returnedByShop()).toEqual([{ returned: 100 }]);
   });
 
   it('of a second payment is no refund of the order, also if staff settle it', async () => {

@@ -125,6 +125,14 @@ describe('units that have left', () => {
     expect(await ship(order)).toEqual(['RELEASED']);
   });
 
+  it('are written off even if staff restock the order', async () => {
+    const order = await buy({ tickets: 2 });
+    await redeem(order, [order.codes[0]!]);
+    await refund(order, { units: 'sell' });
+    await ended(order, 'refunded-by-staff');
+    expect(await free(order)).toEqual([9, 10]);
+  });
+
   it('stay out after a hand-over when their parcel is undone, and get no further parcel', async () => {
     const order = await buy({ tickets: 1, mugs: 2 });
     await ship(order);

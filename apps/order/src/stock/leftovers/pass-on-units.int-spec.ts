@@ -161,10 +161,12 @@ describe('the units that are left of a session', () => {
   );
 
   it('stay there unless a later session names it', async () => {
-    const { first, second } = await sessions({ leftoversFrom: undefined });
+    const { first, second, third } = await sessions({}, 'goods', 3);
+    await at.database.query('UPDATE sale SET leftovers_from = NULL WHERE sale_id = $1', [second.saleId]);
     await end(first);
+    await end(second);
     await run();
-    expect([await quota(first), await quota(second)]).toEqual([10, 10]);
+    expect([await quota(first), await quota(second), await quota(third)]).toEqual([10, 0, 20]);
   });
 
   it('get past a cancelled session, whose own units stay', async () => {
