@@ -2,7 +2,7 @@ import { letterCaseKeySql } from '@floodgate/contracts';
 
 /*
  * Conditions on `queue_entry`, whose parameters are SQL expressions. None of them compares `sale_id` itself, so Postgres can't prefer the
- * primary key to the index that is meant. See "Planner hints" in docs/understand/architecture.md#the-data-model.
+ * primary key to the index that is meant. See docs/understand/architecture.md#planner-hints.
  */
 
 /** The same for all of one person's entries. */

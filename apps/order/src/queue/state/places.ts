@@ -34,7 +34,7 @@ export class Places {
   static async load(from: Database | Transaction, queue: Queue, people: readonly Person[]): Promise<Places> {
     if (people.length === 0) return new Places(queue, new Map());
     // `OFFSET 0` and `sale_id || ''` make Postgres look each person up by pseudonym, instead of reading the whole sale. See
-    // "Planner hints" in docs/understand/architecture.md#the-data-model.
+    // docs/understand/architecture.md#planner-hints.
     const places = await from.query<Place>({
       name: 'places-read',
       text: `SELECT p.pseudonym, p.in_draw AS "inDraw", p.rank, p.number AS "arrivalNumber", p.awaits_entry AS "awaitsEntry",
