@@ -4,7 +4,7 @@ export const helpTopics: Readonly<Record<string, readonly string[]>> = {
     'Floodgate is not published on npm. In a clone, run `npm ci` and `npm run build`. To install it elsewhere, use `npm install git+https://...` or the `.tgz` file built by `npm run package`. Then run `npx floodgate` from the same folder.',
   ],
   'Local platform': [
-    '`floodgate start` runs a demo sale, `floodgate up` starts your own platform, and `floodgate down` stops it. They need Node 26, plus either root on Debian or Ubuntu, or Redis, RabbitMQ and Postgres. See docs/reference/commands.md for their options. All other commands use this local platform unless you provide a URL or token.',
+    '`floodgate start` runs a demo sale, `floodgate up` starts your own platform, and `floodgate down` stops it. They need Node 26, plus either root on Debian or Ubuntu, or Redis, RabbitMQ and Postgres. See docs/reference/commands.md for their options. All other commands use this local platform unless you provide a URL or token, and act there as the merchant `local-operator`, with every staff role.',
     'Data is stored in `~/.local/share/floodgate` (`$XDG_DATA_HOME/floodgate` if set, or `.floodgate` in a clone), so it survives `npm ci`. Set `FLOODGATE_DATA` to use a different folder.',
   ],
   'Another platform': [
