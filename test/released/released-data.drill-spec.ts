@@ -19,6 +19,7 @@ import { pageAt, platformData, readRecording, releases, usesWallets, type Record
 import { read, type ReadResponse } from './reads.js';
 import { endedLoginsOf14, logInShopCustomers, shopSettings } from './shop-customers.js';
 import { continueSalesOf14 } from './since-1-4.js';
+import { continueSalesOf20 } from './since-2-0.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
@@ -359,6 +360,8 @@ describe.each(releases)(
 
     if ('first-come' in names.sales)
       continueSalesOf14({ names, api: () => api, postgresUrl: () => platform.run.postgres.url, passOn });
+
+    if ('own-orders' in names.sales) continueSalesOf20(names, () => api);
 
     if (release === 'b44059b') logInShopCustomers(recording, () => api);
 

@@ -2,12 +2,14 @@ import { releaseReasons, reservationStates, storedSaleStates } from '@floodgate/
 import type { Pool } from 'pg';
 
 /**
- * Tables that may be empty: no service writes the inbox, only an upgrade from 1.1 or earlier fills `queue_upgrade`, the
+ * Tables that may be empty: no service writes the inbox, only upgrades fill the next three, the
  * recorder clears heartbeats and outages, and the rows of the others matter only for moments.
  */
 const mayBeEmpty = new Set([
   'orders.inbox',
   'orders.queue_upgrade',
+  'orders.earlier_waitlist',
+  'orders.old_move',
   'orders.settlement_entry',
   'orders.heartbeat',
   'orders.outage',

@@ -12,6 +12,7 @@ export async function sessionSeed(scene: Scene): Promise<void> {
   const second = await Counter.draft(scene, 'second-session', items);
   const body = { title: 'Two sessions', saleIds: [first.saleId, second.saleId] };
   const { id } = await scene.act('merchant', 'POST', '/activities', body, 201);
+  await scene.act('merchant', 'PATCH', `/sales/${second.saleId}`, { leftoversFrom: first.saleId });
   await scene.act('merchant', 'POST', `/activities/${id}/submit`);
   await scene.act('approver', 'POST', `/activities/${id}/approve`);
   await first.untilArmed();

@@ -115,6 +115,9 @@ async function namedQuestions(
     ...(await column('SELECT DISTINCT sale_id AS value FROM orders.exclusion ORDER BY 1')).flatMap((id) =>
       merchant(`/exclusions?saleId=${id}`),
     ),
+    ...(await column('SELECT order_number AS value FROM orders.shop_order WHERE rid IS NOT NULL ORDER BY 1')).flatMap(
+      (number) => merchant(`/shop-orders/${number}`),
+    ),
     ...merchant('/shop', '/partners', '/order-exports', '/exclusions', '/household-reviews'),
     ...(
       await column(

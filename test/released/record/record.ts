@@ -29,6 +29,7 @@ import { Listener } from './listener.js';
 import { sessionSeed, shopProfileSeed, waveSeed } from './offer-seeds.js';
 import { codeSeeds, latePaymentSeeds, orderSeeds, release } from './order-seeds.js';
 import { orderFileSeed, partnerSeeds, shopMoneySeeds, walletSeeds, webhookSeed } from './outside-seeds.js';
+import { channelSeed, shopOrderSeed } from './own-shop-seeds.js';
 import {
   chargebackSeed,
   disputeSeed,
@@ -74,7 +75,7 @@ const seeds: (Seed | Seed[])[] = [
   settlementSeeds,
   [openQueueSeed, endedQueueSeed, editedQueueSeed, freeWinSeed, webhookSeed, waveSeed],
   [deadlineSeed, lastingWaitlistSeed, handedOverSeed, firstComeSeed, extrasSeed, renamedItemSeed],
-  [carriedExclusionSeed, chargebackSeed],
+  [carriedExclusionSeed, chargebackSeed, shopOrderSeed, channelSeed],
   undrawnQueueSeed,
   allocatingQueueSeed,
   parcelSeeds,

@@ -113,6 +113,7 @@ export const stopTimeSql = `
   UPDATE orders.dead_letter SET updated_at = updated_at + ${untilNever} WHERE state <> 'waiting';
   UPDATE orders.letter_run SET updated_at = updated_at + ${untilNever};
   UPDATE orders.partner_order SET created_at = '${never}' WHERE sale_id IS NULL;
+  UPDATE orders.shop_order SET released_at = '${never}' WHERE released_at IS NOT NULL;
   UPDATE fulfilment.webhook SET leased_until = '${never}';
   UPDATE fulfilment.webhook_failure SET next_attempt_at = '${never}', failed_at = '${never}';
   UPDATE fulfilment.opt_in_event SET at = at + ${untilNever};
