@@ -41,7 +41,7 @@ RUN --mount=type=secret,id=npmrc,target=/root/.npmrc --mount=type=secret,id=ca,t
   if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --workspace apps/promotion --cpu $(echo ${TARGETARCH} | sed s/amd64/x64/) --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm node_modules/@floodgate
 
 FROM ${NODE}
-ARG VERSION=1.4.0
+ARG VERSION=2.0.0
 ARG REVISION
 ARG SOURCE
 LABEL org.opencontainers.image.title="Floodgate"
