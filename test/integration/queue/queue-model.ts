@@ -247,8 +247,8 @@ export class QueueModel {
     if (isExcluded(person)) return 'excluded';
     if (totalOf(request.items) > maxTotal) return 'price-changed';
     if (!this.isEnough(items, request)) return 'not-enough-units';
-    if (totalOf(items) > maxTotal) return 'part-costs-more';
-    return mayBuy({ person, items }) ? null : 'ineligible';
+    if (!mayBuy({ person, items })) return 'ineligible';
+    return totalOf(items) > maxTotal ? 'part-costs-more' : null;
   }
 
   /** Notes why each entry ahead of the winner didn't get these items. A direct buyer is behind all entries. */
