@@ -93,7 +93,7 @@ export const staffCommands: readonly Command[] = [
     name: 'staff allow-publishing',
     about: 'let a merchant publish, edit, end and cancel its sales without separate approval',
     details: [
-      "Applies to all of the merchant's staff, but not to its API keys. See docs/operate/staff.md#self-publishing.",
+      "Applies to all of the merchant's staff, and to its API keys with the right publish-sales. See docs/operate/staff.md#self-publishing.",
     ],
     operation: 'allowSelfPublishing',
     parameters: [merchantId],

@@ -16,7 +16,7 @@ export const dailyQuotaReplies: readonly Row[] = [
 ];
 
 /**
- * Replies with which a server refuses all mails of an account. They are from the providers' pages (docs/build/mails.md#connect-a-server) and from reports
+ * Replies with which a server refuses all mails of an account. They are from the providers' pages and from reports
  * of their users, and some are shortened. Providers seldom name the step, so quotas appear at several.
  */
 export const outageReplies: readonly Row[] = [
