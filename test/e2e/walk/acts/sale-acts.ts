@@ -78,8 +78,12 @@ export const saleActs = [
     weight: 0.8,
     sends: ['withdrawSale'],
     on: afterOrders(2),
-    play: (scene, session) => withdraw(scene, session),
-    // Its job runs later, and races with the next acts, unless a buyer has withdrawn too.
+    async play(scene, session, die) {
+      const outcome = await withdraw(scene, session);
+      if (die % 2 === 0) await untilShopOrdersEnd(scene, session);
+      return outcome;
+    },
+    // Its job runs later, and otherwise races with the next acts, unless a buyer has withdrawn too.
     isAlone: true,
   }),
   act({
@@ -180,6 +184,15 @@ async function withdraw(scene: Scene, session: Session, by = scene.cast.operator
     });
   }
   return 'done';
+}
+
+/** Until then, the shop's confirmation can overtake the withdrawal, and sells the order. */
+async function untilShopOrdersEnd({ caller, cast, records }: Scene, session: Session): Promise<void> {
+  for (const order of records.orders.filter((one) => one.session === session && one.placement))
+    await caller.until(async () => {
+      const { state } = await caller.read(cast.merchant, 'getStaffOrder', { at: [order.id] });
+      awaited(state !== 'ORDERED', 'a withdrawn sale cancels its unpaid orders', order.name);
+    });
 }
 
 async function close({ caller, cast }: Scene, session: Session, by = cast.operator): Promise<string> {
