@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { claimsOfOrderLink, endedLoginsKeptDays, personHashOf, type SaleDocument } from '@floodgate/contracts';
-import { RequestError } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { startFulfilment } from '../../apps/fulfilment/src/support/start-fulfilment.js';
@@ -57,9 +56,13 @@ async function place(inSale: SaleDocument, accountId?: string): Promise<Placed> 
   return placed;
 }
 
-function payWithoutFulfilment(link: Link) {
-  jest.spyOn(fulfilment.client, 'request').mockRejectedValueOnce(new RequestError('TIMEOUT', 'has-recipient'));
-  return call('startPayment', link);
+async function payWithoutFulfilment(link: Link) {
+  client.fail('has-recipient', 'TIMEOUT');
+  try {
+    return await call('startPayment', link);
+  } finally {
+    client.on('has-recipient', (body) => fulfilment.client.request('has-recipient', body));
+  }
 }
 
 async function linkTo(order: Placed | Promise<Placed> = at.order(sale)): Promise<Link> {
