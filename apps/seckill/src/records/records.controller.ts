@@ -4,6 +4,7 @@ import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
 import { LaneList } from '../fence/lane-list.js';
 import { RecordStore } from '../stock/record.store.js';
+import { RedisServers } from '../stock/redis-servers.js';
 import { ofAccount } from '../relay/publish-reservations.js';
 import { LaneReader, redisAway } from './lane-reader.js';
 
@@ -19,6 +20,7 @@ export class RecordsController {
     private readonly fence: Fence,
     private readonly list: LaneList,
     private readonly reader: LaneReader,
+    private readonly servers: RedisServers,
   ) {}
 
   /**
@@ -37,6 +39,9 @@ export class RecordsController {
         const { settled: _settled, ...found } = row;
         return { found: { ...ofAccount(found), lane: lane.lane }, sure: true };
       }
+      // A demoted server has replaced its data with that of its successor, which may lack the last reservations.
+      const arePrimaries = await Promise.all(lanes.map((lane) => this.servers.isPrimary(lane.keys.sale)));
+      if (arePrimaries.includes(false)) return { found: null, sure: false };
       // If the list of lanes is known and the sale has no lane, there is certainly no reservation.
       return {
         found: null,

@@ -24,6 +24,11 @@ export class RedisServers {
     return cluster.nodes('master').find(({ options }) => `${options.host}:${options.port}` === address);
   }
 
+  /** Whether the server of this key is still a primary. The connection to a demoted one lasts for a moment. */
+  async isPrimary(key: string): Promise<boolean> {
+    return /^role:master/m.test((await this.of(key)?.info('replication')) ?? '');
+  }
+
   /** Sends each master a write that changes nothing, because its key doesn't exist. @throws if one of them refuses writes */
   async tryWrite(): Promise<void> {
     const keys = this.all().flatMap((server) => probeKeys.find((key) => this.of(key) === server) ?? []);
