@@ -118,7 +118,18 @@ export const incidents: Record<string, Incident> = {
     says: new RegExp(`orders\\.orders is locked(?=.*by pid \\d+).*${saleTitle}`, 's'),
     async inject(at) {
       const session = await connectToPostgres(at);
-      await session.query('BEGIN; LOCK TABLE orders.orders');
+      // The screen names a sale whose orders are held up, and nobody can join behind the lock, so a buyer must be waiting.
+      await eventually(async () => {
+        await session.query('BEGIN; LOCK TABLE orders.orders');
+        const { rowCount } = await session.query(
+          `SELECT account_id FROM orders.queue_entry WHERE sale_id = $1
+           EXCEPT SELECT account_id FROM orders.orders WHERE sale_id = $1`,
+          [at.sale.id],
+        );
+        if (rowCount) return;
+        await session.query('ROLLBACK');
+        throw new Error('no buyer is waiting for an order');
+      });
       return () => session.end();
     },
   },
