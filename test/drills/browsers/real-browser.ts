@@ -128,6 +128,8 @@ async function send<T>(method: string, url: string, body?: object): Promise<T> {
     headers: { 'content-type': 'application/json' },
     ...(body && { body: JSON.stringify(body) }),
     signal: AbortSignal.timeout(90_000),
+  }).catch((cause: unknown) => {
+    throw new Error(`${method} ${url} got no answer`, { cause });
   });
   const { value } = (await response.json()) as { value: T };
   if (!response.ok) throw new Error(`${method} ${url}: ${JSON.stringify(value)}`);
