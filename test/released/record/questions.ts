@@ -132,17 +132,25 @@ async function namedQuestions(
   ];
 }
 
-/** The demand in each queue, and what buyers read about their entries. */
+/**
+ * The demand in each queue, and what buyers read about their entries. The gateway forgets a sale three days after its end, so an
+ * entry is read by its sale only if that sale lasts until 2098.
+ */
 async function queueQuestions(column: (query: string) => Promise<string[]>): Promise<Read[]> {
   const queues = await column('SELECT sale_id AS value FROM orders.queue WHERE sale_id <> ALL ($1) ORDER BY 1');
   const entries = await column(
     `SELECT sale_id || ' ' || account_id AS value FROM orders.queue_entry WHERE sale_id <> ALL ($1) ORDER BY entry_id`,
   );
+  const lasting = await column(
+    `SELECT id AS value FROM promotion.sale
+     WHERE greatest(closes_at, to_timestamp((more_terms ->> 'waitlistEndsAtMs')::bigint / 1000)) >= '2098-01-01Z'`,
+  );
   return [
     ...queues.flatMap((id) => staff('operator', `/sales/${id}/demand`)),
     ...entries.flatMap((entry) => {
-      const [saleId, accountId = ''] = entry.split(' ');
-      const paths = ['queue-entry', 'explain'].map((route) => `/v1/sales/${saleId}/${route}`);
+      const [saleId = '', accountId = ''] = entry.split(' ');
+      const routes = lasting.includes(saleId) ? ['queue-entry', 'explain'] : ['explain'];
+      const paths = routes.map((route) => `/v1/sales/${saleId}/${route}`);
       return [...paths, '/v1/me/queue-entries'].map((path) => ({ path, accountId, role: 'buyer' }));
     }),
   ];
