@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { inPostgres } from '../../tools/local-platform/src/infra/in-servers.js';
 import { loadReleasedClient } from '../released/released-client.js';
+import { release14 } from '../released/released-data.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { floodgate } from '../support/cli.js';
 import { eventually } from '../support/eventually.js';
@@ -51,9 +52,9 @@ async function overload(saleId: string): Promise<() => void> {
   return () => socket?.destroy();
 }
 
-describe('promise: the client of the last release buys in a first-come sale', () => {
+describe('promise: the client of 1.4 buys in a first-come sale', () => {
   it('before, during and after an overload', async () => {
-    const { createClient, reserve } = await loadReleasedClient();
+    const { createClient, reserve } = await loadReleasedClient(release14);
     const { saleId, items } = await firstComeSale(3);
     const buyer = api.buyer();
     const writes: string[] = [];

@@ -8,6 +8,7 @@ import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { programs, type Scene } from './client-programs.js';
 import { loadReleasedClient } from './released-client.js';
+import { lastRelease, release14 } from './released-data.js';
 
 let platform: Platform;
 let api: Api;
@@ -24,9 +25,11 @@ afterEach(async () => {
 afterAll(() => platform?.stop());
 
 describe.each([
-  ["the last release's client", loadReleasedClient],
-  ["today's client", () => Promise.resolve(today)],
-])("promise: a program that follows the last release's manual still buys, with %s", (_, load) => {
+  ...[...new Set([release14, lastRelease])].map(
+    (release) => [`the client of ${release}`, () => loadReleasedClient(release)] as const,
+  ),
+  ["today's client", () => Promise.resolve(today)] as const,
+])('promise: a program that follows the manual of 1.4 still buys, with %s', (_, load) => {
   let library: typeof today;
   beforeAll(async () => {
     library = await load();

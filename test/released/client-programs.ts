@@ -31,7 +31,7 @@ interface Program {
 const patiently = { timeoutMs: 60_000 };
 const inSeconds = (seconds: number): string => new Date(Date.now() + seconds * 1_000).toISOString();
 
-/** Programs that use the client as the last release's `docs/build/client.md` shows. */
+/** Programs that use the client as `docs/build/client.md` of 1.4 shows. */
 export const programs: Program[] = [
   { name: 'a page buys in an open sale', terms: () => ({ challenge: 'proof-of-work' }), run: buyOnPage },
   { name: 'a page buys in a first-come sale', terms: () => ({ firstCome: true }), run: buyOnPage },

@@ -1,5 +1,5 @@
 import type { ReadResponse } from './reads.js';
-import { releases, type Recording } from './released-data.js';
+import { release14, releases, type Recording } from './released-data.js';
 
 /**
  * The counts of each item as [sold, open, refunded], by sale. The release ignored refunds by item, and the goods in orders with vouchers.
@@ -33,7 +33,7 @@ const enteredChanges = { exclusions: 3, winners: -1 };
 
 /** A recorded answer as it must be today. The released version has given some wrong results, which this version corrects. */
 export function corrected(release: string, recording: Recording, response: ReadResponse): ReadResponse {
-  if (releases.indexOf(release) > releases.indexOf('b44059b')) return response; // Nothing has changed since 2.0.
+  if (releases.indexOf(release) > releases.indexOf(release14)) return response; // Nothing has changed since 2.0.
   response = withDiscardedOrders(response);
   if (isEntryOfForgottenSale(recording, response))
     return { ...response, path: response.path.replace(/wishes$/, 'queue-entry'), status: 404, body: {} };

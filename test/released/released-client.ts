@@ -6,13 +6,11 @@ import { promisify } from 'node:util';
 import { compileFunction } from 'node:vm';
 import type * as Library from '@floodgate/client';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
-import { releases } from './released-data.js';
 
 const run = promisify(execFile);
 
-/** Bundles the client of the last release from the repository's history. It is typed as today's, so only call what both have. */
-export async function loadReleasedClient(): Promise<typeof Library> {
-  const release = releases.at(-1)!;
+/** Bundles the client of a release from the repository's history. It is typed as today's, so only call what both have. */
+export async function loadReleasedClient(release: string): Promise<typeof Library> {
   const root = repositoryRoot();
   const cwd = mkdtempSync(path.join(tmpdir(), 'floodgate-client-'));
   try {

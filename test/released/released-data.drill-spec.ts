@@ -15,7 +15,15 @@ import pg from 'pg';
 import { corrected } from './corrections.js';
 import { exportOf, verdictOn } from './exports.js';
 import { partnerClient } from './partner.client.js';
-import { pageAt, platformData, readRecording, releases, usesWallets, type Recording } from './released-data.js';
+import {
+  pageAt,
+  platformData,
+  readRecording,
+  release14,
+  releases,
+  usesWallets,
+  type Recording,
+} from './released-data.js';
 import { read, type ReadResponse } from './reads.js';
 import { endedLoginsOf14, logInShopCustomers, shopSettings } from './shop-customers.js';
 import { continueSalesOf14 } from './since-1-4.js';
@@ -103,7 +111,7 @@ describe.each(releases)(
     beforeAll(async () => {
       const original = path.join(parent, 'original');
       const copy = path.join(parent, 'copy');
-      const postgres = recording.postgres + (release === 'b44059b' ? endedLoginsOf14 : '');
+      const postgres = recording.postgres + (release === release14 ? endedLoginsOf14 : '');
       await releasedFolder(original, { ...recording, postgres });
       cpSync(original, copy, { recursive: true });
       platform = new Platform({
@@ -363,7 +371,7 @@ describe.each(releases)(
 
     if ('own-orders' in names.sales) continueSalesOf20(names, () => api);
 
-    if (release === 'b44059b') logInShopCustomers(recording, () => api);
+    if (release === release14) logInShopCustomers(recording, () => api);
 
     it('accounts for every unit afterwards', async () => {
       await eventually(

@@ -21,6 +21,9 @@ export const releases = JSON.parse(
 /** The only release whose interface is recorded too, because programs written for it must keep working. */
 export const lastRelease = releases.at(-1)!;
 
+/** Release 1.4 is the last with data format 1, so an upgrade from it takes a stop. */
+export const release14 = 'b44059b';
+
 /** A key of Redis with its value. */
 export type RedisKey = { key: string; expiresAtMs?: number } & (
   | { type: 'string'; value: string }

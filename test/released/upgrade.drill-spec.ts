@@ -14,6 +14,7 @@ import { serviceNames } from '../../tools/local-platform/src/supervisor/services
 import { Api } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { releasedCheckout } from './released-checkout.js';
+import { release14 } from './released-data.js';
 import { patiently, RunningSales } from './running-sales.js';
 
 const run = promisify(execFile);
@@ -47,7 +48,7 @@ const migrate = (version: Version, service: string) =>
 
 beforeAll(async () => {
   chmodSync(parent, 0o711); // Postgres runs as another user.
-  checkouts.released = await releasedCheckout();
+  checkouts.released = await releasedCheckout(release14);
   sales = await RunningSales.open(await up('released'));
 }, 600_000);
 
@@ -56,7 +57,7 @@ afterAll(async () => {
   rmSync(parent, { recursive: true });
 });
 
-describe('promise: the last release is upgraded with a short stop, in the middle of a sale of each type', () => {
+describe('promise: release 1.4 is upgraded with a short stop, in the middle of a sale of each type', () => {
   it.each(['promotion', 'order', 'fulfilment', 'notification'])(
     'a new %s service refuses to start beside it, and it keeps selling',
     async (service) => {
@@ -81,7 +82,7 @@ describe('promise: the last release is upgraded with a short stop, in the middle
     expect(await sales.soldDirectly(api)).toBe(sold + 1);
   }, 300_000);
 
-  it('an instance of the last release that comes back refuses the upgraded data', async () => {
+  it('an instance of 1.4 that comes back refuses the upgraded data', async () => {
     await expect(migrate('released', 'order')).rejects.toMatchObject({
       stdout: expect.stringContaining('its data has format 2'),
     });
@@ -143,7 +144,7 @@ describe('promise: a rolling restart of one version fails no request', () => {
   });
 });
 
-describe('promise: going back to the last release means restoring the backup', () => {
+describe('promise: going back to 1.4 means restoring the backup', () => {
   it('the release refuses the upgraded data folder, and starts on the backup', async () => {
     await npmRun('new', 'down');
     await expect(up('released')).rejects.toMatchObject({ stderr: expect.stringContaining('has format 2') });

@@ -8,10 +8,10 @@ import path from 'node:path';
 import { dataFormat } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { chart, root, type Manifest } from '../../deploy/manifests.js';
-import { lastRelease } from '../../released/released-data.js';
+import { release14 } from '../../released/released-data.js';
 import { ApiServer } from './api-server.js';
 
-describe('promise: an upgrade from the running chart of the last release damages nothing, and says what to do', () => {
+describe('promise: an upgrade from the running chart of 1.4 damages nothing, and says what to do', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-api-server-'));
   const releasedChart = path.join(folder, 'k8s/chart');
   const releasedValues = ['--values', path.join(releasedChart, 'examples/minimal.yaml')];
@@ -32,7 +32,7 @@ describe('promise: an upgrade from the running chart of the last release damages
 
   beforeAll(async () => {
     execFileSync('tar', ['-x', '-C', folder], {
-      input: execFileSync('git', ['archive', lastRelease, 'k8s/chart'], { cwd: root, maxBuffer: 2 ** 26 }),
+      input: execFileSync('git', ['archive', release14, 'k8s/chart'], { cwd: root, maxBuffer: 2 ** 26 }),
     });
     await server.start();
     await helm('install', 'floodgate', releasedChart, '--create-namespace', ...releasedValues);
