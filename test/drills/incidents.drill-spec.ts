@@ -1,6 +1,5 @@
 /**
  * @seconds 1500
- * @alone A drill that stalls the machine harms its buyers, which rightly raises an alarm.
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
