@@ -3,7 +3,6 @@ import { expect } from '@jest/globals';
 import { expectStatus, type ApiResponse } from '../../support/api.js';
 import type { LiveSale } from './live-sale.js';
 
-/** The proxy to Postgres shares this process's event loop, so each request under way delays every query of the services. */
 const buyersAtOnce = 16;
 
 /** Lets new buyers act until `signal` aborts. @returns what became of each */
@@ -31,16 +30,16 @@ export const harmlessCrowds: Record<string, (at: LiveSale, signal: AbortSignal) 
 
   async 'buyers who send nonsense'({ api, sale }, signal) {
     const entry = `/v1/sales/${sale.id}/queue-entry`;
-    const responses = await inCrowd(signal, async (): Promise<ApiResponse[]> => {
+    const responses = await inCrowd(signal, (): Promise<ApiResponse[]> => {
       const buyer = api.buyer();
       const { token } = buyer;
-      return [
-        await api.call('PUT', entry, { token, body: '{"items": [' }),
-        await api.call('PUT', entry, { token, body: { items: [{ itemId: '999', quantity: 1 }] } }),
-        await api.call('PUT', entry, { token: 'nonsense', body: { items: [] } }),
-        await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }], { entryToken: 'nonsense' }),
-        await buyer.startPayment(randomUUID()),
-      ];
+      return Promise.all([
+        api.call('PUT', entry, { token, body: '{"items": [' }),
+        api.call('PUT', entry, { token, body: { items: [{ itemId: '999', quantity: 1 }] } }),
+        api.call('PUT', entry, { token: 'nonsense', body: { items: [] } }),
+        buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }], { entryToken: 'nonsense' }),
+        buyer.startPayment(randomUUID()),
+      ]);
     });
     expect(responses.length).toBeGreaterThan(100);
     expect(responses.flat().filter(({ status }) => status < 400 || status >= 500)).toEqual([]);

@@ -4,6 +4,7 @@ import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { Sandbox } from '../../support/payments/sandbox.js';
 import { secretsOf, startPlatform, type OwnPlatform } from '../../support/platform.js';
+import { ThreadedProxy } from './threaded-proxy.js';
 
 export const operator = 'olga@shop.example';
 export const saleTitle = 'Sneaker drop';
@@ -14,7 +15,7 @@ export class LiveSale {
   platform!: OwnPlatform;
   api!: Api;
   /** The services reach Postgres through it, because the supervisor would restart a stopped server at once. */
-  postgres!: TcpProxy;
+  postgres!: ThreadedProxy;
   mailbox!: Mailbox;
   /** Leads to the mailbox, unless an incident points it elsewhere. */
   smtp!: TcpProxy;
@@ -34,7 +35,7 @@ export class LiveSale {
       privateServers: ['rabbitmq', 'postgres'],
       mailbox: true,
       serviceEnv: async ({ databaseUrl }) => {
-        this.postgres = new TcpProxy(new URL(databaseUrl));
+        this.postgres = new ThreadedProxy(new URL(databaseUrl));
         const database = { DATABASE_URL: await this.postgres.start() };
         const gateway = { STAFF_OPERATORS: operator };
         const notification = { ...database, SMTP_URL: await this.smtp.start() };
