@@ -99,6 +99,8 @@ export const programs: Program[] = [
 async function buyOnPage(scene: Scene): Promise<Items[]> {
   const page = await scene.open();
   page.choose(scene.shoes);
+  // A first-come sale has no button until the page knows that it is open.
+  await eventually(() => expect(page.state).toMatchObject({ action: expect.any(String), isBusy: false }));
   await page.act();
   await pay(scene, page);
   return [scene.shoes];
