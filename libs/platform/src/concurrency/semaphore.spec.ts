@@ -45,3 +45,15 @@ it('gives no slot to a caller that has timed out', async () => {
   await release();
   expect(events).toEqual(['late gave up', 'next']);
 });
+
+it('gives the next slot to a caller that asks for it, who neither times out nor yields to newer ones', async () => {
+  void semaphore.acquireNext().then(() => events.push('preferred'));
+  jest.advanceTimersByTime(5_000);
+  request('new');
+  await jest.advanceTimersByTimeAsync(0);
+  expect(events).toEqual([]);
+  await release();
+  expect(events).toEqual(['preferred']);
+  await release();
+  expect(events).toEqual(['preferred', 'new']);
+});

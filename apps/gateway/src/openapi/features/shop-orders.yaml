@@ -59,7 +59,7 @@ paths:
   /v1/admin/shop-orders/{orderNumber}/confirm:
     post:
       operationId: confirmShopOrder
-      x-forward: { to: order }
+      x-forward: { to: order, timeoutSeconds: 7 }
       summary: Confirm that your customer has paid
       description: |-
         A 200 means that the units are sold. Repeating the call changes nothing, and gives the same verdict even after a
@@ -107,7 +107,7 @@ paths:
   /v1/admin/shop-orders/{orderNumber}/refund:
     post:
       operationId: refundShopOrder
-      x-forward: { to: order }
+      x-forward: { to: order, timeoutSeconds: 7 }
       summary: Report a full or partial refund
       description: |-
         Works like `reportMoney` with `refunded`. Without `paid` or `items`, it reports a refund of all that is left.

@@ -125,7 +125,7 @@ paths:
   /v1/admin/orders/{id}/money:
     post:
       operationId: reportMoney
-      x-forward: { to: order }
+      x-forward: { to: order, timeoutSeconds: 7 }
       summary: Report a payment or refund that you handled yourself
       description: |-
         Use this for payments in your own checkout, at a till or through a sales partner. `captured` marks the order as

@@ -96,7 +96,7 @@ export class MoneyReports {
   }
 
   private async bookRefunds(actor: Actor, rid: string, paymentId: string): Promise<Refusal | null> {
-    const booked = await this.staffOrders.inTurn(rid, async (tx) => {
+    const booked = await this.staffOrders.inNextTurn(rid, async (tx) => {
       // Late money may have moved to a new order, whose lane is the one to lock.
       const found = await this.staffOrders.lock(tx, actor, (await readPaymentMoney(tx, paymentId)).rid);
       if ('ok' in found) return found;

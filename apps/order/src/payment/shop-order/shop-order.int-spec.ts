@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { RequestOf, SaleDocument } from '@floodgate/contracts';
+import { Semaphore } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price, type Placed } from '../../support/order-harness.js';
 import { OutsideMoneyStore } from '../money-records/outside-money.store.js';
@@ -128,6 +129,17 @@ describe('a confirmation', () => {
     accepted(await confirm(order));
     await eventually(async () => expect(await read(order)).toMatchObject({ state: 'RELEASED' }));
   });
+});
+
+it('a refund that has had its turn is booked, although the sale has no turns left for new requests', async () => {
+  const order = await place(reserved(await at.sale({ payment: 'shop' })));
+  accepted(await confirm(order));
+  const acquire = jest.spyOn(Semaphore.prototype, 'acquire').mockResolvedValue(false);
+  acquire.mockImplementationOnce(function (this: Semaphore, key) {
+    return this.acquireNext(key).then(() => true);
+  });
+  const response = await refund(order, { units: 'sell' }).finally(() => acquire.mockRestore());
+  expect(accepted(response)).toMatchObject({ money: 'REFUNDED' });
 });
 
 describe('a free order', () => {

@@ -10,7 +10,10 @@ import { SupportLimit } from './support-limit.js';
 
 /** Less than half of the pool, which a burst would otherwise fill. More would mostly wait for the lock of the same lane. */
 export const turnsPerSale = 4;
-/** The gateway answers 503 after three seconds, so in a backlog only the newest requests can still be answered in time. */
+/**
+ * In a backlog only the newest requests can still be answered before the gateway gives up. That is after three seconds, or seven for
+ * reports of money, which have more steps to take after their turn.
+ */
 const patience = { waitMaxMs: 3_000, backlogMs: 1_000 };
 
 export interface FoundOrder {
@@ -38,6 +41,13 @@ export class StaffOrders {
   async inTurn<T>(rid: string, work: (tx: Transaction) => Promise<T>): Promise<T | Refusal> {
     const saleId = saleOfReservation(rid) ?? '';
     if (!(await this.turns.acquire(saleId))) return refuse('OVERLOADED', 'too-many-requests');
+    return this.database.transaction(work).finally(() => this.turns.release(saleId));
+  }
+
+  /** A further transaction of a request that has had its turn. It goes first and is never refused, so that the first wasn't in vain. */
+  async inNextTurn<T>(rid: string, work: (tx: Transaction) => Promise<T>): Promise<T> {
+    const saleId = saleOfReservation(rid) ?? '';
+    await this.turns.acquireNext(saleId);
     return this.database.transaction(work).finally(() => this.turns.release(saleId));
   }
 
