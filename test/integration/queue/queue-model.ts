@@ -37,6 +37,7 @@ interface Entry extends QueueRequest {
   readonly enteredAtMs: number;
   /** Each item that went to somebody behind this entry, and why. */
   readonly missed: { itemId: string; obstacle: Obstacle }[];
+  hasLostTurn: boolean;
 }
 
 /** A sale's times, on a clock that starts at 0. */
@@ -93,8 +94,9 @@ export class QueueModel {
 
   /** Joins at the back of the queue, or changes the request of a waiting entry, which keeps its rank. */
   enter(person: string, request: QueueRequest): void {
-    const { enteredAtMs = this.hasOpened ? this.nowMs : -Infinity, missed = [] } = this.entries.get(person) ?? {};
-    this.entries.set(person, { ...request, enteredAtMs, missed });
+    const before = this.entries.get(person);
+    const { enteredAtMs = this.hasOpened ? this.nowMs : -Infinity, missed = [], hasLostTurn = false } = before ?? {};
+    this.entries.set(person, { ...request, enteredAtMs, missed, hasLostTurn });
     this.allocate();
   }
 
@@ -197,9 +199,9 @@ export class QueueModel {
     return this.isEnough(reached, entry) ? (missed.at(-1)?.obstacle ?? obstacle) : 'sold-out';
   }
 
-  /** Whether the entry was skipped as ineligible while a worse rank got one of the items that it asked for. */
+  /** Whether the entry was skipped as ineligible while there were units for it, whoever got them afterwards. */
   hasLostTurn(person: string): boolean {
-    return this.entries.get(person)!.missed.some(({ obstacle }) => obstacle === 'ineligible');
+    return this.entries.get(person)!.hasLostTurn;
   }
 
   /** Whether a buyer would take these of the requested items. */
@@ -226,7 +228,11 @@ export class QueueModel {
   }
 
   private tryOrder(person: string, request: QueueRequest, enteredAtMs: number): boolean {
-    if (!this.conditions.isSelling || this.obstacleOf(person, request)) return false;
+    if (!this.conditions.isSelling) return false;
+    const obstacle = this.obstacleOf(person, request);
+    const entry = this.entries.get(person);
+    if (obstacle === 'ineligible' && entry === request) entry.hasLostTurn = true;
+    if (obstacle) return false;
     const items = this.availableOf(request);
     this.passOver(person, request, items);
     for (const { itemId, quantity } of items) this.free.set(itemId, this.freeUnits(itemId) - quantity);

@@ -82,6 +82,7 @@ export function reasonsOf(records: QueueRecords, buyer: Buyer): (string | null |
   const obstacle = records.model.explain(buyer.account);
   const checks = buyer.wasBlocked ? ['buyer-blocked', 'limit-reached'] : ['limit-reached'];
   if (obstacle === 'ineligible') return checks;
-  if (obstacle === 'not-enough-units' && records.model.hasLostTurn(buyer.account)) return [obstacle, ...checks];
+  const isShort = obstacle === 'not-enough-units' || obstacle === 'sold-out';
+  if (isShort && records.model.hasLostTurn(buyer.account)) return [obstacle, ...checks];
   return [obstacle === 'price-changed' && !records.needsNewPrice(buyer) ? 'missed-at-higher-price' : obstacle];
 }
