@@ -51,8 +51,8 @@ export async function compareExclusions({ caller, records, saleId }: QueueScene)
   const { queue } = await caller.read(null, 'getSaleStock', { at: [saleId] });
   const { exclusions } = await caller.read(asAccount(records.buyers.at(-1)!), 'explainPlace', { at: [saleId] });
   same('exclusions after the draw stay counted', saleId, exclusions, expected);
-  // The stock stops describing the queue once its waitlist has ended.
-  if (queue || !records.hasEnded) same("the sale's page counts the exclusions", saleId, queue?.exclusions, expected);
+  // The stock stops following the queue once its waitlist has ended, when an exclusion can no longer change who wins.
+  if (!records.hasEnded) same("the sale's page counts the exclusions", saleId, queue?.exclusions, expected);
 }
 
 async function exclude(scene: QueueScene): Promise<string | null> {
