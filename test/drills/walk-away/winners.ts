@@ -43,7 +43,7 @@ export class Winners {
     }
     await pause(fan.reactionMs);
     this.paying++;
-    expectStatus(200, await this.keepTrying('PUT', `/v1/orders/${orderId}/recipient`, { token, body: address }));
+    await this.giveAddress(fan, orderId, token);
     let payment = await this.checkOut(orderId, token);
     // An outage extends the order, but not its checkout at the provider, so she goes back and clicks Pay again.
     if (payment.status === 409 && payment.body.state === 'expired') {
@@ -52,6 +52,15 @@ export class Winners {
     }
     expectStatus(202, payment);
     this.paying--;
+  }
+
+  private async giveAddress(fan: Fan, orderId: string, token: string): Promise<void> {
+    const path = `/v1/orders/${orderId}/recipient`;
+    let response = await this.keepTrying('PUT', path, { token, body: address });
+    // A link saves only once, so its retry is refused if an outage lost the first response. The page then goes on to the payment.
+    if (!fan.isWatching && response.body.reason === 'recipient-needs-login')
+      response = await this.keepTrying('GET', path, { token: this.api.as(fan.account, 'buyer') });
+    expect(expectStatus(200, response).recipient).toEqual(address);
   }
 
   private async checkOut(orderId: string, token: string): Promise<ApiResponse> {
