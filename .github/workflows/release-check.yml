@@ -25,7 +25,8 @@ jobs:
       image: node:26-bookworm
       # Some tests need network namespaces, mounts and cgroups of their own.
       options: --init --shm-size 1g --privileged --cgroupns host
-    timeout-minutes: 90
+    # The drills are the longest part, at about two hours on two slow cores.
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
         with:

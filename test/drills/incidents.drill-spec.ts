@@ -1,5 +1,6 @@
 /**
  * @seconds 1500
+ * @alone Beside a heavy drill, buyers time out for lack of CPU time, and the screen rightly shows that as well.
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
