@@ -16,11 +16,11 @@ const quota = 60;
 const buyers = 90;
 /**
  * Each fault is for another node, counted from the one that was killed first. After a fault its node leads no queue, so a
- * second fault there would test less.
+ * second fault there would test less. The partition comes last, because RabbitMQ 3 doesn't always recover from it by itself.
  */
 const silences = [
-  ['is cut off from the other nodes, but not from its clients', 1, 'part', 'join'],
-  ['is frozen', 2, 'freeze', 'kill'],
+  ['is frozen', 1, 'freeze', 'restart'],
+  ['is cut off from the other nodes, but not from its clients', 2, 'part', 'join'],
 ] as const;
 
 describe('promise: a sale on three brokers continues as long as two of them run', () => {
