@@ -170,6 +170,22 @@ export const queueMutants: readonly Mutant[] = [
     test: { path: `${queue}/entry/entry.int-spec.ts`, name: 'places no second order' },
   },
   {
+    name: 'queue-retry-waits-for-lock',
+    guard: 'a buyer whose entry is stored gets an answer although the queue is busy',
+    file: `${queue}/entry/put-entries.ts`,
+    find: '...answerRetries(batch, stored), ',
+    replace: '',
+    test: { path: `${queue}/entry/retries.int-spec.ts`, name: 'answers a retry while' },
+  },
+  {
+    name: 'queue-retry-overtakes-change',
+    guard: 'a buyer waits for the items of her last request',
+    file: `${queue}/entry/put-entries.ts`,
+    find: 'changing.has(key)',
+    replace: 'false',
+    test: { path: `${queue}/entry/retries.int-spec.ts`, name: 'changes it back' },
+  },
+  {
     name: 'queue-winner-told-left',
     guard: 'a buyer who is told that they have left gets no order',
     file: `${queue}/entry/leave-queue.ts`,

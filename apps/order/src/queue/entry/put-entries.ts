@@ -33,6 +33,8 @@ import { RequestChecks, saleEnded, unverified, type EntryRequest } from './reque
 
 type PersonRequest = EntryRequest & { person: Person };
 
+type Results = Map<PersonRequest, Outcome<FoundEntry>>;
+
 interface Batch {
   sale: QueueSale;
   requests: readonly PersonRequest[];
@@ -50,8 +52,8 @@ interface Known {
 }
 
 /**
- * Adds and changes entries, in batches so that the queue's lock isn't taken once per buyer. A batch's newcomers are stored by one
- * statement, and everyone else by one transaction. `decide` has the rules for both.
+ * Adds and changes entries, in batches so that the queue's lock isn't taken once per buyer. A batch's retries need only a read. Its
+ * newcomers are stored by one statement, and everyone else by one transaction. `decide` has the rules for both.
  */
 @Injectable()
 export class PutEntries {
@@ -83,18 +85,19 @@ export class PutEntries {
       return requests.map((request) => checks.refusalOfNewcomer(request)!);
     if (!(await this.queues.open(sale))) return requests.map(refuseWithoutQueue);
     const all = requests.map((request) => ({ ...request, person: placePseudonymsOf(sale, request.accountId) }));
-    const joined = await this.joinNewcomers({ sale, requests: all, checks });
+    const batch = { sale, requests: all, checks };
+    const stored = await findEntries(this.database, sale, accountsOf(all));
+    const answered = new Map([...answerRetries(batch, stored), ...(await this.joinNewcomers(batch, stored))]);
     // If this part fails, the newcomers stay stored, and their repeated requests count as retries.
-    const others = { sale, requests: all.filter((request) => !joined.has(request)), checks };
+    const others = { sale, requests: all.filter((request) => !answered.has(request)), checks };
     const results =
       others.requests.length > 0 ? await this.queues.change(sale.saleId, (tx, queue) => write(tx, queue, others)) : [];
-    return all.map((request) => joined.get(request) ?? results.shift()!);
+    return all.map((request) => answered.get(request) ?? results.shift()!);
   }
 
   /** Decides without the lock for those who have neither an entry nor a place. Returns nothing if the decision becomes outdated. */
-  private async joinNewcomers({ sale, requests, checks }: Batch): Promise<Map<PersonRequest, Outcome<FoundEntry>>> {
+  private async joinNewcomers({ sale, requests, checks }: Batch, stored: Known['stored']): Promise<Results> {
     const { database } = this;
-    const stored = await findEntries(database, sale, accountsOf(requests));
     const withoutEntry = requests.filter((_, index) => !stored[index]);
     const queue = withoutEntry.length > 0 && (await readQueue(database, sale.saleId));
     if (!queue) return new Map();
@@ -111,6 +114,22 @@ export class PutEntries {
     if (shift === null) return new Map();
     return new Map(results.map((result, index) => [newcomers[index]!, movedBack(result, shift)]));
   }
+}
+
+/**
+ * Answers the requests that change nothing. If they waited for the lock, retries would keep each other from being answered in time
+ * during an overload. A request that follows a change by the same person is left to {@link write}, which knows the change.
+ */
+function answerRetries({ sale, requests }: Batch, stored: Known['stored']): Results {
+  const results: Results = new Map();
+  const changing = new Set<string>();
+  for (const [index, request] of requests.entries()) {
+    const key = personKeyInSale(sale, request.accountId);
+    const result = changing.has(key) ? null : resultOfRetry(stored[index], request);
+    if (result) results.set(request, result);
+    else changing.add(key);
+  }
+  return results;
 }
 
 /** Decides and stores any requests. Runs under the queue's lock. */
@@ -147,9 +166,8 @@ function decide(
     const waiting = latest?.rid === null ? latest : null;
 
     // Retries come first, because they must succeed even if a new request would be refused by now.
-    if (latest && hasActiveWin(latest, request))
-      return hasSameItems(latest, request) ? accept(latest) : hasOrder(latest);
-    if (waiting && isRepeated(waiting, request)) return accept(waiting);
+    const repeated = resultOfRetry(latest, request);
+    if (repeated) return repeated;
 
     // After the close, only those who are still waiting can change their entry or accept a price.
     if (!waiting && queue.nowMs >= sale.closesAtMs) return saleEnded();
@@ -176,6 +194,13 @@ const peopleOf = (requests: readonly PersonRequest[]): Person[] => requests.map(
 
 const movedBack = (result: Outcome<FoundEntry>, shift: number): Outcome<FoundEntry> =>
   result.ok && result.value.rank !== null ? accept({ ...result.value, rank: result.value.rank + shift }) : result;
+
+/** Null unless the request repeats the buyer's last entry, or comes too late to change it. */
+function resultOfRetry(latest: FoundEntry | null | undefined, request: EntryRequest): Outcome<FoundEntry> | null {
+  if (!latest) return null;
+  if (hasActiveWin(latest, request)) return hasSameItems(latest, request) ? accept(latest) : hasOrder(latest);
+  return latest.rid === null && isRepeated(latest, request) ? accept(latest) : null;
+}
 
 /** Whether the buyer's last entry has won and still counts. The request is then a retry or a late change, not a second purchase. */
 function hasActiveWin(entry: FoundEntry, { after }: EntryRequest): boolean {
