@@ -166,9 +166,9 @@ export const incidents: Record<string, Incident> = {
     stage: 'postgres',
     harms: everyStep,
     says: /Postgres is down/,
-    inject({ postgres }) {
-      postgres.refuse();
-      return () => postgres.accept();
+    async inject({ postgres }) {
+      await postgres.change('refuse');
+      return () => postgres.change('accept');
     },
   },
   'read-only-postgres': {
@@ -195,7 +195,7 @@ export const incidents: Record<string, Incident> = {
       const taken: pg.Client[] = [];
       await takeFreeConnections(at, taken);
       // The services lose the connections that they have, and those are taken too.
-      at.postgres.refuse();
+      await at.postgres.change('refuse');
       await eventually(async () => {
         await takeFreeConnections(at, taken);
         const { rowCount } = await taken[0]!.query(
@@ -204,7 +204,7 @@ export const incidents: Record<string, Incident> = {
         if (rowCount !== taken.length) throw new Error('a service is still connected');
       });
       await takeFreeConnections(at, taken);
-      at.postgres.accept();
+      await at.postgres.change('accept');
       return () => Promise.all(taken.map((session) => session.end()));
     },
   },

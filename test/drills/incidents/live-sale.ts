@@ -1,10 +1,10 @@
 import { TcpProxy } from '@floodgate/platform/testing';
+import { ThreadedProxy } from '../../../tools/chaos/src/threaded-proxy.js';
 import { Mailbox } from '../../../tools/local-platform/src/mailbox/mailbox.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { Sandbox } from '../../support/payments/sandbox.js';
 import { secretsOf, startPlatform, type OwnPlatform } from '../../support/platform.js';
-import { ThreadedProxy } from './threaded-proxy.js';
 
 export const operator = 'olga@shop.example';
 export const saleTitle = 'Sneaker drop';
@@ -35,7 +35,7 @@ export class LiveSale {
       privateServers: ['rabbitmq', 'postgres'],
       mailbox: true,
       serviceEnv: async ({ databaseUrl }) => {
-        this.postgres = new ThreadedProxy(new URL(databaseUrl));
+        this.postgres = new ThreadedProxy(databaseUrl);
         const database = { DATABASE_URL: await this.postgres.start() };
         const gateway = { STAFF_OPERATORS: operator };
         const notification = { ...database, SMTP_URL: await this.smtp.start() };

@@ -2,7 +2,6 @@ import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 
-import { TcpProxy } from '@floodgate/platform/faults';
 import type { QueryResultRow } from 'pg';
 
 import type { ServerName } from '@floodgate/local-platform/infra/server-programs.js';
@@ -14,9 +13,10 @@ import type { ChaosVerdict } from './chaos-verdict.js';
 import { Clocks } from './clocks.js';
 import { Crashes } from './crashes.js';
 import { allApps } from './faults.js';
+import { ThreadedProxy } from './threaded-proxy.js';
 
 /** A proxy between the services and each server, which can break or delay connections. */
-export type Links = Readonly<Record<ServerName, TcpProxy>>;
+export type Links = Readonly<Record<ServerName, ThreadedProxy>>;
 
 /** The longest delay before a killed process is started again. Short, because processes are killed on purpose here. */
 const backoffMaxMs = 100;
@@ -95,9 +95,9 @@ export class Arena {
       mailbox,
       overrides: async (urls) => {
         const links = {
-          redis: new TcpProxy(new URL(urls.redis)),
-          rabbitmq: new TcpProxy(new URL(urls.rabbitmq)),
-          postgres: new TcpProxy(new URL(urls.postgres)),
+          redis: new ThreadedProxy(urls.redis),
+          rabbitmq: new ThreadedProxy(urls.rabbitmq),
+          postgres: new ThreadedProxy(urls.postgres),
         };
         await Promise.all(Object.values(links).map((link) => link.start()));
         this.links = links;
@@ -156,11 +156,7 @@ export class Arena {
   /** Repairs all links, continues frozen processes, corrects all clocks, and waits until everything is ready. */
   async heal(): Promise<void> {
     const names: (AppName | ServerName)[] = ['redis', 'rabbitmq', 'postgres', ...allApps];
-    for (const link of Object.values(this.links)) {
-      link.accept();
-      link.release();
-      link.delayMs = 0;
-    }
+    for (const link of Object.values(this.links)) await link.change('accept', 'release', { delayMs: 0 });
     for (const name of names) this.signal(name, 'SIGCONT');
     for (const name of names) await this.platform.untilReady(name);
     for (const app of allApps) await this.clocks.set(app, 0);
@@ -178,7 +174,7 @@ export class Arena {
   }
 
   async stop(): Promise<void> {
-    for (const link of Object.values(this.links ?? {})) link.release();
+    for (const link of Object.values(this.links ?? {})) await link.change('release');
     await this.platform.stop();
     await Promise.all(Object.values(this.links ?? {}).map((link) => link.stop()));
   }

@@ -89,7 +89,7 @@ async function startBrokerApp({ platform }: Arena): Promise<void> {
 }
 
 function cutting(server: ServerName): Cause {
-  return ({ links }) => links[server].cut();
+  return ({ links }) => links[server].change('cut');
 }
 
 /**
@@ -98,25 +98,22 @@ function cutting(server: ServerName): Cause {
  */
 function muting(server: ServerName): Cause {
   return lasting(
-    ({ links }) => links[server].hold(),
-    ({ links }) => {
-      links[server].cut();
-      links[server].release();
-    },
+    ({ links }) => links[server].change('hold'),
+    ({ links }) => links[server].change('cut', 'release'),
   );
 }
 
 /** Holds the server's responses back, then delivers them. They arrive at clients that have already given up. */
 function stalling(server: ServerName): Cause {
   return lasting(
-    ({ links }) => links[server].hold(),
-    ({ links }) => links[server].release(),
+    ({ links }) => links[server].change('hold'),
+    ({ links }) => links[server].change('release'),
   );
 }
 
 function slowing(server: ServerName): Cause {
   return lasting(
-    ({ links }) => (links[server].delayMs = slowMs),
-    ({ links }) => (links[server].delayMs = 0),
+    ({ links }) => links[server].change({ delayMs: slowMs }),
+    ({ links }) => links[server].change({ delayMs: 0 }),
   );
 }

@@ -1,4 +1,4 @@
-import { Client } from 'pg';
+import { Pool } from 'pg';
 
 import type { Arena } from './arena.js';
 
@@ -22,32 +22,26 @@ const timeoutMs = 2_000;
  */
 export function startImpatience(arena: Arena, saleIds: readonly string[]): () => Promise<void> {
   const stop = new AbortController();
+  const pool = new Pool({
+    connectionString: arena.platform.run.postgres.url,
+    connectionTimeoutMillis: timeoutMs,
+    query_timeout: timeoutMs,
+    statement_timeout: timeoutMs,
+  });
+  // The database may be down because of a fault. The pool then connects again for the next query.
+  const ignore = (): void => undefined;
+  pool.on('error', ignore);
   const work = async (): Promise<void> => {
     while (!stop.signal.aborted && !arena.pauses.stopped) {
-      await hurry(arena, saleIds).catch(() => undefined); // The database may be down because of a fault. Try again next time.
+      await pool.query(query, [saleIds, openForMs / 1_000]).catch(ignore);
       await arena.pauses.sleep(everyMs);
     }
+    // Not awaited, because a dead or frozen server never answers.
+    pool.end().catch(ignore);
   };
   const working = work();
   return () => {
     stop.abort();
     return working;
   };
-}
-
-async function hurry(arena: Arena, saleIds: readonly string[]): Promise<void> {
-  const client = new Client({
-    connectionString: arena.platform.run.postgres.url,
-    connectionTimeoutMillis: timeoutMs,
-    query_timeout: timeoutMs,
-    statement_timeout: timeoutMs,
-  });
-  client.on('error', () => undefined); // The database may be down.
-  try {
-    await client.connect();
-    await client.query(query, [saleIds, openForMs / 1_000]);
-  } finally {
-    // Not awaited, because a dead or frozen server never answers.
-    client.end().catch(() => undefined);
-  }
 }
