@@ -1,5 +1,6 @@
 import { setLogLevel } from '@floodgate/platform';
-import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { SaleTurns } from '../../purchase/gate/sale-turns.js';
 import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { itemsOf, QueueFixture } from '../../support/queue-fixture.js';
@@ -28,10 +29,14 @@ async function waitingBuyer() {
 
 it("answers a retry while someone else holds the queue's lock", async () => {
   const { sale, put } = await waitingBuyer();
+  const answered = jest.fn();
   await at.tx(async (tx) => {
     await lockQueue(tx, sale.saleId);
-    expect(await put([1])).toMatchObject({ ok: true, value: { rank: 1, items: itemsOf(sale.saleId, [1]) } });
+    void put([1]).then(answered, answered);
+    // Postgres would soon end this idle transaction, and so release the lock.
+    await eventually(() => expect(answered).toHaveBeenCalled(), 5_000);
   });
+  expect(answered.mock.lastCall).toMatchObject([{ ok: true, value: { rank: 1, items: itemsOf(sale.saleId, [1]) } }]);
 });
 
 it('stores the last request of a buyer who changes her entry and changes it back in one batch', async () => {
