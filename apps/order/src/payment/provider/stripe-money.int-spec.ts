@@ -1,6 +1,7 @@
 import { RefundFailedError, type PaymentProvider } from '@floodgate/payment-providers';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { accepted } from '../../support/accepted.js';
 import { price } from '../../support/order-harness.js';
 import { paymentOrder, StripeHarness } from '../../support/stripe-harness.js';
 import { RefundWorker } from '../refund/refund-worker.js';
@@ -295,27 +296,33 @@ describe('money', () => {
 
   it('whose webhook was lost is found by the settlement comparison, and put right before the next one', async () => {
     const { placed, paymentId } = await harness.started();
+    // On a day of its own, so that the comparison does not look up the payments of the other tests.
+    stripe.aheadMs = 100 * dayMs;
+    const day = new Date(stripe.nowMs()).toISOString().slice(0, 10);
     stripe.pay(stripe.sessionOf(paymentId));
-    const kinds = async () => {
-      const response = await harness.at.service.client.request(
-        'compareSettlement',
-        callOf({ path: { provider: 'stripe' } }),
-        { timeoutMs: 20_000 },
+    const compare = async () => {
+      const { client } = harness.at.service;
+      const path = { provider: 'stripe' };
+      const { id } = accepted(
+        await client.request('compareSettlement', callOf({ path, query: { day } }), { timeoutMs: 20_000 }),
       );
-      const id = response.ok ? response.value.id : '';
-      await eventually(async () =>
-        expect(
-          await harness.at.database.query(`SELECT FROM settlement WHERE id = $1 AND state = 'different'`, [id]),
-        ).toHaveLength(1),
-      );
-      const rows = await harness.at.database.query<{ kind: string }>(
-        'SELECT kind FROM settlement_difference WHERE settlement_id = $1 AND payment_id = $2 ORDER BY kind',
-        [id, paymentId],
-      );
-      return rows.map((row) => row.kind);
+      return eventually(async () => {
+        const settlement = accepted(
+          await client.request('getSettlement', callOf({ path: { ...path, id }, query: { limit: 100 } })),
+        );
+        expect(settlement.finishedAt).not.toBeNull();
+        return settlement;
+      });
     };
-    expect(await kinds()).toEqual(['no-order', 'state']);
+    expect(await compare()).toMatchObject({
+      state: 'different',
+      problem: null,
+      differences: [
+        { kind: 'no-order', paymentId },
+        { kind: 'state', paymentId },
+      ],
+    });
     expect(await harness.at.state(placed)).toBe('PAID');
-    expect(await kinds()).toEqual([]);
+    expect(await compare()).toMatchObject({ state: 'equal', problem: null, payments: { there: 1, here: 1 } });
   });
 });
