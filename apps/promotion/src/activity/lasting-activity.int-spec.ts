@@ -165,7 +165,14 @@ async function rowsReadPerTransaction(work: () => Promise<void>): Promise<number
       ...options,
     ),
   );
+  // A job that `work` wakes would inherit its context.
+  const jobs = at.service.get(Jobs);
+  const wake = jobs.wake.bind(jobs);
+  const waking = jest.spyOn(jobs, 'wake').mockImplementation((name) => counts.exit(() => wake(name)));
   const rows: number[] = [];
-  await counts.run(rows, work).finally(() => spy.mockRestore());
+  await counts.run(rows, work).finally(() => {
+    spy.mockRestore();
+    waking.mockRestore();
+  });
   return rows;
 }
